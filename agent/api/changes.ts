@@ -75,6 +75,7 @@ export interface ChangesApi {
   /** Stores all of the transactions or none, and returns them as changes. */
   submit(batch: readonly Submitted[], replaces?: readonly string[]): Promise<Verdict<ChangesView>>;
   markSeen(ids: readonly string[]): Promise<Verdict<ChangesView>>;
+  withdraw(): Promise<ChangesView>;
 }
 
 const CHANGES = jsonResponse<ChangesView>(changesView);
@@ -85,7 +86,6 @@ const refusal = {
 
 export const CHANGE_ENDPOINTS: {
   readonly changes: Endpoint<void, ChangesView>;
-  readonly submitChanges: Endpoint<InferReadonly<typeof submitRequest>, ChangesView>;
   readonly markChangesSeen: Endpoint<InferReadonly<typeof seenRequest>, ChangesView>;
 } = {
   changes: {
@@ -95,6 +95,20 @@ export const CHANGE_ENDPOINTS: {
     asked: { in: "nothing" },
     answer: CHANGES,
   },
+  markChangesSeen: {
+    method: "POST",
+    path: "/api/v1/changes/seen",
+    says: "Dismisses refused changes, which ends their notice.",
+    asked: { in: "json", schema: seenRequest, maxBytes: 65_536, refusal },
+    answer: CHANGES,
+  },
+};
+
+/** A batch exceeds the size of a request to the web UI's port, and a household must not withdraw the GridAdmin's changes. */
+export const CHANGE_SOCKET_ENDPOINTS: {
+  readonly submitChanges: Endpoint<InferReadonly<typeof submitRequest>, ChangesView>;
+  readonly withdrawChanges: Endpoint<void, ChangesView>;
+} = {
   submitChanges: {
     method: "POST",
     path: "/api/v1/changes/batch",
@@ -103,11 +117,12 @@ export const CHANGE_ENDPOINTS: {
     asked: { in: "json", schema: submitRequest, maxBytes: 4 * 1_048_576, refusal },
     answer: CHANGES,
   },
-  markChangesSeen: {
+  withdrawChanges: {
     method: "POST",
-    path: "/api/v1/changes/seen",
-    says: "Dismisses refused changes, which ends their notice.",
-    asked: { in: "json", schema: seenRequest, maxBytes: 65_536, refusal },
+    path: "/api/v1/changes/withdraw",
+    patienceMs: STORING_PATIENCE_MS,
+    says: "Withdraws the waiting changes that have not been sent to the street, and returns them.",
+    asked: { in: "nothing" },
     answer: CHANGES,
   },
 };

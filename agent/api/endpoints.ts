@@ -12,7 +12,7 @@ import type { StoredBlock, StoredChange } from "../ports/ledgerStore.ts";
 import type { ProfileQuery, ProfileSample } from "../ports/profileStore.ts";
 import { BID, type BidRequest, type BidsView, bidsView } from "./bids.ts";
 import { BLOCK_RANGE, type BlockRange, STORED_BLOCK, STORED_BLOCKS } from "./blocks.ts";
-import { CHANGE_ENDPOINTS, STORING_PATIENCE_MS } from "./changes.ts";
+import { CHANGE_ENDPOINTS, CHANGE_SOCKET_ENDPOINTS, STORING_PATIENCE_MS } from "./changes.ts";
 import { hash, type InferReadonly } from "./commonSchemas.ts";
 import {
   type Endpoint,
@@ -268,6 +268,7 @@ export const ENDPOINTS = {
 
 /** The endpoints that the web UI's port does not forward. Only the gateway's own commands can call them. */
 export const SOCKET_ENDPOINTS = {
+  ...CHANGE_SOCKET_ENDPOINTS,
   joining: JOINING,
   probeHardware: PROBE_HARDWARE,
   buildUpload: BUILD_UPLOAD,

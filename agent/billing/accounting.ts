@@ -18,7 +18,7 @@ export type Days = { readonly from: string; readonly to: string };
 
 /** What an operation is doing, and how much of that is done. `waiting` means waiting for a block. */
 export type Progress = {
-  readonly stage: "reading" | "signing" | "waiting" | "writing";
+  readonly stage: "reading" | "signing" | "writing";
   readonly percent: number | null;
 };
 

@@ -98,7 +98,6 @@ export function openPrices(dataDirectory: string, configFile: string | null): Pr
   const agent = () => agentClient(places().api.socket);
   const street = () => readOwnStreet({ ...places(), dataDirectory }, nodeVerifier().verify);
   return {
-    dataDirectory,
     agent,
     street,
     openAdmin: async (sealedKey, passphrase) => {

@@ -25,10 +25,14 @@ export async function adoptWaiting(
   const admissions = (await readInvitations(dataDirectory)).flatMap(
     ({ admission }) => admission?.signed ?? [],
   );
-  const invalid = await changes.adopt([
-    ...[...(points === null ? [] : [points]), ...admissions].filter(isUnused),
-    ...files.flatMap(({ read }) => (read.kind === "accept" ? read.value : [])),
-  ]);
+  const invalid = await changes
+    .adopt([
+      ...[...(points === null ? [] : [points]), ...admissions].filter(isUnused),
+      ...files.flatMap(({ read }) => (read.kind === "accept" ? read.value : [])),
+    ])
+    .catch((error: unknown) => void logger.error("changes.not-updated", error));
+  // A full disk must not prevent the start. The files stay until the queue has been stored.
+  if (!invalid) return;
   if (points !== null && invalid.includes(points)) logger.warn("points.not-taken", { code: "BAD_SIGNATURE" });
   for (const { name, read } of files) {
     if (read.kind !== "accept") logger.warn("accounts.not-taken", { file: name, code: read.code });

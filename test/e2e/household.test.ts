@@ -67,7 +67,7 @@ async function askApi({ url, data, demo, name }: DemoWithPage): Promise<void> {
   const statuses = await askAllDescribed(url, key, examples);
   const refused = Object.keys(statuses).filter((path) => statuses[path]! >= 300 && !NOT_IN_A_DEMO.test(path));
   assert.equal(refused, []);
-  assert.equal([statuses["/api/v1/changes/batch"], statuses["/api/v1/changes/seen"]], [400, 400]);
+  assert.is(statuses["/api/v1/changes/seen"], 400);
   const sorted = (list: readonly unknown[]) => list.map((one) => JSON.stringify(one)).sort();
   assert.equal(sorted((await ask(`street?from=${from}&to=${to}`)).pairs), sorted(trades));
   const wrong = {

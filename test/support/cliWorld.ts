@@ -238,6 +238,7 @@ function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" |
         changes: unreachable,
         submitChanges: unreachable,
         markChangesSeen: unreachable,
+        withdrawChanges: unreachable,
         commits: () => {
           throw new Error("commits were not expected");
         },

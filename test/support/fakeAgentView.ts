@@ -326,6 +326,7 @@ export class FakeAgentView implements AgentView {
     list: () => ({ schema: "edso.changes/1", changes: [] }),
     settledList: async () => this.changes.list(),
     submit: async () => this.refusal ?? accept(this.changes.list()),
+    withdraw: async () => this.changes.list(),
     markSeen: async () => this.refusal ?? accept(this.changes.list()),
   };
   readonly placed: BidRequest[] = [];

@@ -13,8 +13,10 @@ export function memoryChanges(): ChangeStore {
   };
 }
 
-export const NO_CHANGES: Pick<LocalApi, "changes" | "submitChanges" | "markChangesSeen"> = {
-  changes: async () => ({ schema: "edso.changes/1", changes: [] }),
-  submitChanges: () => Promise.reject(new Error("this agent has no queue")),
-  markChangesSeen: () => Promise.reject(new Error("this agent has no queue")),
-};
+export const NO_CHANGES: Pick<LocalApi, "changes" | "submitChanges" | "markChangesSeen" | "withdrawChanges"> =
+  {
+    changes: async () => ({ schema: "edso.changes/1", changes: [] }),
+    submitChanges: () => Promise.reject(new Error("this agent has no queue")),
+    withdrawChanges: () => Promise.reject(new Error("this agent has no queue")),
+    markChangesSeen: () => Promise.reject(new Error("this agent has no queue")),
+  };

@@ -33,7 +33,6 @@ export function withPrices(
     const directory = office.file(".");
     const agent = agentClient(office.file("socket"));
     const prices: PriceModules = {
-      dataDirectory: directory,
       agent: () => agent,
       street: async () => office.street.context,
       openAdmin: async (...key) =>

@@ -124,7 +124,8 @@ function serveGrid(api: Hono, { grid }: AgentView): void {
 
 function serveChanges(api: Hono, { changes }: AgentView): void {
   serveCall(api, ENDPOINTS.changes, () => changes.settledList());
-  serveCall(api, ENDPOINTS.submitChanges, async ({ transactions, replaces }) => {
+  serveCall(api, SOCKET_ENDPOINTS.withdrawChanges, () => changes.withdraw());
+  serveCall(api, SOCKET_ENDPOINTS.submitChanges, async ({ transactions, replaces }) => {
     const files = transactions.map((hex) => unpack(fromHex(hex)));
     const batch = files.map(({ signed, enclosure }) => ({ signed: transactionOf(signed), enclosure }));
     return accepted(await changes.submit(batch, replaces), "the transactions were refused");

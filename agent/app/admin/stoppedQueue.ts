@@ -9,14 +9,22 @@ import {
   type Transaction,
   transactionId,
 } from "../../core/ledger/state/transaction.ts";
+import { isByGridAdmin } from "../../core/ledger/transactions/validateTransaction.ts";
 import { resolveAliases } from "../../core/membership/aliases.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { RewindPlan } from "../../ports/rewind.ts";
 import { queueAfter, storedWaiting } from "./readQueue.ts";
 
 /** Returns the sequence number for a list of metering points. A list that is still waiting gives up its number. */
-export async function sequenceForPoints(dataDirectory: string, state: LedgerState): Promise<number> {
-  const stored = (await storedWaiting(dataDirectory)).map(({ transaction }) => transaction);
+export async function sequenceForPoints(
+  dataDirectory: string,
+  context: LedgerContext,
+  state: LedgerState,
+): Promise<number> {
+  // The agent refuses the changes of an ended epoch at its next start.
+  const stored = (await storedWaiting(dataDirectory))
+    .filter((signed) => isByGridAdmin(context, state, signed))
+    .map(({ transaction }) => transaction);
   const { waiting, nextSequence } = queueAfter(state, stored);
   return waiting.find(isListOfPoints)?.sequence ?? nextSequence;
 }
@@ -54,7 +62,7 @@ export function rewound(changes: readonly Change[], { to, repeated }: RewindPlan
   return changes.map((change) => {
     if (change.outcome !== null && (change.outcome.height ?? 0) <= to.height) return change;
     const outcome = again.has(idOf(change.signed)) ? null : { height: null, code: "CHANGE_REWOUND" };
-    return { ...change, afterHeight: to.height, outcome };
+    return { ...change, afterHeight: to.height, outcome, isSeen: false };
   });
 }
 

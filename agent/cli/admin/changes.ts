@@ -1,4 +1,4 @@
-/** `edso changes`: lists the changes that a gateway has accepted, and signs refused ones again or dismisses them. */
+/** `edso changes`: lists the changes that a gateway has accepted, and withdraws, signs again or dismisses them. */
 
 import { Command } from "commander";
 import type { ChangesView, ChangeView } from "../../api/changes.ts";
@@ -49,7 +49,27 @@ export function changesCommand(dependencies: CliDependencies): Command {
         ({ changes }) => changesText(changes, dependencies) || "There is no refused change to dismiss.\n",
       );
     });
-  return new Command().addCommand(list, { isDefault: true }).addCommand(sign).addCommand(dismiss);
+  return new Command()
+    .addCommand(list, { isDefault: true })
+    .addCommand(sign)
+    .addCommand(dismiss)
+    .addCommand(withdrawCommand(dependencies));
+}
+
+function withdrawCommand(dependencies: CliDependencies): Command {
+  return withAgentOptions(
+    new Command("withdraw"),
+    "withdraw the waiting changes that are not sent yet",
+  ).action(async (flags: Flags) => {
+    const view = await agentOf(flags, dependencies).withdrawChanges();
+    print(
+      flags,
+      dependencies,
+      view,
+      ({ changes }) =>
+        `${changesText(changes, dependencies)}Changes withdrawn: ${changes.length}. Those that were already sent for the next block cannot be withdrawn.\n`,
+    );
+  });
 }
 
 async function signAgain(

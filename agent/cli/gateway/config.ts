@@ -11,7 +11,7 @@ import { readBounded } from "../../config/text/boundedFile.ts";
 import { ConfigError } from "../../config/text/configError.ts";
 import type { MeterDependencies } from "../dependencies.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
-import { configOf, warnOfHiddenConfig } from "../options/checkedConfig.ts";
+import { configOf } from "../options/checkedConfig.ts";
 import { chosenDefinition, definitionWarning } from "../options/definitionChoice.ts";
 import { configHiddenBy, configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { textTable, wrapped } from "../terminal/text.ts";
@@ -43,7 +43,6 @@ function check(flags: Flags, dependencies: MeterDependencies): void {
   const { terminal } = dependencies;
   const file = configPath(flags, dependencies.env);
   const hides = configHiddenBy(file) ?? undefined;
-  if (flags.json !== true) warnOfHiddenConfig(flags, dependencies);
   const json = (body: object) =>
     terminal.out(`${JSON.stringify({ schema: "edso.config-check/1", file, hides, ...body })}\n`);
   try {
@@ -83,7 +82,6 @@ function warnOfDefinitions(lines: readonly LineConfig[], dependencies: MeterDepe
 function printPath(flags: Flags, dependencies: MeterDependencies): void {
   const file = configPath(flags, dependencies.env);
   readBounded(file, "CONFIG");
-  warnOfHiddenConfig(flags, dependencies);
   dependencies.terminal.out(`${file}\n`);
 }
 

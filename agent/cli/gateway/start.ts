@@ -3,7 +3,7 @@
 import { Command } from "commander";
 import type { Config } from "../../config/settings/schema.ts";
 import type { MeterDependencies, RunningAgent } from "../dependencies.ts";
-import { configOf, warnOfHiddenConfig } from "../options/checkedConfig.ts";
+import { configOf } from "../options/checkedConfig.ts";
 import { configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
 import { watchParent } from "../terminal/parentWatch.ts";
 import type { StopSignal } from "../terminal/terminal.ts";
@@ -30,7 +30,6 @@ export function startCommand(dependencies: StartDependencies): Command {
 /** Runs the agent. The first signal starts a clean shutdown, and a second one exits immediately. */
 async function runAgent(flags: StartFlags, dependencies: StartDependencies): Promise<void> {
   const { terminal, env } = dependencies;
-  warnOfHiddenConfig(flags, dependencies);
   const config = configOf(flags, dependencies);
   const stopping = new AbortController();
   const stopListening = terminal.onSignal((signal) => {

@@ -5,7 +5,7 @@ import { markdownTable } from "./markdownTable.ts";
 
 const PAGE_HEAD = `# Configuration reference
 
-A gateway's settings are in \`edso.yaml\`. The service reads \`/etc/edso/edso.yaml\`, or \`/var/lib/edso/edso.yaml\` if that does not exist. It never merges them, and \`edso start\`, \`edso config check\` and \`edso doctor\` warn if both exist. \`edso config path\` prints the file to edit. The agent reads the file when it starts, so restart it after a change. Run \`edso config check\` to validate the file, and \`edso config show --origin\` to see the value and origin of every setting.
+A gateway's settings are in \`edso.yaml\`. The service reads \`/etc/edso/edso.yaml\`, or \`/var/lib/edso/edso.yaml\` if that does not exist. It never merges them, and commands warn if both exist. \`edso config path\` prints the file to edit. The agent reads the file when it starts, so restart it after a change. Run \`edso config check\` to validate the file, and \`edso config show --origin\` to see the value and origin of every setting.
 
 An environment variable overrides the file. In the tables, \`[]\` marks an entry of a list. [File formats](file-formats.md) explains how to write numbers, paths and variables. \`npm run docs\` generates this page.
 `;

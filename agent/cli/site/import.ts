@@ -113,8 +113,8 @@ async function importList(
     if (!equalBytes(admin.publicKey, holderOf(street.genesis, head, GRID_ADMIN)))
       throw new CliError("ADMIN_KEYS_OTHER", { why: `the keys in ${keys} are not the GridAdmin's` });
     const retire = (flags.retire ?? []).map(labelOf);
-    const sequence = await sequenceForPoints(dataDirectory, head);
     const next = beginBlock(street, head);
+    const sequence = await sequenceForPoints(dataDirectory, next.context, head);
     const waiting = await pointsWaitingAt(dataDirectory, next.context, sequence);
     await enrol({ ...next, sequence, waiting, gateway, flags, config, admin, listed, retire }, dependencies);
   });

@@ -20,7 +20,6 @@ import type { PriceObstacle } from "./priceViews.ts";
 
 /** The dependencies of the form for changing prices. */
 export type PriceModules = {
-  readonly dataDirectory: string;
   agent(): Pick<
     LocalApi,
     "charter" | "tariff" | "status" | "votes" | "submit" | "submitChanges" | "changes" | "markChangesSeen"

@@ -34,9 +34,12 @@ import {
   isOpen,
   isReported,
   isSameTransaction,
+  isUnsent,
+  refusedAs,
   stateOf,
   withoutOld,
   withoutOvertaken,
+  withoutUncompared,
   withRepeats,
   withReplaced,
 } from "./changeRules.ts";
@@ -74,6 +77,8 @@ export class ChangeQueue {
   readonly #modules: ChangeQueueModules;
   readonly #turns = new Turns();
   #changes: readonly Change[] = [];
+  /** Differs from the changes while the disk cannot be written. */
+  #stored: readonly Change[] = [];
   /** The network is not up during the start. Neighbours fetch what is offered then when they connect. */
   #isStarted = false;
   #storingHeard: Cancel | null = null;
@@ -87,7 +92,7 @@ export class ChangeQueue {
 
   async start(): Promise<void> {
     const { changeStore, ledger, transactionPool } = this.#modules;
-    this.#changes = (await changeStore?.load()) ?? [];
+    this.#changes = this.#stored = (await changeStore?.load()) ?? [];
     for (const { enclosure } of this.#changes.filter(isOpen)) learnSealed(ledger.next.genesis, enclosure);
     this.#stopListening = ledger.onHeight(() => void this.#update());
     await this.#update();
@@ -174,6 +179,8 @@ export class ChangeQueue {
         return epoch === undefined || isKnown ? [] : { ...change, epoch };
       });
       await this.#record([...this.#changes, ...adopted]);
+      // The second pass compares those that were refused with the blocks since.
+      await this.#record(this.#changes);
       return found.filter((signed) => epochOf(signed) === undefined);
     });
   }
@@ -186,6 +193,17 @@ export class ChangeQueue {
       const changes = this.#changes.map((one) => (ids.includes(one.id) ? { ...one, isSeen: true } : one));
       await this.#keep(changes);
       return accept(changes.filter(({ id }) => ids.includes(id)));
+    });
+  }
+
+  /** Withdraws the changes that have not been sent, and returns them. */
+  withdraw(): Promise<readonly Change[]> {
+    return this.#turns.take(async () => {
+      const changes = this.#changes.map((one) => (isUnsent(one) ? refusedAs(one, "CHANGE_WITHDRAWN") : one));
+      const withdrawn = changes.filter((one, at) => one !== this.#changes[at]);
+      await this.#keep(changes);
+      for (const change of withdrawn) this.#modules.logger.info("change.withdrawn", fieldsOf(change));
+      return withdrawn;
     });
   }
 
@@ -253,14 +271,17 @@ export class ChangeQueue {
   async #record(before: readonly Change[]): Promise<void> {
     const { ledger, store, logger } = this.#modules;
     const { next, state } = ledger;
-    const marked = await withRepeatsInBlocks(before, state, store);
-    const after = withoutOvertaken(await withOutcomes(marked, { next, state }, store));
-    await this.#keep(after);
+    const { marked, uncompared } = await withRepeatsInBlocks(before, state, store);
+    const decided = await withOutcomes(marked, { next, state }, store);
+    const after = withoutOvertaken(withoutUncompared(decided, uncompared));
+    // The ledger gives the same outcomes after a restart, so they are shown even if the write fails.
+    this.#changes = withoutOld(after);
     for (const [at, change] of after.entries()) {
       if (change.origin === "heard" || change.outcome === before[at]?.outcome) continue;
       if (stateOf(change) === "applied") logger.info("change.applied", fieldsOf(change));
       else if (this.#changes.includes(change)) logger.warn("change.refused", fieldsOf(change));
     }
+    await this.#keep(this.#changes);
   }
 
   /** Stores the changes, and then sends those that the next block can take. */
@@ -270,11 +291,11 @@ export class ChangeQueue {
     const changes = withoutOld(
       wanted.map((one) => (due.has(one) && !one.isSent ? { ...one, isSent: true } : one)),
     );
-    if (changes.length !== this.#changes.length || changes.some((one, at) => one !== this.#changes[at]))
+    if (changes.length !== this.#stored.length || changes.some((one, at) => one !== this.#stored[at]))
       await changeStore?.keep(changes).catch((cause: unknown) => {
         throw new ServiceError("TRANSACTION_NOT_DURABLE", {}, cause);
       });
-    this.#changes = changes;
+    this.#changes = this.#stored = changes;
     for (const { signed } of due) {
       const isValid = validateTransaction(ledger.next, ledger.state, signed).kind === "accept";
       if (isValid && transactionPool.add(signed).kind === "accept" && this.#isStarted) publish(signed);

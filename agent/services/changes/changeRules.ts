@@ -104,16 +104,33 @@ export function withReplaced(
   );
 }
 
+/** Returns true for a waiting change that no other gateway has, so that it can still be withdrawn. */
+export function isUnsent({ outcome, isSent }: Change): boolean {
+  return outcome === null && !isSent;
+}
+
+/** Keeps the changes that a skipped block may repeat from being sent or signed again. */
+export function withoutUncompared(changes: readonly Change[], ids: ReadonlySet<string>): readonly Change[] {
+  return changes.map((change) =>
+    ids.has(change.id) && (isUnsent(change) || canSignAgain(change))
+      ? // An adopted change with this code would leave the list.
+        { ...refusedAs(change, "CHANGE_OUTCOME_UNKNOWN"), origin: "submitted" }
+      : change,
+  );
+}
+
 /**
- * Withdraws the unsent rest of a batch that has lost a sequence number, because the other transaction may have
- * made its plan obsolete. Later changes would wait for the missing numbers, so they are withdrawn too.
+ * Withdraws an unsent change that another transaction repeats, and the unsent rest of a batch that has lost a
+ * sequence number, because its plan may be obsolete. Later changes would wait for the missing numbers, so they are
+ * withdrawn too.
  */
 export function withoutOvertaken(changes: readonly Change[]): readonly Change[] {
   const overtaken = new Set(
     changes.flatMap(({ outcome, batch }) => (outcome?.code === "CHANGE_DISPLACED" ? batch : [])),
   );
-  const isUnsent = (change: Change) => change.outcome === null && !change.isSent;
-  const first = changes.findIndex((change) => isUnsent(change) && overtaken.has(change.batch));
+  const first = changes.findIndex(
+    (change) => isUnsent(change) && (change.isSignedAgain || overtaken.has(change.batch)),
+  );
   return changes.map((change, at) =>
     first >= 0 && at >= first && isUnsent(change) ? refusedAs(change, "CHANGE_OVERTAKEN") : change,
   );
@@ -160,6 +177,8 @@ function contentId({ transaction }: SignedTransaction): string {
 function effectsOf(signed: SignedTransaction): readonly string[] {
   const { content } = signed.transaction;
   if (content.kind === "payment") return [`${content.account} ${content.amount}`];
+  // Prices that are set after a refusal get the same version, and signing the refused ones would undo them.
+  if (content.kind === "policy") return [`policy ${content.signed.policy.version}`];
   const steps = content.kind === "accounts" ? content.steps : [];
   return [
     contentId(signed),

@@ -3,12 +3,17 @@
  * more, so that signing it again never applies it twice.
  */
 
+import { equalBytes } from "../../core/bytes.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
 import type { SettledTransaction } from "../../core/ledger/settlement/settledTransaction.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
-import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import {
+  adminKeyFor,
+  isByGridAdmin,
+  lastSequence,
+} from "../../core/ledger/transactions/validateTransaction.ts";
 import { epochAt } from "../../core/membership/epoch.ts";
 import { type Height, height } from "../../core/units.ts";
 import type { Change } from "../../ports/changeStore.ts";
@@ -23,6 +28,9 @@ type Found = SettledTransaction & { readonly height: Height };
 
 /** Earlier releases left the files of applied transactions for years. The search for them covers a week. */
 const MAX_BLOCKS_FOR_ADOPTED = 672;
+
+/** The key with which each waiting transaction was last verified. A long queue would otherwise delay every block. */
+const verifiedKeys = new WeakMap<Change["signed"], Uint8Array>();
 
 /** Returns the changes with the outcomes that the ledger shows. A change without news is returned as it is. */
 export async function withOutcomes(
@@ -81,6 +89,8 @@ function decided(change: Change, found: Found | undefined, { next }: LedgerHead)
   const code = isSameTransaction(found.signed, change.signed) ? found.refusal : "CHANGE_DISPLACED";
   return {
     ...change,
+    // An adopted change is older than its entry in the queue, so earlier blocks may repeat it.
+    ...(change.origin === "adopted" && { comparedUpTo: change.signed.transaction.sequence - 1 }),
     epoch: epochAt(next.epochs, found.height).number,
     outcome: { height: found.height, code },
   };
@@ -104,6 +114,17 @@ function whyInvalid(
   // A ledger that is being fetched again does not know the newest keys.
   if (state.height < afterHeight || next.roster.epoch < epoch) return null;
   const isValid =
-    signer === GRID_ADMIN ? isByGridAdmin(next, state, signed) : !state.roster.removed.includes(signer);
+    signer === GRID_ADMIN ? hasCurrentKey(signed, { next, state }) : !state.roster.removed.includes(signer);
   return isValid ? null : "CHANGE_KEY_REPLACED";
+}
+
+function hasCurrentKey(signed: Change["signed"], { next, state }: LedgerHead): boolean {
+  const [key, verified] = [
+    adminKeyFor(next.genesis, state, signed.transaction.content),
+    verifiedKeys.get(signed),
+  ];
+  if (key === undefined) return false;
+  const isValid = verified === undefined ? isByGridAdmin(next, state, signed) : equalBytes(key, verified);
+  if (isValid) verifiedKeys.set(signed, key);
+  return isValid;
 }

@@ -8,12 +8,15 @@ import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import { isOfGridAdmin, isSameTransaction, stateOf, withRepeats } from "./changeRules.ts";
 import { transactionsDownFrom } from "./outcomes.ts";
 
-/** Marks the changes that a block repeats. It reads stored blocks, because a power cut may follow a commit. */
+/**
+ * Marks the changes that a block repeats. It reads stored blocks, because a power cut may follow a commit.
+ * `uncompared` has the ids of the changes for which a block is missing.
+ */
 export async function withRepeatsInBlocks(
   changes: readonly Change[],
   state: LedgerState,
   store: Pick<LedgerStore, "block">,
-): Promise<readonly Change[]> {
+): Promise<{ readonly marked: readonly Change[]; readonly uncompared: ReadonlySet<string> }> {
   const last = lastSequence(state, GRID_ADMIN);
   const isDue = (one: Change) =>
     isOfGridAdmin(one) &&
@@ -21,19 +24,23 @@ export async function withRepeatsInBlocks(
     stateOf(one) !== "applied" &&
     !one.isSignedAgain &&
     one.comparedUpTo < last;
-  if (!changes.some(isDue)) return changes;
+  if (!changes.some(isDue)) return { marked: changes, uncompared: new Set() };
   const first = 1 + Math.min(...changes.filter(isDue).map(({ comparedUpTo }) => comparedUpTo));
   const own = changes.filter((one) => one.origin !== "heard" && stateOf(one) !== "refused");
   const foreign: SignedTransaction[] = [];
+  let lowest = last + 1;
   for await (const { transactions } of transactionsDownFrom(state.height, store)) {
     const settled = transactions.filter(
       (one) => isOfGridAdmin(one) && one.signed.transaction.sequence >= first,
     );
     for (const { signed, refusal } of settled)
       if (refusal === null && !own.some((one) => isSameTransaction(one.signed, signed))) foreign.push(signed);
-    if (settled[0]?.signed.transaction.sequence === first) break;
+    lowest = settled[0]?.signed.transaction.sequence ?? lowest;
+    if (lowest === first) break;
   }
-  return withRepeats(changes, foreign, isDue).map((one) =>
-    isDue(one) ? { ...one, comparedUpTo: last } : one,
-  );
+  const marked = withRepeats(changes, foreign, isDue);
+  return {
+    marked: marked.map((one) => (isDue(one) ? { ...one, comparedUpTo: last } : one)),
+    uncompared: new Set(marked.flatMap((one) => (isDue(one) && one.comparedUpTo + 1 < lowest ? one.id : []))),
+  };
 }

@@ -4,6 +4,8 @@ import type { ChangesApi, ChangesView, ChangeView } from "../../api/changes.ts";
 import type { NoticeView } from "../../api/status.ts";
 import { CODES, type Code, codeText } from "../../codes/codes.ts";
 import { toHex } from "../../core/bytes.ts";
+import { encode } from "../../core/codec.ts";
+import { hashOf } from "../../core/hash.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
@@ -50,6 +52,7 @@ export function changesApi(facts: ListFacts): ChangesApi {
     list,
     settledList: () => changes.settled().then(list),
     submit: (batch, replaces = []) => changes.submit(batch, { replaces }).then(shown),
+    withdraw: async () => changesView(facts, await changes.withdraw()),
     markSeen: (ids) => changes.markSeen(ids).then(shown),
   };
 }
@@ -72,11 +75,12 @@ export function changeNotices(facts: ChangeFacts): readonly NoticeView[] {
   const predicted = late.length === 0 ? null : changes.forecast();
   const newest = refused.at(-1);
   // A notification is sent for each new subject, so a dismissal must not change it.
-  const subject = changes.accepted().findLast((one) => stateOf(one) === "refused")?.id ?? "";
+  const subject = () =>
+    hashOf(encode(changes.accepted().flatMap((one) => (stateOf(one) === "refused" ? one.id : [])))).slice(-8);
   return [
     ...(newest === undefined
       ? []
-      : [{ ...notice("CHANGE_REFUSED", refusalsText(newest, refused.length)), subject }]),
+      : [{ ...notice("CHANGE_REFUSED", refusalsText(newest, refused.length)), subject: subject() }]),
     ...(predicted && late.some((one) => obstacleOf(facts, predicted, one) !== null)
       ? [notice("CHANGE_STUCK")]
       : []),

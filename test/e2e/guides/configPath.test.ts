@@ -16,7 +16,7 @@ test("only the guide that explains both locations names the file that takes prec
   assert.equal(naming, ["guides/installer/install-software.md"]);
 });
 
-test("start, config check and doctor name a configuration that hides the gateway's own", () =>
+test("commands name a configuration that hides the gateway's own", () =>
   withGuideShell(async (shell) => {
     shell.gateway = "oak-1";
     assert.match(await shell.run("edso config path", "", 66), "CONFIG_MISSING");
@@ -24,7 +24,7 @@ test("start, config check and doctor name a configuration that hides the gateway
       --meter consumption:eastron-sdm120:1:101 --address /ip4/127.0.0.1/tcp/4001`);
     assert.is(await shell.run("edso config path"), "/var/lib/edso/edso.yaml\n");
     await shell.run("touch /etc/edso/edso.yaml");
-    for (const command of ["start", "config check"])
+    for (const command of ["start", "config check", "status", "changes"])
       assert.match(await shell.run(`edso ${command}`, "", 78), HIDES);
     assert.match(await shell.run("edso config check --json", "", 78), '"hides":"/var/lib/edso/edso.yaml"');
     const found = await shell.run("! edso doctor");

@@ -1,15 +1,22 @@
 /** Every change that a gateway has accepted is applied once, or is reported as refused. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+import { adoptWaiting } from "../../../agent/composition/waitingTransactions.ts";
+import {
+  readPendingTransactions,
+  storePendingTransaction,
+} from "../../../agent/config/stored/pendingTransactions.ts";
+import { encodeTransaction, type TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import { microCoins } from "../../../agent/core/units.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import { accepted } from "../../released/formats/vector.ts";
 import { paymentsOf, signBatch } from "../../support/batchCases.ts";
+import { eventLog } from "../../support/eventLog.ts";
 import { byAdmin, successionOf } from "../../support/governedChain.ts";
 import { memoryChanges } from "../../support/memoryChanges.ts";
 import { enrolmentOf, MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
 import { renounceGateway } from "../../support/recovery.ts";
+import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const test = suite("the queue of changes");
 
@@ -19,8 +26,15 @@ async function running(options: Partial<StreetOptions> = {}) {
     stores[name] ??= memoryChanges();
     return { changeStore: stores[name] };
   };
-  const street = new MemoryStreet({ gateways: 3, rules: 5, moreModules, ...options });
-  await street.start(options.newcomers);
+  /** The heights for which dep1 has no block, as after a snapshot. */
+  const skipped = { upTo: 0 };
+  const wrapStore: StreetOptions["wrapStore"] = (name, store) =>
+    Object.assign(Object.create(store), {
+      block: async (at: never) => (name === "dep1" && at <= skipped.upTo ? null : store.block(at)),
+    });
+  const street = new MemoryStreet({ gateways: 3, rules: 5, moreModules, wrapStore, ...options });
+  const first = await street.startGateway("dep1");
+  await street.start(["dep1", ...(options.newcomers ?? [])]);
   await street.pass(2, {});
   const agent = (name: string) => street.gateway(name).agent;
   const to = street.context.roster.members[0]!.id;
@@ -35,7 +49,7 @@ async function running(options: Partial<StreetOptions> = {}) {
       replaces,
     );
   return {
-    ...{ street, stores, agent, submit },
+    ...{ street, first, stores, skipped, agent, submit },
     issues: (...amounts: number[]) =>
       amounts.map((amount) => ({ kind: "issue", to, amount: microCoins(BigInt(amount)) }) as const),
     outcomes: (name: string) =>
@@ -246,20 +260,84 @@ test("the list keeps the newest finished changes, and an idle queue writes nothi
   assert.is(writes, 0);
 });
 
-test("a change whose block is missing is not offered for signing again", async () => {
-  let isSkipped = false;
-  const { street, agent, submit, issues } = await running({
-    gateways: 1,
-    wrapStore: (_, store) =>
-      Object.assign(Object.create(store), {
-        block: async (at: never) => (isSkipped ? null : store.block(at)),
-      }),
-  });
-  accepted(await submit("dep1", 1, issues(1)));
-  isSkipped = true;
-  await street.pass(2, {});
-  const [change] = agent("dep1").changes.list().changes;
-  assert.equal([change?.code, change?.canSignAgain], ["CHANGE_OUTCOME_UNKNOWN", false]);
+test("after missing blocks, no change is sent or offered for signing again", async () => {
+  const { street, skipped, agent, submit, issues, used } = await running({ gateways: 1 });
+  accepted(await submit("dep1", 1, issues(1, 2, 3, 4, 5)));
+  await agent("dep1").changes.withdraw();
+  accepted(await submit("dep1", 5, issues(6)));
+  skipped.upTo = Infinity;
+  await street.pass(3, {});
+  const shown = agent("dep1")
+    .changes.list()
+    .changes.map(({ code, canSignAgain }) => [code, canSignAgain]);
+  assert.equal([shown, await used("dep1")], [Array(6).fill(["CHANGE_OUTCOME_UNKNOWN", false]), 4]);
 });
+
+test("a booking that is held back is not sent once another gateway has made it", async () => {
+  const { street, submit, issues, outcomes } = await running();
+  accepted(await submit("dep1", 1, issues(1, 2, 3, 4, 5)));
+  accepted(await submit("dep1", 6, issues(600)));
+  await street.clock.advance(100);
+  street.cutPower("dep1");
+  await street.pass(5, {});
+  accepted(await submit("dep2", 5, issues(600)));
+  await street.pass(5, {});
+  await street.restart("dep1");
+  await street.pass(5, {});
+  assert.equal(outcomes("dep1").slice(4), ["CHANGE_DISPLACED", "CHANGE_OVERTAKEN"]);
+});
+
+test("withdrawn changes free their numbers across a restart, and can be signed again", async () => {
+  const { street, agent, submit, issues, outcomes, restart } = await running({ gateways: 1 });
+  accepted(await submit("dep1", 1, issues(1, 2, 3, 4, 5, 6)));
+  const { changes } = await agent("dep1").changes.withdraw();
+  await restart("dep1");
+  accepted(await submit("dep1", 5, issues(6), [changes[1]!.id]));
+  await street.pass(3, {});
+  assert.equal(outcomes("dep1").slice(3), ["applied", "CHANGE_WITHDRAWN", "CHANGE_WITHDRAWN", "applied"]);
+});
+
+test("a full disk hides neither an outcome nor a ballot, and both are stored afterwards", async () => {
+  const { street, stores, agent, submit, issues, outcomes, restart } = await running({ gateways: 1 });
+  accepted(await submit("dep1", 1, issues(1)));
+  const { keep } = stores.dep1!;
+  stores.dep1!.keep = () => Promise.reject(new Error("the disk is full"));
+  await agent("dep1").governance.castBallot("dep1");
+  await street.pass(3, {});
+  assert.equal(outcomes("dep1"), ["applied", "applied"]);
+  stores.dep1!.keep = keep;
+  await street.pass(1, {});
+  await restart("dep1");
+  assert.equal(outcomes("dep1"), ["applied", "applied"]);
+});
+
+test("the refusal of an earlier change gives the notice a new subject", async () => {
+  const { street, agent, submit, issues } = await running({ gateways: 1 });
+  const subject = async () => {
+    await street.pass(2, {});
+    return (await agent("dep1").status()).notices!.find(({ code }) => code === "CHANGE_REFUSED")!.subject;
+  };
+  for (const sequence of [3, 1])
+    accepted(await agent("dep1").governance.take(byAdmin(street.context, sequence, issues(0)[0]!), "taken"));
+  const first = await subject();
+  accepted(await submit("dep1", 2, issues(9)));
+  assert.is.not(await subject(), first);
+});
+
+test("a waiting file of release 0.2.0 outlasts a full disk, and is not offered once a block has repeated it", () =>
+  withTemporaryDirectory(async (data) => {
+    const { street, first, stores, agent, submit, issues } = await running({ gateways: 2 });
+    accepted(await submit("dep2", 1, issues(1, 9)));
+    await street.pass(3, {});
+    await storePendingTransaction(data, 1, encodeTransaction(byAdmin(street.context, 1, issues(9)[0]!)));
+    const [{ keep }, filesLeft] = [stores.dep1!, [] as number[]];
+    for (const write of [() => Promise.reject(new Error("the disk is full")), keep]) {
+      stores.dep1!.keep = write;
+      await adoptWaiting(data, first, eventLog());
+      filesLeft.push((await readPendingTransactions(data)).length);
+    }
+    const [change] = agent("dep1").changes.list().changes;
+    assert.equal([filesLeft, change?.code, change?.canSignAgain], [[1, 0], "CHANGE_DISPLACED", false]);
+  }));
 
 test.run();

@@ -16,6 +16,7 @@ import {
   MAX_WAITING_OF_GRID_ADMIN,
   MAX_WAITING_PER_SIGNER,
   type SignedTransaction,
+  type TransactionContent,
   type TransactionSigner,
   transactionOrder,
   transactionProtocolVersion,
@@ -119,18 +120,26 @@ export function isByGridAdmin(
   state: LedgerState,
   { transaction, signature }: SignedTransaction,
 ): boolean {
-  const { content } = transaction;
-  const takesOver =
-    content.kind === "succession" && content.authority === GRID_ADMIN && content.step === "take-over";
-  const key = takesOver
-    ? successionsOf(state)[GRID_ADMIN].named?.successor
-    : isByCashier(content)
-      ? cashierKeyOf(state, genesis.intervalMs)
-      : holderOf(genesis, state, GRID_ADMIN);
+  const key = adminKeyFor(genesis, state, transaction.content);
   return (
     key !== undefined &&
     voters.verify(key, transactionSignBytes(transaction, voters.chainId, voters.epoch), signature)
   );
+}
+
+/** Returns the key that must sign a content under the GridAdmin's sequence numbers, if there is one. */
+export function adminKeyFor(
+  genesis: LedgerContext["genesis"],
+  state: LedgerState,
+  content: TransactionContent,
+): Uint8Array | undefined {
+  const takesOver =
+    content.kind === "succession" && content.authority === GRID_ADMIN && content.step === "take-over";
+  return takesOver
+    ? successionsOf(state)[GRID_ADMIN].named?.successor
+    : isByCashier(content)
+      ? cashierKeyOf(state, genesis.intervalMs)
+      : holderOf(genesis, state, GRID_ADMIN);
 }
 
 /** Like {@link validateTransaction}, but ignores the sequence number. */

@@ -139,7 +139,7 @@ function outcome(): Child {
   ];
 }
 
-function pending({ waiting, lost, changing, damage }: AccountsState): Child {
+function pending({ waiting, lost, damage }: AccountsState): Child {
   const toList = h("a", { href: "#/changes" }, t.changes);
   return [
     damage.map(refusalNotice),
@@ -152,7 +152,7 @@ function pending({ waiting, lost, changing, damage }: AccountsState): Child {
         h("b", {}, t.lost),
         lost.map((text) => h("p", { lang: "en" }, text)),
       ),
-    (waiting > 0 || changing?.stage === "waiting") && h("p", { class: "notice" }, t.waiting, " ", toList),
+    waiting > 0 && h("p", { class: "notice" }, t.waiting, " ", toList),
   ];
 }
 

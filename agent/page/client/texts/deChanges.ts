@@ -59,15 +59,16 @@ export const deChanges: typeof enChanges = {
     CHANGE_DISPLACED:
       "Eine andere Änderung kam dieser zuvor. Meist wurde sie auf einem anderen Gateway signiert.",
     CHANGE_OVERTAKEN:
-      "Das Gateway hat die Änderung nicht gesendet, weil eine frühere von einer anderen verdrängt wurde.",
+      "Das Gateway hat die Änderung nicht gesendet, weil sie oder eine frühere von einer anderen verdrängt oder wiederholt wurde.",
     CHANGE_DOUBLED:
       "Ein anderes Gateway hat gleichzeitig dasselbe gebucht, und beide Buchungen gelten. War nur eine gemeint, stornieren Sie die andere. „Verwerfen“ beendet nur die Warnung.",
     CHANGE_EPOCH_ENDED:
       "Die Gemeinschaft wurde wiederhergestellt, und der neue Stand enthält die Änderung nicht.",
     CHANGE_KEY_REPLACED: "Der Schlüssel, mit dem die Änderung signiert wurde, gilt nicht mehr.",
+    CHANGE_WITHDRAWN: "Die Verwaltung hat die Änderung vor dem Senden zurückgezogen.",
     CHANGE_REWOUND: "Das Gateway wurde auf einen Block vor dieser Änderung zurückgesetzt.",
     CHANGE_OUTCOME_UNKNOWN:
-      "Dieses Gateway hat den entscheidenden Block übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
+      "Dieses Gateway hat Blöcke übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
     LEDGER_STANDS: "Die Gemeinschaft erzeugt zurzeit keine Blöcke, weil zu wenige Gateways abstimmen.",
     EPOCH_RENOUNCED: "Dieses Gateway wartet auf die Wiederherstellung der Gemeinschaft.",
     CHANGE_STUCK:

@@ -55,14 +55,15 @@ export const enChanges = {
     POLICY_VERSION: "These prices were planned before another change of prices was applied or refused.",
     CHANGE_DISPLACED: "Another change took its place, usually one that was signed on another gateway.",
     CHANGE_OVERTAKEN:
-      "The gateway did not send this, because an earlier change lost its place to another one.",
+      "The gateway did not send this, because another change displaced or repeated it or an earlier one.",
     CHANGE_DOUBLED:
       "Another gateway made the same booking at the same time, and both took effect. If it was meant once, reverse one of them. Dismissing this only ends the warning.",
     CHANGE_EPOCH_ENDED: "The street was recovered, and the recovered ledger does not contain this.",
     CHANGE_KEY_REPLACED: "The key that signed this is no longer valid.",
+    CHANGE_WITHDRAWN: "An administrator withdrew this before it was sent.",
     CHANGE_REWOUND: "A rewind of the ledger undid this.",
     CHANGE_OUTCOME_UNKNOWN:
-      "This gateway skipped the block that decided on this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
+      "This gateway skipped blocks that may contain this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
     LEDGER_STANDS: "The street makes no blocks at present, because too few gateways are voting.",
     EPOCH_RENOUNCED: "This gateway is waiting for the recovery of the street.",
     CHANGE_STUCK:

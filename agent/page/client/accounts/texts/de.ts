@@ -35,7 +35,6 @@ export const de: Texts = {
   stages: {
     reading: "Die Konten werden gelesen …",
     signing: "Die Änderung wird signiert …",
-    waiting: "Warten auf den nächsten Block. Sie können diese Seite schließen.",
     writing: "Die Dateien werden erstellt …",
   },
   signIn: {

@@ -36,7 +36,6 @@ export const en = {
   stages: {
     reading: "Reading the accounts…",
     signing: "Signing…",
-    waiting: "Waiting for the next block. You may close this page.",
     writing: "Writing the files…",
   },
   signIn: {

@@ -1,4 +1,4 @@
-/** Which later entries of a site count as a repetition of refused ones. */
+/** Which later transactions count as a repetition of refused ones. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { hashOf } from "../../../../../agent/core/hash.ts";
@@ -7,8 +7,9 @@ import type { AccountStep } from "../../../../../agent/core/site/accountSteps.ts
 import { intervalIndex, microCoins } from "../../../../../agent/core/units.ts";
 import type { Change } from "../../../../../agent/ports/changeStore.ts";
 import { withReplaced } from "../../../../../agent/services/changes/changeRules.ts";
+import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
 
-const test = suite("a refused entry of a site");
+const test = suite("a refused change");
 
 const [account, at] = [accountNumbered(1), intervalIndex(1)];
 const paid = (amount: bigint) =>
@@ -55,5 +56,17 @@ for (const [name, refused, added, expected] of [
     const [after] = withReplaced([change as Change], [signedOf(added)]);
     assert.equal([after?.isSignedAgain, after?.isSeen], expected);
   });
+
+test("of prices cannot be signed again after newer prices", () => {
+  const pricesFrom = (from: number) => {
+    const signed = signPolicy(testPolicy(from));
+    return {
+      ...signedOf([]),
+      transaction: { ...signedOf([]).transaction, content: { kind: "policy", signed } },
+    } as const;
+  };
+  const change: Partial<Change> = { signed: pricesFrom(1), outcome: { height: 3, code: "POLICY_PAST" } };
+  assert.is(withReplaced([change as Change], [pricesFrom(9)])[0]?.isSignedAgain, true);
+});
 
 test.run();
