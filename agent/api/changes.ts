@@ -8,6 +8,7 @@ import {
 import type { Verdict } from "../core/verdict.ts";
 import { hash, type InferReadonly } from "./commonSchemas.ts";
 import { type Endpoint, jsonResponse } from "./endpoint.ts";
+import type { StatusView } from "./status.ts";
 
 /** A client that gave up on a slow SD card would report a failure for a change that is stored. */
 export const STORING_PATIENCE_MS = 120_000;
@@ -48,6 +49,11 @@ export type ChangeView = InferReadonly<typeof changeView>;
 /** The response of `/api/v1/changes`, oldest change first. */
 export const changesView = z.object({ schema: z.literal("edso.changes/1"), changes: z.array(changeView) });
 export type ChangesView = InferReadonly<typeof changesView>;
+
+/** Returns true if a gateway's status reports a refused change that nobody has dismissed. */
+export function hasRefusedChange({ notices = [] }: Pick<StatusView, "notices">): boolean {
+  return notices.some(({ code }) => code === "CHANGE_REFUSED");
+}
 
 const submitRequest = z.object({
   transactions: z

@@ -1,8 +1,10 @@
 /** Serves the invited visitors of a running agent, and follows its own admission. */
 import { readFile } from "node:fs/promises";
 import type { Config } from "../config/settings/schema.ts";
+import type { SignedTransaction } from "../core/ledger/state/transaction.ts";
 import { enrolledMember } from "../core/membership/enrolment.ts";
 import type { AdmissionWatch } from "../founding/invitations/admissionWatch.ts";
+import { readInvitations } from "../founding/invitations/invitationFiles.ts";
 import { type InvitationModules, InvitationService } from "../founding/invitations/invitationService.ts";
 import { readOwnAdmission } from "../founding/invitations/ownAdmissionFiles.ts";
 import type { AgentModules } from "../services/agentModules.ts";
@@ -23,6 +25,11 @@ export async function withAdmission<Modules extends Shared>(
   if (isFounder || (await readOwnAdmission(dataDirectory))?.state === "active") return modules;
   const { openAdmissionWatch } = await import("./invitations.ts");
   return { ...modules, admission: await openAdmissionWatch(dataDirectory, { ...modules, self }) };
+}
+
+/** Returns the signed admissions that the stored invitations contain. */
+export async function storedAdmissions({ dataDirectory }: Config): Promise<readonly SignedTransaction[]> {
+  return (await readInvitations(dataDirectory)).flatMap(({ admission }) => admission?.signed ?? []);
 }
 
 /** Starts serving visitors and following this gateway's admission. Returns the function that lists joining homes. */

@@ -8,6 +8,7 @@ import { agentClient } from "../adapters/http/client.ts";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { lanAddresses } from "../adapters/mdns/mdnsSocket.ts";
 import { passedDescriptor } from "../adapters/systemd/notifyProtocol.ts";
+import { hasRefusedChange } from "../api/changes.ts";
 import type { MeterDependencies, PageRun, RunningPage } from "../cli/dependencies.ts";
 import { hasWatchedParent } from "../cli/terminal/parentWatch.ts";
 import { loadClockTrust, loadPage, loadReach } from "../config/settings/partialLoad.ts";
@@ -197,6 +198,7 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
         () => undefined,
       ),
     admission: status.admission,
+    hasRefusedChange: hasRefusedChange(status),
     height: status.ledger.height,
     isClockSet: status.clock !== "unsynchronised",
     hasPrices: await agentClient(socketPath)

@@ -17,6 +17,7 @@ import { systemd } from "../adapters/systemd/systemd.ts";
 import { updateReport } from "../adapters/systemd/updateReport.ts";
 import { createTransport } from "../adapters/transport/libp2pTransport.ts";
 import { GatewayVisitorAccess } from "../adapters/transport/visits/gatewayVisitorAccess.ts";
+import { adoptWaiting } from "../app/admin/adoptWaiting.ts";
 import type { RenouncedEpoch, RunningAgent } from "../cli/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { readOwnStreet } from "../config/stored/directoryFiles.ts";
@@ -40,7 +41,7 @@ import { reportStart, type StartReportModules } from "../services/startReport.ts
 import { type RunStart, superviseRuns } from "../services/supervisor.ts";
 import { renounce } from "../services/voting/renounce.ts";
 import { ledgerDirectory, openDisk, refuseNewerDisk } from "./disk.ts";
-import { startInvitationService, withAdmission } from "./invitationService.ts";
+import { startInvitationService, storedAdmissions, withAdmission } from "./invitationService.ts";
 import { actuatorsOf, meteredMeter, type OpenedLine, openLines, switchesOf } from "./lines.ts";
 import { openMetrics, startMonitoring } from "./monitoring.ts";
 import { directoryForGridAdmin, ownStreet } from "./ownStreet.ts";
@@ -51,7 +52,6 @@ import { releaseDevices } from "./releaseDevices.ts";
 import { pointMetersOf } from "./site.ts";
 import { controllersOf } from "./surplusControllers.ts";
 import { startTotals } from "./totals.ts";
-import { adoptWaiting } from "./waitingTransactions.ts";
 
 type ReportedStart = RunStart & { readonly progress: StartProgress };
 
@@ -141,7 +141,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...shared,
   });
   closers.push(agent.stop, startTotals(config.dataDirectory, agent, { ...shared, ...disk }));
-  await adoptWaiting(config.dataDirectory, agent, logger);
+  await adoptWaiting(config.dataDirectory, agent, await storedAdmissions(config), logger);
   const joining = await startInvitationService(config, agent, { ...shared, visitorAccess }, closers);
   const expose = await startMonitoring(config, { agent, metrics, clock, logger, self }, closers);
   await serveApi(config, lines, { view: agent.view, expose, joining, clock, logger }, closers);

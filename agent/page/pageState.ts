@@ -83,6 +83,7 @@ export type AgentState = {
   /** The number of blocks in the ledger. */
   readonly height: number;
   readonly isClockSet: boolean;
+  readonly hasRefusedChange?: boolean;
   readonly hasPrices?: boolean | undefined;
   readonly meters: readonly {
     readonly role: string;

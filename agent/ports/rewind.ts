@@ -24,6 +24,8 @@ export type RewindPlan = {
   readonly unreadable: number;
   /** The names of the gateways without a vote. Each may still hold the blocks that are rolled back. */
   readonly witnesses: readonly string[];
+  /** Describes one of the transactions, with the names that the ledger has now. */
+  readonly describe: (signed: SignedTransaction) => string;
 };
 
 /** A planned rewind. No agent can start on the ledger until the rewind is applied or closed. */

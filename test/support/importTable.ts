@@ -162,7 +162,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "app-imports",
     from: /^agent\/app\//,
-    may: [/^agent\/(codes|core|files|config|app|services\/changes)\//, /^node:(path|timers\/promises)$/],
+    may: [/^agent\/(codes|core|files|config|app|services)\//, /^node:(path|timers\/promises)$/],
     mayTypes: [/^agent\/(ports|api)\//],
   },
   {

@@ -16,7 +16,7 @@ import {
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
-import { datedText } from "../../services/changes/datedText.ts";
+import { datedText } from "../../services/ledger/datedText.ts";
 import { refusalCodeOf } from "./changeError.ts";
 
 const MAX_IN_NOTICE = 20;

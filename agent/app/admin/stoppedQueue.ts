@@ -15,33 +15,39 @@ import type { Change } from "../../ports/changeStore.ts";
 import type { RewindPlan } from "../../ports/rewind.ts";
 import { queueAfter, storedWaiting } from "./readQueue.ts";
 
-/** Returns the sequence number for a list of metering points. A list that is still waiting gives up its number. */
-export async function sequenceForPoints(
+/** Where a list of metering points goes in the queue. A list that is still waiting gives up its number. */
+export type PlaceForPoints = {
+  readonly sequence: number;
+  /** The metering points that the waiting list names. */
+  readonly waiting: readonly string[];
+  /** True if later changes wait for this number. */
+  readonly isAwaited: boolean;
+};
+
+/** Returns the place of a new list of metering points. `context` is that of the block after `state`. */
+export async function placeForPoints(
   dataDirectory: string,
   context: LedgerContext,
   state: LedgerState,
-): Promise<number> {
+): Promise<PlaceForPoints> {
+  const imported = await readStoredMeteringPoints(dataDirectory);
   // The agent refuses the changes of an ended epoch at its next start.
-  const stored = (await storedWaiting(dataDirectory))
+  const stored = [...(imported ? [imported] : []), ...(await storedWaiting(dataDirectory))]
     .filter((signed) => isByGridAdmin(context, state, signed))
-    .map(({ transaction }) => transaction);
-  const { waiting, nextSequence } = queueAfter(state, stored);
-  return waiting.find(isListOfPoints)?.sequence ?? nextSequence;
-}
-
-/** Names the metering points that the previous import lists or retires, if a new one would take its number. */
-export async function pointsWaitingAt(
-  dataDirectory: string,
-  { genesis, roster }: LedgerContext,
-  sequence: number,
-): Promise<readonly string[]> {
-  const previous = (await readStoredMeteringPoints(dataDirectory))?.transaction;
-  const content = previous?.sequence === sequence ? previous.content : null;
-  if (content?.kind !== "roster" || content.change.kind !== "points") return [];
-  const { listed, retired } = content.change;
-  return [...listed, ...retired.flatMap((id) => roster.byId.get(id) ?? [])].map(({ name }) =>
-    resolveAliases(genesis, name),
+    .map(({ transaction }) => [transaction.sequence, transaction] as const);
+  const queue = queueAfter(
+    state,
+    [...new Map(stored).values()].sort((one, other) => one.sequence - other.sequence),
   );
+  const { sequence = queue.nextSequence, content } = queue.waiting.findLast(isListOfPoints) ?? {};
+  const { listed = [], retired = [] } =
+    content?.kind === "roster" && content.change.kind === "points" ? content.change : {};
+  const named = [...listed, ...retired.flatMap((id) => context.roster.byId.get(id) ?? [])];
+  return {
+    sequence,
+    waiting: named.map(({ name }) => resolveAliases(context.genesis, name)),
+    isAwaited: sequence + 1 < queue.nextSequence,
+  };
 }
 
 /** Removes the waiting list of metering points that a new import replaces. */

@@ -159,8 +159,10 @@ function changesText(changes: readonly ChangeView[], { env }: CliDependencies): 
       expectedAt !== null && `expected ${timeText(expectedAt)}`,
       change.isSeen && (change.isSignedAgain ? "repeated" : "dismissed"),
     ];
+    const [first, ...steps] = change.kind === "accounts" ? what.split("; ") : [what];
     return [
-      `${id}  ${state}  ${what}`,
+      `${id}  ${state}  ${first}`,
+      ...steps.map((step) => `${" ".repeat(`${id}  ${state}  `.length)}${step}`),
       `  ${facts.filter(Boolean).join(", ")}`,
       ...(code === null ? [] : [`  why:  ${change.why} (${code})`]),
       ...(code === null || change.isSeen ? [] : [`  next: ${change.next}`]),

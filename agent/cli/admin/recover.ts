@@ -22,6 +22,7 @@ import {
   contextOfNext,
   genesisState,
   type LedgerContext,
+  rosterWithPendingChange,
 } from "../../core/ledger/state/context.ts";
 import { recoveryLine } from "../../core/ledger/state/successions.ts";
 import { type MemberId, shortName } from "../../core/membership/address.ts";
@@ -68,6 +69,7 @@ type RecoveryResult = {
   /** The context of the new epoch. */
   readonly context: LedgerContext;
   readonly file: string;
+  readonly nameOf: ReturnType<typeof memberNames>;
 };
 
 export function recoverCommand(dependencies: CliDependencies): Command {
@@ -90,9 +92,8 @@ export function recoverCommand(dependencies: CliDependencies): Command {
     .action((paths: readonly string[], flags: RecoverFlags) => recover(paths, flags, dependencies));
 }
 
-function recoveryJson({ plan, context, file }: RecoveryResult): string {
+function recoveryJson({ plan, context, file, nameOf }: RecoveryResult): string {
   const { recovery, count } = plan;
-  const nameOf = namesOf(plan, context);
   const body = {
     schema: "edso.recovery/1",
     file,
@@ -109,10 +110,9 @@ function recoveryJson({ plan, context, file }: RecoveryResult): string {
   return `${JSON.stringify(body)}\n`;
 }
 
-function recoveryText({ plan, context, file }: RecoveryResult): string {
+function recoveryText({ plan, context, file, nameOf }: RecoveryResult): string {
   const { recovery, count } = plan;
   const { epoch, head, prepared, isProven } = recovery;
-  const nameOf = namesOf(plan, context);
   const base = baseOf(recovery).height;
   const adopted =
     prepared === null
@@ -175,7 +175,7 @@ async function recover(
   if (validated.kind !== "accept") throw refused(`${validated.code} ${validated.detail ?? ""}`);
   await writeNewFile(flags.out, encoded);
   const context = chainContext(next, dependencies.verify);
-  const result = { plan: { ...plan, recovery }, context, file: flags.out };
+  const result = { plan: { ...plan, recovery }, context, file: flags.out, nameOf: namesOf(chain, recovery) };
   for (const text of unsettledWarnings(chain, recovery.lost)) terminal.error(`edso: warning: ${text}\n`);
   terminal.out(flags.json === true ? recoveryJson(result) : wrapped(recoveryText(result), terminal.columns));
 }
@@ -276,8 +276,13 @@ function refused(why: string): CliError {
   return new CliError("RECOVERY_REFUSED", { why: why.trim() });
 }
 
-function namesOf({ recovery }: RecoveryPlan, { genesis }: LedgerContext) {
-  return memberNames(genesis, recovery.roster);
+/** The new roster no longer has the name of a lost voter that joined after the founding. */
+function namesOf(
+  { context, state }: ReportedChain,
+  { roster }: RecoveryPlan["recovery"],
+): RecoveryResult["nameOf"] {
+  const added = [...state.roster.added, ...rosterWithPendingChange(state).added, ...roster.added];
+  return memberNames(context.genesis, { ...roster, added });
 }
 
 function votersOf({ roster }: LedgerContext): readonly string[] {

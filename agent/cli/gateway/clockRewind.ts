@@ -4,14 +4,12 @@
 
 import { statSync } from "node:fs";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
-import { transactionText } from "../../core/ledger/reports/transactionText.ts";
-import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
-import { currencyOf } from "../../core/market/policy.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { LedgerEnd, RewindPlan } from "../../ports/rewind.ts";
 import type { CliDependencies } from "../dependencies.ts";
 import { CliError, usageError } from "../failures/cliError.ts";
+import { escapeControls } from "../failures/escapeControls.ts";
 import { type GatewayFlags, placesOf } from "../options/gatewayOption.ts";
 import { wrapped } from "../terminal/text.ts";
 
@@ -32,7 +30,7 @@ export async function rewindLedger(
   const context = await readGenesisFile(genesisFile, verify);
   const rewind = await dependencies.openRewind(dataDirectory, context, nowMs);
   try {
-    terminal.out(wrapped(planText(rewind.plan, context), terminal.columns));
+    terminal.out(wrapped(planText(rewind.plan), terminal.columns));
     if (
       flags.yes !== true &&
       !/^y(es)?$/i.test((await terminal.ask("Rewind the ledger? [y/N] ", "shown")).text.trim())
@@ -65,10 +63,9 @@ function refuseOtherUser(dataDirectory: string): void {
     );
 }
 
-function planText(plan: RewindPlan, { roster, genesis }: LedgerContext): string {
+function planText(plan: RewindPlan): string {
   const { from, to, isPruned, repeated, undone, unreadable, witnesses } = plan;
-  const lineOf = ({ transaction: { content } }: SignedTransaction) =>
-    `  ${transactionText(content, (id) => roster.byId.get(id)?.name ?? id, currencyOf(genesis))}`;
+  const lineOf = (signed: SignedTransaction) => `  ${escapeControls(plan.describe(signed))}`;
   const listed = (title: string, all: readonly SignedTransaction[]) =>
     all.length === 0 ? [] : [title, ...all.map(lineOf)];
   const endText = ({ height, endMs }: LedgerEnd) =>

@@ -6,7 +6,7 @@
 import { realpath, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { Command } from "commander";
-import { pointsWaitingAt, sequenceForPoints, withdrawPoints } from "../../app/admin/stoppedQueue.ts";
+import { type PlaceForPoints, placeForPoints, withdrawPoints } from "../../app/admin/stoppedQueue.ts";
 import { signTransaction } from "../../app/admin/submitChanges.ts";
 import { parseConfig } from "../../config/settings/load.ts";
 import {
@@ -62,15 +62,14 @@ type Flags = GatewayFlags &
     readonly yes?: boolean;
   };
 
-type Import = SiteLedger & {
-  readonly flags: Flags;
-  readonly config: Config;
-  readonly admin: Identity;
-  readonly listed: readonly ListedMeter[];
-  readonly retire: readonly string[];
-  /** The metering points of a waiting import, which this one replaces. */
-  readonly waiting: readonly string[];
-};
+type Import = SiteLedger &
+  PlaceForPoints & {
+    readonly flags: Flags;
+    readonly config: Config;
+    readonly admin: Identity;
+    readonly listed: readonly ListedMeter[];
+    readonly retire: readonly string[];
+  };
 
 export function siteImportCommand(dependencies: MeterDependencies): Command {
   return withAdminKey(withGateway(new Command("import")))
@@ -114,9 +113,8 @@ async function importList(
       throw new CliError("ADMIN_KEYS_OTHER", { why: `the keys in ${keys} are not the GridAdmin's` });
     const retire = (flags.retire ?? []).map(labelOf);
     const next = beginBlock(street, head);
-    const sequence = await sequenceForPoints(dataDirectory, next.context, head);
-    const waiting = await pointsWaitingAt(dataDirectory, next.context, sequence);
-    await enrol({ ...next, sequence, waiting, gateway, flags, config, admin, listed, retire }, dependencies);
+    const place = await placeForPoints(dataDirectory, next.context, head);
+    await enrol({ ...next, ...place, gateway, flags, config, admin, listed, retire }, dependencies);
   });
   if (list && !flags.dryRun) await changeBillTexts(dataDirectory, { points: list.writtenNames });
 }
@@ -138,7 +136,8 @@ async function enrol(asked: Import, dependencies: MeterDependencies): Promise<vo
         ledger: ({ name }) => plan.statuses.get(name) ?? "",
       }),
     );
-  const summary = busTimingText(polled, after, context.genesis.intervalMs) + summaryOf(plan, after, asked);
+  refuseLoss(plan, after, asked);
+  const summary = busTimingText(polled, after, context.genesis.intervalMs) + summaryOf(plan, asked);
   terminal.out(
     wrapped([summary, ...kindWarnings(polled).map((line) => `${line}\n`)].join(""), terminal.columns),
   );
@@ -153,7 +152,7 @@ async function enrol(asked: Import, dependencies: MeterDependencies): Promise<vo
   const done =
     plan.transaction === null
       ? "the ledger already has these metering points"
-      : `signed; metering begins within ${Math.ceil((INTERVALS_UNTIL_COUNTED * context.genesis.intervalMs) / 60_000)} min after you start the agent`;
+      : `signed; ${polled.length > 0 ? "metering begins" : "it takes effect"} within ${Math.ceil((INTERVALS_UNTIL_COUNTED * context.genesis.intervalMs) / 60_000)} min after you start the agent`;
   terminal.out(
     `${done}\nnext: edso start ${flags.data === undefined ? `--config ${path}` : `--data ${flags.data}`}\n`,
   );
@@ -177,7 +176,8 @@ async function identifyMeters(
   { flags, listed, config }: Import,
   dependencies: MeterDependencies,
 ): Promise<readonly PolledMeter<ListedMeter>[]> {
-  if (flags.compare) dependencies.terminal.error(`reading ${listed.length} meters, about one second each\n`);
+  if (flags.compare && listed.length > 0)
+    dependencies.terminal.error(`reading ${listed.length} meters, about one second each\n`);
   const answers = flags.compare
     ? await pollMeters(listed, config, dependencies)
     : listed.map((one) => ({ ...one, readOut: null, fault: null }));
@@ -196,13 +196,17 @@ function kindText({ kind, fuel, meter: { role, invert } }: ListedMeter): string 
   return [kind, role !== "consumption" && role, fuel, invert && "inverted"].filter(Boolean).join(", ");
 }
 
-function summaryOf(
-  { statuses, hasMain, unsettled }: MeteringPointsPlan,
+/** Refuses an import that would lose a part of the waiting one, or the changes behind it. */
+function refuseLoss(
+  { statuses, transaction }: MeteringPointsPlan,
   after: Config,
-  { retire, waiting, context, state }: Import,
-): string {
-  const all = [...statuses.values()];
-  const counts = [...new Set(all)].map((status) => `${all.filter((one) => one === status).length} ${status}`);
+  { retire, waiting, isAwaited, context, state }: Import,
+): void {
+  if (transaction === null && isAwaited)
+    throw new CliError("SITE_REFUSED", {
+      why: "this list cancels the previous import, and later changes are waiting behind that",
+      fix: "let the agent run for two blocks, and then import this list",
+    });
   const known = new Set([
     ...statuses.keys(),
     ...meteringPointsOf(rosterOf(context.genesis, rosterWithPendingChange(state))).map(({ name }) => name),
@@ -218,8 +222,17 @@ function summaryOf(
       why: `the previous import is not in a block yet, and this list leaves out ${left.join(", ")}`,
       fix: "add them to the list or --retire them, or first let the agent run for two blocks",
     });
+}
+
+function summaryOf(
+  { statuses, hasMain, unsettled }: MeteringPointsPlan,
+  { retire, waiting, context }: Import,
+): string {
+  const all = [...statuses.values()];
+  const counts = [...new Set(all)].map((status) => `${all.filter((one) => one === status).length} ${status}`);
   const lines = [
     `metering points: ${[...counts, ...retire.map((name) => `${name} retired`)].join(", ")}`,
+    waiting.length > 0 && "note: this replaces the previous import, which is not in a block yet",
     !hasMain &&
       "warning: no metering point has the kind main, so the sub-meters are not reconciled with a main meter",
     all.includes("different meter") &&

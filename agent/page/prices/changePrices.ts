@@ -22,7 +22,7 @@ import { type PriceModules, readStreetPrices, type StreetPrices } from "./street
  * @param browserZone the time zone in which a street that has none is shown
  */
 export async function pricesState(modules: PriceModules, browserZone: string): Promise<PricesState> {
-  const { street, waiting, now, obstacle } = await readStreetPrices(modules);
+  const { street, waiting, now, obstacle, hasRefusedChange } = await readStreetPrices(modules);
   const zone = newestTariff(street.deployed)?.timeZone ?? browserZone;
   const time = new LocalTime(isTimeZone(zone) ? zone : "UTC");
   const { intervalMs } = street;
@@ -44,6 +44,7 @@ export async function pricesState(modules: PriceModules, browserZone: string): P
     mode: street.mode,
     isSite: street.isSite,
     obstacle,
+    hasRefusedChange,
     current: summaryAt(now),
     scheduled,
     replaced: summaryAt(street.earliest) ?? scheduled[0] ?? null,

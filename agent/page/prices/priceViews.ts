@@ -53,6 +53,7 @@ export type PricesState = {
   readonly mode: GridMode;
   readonly isSite: boolean;
   readonly obstacle: PriceObstacle | null;
+  readonly hasRefusedChange: boolean;
   /** The prices that apply now, or null if there are none. */
   readonly current: PriceSummary | null;
   /** The prices that start later, in order. `isWaiting` is true until they are in a block. */

@@ -1,4 +1,6 @@
 /** Reads from the agent what a change of prices depends on. */
+
+import { hasRefusedChange } from "../../api/changes.ts";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { freeSequenceOf } from "../../app/admin/submitChanges.ts";
@@ -46,6 +48,7 @@ export type StreetPrices = {
   /** The GridAdmin's first sequence number that is neither used nor waiting. */
   readonly sequence: number;
   readonly obstacle: PriceObstacle | null;
+  readonly hasRefusedChange: boolean;
 };
 
 /** A transaction that is submitted this shortly before an interval ends may miss that interval's block. */
@@ -76,6 +79,7 @@ export async function readStreetPrices(modules: PriceModules): Promise<StreetPri
     ),
     sequence: freeSequenceOf(info),
     obstacle: obstacleOf(info, transactions),
+    hasRefusedChange: hasRefusedChange(status),
   };
 }
 

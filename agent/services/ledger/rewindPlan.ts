@@ -30,6 +30,7 @@ import { type Height, height, type IntervalIndex, type UnixMs } from "../../core
 import type { ArchiveStore } from "../../ports/archiveStore.ts";
 import type { LedgerEnd, RewindPlan } from "../../ports/rewind.ts";
 import { ServiceError } from "../base/serviceError.ts";
+import { datedText } from "./datedText.ts";
 import { checkChain } from "./ledgerCheck.ts";
 import { type ChainModules, damagedBy, recompute, stateAtOrBelow, storedBlock } from "./ledgerOpening.ts";
 import { storedHeader } from "./pruning.ts";
@@ -74,6 +75,8 @@ export async function planRewind(
     to: endOf(context, state),
     isPruned,
     ...(await transactionsAbove(modules, state, head)),
+    describe: ({ transaction }: SignedTransaction) =>
+      datedText(context.genesis, head, transaction.content, (id) => roster.byId.get(id)?.name ?? id),
     witnesses: gatewaysOf(roster).flatMap(({ name, isVoter }) => (isVoter ? [] : name)),
   };
   return { plan, head: certified };

@@ -150,7 +150,9 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
   };
 }
 
-function standstillOf(facts: FaultFacts): "EPOCH_RENOUNCED" | "LEDGER_STANDS" | null {
+function standstillOf(facts: FaultFacts): "EPOCH_RENOUNCED" | "LEDGER_STANDS" | "PEERS_TOO_FEW" | null {
   if (facts.votingRight.blockers().some(({ code }) => code === "EPOCH_RENOUNCED")) return "EPOCH_RENOUNCED";
-  return streetStatus(facts).settlement.state === "no-quorum" ? "LEDGER_STANDS" : null;
+  const { settlement, voters } = streetStatus(facts);
+  if (settlement.state === "no-quorum") return "LEDGER_STANDS";
+  return voters.connected < voters.quorum ? "PEERS_TOO_FEW" : null;
 }

@@ -19,9 +19,9 @@ import type { Change, ChangeStore } from "../../ports/changeStore.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ChangeQueue } from "../changes/changeQueue.ts";
 import { canSignAgain, isDoubled, isUnseenRefusal, stateOf } from "../changes/changeRules.ts";
-import { datedText } from "../changes/datedText.ts";
 import type { Forecast } from "../changes/forecast.ts";
 import type { LedgerHead } from "../changes/outcomes.ts";
+import { datedText } from "../ledger/datedText.ts";
 import type { Releases } from "../ledger/releases.ts";
 import { namesOf } from "./governanceView.ts";
 
@@ -177,7 +177,7 @@ function endOf(change: Change): Reason {
   return change.isSignedAgain
     ? {
         ...reason,
-        next: "another transaction appears to repeat this or a part of it, so enter only what is still missing",
+        next: "another transaction appears to repeat or replace this or a part of it, so enter only what is still missing",
       }
     : reason;
 }

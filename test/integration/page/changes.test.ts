@@ -52,7 +52,9 @@ test("the owner sees every change, an installer no payment, and nobody else anyt
     assert.equal(await listOf(world), [prices]);
     assert.is((await ask(`${CHANGES}/dismiss`, { ids: [payment?.id] })).body.code, "CHANGE_NOT_REFUSED");
     assert.is((await ask(`${CHANGES}/dismiss`, { ids: [] })).body.code, "PAGE_BAD_REQUEST");
+    assert.is((await ask("/page/v1/prices")).body.hasRefusedChange, true);
     await ask(`${CHANGES}/dismiss`, { ids });
+    assert.is((await ask("/page/v1/prices")).body.hasRefusedChange, false);
     assert.equal(await listOf(world), [{ ...prices, isSeen: true }]);
   }));
 

@@ -1,7 +1,7 @@
 /** Every change that a gateway has accepted is applied once, or is reported as refused. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { adoptWaiting } from "../../../agent/composition/waitingTransactions.ts";
+import { adoptWaiting } from "../../../agent/app/admin/adoptWaiting.ts";
 import {
   readPendingTransactions,
   storePendingTransaction,
@@ -208,16 +208,18 @@ test("a change behind a missing number raises a notice until that number is used
 });
 
 test("a waiting change states no time while the street makes no blocks", async () => {
-  const { street, agent, submit, issues, outcomes } = await running();
+  const { street, agent, submit, issues, outcomes } = await running({ intervalMs: 60_000 });
   for (const name of ["dep2", "dep3"]) street.cutPower(name);
   accepted(await submit("dep1", 1, issues(1)));
-  await street.pass(60, {});
+  await street.clock.advance(30_000);
+  assert.equal(outcomes("dep1"), ["PEERS_TOO_FEW"]);
+  await street.pass(10, {});
   assert.equal(
     [outcomes("dep1"), agent("dep1").changes.list().changes[0]?.expectedAt],
     [["LEDGER_STANDS"], null],
   );
   await street.restart("dep2");
-  await street.pass(30, {});
+  await street.pass(5, {});
   assert.equal(outcomes("dep1"), ["applied"]);
 });
 
@@ -333,7 +335,7 @@ test("a waiting file of release 0.2.0 outlasts a full disk, and is not offered o
     const [{ keep }, filesLeft] = [stores.dep1!, [] as number[]];
     for (const write of [() => Promise.reject(new Error("the disk is full")), keep]) {
       stores.dep1!.keep = write;
-      await adoptWaiting(data, first, eventLog());
+      await adoptWaiting(data, first, [], eventLog());
       filesLeft.push((await readPendingTransactions(data)).length);
     }
     const [change] = agent("dep1").changes.list().changes;

@@ -143,14 +143,14 @@ function pending({ waiting, lost, damage }: AccountsState): Child {
   const toList = h("a", { href: "#/changes" }, t.changes);
   return [
     damage.map(refusalNotice),
-    state.status?.health?.faults.some(({ code }) => code === "CHANGE_REFUSED") === true &&
-      h("p", { class: "notice bad" }, h("b", {}, t.refusedChange), " ", toList),
-    lost.length > 0 &&
+    (lost.length > 0 ||
+      state.status?.health?.faults.some(({ code }) => code === "CHANGE_REFUSED") === true) &&
       h(
         "div",
         { class: "notice bad" },
-        h("b", {}, t.lost),
+        h("b", {}, lost.length > 0 ? t.lost : t.refusedChange),
         lost.map((text) => h("p", { lang: "en" }, text)),
+        h("p", {}, toList),
       ),
     waiting > 0 && h("p", { class: "notice" }, t.waiting, " ", toList),
   ];

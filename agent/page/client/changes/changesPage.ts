@@ -90,11 +90,12 @@ function card(group: Group, street: Street): Child {
 }
 
 /** Renders the reason and the next step. A rare code has only the agent's English text. */
-function reason({ state, code, why, next, canSignAgain, isSignedAgain }: ListedChange): Child {
+function reason({ state, code, why, next, canSignAgain, isSignedAgain, isSeen }: ListedChange): Child {
   if (code === null) return null;
   const known = texts.reasons[code];
   const needsStep = known !== undefined && state === "refused" && code !== "CHANGE_OUTCOME_UNKNOWN";
-  const step = isSignedAgain ? texts.next.none : needsStep && texts.next[canSignAgain ? "sign" : "repeat"];
+  const repeated = texts.next[isSeen ? "done" : "none"];
+  const step = isSignedAgain ? repeated : needsStep && texts.next[canSignAgain ? "sign" : "repeat"];
   return [
     known === undefined ? h("p", { lang: "en" }, `${code}: ${why}; ${next}.`) : h("p", {}, known),
     step && h("p", {}, h("b", {}, step)),

@@ -32,7 +32,7 @@ function screen(): Child {
   if (review !== null) return state.isSigned ? signedScreen(prices, review) : reviewScreen(prices, review);
   if (prices.obstacle === null) return editScreen(prices);
   const obstacle = notice(t.change.impossible, h("p", {}, t.change.obstacles[prices.obstacle]));
-  return [title(t.change.title), obstacle, knownPrices(prices), listLink()];
+  return [title(t.change.title), obstacle, pricesAndChanges(prices)];
 }
 
 function editScreen(prices: PricesState): Child {
@@ -52,7 +52,7 @@ function editScreen(prices: PricesState): Child {
   return form(
     () => void preview(requestOf(input)).then(() => focusFault(state.fault)),
     title(t.change.title),
-    h("div", {}, knownPrices(prices), listLink()),
+    h("div", {}, pricesAndChanges(prices)),
     h(
       "section",
       {},
@@ -129,4 +129,10 @@ function signedScreen(street: PricesState, { prices, hash }: Review): Child {
 
 function listLink(): Child {
   return h("a", { class: "button link", href: "#/changes" }, t.change.list);
+}
+
+function pricesAndChanges(prices: PricesState): Child {
+  return prices.hasRefusedChange
+    ? [notice(t.change.refused, h("p", {}, listLink())), knownPrices(prices)]
+    : [knownPrices(prices), listLink()];
 }

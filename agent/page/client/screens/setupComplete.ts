@@ -59,6 +59,7 @@ function notices(ui: Ui, agent: AgentState | null, isAlone: boolean): Child {
   return h(
     "div",
     {},
+    agent?.hasRefusedChange === true && notice(t.change.refused, link("#/changes", t.change.list)),
     isAlone && joining.length === 0 && notice(t.settled.alone, h("p", {}, t.settled.aloneText)),
     agent !== null &&
       agent.others > 0 &&

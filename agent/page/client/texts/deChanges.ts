@@ -52,7 +52,8 @@ export const deChanges: typeof enChanges = {
       ? `Die Änderung steht in Block ${first}.`
       : `Die Änderungen stehen in den Blöcken ${first} bis ${last}.`,
   reasons: {
-    PUT_TO_VOTE: "Aus der Änderung wurde ein Antrag. Sie gilt nur, wenn die Haushalte zustimmen.",
+    PUT_TO_VOTE:
+      "Aus der Änderung wurde ein Antrag. Die Übersicht zeigt unter Abstimmungen, ob die Haushalte zugestimmt haben.",
     POLICY_PAST: "Die Preise kamen nicht rechtzeitig vor ihrem Beginn in einen Block.",
     POLICY_VERSION:
       "Diese Preise wurden geplant, bevor eine andere Preisänderung übernommen oder abgelehnt wurde.",
@@ -70,6 +71,7 @@ export const deChanges: typeof enChanges = {
     CHANGE_OUTCOME_UNKNOWN:
       "Dieses Gateway hat Blöcke übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
     LEDGER_STANDS: "Die Gemeinschaft erzeugt zurzeit keine Blöcke, weil zu wenige Gateways abstimmen.",
+    PEERS_TOO_FEW: "Für einen Block sind zu wenige Gateways online.",
     EPOCH_RENOUNCED: "Dieses Gateway wartet auf die Wiederherstellung der Gemeinschaft.",
     CHANGE_STUCK:
       "Zuerst ist eine frühere Änderung an der Reihe, die diesem Gateway fehlt. Reichen Sie diese ein oder signieren Sie eine andere einzelne Änderung.",
@@ -77,7 +79,8 @@ export const deChanges: typeof enChanges = {
   next: {
     sign: "Wenn Sie die Änderung noch wünschen, signieren Sie sie erneut.",
     repeat: "Wenn Sie die Änderung noch wünschen, geben Sie sie an derselben Stelle erneut ein.",
-    none: "Eine andere Änderung wiederholt diese offenbar ganz oder teilweise. Geben Sie nur ein, was noch fehlt.",
+    done: "Eine spätere Änderung ist an ihre Stelle getreten.",
+    none: "Eine andere Änderung wiederholt oder ersetzt diese offenbar ganz oder teilweise. Geben Sie nur ein, was noch fehlt.",
   },
   review: (count) => (count === 1 ? "Erneut signieren" : "Alle erneut signieren"),
   dismiss: (count) => (count === 1 ? "Verwerfen" : "Alle verwerfen"),

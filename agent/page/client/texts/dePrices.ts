@@ -120,6 +120,7 @@ export const dePrices: typeof enPrices = {
   },
   change: {
     title: "Preise ändern",
+    refused: "Eine signierte Änderung wurde abgelehnt",
     list: "Liste der Änderungen",
     leave: "← Zur Startseite",
     unavailable: "Die Preise können nicht geladen werden",
@@ -141,7 +142,7 @@ export const dePrices: typeof enPrices = {
     },
     current: "Aktuelle Preise",
     scheduled: (start) => `Ab ${start}`,
-    unconfirmed: "Diese Preise sind signiert und warten auf den nächsten Block.",
+    unconfirmed: "Diese Preise sind signiert und warten auf ihren Block.",
     fresh: "Neue Preise",
     noCurrency:
       "Diese Gemeinschaft hat noch keine Währung. Wählen Sie eine und prüfen Sie, ob die Preise in dieser Währung stimmen.",
@@ -158,7 +159,8 @@ export const dePrices: typeof enPrices = {
     keyMissing: "Wählen Sie die Datei mit dem Admin-Schlüssel und geben Sie die Passphrase ein.",
     sign: "Signieren und senden",
     signed: "Die neuen Preise sind signiert",
-    waiting: "Die Gemeinschaft bestätigt sie mit dem nächsten Block. Sie können diese Seite schließen.",
+    waiting:
+      "Die Gemeinschaft bestätigt sie vor ihrem Beginn in einem Block. Sie können diese Seite schließen.",
     confirmed: "Die Gemeinschaft hat sie bestätigt.",
     failed: "Diese Preise werden nicht gelten",
     failedText:

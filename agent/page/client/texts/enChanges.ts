@@ -50,7 +50,8 @@ export const enChanges = {
   applied: (first: number, last: number) =>
     `The ledger has this in ${first === last ? `block ${first}` : `blocks ${first} to ${last}`}.`,
   reasons: {
-    PUT_TO_VOTE: "The change became a proposal. It takes effect only if the homes approve it.",
+    PUT_TO_VOTE:
+      "The change became a proposal. The dashboard shows under Votes whether the homes have approved it.",
     POLICY_PAST: "The prices did not reach a block in time for their start.",
     POLICY_VERSION: "These prices were planned before another change of prices was applied or refused.",
     CHANGE_DISPLACED: "Another change took its place, usually one that was signed on another gateway.",
@@ -65,6 +66,7 @@ export const enChanges = {
     CHANGE_OUTCOME_UNKNOWN:
       "This gateway skipped blocks that may contain this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
     LEDGER_STANDS: "The street makes no blocks at present, because too few gateways are voting.",
+    PEERS_TOO_FEW: "Too few gateways are online to make a block.",
     EPOCH_RENOUNCED: "This gateway is waiting for the recovery of the street.",
     CHANGE_STUCK:
       "An earlier change must come first, and this gateway does not have it. Submit that change, or sign any other single change.",
@@ -72,7 +74,8 @@ export const enChanges = {
   next: {
     sign: "If you still want this, sign it again.",
     repeat: "If you still want this, enter it again where you first entered it.",
-    none: "Another change appears to repeat this or a part of it. Enter only what is still missing.",
+    done: "A later change has taken its place.",
+    none: "Another change appears to repeat or replace this or a part of it. Enter only what is still missing.",
   },
   review: (count: number): string => (count === 1 ? "Sign again" : "Sign all again"),
   dismiss: (count: number): string => (count === 1 ? "Dismiss" : "Dismiss all"),

@@ -113,6 +113,7 @@ export const enPrices = {
   },
   change: {
     title: "Change prices",
+    refused: "A signed change was refused",
     list: "List of changes",
     leave: "← Back to the start page",
     unavailable: "The prices cannot be loaded",
@@ -133,7 +134,7 @@ export const enPrices = {
     },
     current: "Current prices",
     scheduled: (start: string) => `From ${start}`,
-    unconfirmed: "These prices are signed, and are waiting for the next block.",
+    unconfirmed: "These prices are signed, and are waiting for their block.",
     fresh: "New prices",
     noCurrency: "This street has no currency yet. Select one, and check that the prices are correct in it.",
     more: "Start date and more settings",
@@ -148,7 +149,7 @@ export const enPrices = {
     keyMissing: "Select the admin key file and enter its passphrase.",
     sign: "Sign and submit",
     signed: "The new prices are signed",
-    waiting: "The street confirms them in its next block. You can close this page.",
+    waiting: "The street confirms them in a block before they start. You can close this page.",
     confirmed: "The street has confirmed them.",
     failed: "These prices will not apply",
     failedText:

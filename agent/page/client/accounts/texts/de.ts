@@ -28,8 +28,8 @@ export const de: Texts = {
   line: (number) => `Zeile ${number}`,
   downloaded: (name) => `Der Download von ${name} hat begonnen.`,
   waiting:
-    "Ihre letzten Änderungen sind signiert und hier bereits enthalten. Mit dem nächsten Block werden sie endgültig.",
-  lost: "Diese signierten Änderungen blieben ohne Wirkung. Geben Sie sie erneut ein.",
+    "Ihre letzten Änderungen sind signiert und hier bereits enthalten. Sie werden endgültig, sobald ein Block sie enthält.",
+  lost: "Diese signierten Änderungen blieben ohne Wirkung.",
   refusedChange: "Eine signierte Änderung wurde abgelehnt.",
   changes: "Liste der Änderungen",
   stages: {

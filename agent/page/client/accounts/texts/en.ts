@@ -29,8 +29,8 @@ export const en = {
   line: (number: number) => `Line ${number}`,
   downloaded: (name: string) => `The download of ${name} has started.`,
   waiting:
-    "Your latest changes are signed and are already shown here. They become final with the next block.",
-  lost: "These signed changes had no effect. Enter them again.",
+    "Your latest changes are signed and are already shown here. They become final when a block contains them.",
+  lost: "These signed changes had no effect.",
   refusedChange: "A signed change was refused.",
   changes: "List of changes",
   stages: {

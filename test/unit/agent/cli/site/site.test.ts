@@ -1,6 +1,6 @@
 /** `edso site init | import | check` on made-up meters: unit n has the serial number 2104000n. */
 
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { nodeVerifier } from "../../../../../agent/adapters/signer/nodeVerifier.ts";
@@ -86,6 +86,21 @@ test(
       /leaves out main, tuer-1, tuer-2.*SITE_REFUSED/s,
     );
     assert.match((await run("init --name elm --line a=/dev/ttyUSB0")).error, "CLI_FILE_EXISTS");
+  }),
+);
+
+test(
+  "does not cancel a waiting import while a later change needs its number",
+  inSite(async ({ data, enrol, run }) => {
+    await enrol(LIST);
+    const cancel = "import --retire main --retire tuer-1 --retire tuer-2 --dry-run";
+    assert.match((await run(cancel)).out, "replaces the previous import");
+    await mkdir(`${data}/accounts/waiting`, { recursive: true });
+    const offline = `--genesis ${data}/genesis.cbor --admin-keys ${data}/grid-admin --out ${data}/accounts/waiting/2.tx`;
+    await edso(
+      `admin payment --account supplier --paid-out 5 --reason invoice --sequence 2 ${offline}`.split(" "),
+    );
+    assert.match((await run(cancel)).error, /later\s+changes.*SITE_REFUSED/s);
   }),
 );
 
