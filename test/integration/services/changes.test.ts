@@ -15,7 +15,7 @@ import { eventLog } from "../../support/eventLog.ts";
 import { byAdmin, successionOf } from "../../support/governedChain.ts";
 import { memoryChanges } from "../../support/memoryChanges.ts";
 import { enrolmentOf, MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
-import { renounceGateway } from "../../support/recovery.ts";
+import { adminRecover, renounceGateway, reportsOf } from "../../support/recovery.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const test = suite("the queue of changes");
@@ -340,6 +340,26 @@ test("a waiting file of release 0.2.0 outlasts a full disk, and is not offered o
     }
     const [change] = agent("dep1").changes.list().changes;
     assert.equal([filesLeft, change?.code, change?.canSignAgain], [[1, 0], "CHANGE_DISPLACED", false]);
+  }));
+
+test("a recovery names a lost voter that joined after the founding", () =>
+  withTemporaryDirectory(async (directory) => {
+    const { street, submit } = await running({ gateways: 4, newcomers: ["dep4"] });
+    accepted(
+      await submit("dep1", 1, [
+        { kind: "roster", change: { kind: "admit", enrolment: enrolmentOf("dep4"), isVoter: true } },
+      ]),
+    );
+    await street.pass(4, {});
+    const names = ["dep1", "dep2", "dep3"];
+    for (const name of names) street.cutPower(name);
+    const [reports, blocks] = [await reportsOf(street, names), street.gateway("dep1").storeDisk];
+    const run = await adminRecover(street, directory, {
+      reports,
+      blocks,
+      rest: ["--lost", "dep4", "--json"],
+    });
+    assert.equal(run.json().lost, ["dep4"]);
   }));
 
 test.run();
