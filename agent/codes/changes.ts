@@ -8,7 +8,7 @@ export const CHANGES = {
   CHANGES_DAMAGED: { what: "the stored list of changes was damaged, so changes that were waiting may be lost", next: "look for your latest changes with `edso ledger export`, make the missing ones again, and then delete changes.cbor.damaged from the data directory" },
   CHANGES_TOO_MANY: { exit: 75, what: "this gateway cannot hold more changes that are waiting or refused", next: "list them with `edso changes`; dismiss the refused ones, wait for the next blocks, or submit fewer at once" },
   CHANGE_DISPLACED: { what: "another transaction took its sequence number, usually one that was signed on another gateway", next: REPEAT },
-  CHANGE_DOUBLED: { what: "another gateway made the same booking at the same time, so it may be in the ledger twice", next: "find it in the list of changes or with `edso changes`; if it was meant once, correct it on one gateway, with `edso admin payment` on a street or `edso site book` on a site, and then dismiss it" },
+  CHANGE_DOUBLED: { what: "another gateway booked the same amount for the same account at the same time, so it may be in the ledger twice", next: "find it in the list of changes or with `edso changes`; if it was meant once, correct it on one gateway, with `edso admin payment` on a street or `edso site book` on a site, and then dismiss it" },
   CHANGE_EPOCH_ENDED: { what: "the street was recovered, and its new epoch does not contain the change", next: REPEAT },
   CHANGE_KEY_REPLACED: { what: "the key that signed it is no longer valid", next: REPEAT },
   CHANGE_NOT_REFUSED: { exit: 65, what: "this gateway has no refused change with that id", next: "list the changes with `edso changes`" },

@@ -12,7 +12,7 @@ import { removeDurably } from "../../files/durableFile.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { StartedAgent } from "../../services/startAgent.ts";
 
-/** @param admissions those that the stored invitations contain */
+/** Adopts the waiting files, and the `admissions` that the stored invitations contain. */
 export async function adoptWaiting(
   dataDirectory: string,
   { changes, ledger }: Pick<StartedAgent, "changes" | "ledger">,

@@ -92,6 +92,7 @@ function summaryText({ out, full }: Flags, config: Config, parts: readonly strin
     full
       ? "It does not include the raw meter frames, the load profile or the passwords of the web UI."
       : "It does not include the ledger, statements or bills. On a site, use --full, because no other gateway has them.",
+    "No backup includes unused invitations, so create those again after a restore.",
     ...(lacking.length === 0
       ? []
       : [`Copy these files separately, because no backup contains them: ${lacking.join(", ")}`]),

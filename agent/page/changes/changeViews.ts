@@ -30,6 +30,8 @@ export type ChangeLine = {
 export type ChangeContent = {
   readonly kind: TransactionContent["kind"];
   readonly what: string;
+  /** The reason of a payment, which usually has its date. */
+  readonly reason?: string;
   readonly lines?: readonly ChangeLine[];
   readonly prices?: PriceSummary;
 };
@@ -63,7 +65,9 @@ export function contentOf(content: TransactionContent, what: string, street: Nam
   }
   const lines =
     kind === "accounts" ? content.steps.map((step) => stepLine(step, street)) : [lineOf(content, street)];
-  return lines.every((line) => line !== null) ? { kind, what, lines } : { kind, what };
+  return lines.every((line) => line !== null)
+    ? { kind, what, lines, ...(kind === "payment" && { reason: content.reason }) }
+    : { kind, what };
 }
 
 function lineOf(content: TransactionContent, { genesis, names }: NamedStreet): ChangeLine | null {

@@ -18,6 +18,9 @@ const MAX_FINISHED = { ofGridAdmin: 256, ofHouseholds: 20 } as const;
 /** A script whose requests keep being refused must not fill the queue. */
 const MAX_REFUSED_OF_HOUSEHOLDS = 100;
 
+/** After these refusals, the same content could apply twice or would be refused again. */
+const FINAL_CODES = ["CHANGE_OUTCOME_UNKNOWN", "WORD_PAST", "PRICES_PAST"];
+
 export function stateOf({ outcome }: Change): ChangeView["state"] {
   if (outcome === null) return "waiting";
   return outcome.code === null || outcome.code === PUT_TO_VOTE ? "applied" : "refused";
@@ -58,13 +61,14 @@ export function canSignAgain(change: Change): boolean {
   const isBound =
     content.kind === "succession" ||
     (content.kind === "accounts" && content.steps.some(({ kind }) => kind === "bill"));
-  const isLost = stateOf(change) === "refused" && change.outcome?.code !== "CHANGE_OUTCOME_UNKNOWN";
+  const isLost = stateOf(change) === "refused" && !FINAL_CODES.includes(change.outcome?.code ?? "");
   return isLost && isOfGridAdmin(change) && !change.isSignedAgain && !isBound;
 }
 
 /**
  * Marks the candidates that `others` repeat, wholly or in part. Signing such a change again could make it twice.
- * Each effect of `others` counts for one candidate, and for an identical one if there is one.
+ * Each effect of `others` counts for one candidate, and for an identical one if there is one. New prices count
+ * for all refused prices, which would undo them.
  */
 export function withRepeats(
   changes: readonly Change[],
@@ -75,7 +79,7 @@ export function withRepeats(
     others.length === 0 ? [] : changes.filter((one) => !one.isSignedAgain && isCandidate(one));
   if (candidates.length === 0) return changes;
   const [unmatched, ids] = [others.flatMap(effectsOf), new Set(others.map(contentId))];
-  const repeated = new Set<Change>();
+  const repeated = new Set(others.some(isPolicy) ? candidates.filter(isRefusedPolicy) : []);
   for (const change of new Set([
     ...candidates.filter(({ signed }) => ids.has(contentId(signed))),
     ...candidates,
@@ -94,10 +98,16 @@ export function withReplaced(
   added: readonly SignedTransaction[],
   replaces: readonly string[] = [],
 ): readonly Change[] {
-  if (replaces.length > 0)
-    return changes.map((one) =>
-      replaces.includes(one.id) ? { ...one, isSignedAgain: true, isSeen: true } : one,
+  if (replaces.length > 0) {
+    const newestPrices = changes.findLastIndex((one) => replaces.includes(one.id) && isPolicy(one.signed));
+    return changes.map((one, at) =>
+      replaces.includes(one.id)
+        ? { ...one, isSignedAgain: true, isSeen: true }
+        : at < newestPrices && isRefusedPolicy(one)
+          ? { ...one, isSignedAgain: true }
+          : one,
     );
+  }
   const ids = new Set(added.map(contentId));
   return withRepeats(changes, added, (one) => stateOf(one) === "refused").map((one, at) =>
     one !== changes[at] && ids.has(contentId(one.signed)) ? { ...one, isSeen: true } : one,
@@ -169,6 +179,14 @@ export function isSameTransaction(one: SignedTransaction, other: SignedTransacti
   );
 }
 
+function isPolicy({ transaction }: SignedTransaction): boolean {
+  return transaction.content.kind === "policy";
+}
+
+function isRefusedPolicy(change: Change): boolean {
+  return isPolicy(change.signed) && stateOf(change) === "refused";
+}
+
 function contentId({ transaction }: SignedTransaction): string {
   return transactionId({ ...transaction, sequence: 1 });
 }
@@ -177,7 +195,6 @@ function contentId({ transaction }: SignedTransaction): string {
 function effectsOf(signed: SignedTransaction): readonly string[] {
   const { content } = signed.transaction;
   if (content.kind === "payment") return [`${content.account} ${content.amount}`];
-  // Prices that are set after a refusal get the same version, and signing the refused ones would undo them.
   if (content.kind === "policy") return [`policy ${content.signed.policy.version}`];
   const steps = content.kind === "accounts" ? content.steps : [];
   return [

@@ -6,6 +6,7 @@ import { CODES, type Code, codeText } from "../../codes/codes.ts";
 import { toHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
+import { rosterWithPendingChange } from "../../core/ledger/state/context.ts";
 import {
   encodeTransaction,
   GRID_ADMIN,
@@ -14,6 +15,7 @@ import {
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { refusalWithPlainNames } from "../../core/membership/aliases.ts";
+import { memberNames } from "../../core/membership/memberNames.ts";
 import { accept, type Verdict } from "../../core/verdict.ts";
 import type { Change, ChangeStore } from "../../ports/changeStore.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -100,14 +102,17 @@ function refusalsText(newest: Change, count: number): string {
 
 function changesView(facts: ListFacts, changes: readonly Change[]): ChangesView {
   const [predicted, standstill] = [facts.changes.forecast(), facts.standstill()];
+  const { next, state } = facts.ledger;
+  const enrolledName = memberNames(next.genesis, rosterWithPendingChange(state));
+  const nameOf: typeof enrolledName = (id) => next.roster.byId.get(id)?.name ?? enrolledName(id);
   return {
     schema: "edso.changes/1",
-    changes: changes.map((change) => changeView(facts, predicted, standstill, change)),
+    changes: changes.map((change) => changeView({ ...facts, nameOf }, predicted, standstill, change)),
   };
 }
 
 function changeView(
-  facts: ChangeFacts,
+  facts: ChangeFacts & { readonly nameOf: ReturnType<typeof memberNames> },
   predicted: Forecast,
   standstill: Code | null,
   change: Change,
@@ -125,7 +130,7 @@ function changeView(
     signer: namesOf(next)(transaction.signer),
     sequence: transaction.sequence,
     kind: transaction.content.kind,
-    what: datedText(next.genesis, state, transaction.content, namesOf(next)),
+    what: datedText(next.genesis, state, transaction.content, facts.nameOf),
     signed: toHex(encodeTransaction(signed)),
     acceptedAt: new Date(change.acceptedAtMs).toISOString(),
     state: stateOf(change),

@@ -39,7 +39,7 @@ export function contentRows<Content extends ChangeContent>(
   ];
 }
 
-function description({ what, lines, prices }: ChangeContent, street: Street): Child {
+function description({ what, lines, prices, reason }: ChangeContent, street: Street): Child {
   if (prices !== undefined) {
     const rows = (street.hasAllTerms ? termRows : priceRows)(prices, street);
     return [t.change.scheduled(startText(prices)), summaryList(rows)];
@@ -49,7 +49,7 @@ function description({ what, lines, prices }: ChangeContent, street: Street): Ch
     h(
       "div",
       { class: "line" },
-      `${texts.lines[kind]} ${subject}`,
+      `${texts.lines[kind]} ${subject}${reason ? ` (${reason})` : ""}`,
       micro !== undefined && h("b", {}, moneyText(micro, street.currency)),
     ),
   );

@@ -32,7 +32,7 @@ export function noticeOf(status: LastEvent | null, tab: string, joining: Child =
     return box("bad", bad, means, worst.part === "clock" ? [todo, " ", clockLink()] : todo);
   }
   const live = liveOf(status);
-  if (live === null || joining !== null) return joining;
+  if (live === null || joining !== null) return [joining, live && refused(live)];
   if (tab !== "now") return tab === "money" && noPrices(live);
   return (
     order(live) ??

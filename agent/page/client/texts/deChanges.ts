@@ -62,7 +62,7 @@ export const deChanges: typeof enChanges = {
     CHANGE_OVERTAKEN:
       "Das Gateway hat die Änderung nicht gesendet, weil sie oder eine frühere von einer anderen verdrängt oder wiederholt wurde.",
     CHANGE_DOUBLED:
-      "Ein anderes Gateway hat gleichzeitig dasselbe gebucht, und beide Buchungen gelten. War nur eine gemeint, stornieren Sie die andere. „Verwerfen“ beendet nur die Warnung.",
+      "Ein anderes Gateway hat gleichzeitig denselben Betrag auf dieses Konto gebucht, und beide Buchungen gelten. War nur eine gemeint, stornieren Sie die andere, und zwar nur auf einem Gateway. „Verwerfen“ beendet nur die Warnung.",
     CHANGE_EPOCH_ENDED:
       "Die Gemeinschaft wurde wiederhergestellt, und der neue Stand enthält die Änderung nicht.",
     CHANGE_KEY_REPLACED: "Der Schlüssel, mit dem die Änderung signiert wurde, gilt nicht mehr.",

@@ -58,7 +58,7 @@ export const enChanges = {
     CHANGE_OVERTAKEN:
       "The gateway did not send this, because another change displaced or repeated it or an earlier one.",
     CHANGE_DOUBLED:
-      "Another gateway made the same booking at the same time, and both took effect. If it was meant once, reverse one of them. Dismissing this only ends the warning.",
+      "Another gateway booked the same amount for this account at the same time, and both took effect. If it was meant once, reverse one of them, on one gateway only. Dismissing this only ends the warning.",
     CHANGE_EPOCH_ENDED: "The street was recovered, and the recovered ledger does not contain this.",
     CHANGE_KEY_REPLACED: "The key that signed this is no longer valid.",
     CHANGE_WITHDRAWN: "An administrator withdrew this before it was sent.",

@@ -6,7 +6,7 @@ import { accountNumbered } from "../../../../../agent/core/market/siteAccount.ts
 import type { AccountStep } from "../../../../../agent/core/site/accountSteps.ts";
 import { intervalIndex, microCoins } from "../../../../../agent/core/units.ts";
 import type { Change } from "../../../../../agent/ports/changeStore.ts";
-import { withReplaced } from "../../../../../agent/services/changes/changeRules.ts";
+import { canSignAgain, withReplaced } from "../../../../../agent/services/changes/changeRules.ts";
 import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
 
 const test = suite("a refused change");
@@ -57,16 +57,23 @@ for (const [name, refused, added, expected] of [
     assert.equal([after?.isSignedAgain, after?.isSeen], expected);
   });
 
+function refusedPrices(version: number, code = "POLICY_PAST"): Change {
+  const content = { kind: "policy", signed: signPolicy(testPolicy(version, { version })) } as const;
+  const signed = { ...signedOf([]), transaction: { ...signedOf([]).transaction, content } };
+  const change: Partial<Change> = { id: `${version}`, signed, outcome: { height: 3, code } };
+  return change as Change;
+}
+
 test("of prices cannot be signed again after newer prices", () => {
-  const pricesFrom = (from: number) => {
-    const signed = signPolicy(testPolicy(from));
-    return {
-      ...signedOf([]),
-      transaction: { ...signedOf([]).transaction, content: { kind: "policy", signed } },
-    } as const;
-  };
-  const change: Partial<Change> = { signed: pricesFrom(1), outcome: { height: 3, code: "POLICY_PAST" } };
-  assert.is(withReplaced([change as Change], [pricesFrom(9)])[0]?.isSignedAgain, true);
+  const offered = (...replaces: string[]) =>
+    withReplaced([refusedPrices(2), refusedPrices(3)], [refusedPrices(4).signed], replaces).map(canSignAgain);
+  assert.equal(offered(), [false, false]);
+  assert.equal(offered("3"), [false, false]);
+  assert.equal(offered("2"), [false, true]);
+});
+
+test("whose fixed period has passed is not offered for signing again", () => {
+  assert.not(canSignAgain(refusedPrices(2, "WORD_PAST")));
 });
 
 test.run();
