@@ -275,16 +275,19 @@ export class MemoryStreet {
       ...this.#options.moreModules?.(name),
       context: this.context,
       self: memberOfKey(this.context, publicKeyOf(secretKey), enrolment(name)),
-      meters: [
-        { role: "generation", definition: "counter", unitId: 1, meter: generation },
-        {
-          role: "consumption",
-          definition: "counter",
-          unitId: 2,
-          meter: consumption,
-          ...this.#options.consumptionMeter?.(name, this.clock),
-        },
-      ],
+      meters:
+        this.#options.enrolment?.(name).body.meters.length === 0
+          ? []
+          : [
+              { role: "generation", definition: "counter", unitId: 1, meter: generation },
+              {
+                role: "consumption",
+                definition: "counter",
+                unitId: 2,
+                meter: consumption,
+                ...this.#options.consumptionMeter?.(name, this.clock),
+              },
+            ],
       actuators: this.#options.actuators?.(name, this.clock) ?? [],
       clock: this.#clockOf(name, lasting.log),
       signer: signerOf(name),

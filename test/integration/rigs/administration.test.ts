@@ -4,7 +4,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { NEWEST_PROTOCOL_VERSION, SINCE } from "../../../agent/core/membership/contracts.ts";
 import type { Change, ChangeStore } from "../../../agent/ports/changeStore.ts";
+import { signAgain, type User } from "../../rigs/administration/operations.ts";
 import { runStreet } from "../../rigs/administration/runStreet.ts";
+import { book, importMeters, whileStopped } from "../../rigs/administration/site.ts";
 import { propertySeed } from "../../support/propertySeed.ts";
 
 const SEED = propertySeed("administration");
@@ -21,6 +23,24 @@ const PLANTED: readonly (readonly [fault: string, check: string, alter: (change:
   ],
 ];
 
+const recover = ({ street }: User) => street.beginEpoch(["dep1"], []);
+
+/** Orders of operations at a site that random runs reach too seldom. */
+const SCRIPTS = {
+  "an import after a recovery does not wait behind changes of the ended epoch": [
+    book,
+    whileStopped((user) => recover(user).then(() => importMeters(user, ["flat7"]))),
+  ],
+  "an import does not drop a waiting retirement that was signed again": [
+    whileStopped((user) => importMeters(user, [], "flat0").finally(() => recover(user))),
+    book,
+    (user: User) => signAgain(user, true),
+    whileStopped((user) =>
+      importMeters(user, ["flat7"]).then((told) => (told.error === "SITE_REFUSED" ? null : told)),
+    ),
+  ],
+};
+
 const test = suite("administration");
 
 for (
@@ -31,6 +51,16 @@ for (
   test(`every acknowledged change is applied once or refused on protocol version ${protocolVersion}`, async () => {
     assert.equal(await runStreet({ seed: SEED, operations: 100, protocolVersion }), []);
   });
+
+test("every acknowledged change of a site is applied once or refused", async () => {
+  const run = { kind: "site", seed: SEED, operations: 40, protocolVersion: NEWEST_PROTOCOL_VERSION } as const;
+  assert.equal(await runStreet(run), []);
+});
+
+for (const [behaviour, script] of Object.entries(SCRIPTS))
+  test(behaviour, async () =>
+    assert.equal(await runStreet({ kind: "site", seed: 4, operations: 0, protocolVersion: 5, script }), []),
+  );
 
 /** A new operation changes what these seeds do. Replace them then with seeds that fail without the fix. */
 for (const [seed, behaviour] of [

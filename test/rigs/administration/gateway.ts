@@ -3,10 +3,13 @@ import { join } from "node:path";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
+import { adoptWaiting } from "../../../agent/app/admin/adoptWaiting.ts";
 import { changeFile } from "../../../agent/config/stored/changeFile.ts";
+import { AgentError } from "../../../agent/core/errors.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import type { StartedAgent } from "../../../agent/services/startAgent.ts";
-import { type CliRun, edso } from "../../support/cliWorld.ts";
+import { stopped } from "../../support/cliStreet.ts";
+import { type CliOverrides, type CliRun, edso } from "../../support/cliWorld.ts";
 import type { MemoryStreet } from "../../support/memoryStreet.ts";
 import { identityNamed } from "./homes.ts";
 import { Inviter } from "./invitations.ts";
@@ -42,6 +45,7 @@ export class AdminGateway {
 
   async start(agent: StartedAgent): Promise<void> {
     const logger = this.#street.gateway(this.name).log;
+    await adoptWaiting(this.directory, agent, [], logger);
     const served = { view: agent.view, lender: { lend: async () => null }, logger };
     this.#run = {
       server: new ApiServer({ socketPath: join(this.directory, "agent.sock") }, served),
@@ -54,27 +58,38 @@ export class AdminGateway {
   async stop(): Promise<void> {
     await this.#run?.inviter.service.stop();
     await this.#run?.server.stop();
+    this.#run = null;
   }
 
   /**
-   * Runs a command with `--json` if it has that option. Every key file and key directory holds the GridAdmin's key.
+   * Runs a command with `--json` if it has that option. All keys but the gateway's own are the GridAdmin's.
    *
    * @param line the arguments, separated by spaces
    * @param directory the value of `--data`, or null for an offline command
    */
-  edso(line: string, directory: string | null = this.directory): Promise<CliRun> {
+  edso(
+    line: string,
+    directory: string | null = this.directory,
+    overrides: CliOverrides = {},
+  ): Promise<CliRun> {
     const admin = async () => identityNamed("grid-admin");
-    const json = line.startsWith("admin upgrade") ? [] : ["--json"];
+    const json = /^(admin upgrade|site import)/.test(line) ? [] : ["--json"];
     const inviter = this.#run?.inviter;
     return edso([...line.split(" "), ...json, ...(directory === null ? [] : ["--data", directory])], {
-      ...{ agentClient, loadIdentity: admin, openAdminKey: admin, answers: "any passphrase" },
+      ...{ agentClient, openAdminKey: admin, answers: "any passphrase" },
       ...(inviter && { openInvitations: async (path) => inviter.open(path) }),
+      loadIdentity: async (path) =>
+        identityNamed(path === join(this.directory, "keys") ? this.name : "grid-admin"),
+      ...(this.#run === null
+        ? stopped(this.#street.gateway(this.name).storeDisk, null)
+        : { openLedger: () => Promise.reject(new AgentError("STORE_LOCKED")) }),
       verify: this.#street.context.voters.verify,
+      ...overrides,
     });
   }
 
   /** Runs a command that signs as the GridAdmin. */
-  sign(line: string): Promise<CliRun> {
-    return this.edso(`${line} --admin-keys keys --yes`);
+  sign(line: string, overrides?: CliOverrides): Promise<CliRun> {
+    return this.edso(`${line} --admin-keys keys --yes`, this.directory, overrides);
   }
 }

@@ -1,5 +1,5 @@
 /** The keys and the data directory of a home. Both follow from its name. */
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { encode } from "../../../agent/core/codec.ts";
 import {
@@ -15,6 +15,13 @@ import { identityOf } from "../../support/realDisk.ts";
 
 /** An address that invitations accept. Nothing dials it, because the network is in memory. */
 export const ADDRESS = "/ip4/127.0.0.1/tcp/4001";
+const SITE_CONFIG = `name: dep1
+dataDirectory: .
+lines:
+  - name: a
+    port: /dev/ttyUSB0
+    meters: []
+`;
 
 const identities = new Map<string, Identity>();
 const enrolments = new Map<string, Enrolment>();
@@ -28,20 +35,30 @@ export function identityNamed(name: string): Identity {
 }
 
 /** Returns an enrolment with a real PeerId, which an invitation requires. */
-export function enrolmentNamed(name: string): Enrolment {
-  const known = enrolments.get(name);
+export function enrolmentNamed(name: string, isSite = false): Enrolment {
+  const known = enrolments.get(`${name} ${isSite}`);
   if (known !== undefined) return known;
   const { peerId, recordsKey } = identityNamed(name);
-  const body = { ...enrolmentOf(name).body, peerId, recordsKey, addresses: [ADDRESS] };
+  const body = {
+    ...enrolmentOf(name).body,
+    peerId,
+    recordsKey,
+    addresses: [ADDRESS],
+    ...(isSite && { meters: [] }),
+  };
   const enrolment = { body, signature: signMessage(secretKeyOf(name), enrolmentSignBytes(body)) };
-  enrolments.set(name, enrolment);
+  enrolments.set(`${name} ${isSite}`, enrolment);
   return enrolment;
 }
 
 /** Writes a home's data directory below `root`, and returns the path of its enrolment. */
-export async function writeHome(root: string, name: string): Promise<string> {
+export async function writeHome(root: string, name: string, isSite = false): Promise<string> {
   const path = join(root, name, "enrolment.cbor");
-  await writeConfig(join(root, name), SOUND_CONFIG.replaceAll("dep1", name));
-  await writeFile(path, encode(cborEnrolment(enrolmentNamed(name))));
+  await writeConfig(join(root, name), (isSite ? SITE_CONFIG : SOUND_CONFIG).replaceAll("dep1", name));
+  if (isSite) {
+    await writeFile(join(root, name, "bill.yaml"), "issuer: Elm House\n");
+    await mkdir(join(root, name, "ledger"));
+  }
+  await writeFile(path, encode(cborEnrolment(enrolmentNamed(name, isSite))));
   return path;
 }

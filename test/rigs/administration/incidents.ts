@@ -1,4 +1,6 @@
 /** The table of what happens to a street between operations. */
+import { SNAPSHOT_EVERY } from "../../../agent/core/ledger/chain/snapshotPlan.ts";
+import { memoryStore } from "../../support/memoryStore.ts";
 import type { Draw } from "./draw.ts";
 import type { Street } from "./street.ts";
 
@@ -35,6 +37,30 @@ export const INCIDENTS: readonly Incident[] = [
   { name: "repair", weight: 10, run: (street) => street.repair() },
   { name: "recovery", weight: 1, run: (street, draw) => street.recover(draw.some(othersIn(street))) },
 ];
+
+export const SITE_INCIDENTS: readonly Incident[] = [
+  ...INCIDENTS,
+  { name: "outage of a day", weight: 3, run: outageOfDay },
+];
+
+/** Brings a site to the next day, so that it has a day to bill. */
+export function outageOfDay(street: Street): Promise<void> {
+  return outage(street, [...street.running], 96);
+}
+
+/** Keeps a gateway off until the first snapshot. While it catches up, the others lack the older blocks. */
+export async function outageUntilSnapshot(street: Street, name: string): Promise<void> {
+  await street.cutPower([name]);
+  await street.pass(SNAPSHOT_EVERY + 8 - street.longestChain().blocks.length);
+  const older = street.longestChain().blocks.slice(0, SNAPSHOT_EVERY);
+  const stores = street.memory.gateways.flatMap(({ storeDisk }) =>
+    (storeDisk.snapshots ?? []).map((snapshot) => ({ store: memoryStore(storeDisk), ...snapshot })),
+  );
+  for (const { store, height, state } of stores) await store.dropBelow(height, state);
+  await street.switchOn([name]);
+  await street.pass(2);
+  for (const { store } of stores) await store.prepend({ blocks: older, snapshot: null, changes: [] });
+}
 
 async function outage(street: Street, names: readonly string[], intervals: number): Promise<void> {
   await street.cutPower(names);

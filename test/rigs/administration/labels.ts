@@ -4,11 +4,49 @@
  * number.
  */
 import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+import { type AccountStep, CASH } from "../../../agent/core/site/accountSteps.ts";
 
+/** A site has real intervals, because its bills cover whole days. */
+export const SITE_INTERVAL_MS = 900_000;
 const MICRO = 1_000_000;
 
-/** Returns the label of a transaction, or null if no operation makes such a transaction. */
-export function labelOf(content: TransactionContent): string | null {
+/** Returns the labels of a transaction. It has none if no operation makes such a transaction. */
+export function labelsOf(content: TransactionContent): readonly string[] {
+  if (content.kind === "accounts") return content.steps.flatMap((step) => stepLabel(step) ?? []);
+  if (content.kind !== "roster" || content.change.kind !== "points") return [labelOf(content) ?? []].flat();
+  const { listed, retired } = content.change;
+  return [...listed.map(({ name }) => `enrol ${name}`), ...retired.map((id) => `retire ${id}`)];
+}
+
+export function billLabel(
+  { account, corrects }: { account: string; corrects: number | null },
+  day: string,
+): string {
+  return `bill ${account} for ${day}${corrects === null ? "" : ` replacing ${corrects}`}`;
+}
+
+/** Returns the date in UTC. */
+export function dayAt(atMs: number): string {
+  return new Date(atMs).toISOString().slice(0, 10);
+}
+
+/** Returns true if the user wants this change once, however often it is imported or signed again. */
+export function isWantedOnce(label: string): boolean {
+  return /^(payment|issue|prices|bid|proposal|move|bill) /.test(label);
+}
+
+/** Returns true if a gateway also signs such a transaction without being asked. */
+export function isAlsoAutomatic(label: string): boolean {
+  return label.startsWith("ballot ");
+}
+
+function stepLabel(step: AccountStep): string | null {
+  if (step.kind === "tenancy") return `move ${Number(step.account)}`;
+  if (step.kind === "bill") return billLabel(step, dayAt(step.from * SITE_INTERVAL_MS));
+  return step.kind === "book" && step.from === CASH ? `payment ${Number(step.amount) / MICRO}` : null;
+}
+
+function labelOf(content: TransactionContent): string | null {
   switch (content.kind) {
     case "payment":
     case "issue":
@@ -38,14 +76,4 @@ export function labelOf(content: TransactionContent): string | null {
     default:
       return null;
   }
-}
-
-/** Returns true if the user wants this change once, however often it is imported or signed again. */
-export function isWantedOnce(label: string): boolean {
-  return /^(payment|issue|prices|bid|proposal) /.test(label);
-}
-
-/** Returns true if a gateway also signs such a transaction without being asked. */
-export function isAlsoAutomatic(label: string): boolean {
-  return label.startsWith("ballot ");
 }

@@ -9,7 +9,8 @@ import {
   transactionId,
 } from "../../../agent/core/ledger/state/transaction.ts";
 import type { StoredBlock } from "../../../agent/ports/ledgerStore.ts";
-import { isAlsoAutomatic, isWantedOnce, labelOf } from "./labels.ts";
+import type { DeploymentState } from "../../../agent/region/steering/api.ts";
+import { isAlsoAutomatic, isWantedOnce, labelsOf } from "./labels.ts";
 
 /** The error of an operation during which the power failed. */
 export const NO_ANSWER = "no answer";
@@ -21,6 +22,8 @@ export type Told = {
   readonly error: string | null;
   /** Set if the operation may skip changes that were made before, as a repeated import does. */
   readonly isRepeat?: boolean;
+  /** Set if the operation takes the place of a waiting change whose labels it repeats, as `site import` does. */
+  readonly isReplacement?: boolean;
   /** The ids of the refusals that the user dismissed or signed again. */
   readonly seen?: readonly string[];
 };
@@ -28,31 +31,41 @@ export type Told = {
 export type Finding = { readonly check: string; readonly detail: string };
 
 /** A change with the newest entry that its gateway listed for it. */
-export type Listed = { readonly gateway: string; readonly label: string; view: ChangeView; isSeen: boolean };
+export type Listed = {
+  readonly gateway: string;
+  readonly labels: readonly string[];
+  view: ChangeView;
+  isSeen: boolean;
+};
 
 type Applied = { readonly label: string; readonly transaction: string; readonly height: number };
 
 export class Model {
   readonly findings: Finding[] = [];
   readonly listed: Listed[] = [];
+  /** The newest state that the region showed for each label that it acknowledged. */
+  readonly deployed = new Map<string, DeploymentState>();
+  /** The gateways whose status showed that their ledger begins at a snapshot. */
+  readonly withoutOldBlocks = new Set<string>();
   readonly #acknowledged = new Set<string>();
   readonly #unanswered = new Set<string>();
 
   /** Records an operation, with the list of changes that its gateway shows afterwards. */
   note(gateway: string, told: Told, views: readonly ChangeView[]): void {
-    const added = this.#update(gateway, views);
+    const added = this.#update(gateway, views, told.isReplacement ? told.labels : []);
     if (/INTERNAL|UNEXPECTED|USAGE|BAD_REQUEST/.test(told.error ?? ""))
       this.report("exception", `${told.labels}: ${told.error}`);
     const isUnanswered = told.error === NO_ANSWER;
     if (isUnanswered) for (const label of told.labels) this.#unanswered.add(label);
     // Without an answer, the user learns from the list whether the gateway has accepted everything or nothing.
-    const isAccepted = told.error === null || (isUnanswered && added.length > 0);
+    const isAccepted =
+      told.error === null || (isUnanswered && added.some((one) => told.labels.includes(one)));
     for (const label of isAccepted ? told.labels : []) {
       this.#acknowledged.add(label);
       if (added.includes(label)) added.splice(added.indexOf(label), 1);
       else if (told.isRepeat !== true) this.report("not-listed", `${label} on ${gateway}`);
     }
-    for (const label of added)
+    for (const label of added.filter((one) => !this.deployed.has(one)))
       this.report("unacknowledged", `${gateway} lists ${label} after ${told.error ?? "no request"}`);
     if (isAccepted || isUnanswered) this.#noteSeen(gateway, told);
   }
@@ -70,20 +83,23 @@ export class Model {
   checkBlocks(blocks: readonly StoredBlock[]): void {
     const applied = blocks.flatMap(appliedIn);
     for (const change of this.listed) this.#checkOutcome(change, applied);
-    for (const label of this.#acknowledged) {
+    for (const label of new Set([...this.#acknowledged, ...this.deployed.keys()])) {
       const heights = applied.filter((one) => one.label === label).map(({ height }) => height);
-      const isRefused = this.listed.some((one) => one.label === label && one.view.state === "refused");
-      if (heights.length === 0 && !isRefused) this.report("lost", label);
+      const isRefused = this.listed.some((one) => one.labels.includes(label) && one.view.state === "refused");
+      if (heights.length === 0 && !isRefused && this.#acknowledged.has(label)) this.report("lost", label);
+      this.#checkDeployment(label, heights.length > 0);
       // The ledger cannot stop two gateways from booking the same bank row at once, so they must report it.
-      const same = this.listed.filter((one) => one.label === label && one.view.state === "applied");
+      const same = this.listed.filter((one) => one.labels.includes(label) && one.view.state === "applied");
       const isReported = same.some(({ view }) => view.code === "CHANGE_DOUBLED");
       const allowed = isReported ? new Set(same.map(({ gateway }) => gateway)).size : 1;
-      if (isReported && heights.length < 2) this.report("notice", `${label} is wrongly reported as doubled`);
       if (heights.length > allowed && isWantedOnce(label))
         this.report("applied-twice", `${label} in blocks ${heights}`);
     }
     for (const { label, height } of applied)
-      if (!this.#acknowledged.has(label) && !this.#unanswered.has(label) && !isAlsoAutomatic(label))
+      if (
+        ![this.#acknowledged, this.#unanswered, this.deployed].some((asked) => asked.has(label)) &&
+        !isAlsoAutomatic(label)
+      )
         this.report("unacknowledged", `${label} in block ${height}`);
   }
 
@@ -100,22 +116,22 @@ export class Model {
   #noteSeen(gateway: string, { labels, error, seen = [] }: Told): void {
     for (const change of this.at(gateway)) {
       const isNamed = seen.includes(change.view.id);
-      if (isNamed || labels.includes(change.label))
+      if (isNamed || change.labels.every((label) => labels.includes(label)))
         change.isSeen ||= change.view.isSeen || (isNamed && error === null);
     }
   }
 
   /** Takes over a gateway's list, and returns the labels of its new entries. */
-  #update(gateway: string, views: readonly ChangeView[]): string[] {
+  #update(gateway: string, views: readonly ChangeView[], replaced: readonly string[]): string[] {
     const known = new Map(this.at(gateway).map((change) => [change.view.id, change]));
     const added: string[] = [];
     for (const view of views) {
       const change = known.get(view.id);
       known.delete(view.id);
       if (change === undefined) {
-        const label = labelIn(view);
-        this.listed.push({ gateway, label, view, isSeen: false });
-        added.push(label);
+        const labels = labelsIn(view);
+        this.listed.push({ gateway, labels, view, isSeen: false });
+        added.push(...labels);
         continue;
       }
       if (change.view.state !== "waiting" && change.view.state !== view.state)
@@ -123,19 +139,36 @@ export class Model {
       change.view = view;
     }
     for (const change of known.values())
-      if (change.view.state !== "applied" && !change.isSeen)
+      if (change.view.state === "waiting" && change.labels.every((label) => replaced.includes(label)))
+        this.listed.splice(this.listed.indexOf(change), 1);
+      else if (change.view.state !== "applied" && !change.isSeen)
         this.report("not-listed", `${textOf(change)}, and then disappears`);
     return added;
   }
 
+  #checkDeployment(label: string, isApplied: boolean): void {
+    const state = this.deployed.get(label);
+    if (state === undefined) return;
+    const text = `${label} is ${state} in the region`;
+    if (isUnderWay(state)) this.report("still-waiting", text);
+    else if (state === "taken" && !isApplied) this.report("not-applied", text);
+    // The region does not follow a change that the user has signed again on a gateway.
+    else if (state !== "taken" && isApplied && !this.#acknowledged.has(label))
+      this.report("refused-but-applied", text);
+  }
+
   #checkOutcome(change: Listed, applied: readonly Applied[]): void {
-    const { state, transaction, height, why, next } = change.view;
+    const { state, transaction, height, code, why, next } = change.view;
     const found = applied.find((one) => one.transaction === transaction);
     if (state === "waiting") this.report("still-waiting", textOf(change));
     if (state === "applied" && found?.height !== height)
       this.report("not-applied", `${textOf(change)} in block ${height}`);
+    const isTwice = (label: string) => applied.filter((one) => one.label === label).length > 1;
+    if (code === "CHANGE_DOUBLED" && !change.labels.some(isTwice))
+      this.report("notice", `${textOf(change)}, but is not doubled`);
     if (state !== "refused") return;
     if (!why || !next) this.report("unexplained", textOf(change));
+    if (code === "CHANGE_OUTCOME_UNKNOWN" && this.withoutOldBlocks.has(change.gateway)) return;
     // A change that the user makes again may get the same number, and is then the same transaction.
     const later = this.listed.slice(this.listed.indexOf(change) + 1);
     if (found !== undefined && !later.some(({ view }) => view.transaction === transaction))
@@ -150,23 +183,26 @@ export function noticeFor({ view, isSeen }: Listed): string | null {
   return view.code === "CHANGE_DOUBLED" ? view.code : null;
 }
 
-function textOf({ gateway, label, view }: Listed): string {
-  return `${label} (number ${view.sequence} on ${gateway}) is ${view.state}${view.code === null ? "" : ` with ${view.code}`}`;
+export function isUnderWay(state: DeploymentState): boolean {
+  return state === "waiting" || state === "fetched";
 }
 
-function labelIn({ signed, what }: ChangeView): string {
+function textOf({ gateway, labels, view }: Listed): string {
+  return `${labels} (number ${view.sequence} on ${gateway}) is ${view.state}${view.code === null ? "" : ` with ${view.code}`}`;
+}
+
+function labelsIn({ signed, what }: ChangeView): readonly string[] {
   const read = decode(fromHex(signed), signedTransaction, MAX_TRANSACTION_BYTES);
-  return (read.kind === "accept" && labelOf(read.value.transaction.content)) || what;
+  const labels = read.kind === "accept" ? labelsOf(read.value.transaction.content) : [];
+  return labels.length > 0 ? labels : [what];
 }
 
 function appliedIn({ block, height }: StoredBlock): readonly Applied[] {
   const read = readBlock(block);
   if (read.kind !== "accept") throw new Error(`block ${height} cannot be read: ${read.code}`);
   return read.value.body.transactions.flatMap(({ signed, refusal }) => {
-    const label = labelOf(signed.transaction.content);
     const hasEffect = refusal === null || refusal === "PUT_TO_VOTE";
-    return label !== null && hasEffect
-      ? [{ label, transaction: transactionId(signed.transaction), height }]
-      : [];
+    const labels = hasEffect ? labelsOf(signed.transaction.content) : [];
+    return labels.map((label) => ({ label, transaction: transactionId(signed.transaction), height }));
   });
 }

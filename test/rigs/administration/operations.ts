@@ -7,6 +7,7 @@ import type { CliRun } from "../../support/cliWorld.ts";
 import type { Draw } from "./draw.ts";
 import type { AdminGateway } from "./gateway.ts";
 import { ADDRESS, writeHome } from "./homes.ts";
+import { dayAt } from "./labels.ts";
 import { type Model, noticeFor, type Told } from "./model.ts";
 import type { Street, StreetPlan } from "./street.ts";
 import type { WebUi } from "./webUi.ts";
@@ -15,6 +16,8 @@ import type { WebUi } from "./webUi.ts";
 export type Papers = {
   readonly payments: { readonly account: string; readonly amount: number; readonly sequence: unknown }[];
   readonly bankFiles: { readonly csv: string; readonly labels: readonly string[] }[];
+  /** The names in a site's list of meters. */
+  readonly flats: string[];
   readonly signedFiles: { readonly path: string; readonly label: string }[];
 };
 
@@ -57,12 +60,11 @@ export const OPERATIONS: readonly Operation[] = [
   { name: "bid", weight: 3, run: bid },
   { name: "proposal", weight: 3, run: propose },
   { name: "vote", weight: 6, run: vote },
-  { name: "signing again", weight: 8, run: signAgain },
-  { name: "dismissal", weight: 3, run: dismiss },
+  { name: "signing again", weight: 4, run: (user) => signAgain({ ...user, ui: null }) },
+  { name: "signing again, in the web UI if there is one", weight: 4, run: signAgain },
+  { name: "dismissal", weight: 1, run: (user) => dismiss({ ...user, ui: null }) },
+  { name: "dismissal, in the web UI if there is one", weight: 2, run: dismiss },
 ];
-
-/** The first day of the fake clock. */
-const TODAY = "2026-01-01";
 
 async function pay(user: User) {
   const [{ name: account }, amount] = [await anyMember(user), user.draw.unused()];
@@ -73,7 +75,13 @@ async function pay(user: User) {
 
 async function payInWebUi(user: User) {
   const amount = `${user.draw.unused()}`;
-  const change = { kind: "payment", account: anyAccount(user), amount, direction: "in", date: TODAY };
+  const change = {
+    kind: "payment",
+    account: anyAccount(user),
+    amount,
+    direction: "in",
+    date: dayAt(Date.now()),
+  };
   return user.ui && { labels: [`payment ${amount}`], error: await user.ui.changeAccounts(change) };
 }
 
@@ -140,7 +148,7 @@ async function signOffline(user: User) {
 async function submit({ gateway, papers, model }: User) {
   const file = papers.signedFiles.at(-1);
   if (file === undefined) return null;
-  const isRepeat = model.listed.some(({ label }) => label === file.label);
+  const isRepeat = model.listed.some(({ labels }) => labels.includes(file.label));
   return { ...toldBy(await gateway.edso(`submit ${file.path}`), file.label), isRepeat };
 }
 
@@ -214,26 +222,28 @@ async function vote({ gateway, draw, plan }: User) {
   );
 }
 
-async function signAgain({ gateway, draw, model }: User) {
+export async function signAgain({ gateway, ui, draw, model }: User, isAll = draw.chance(0.5)) {
   const offered = model.at(gateway.name).filter(({ view, isSeen }) => view.canSignAgain && !isSeen);
-  const chosen = draw.chance(0.5) ? offered : draw.some(offered);
+  const chosen = isAll ? offered : draw.some(offered);
   if (chosen.length === 0) return null;
   const seen = chosen.map(({ view }) => view.id);
-  return {
-    ...toldBy(await gateway.sign(`changes sign ${seen.join(" ")}`), ...chosen.map(({ label }) => label)),
-    seen,
-  };
+  const error = ui
+    ? await ui.signAgain(seen)
+    : toldBy(await gateway.sign(`changes sign ${seen.join(" ")}`)).error;
+  return { labels: chosen.flatMap(({ labels }) => labels), error, seen };
 }
 
-async function dismiss({ gateway, draw, model }: User) {
+async function dismiss({ gateway, ui, draw, model }: User) {
   const unseen = model.at(gateway.name).filter((change) => noticeFor(change) !== null);
   const seen = (draw.chance(0.5) ? unseen : draw.some(unseen)).map(({ view }) => view.id);
-  return seen.length === 0
-    ? null
-    : { ...toldBy(await gateway.edso(`changes dismiss ${seen.join(" ")}`)), seen };
+  if (seen.length === 0) return null;
+  const error = ui
+    ? await ui.dismiss(seen)
+    : toldBy(await gateway.edso(`changes dismiss ${seen.join(" ")}`)).error;
+  return { labels: [], error, seen };
 }
 
-function toldBy({ exit, error }: CliRun, ...labels: readonly string[]): Told {
+export function toldBy({ exit, error }: Pick<CliRun, "exit" | "error">, ...labels: readonly string[]): Told {
   const code =
     /"apiCode":"(\w+)"/.exec(error) ?? /"code":"(\w+)"/.exec(error) ?? /\b([A-Z]+_[A-Z_]+)\b/.exec(error);
   return { labels, error: exit === 0 ? null : (code?.[1] ?? error) };
@@ -254,7 +264,7 @@ function newBankFile(user: User): Papers["bankFiles"][number] {
   const amounts = Array.from({ length: draw.whole(2, draw.chance(0.1) ? 60 : 10) }, draw.unused);
   const chainId = chainIdOf(street.memory.genesis.body);
   const rows = amounts.map(
-    (amount) => `${TODAY},${amount}.00,${paymentReference(chainId, anyAccount(user))}\n`,
+    (amount) => `${dayAt(Date.now())},${amount}.00,${paymentReference(chainId, anyAccount(user))}\n`,
   );
   const file = {
     csv: `date,amount,payment reference\n${rows.join("")}`,

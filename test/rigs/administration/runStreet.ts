@@ -3,26 +3,38 @@ import { rm } from "node:fs/promises";
 import type { ChangeView } from "../../../agent/api/changes.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
+import type { Database } from "../../../agent/region/database/database.ts";
 import { cheapDirectory } from "../rig.ts";
 import { type Draw, drawFrom } from "./draw.ts";
 import type { AdminGateway } from "./gateway.ts";
-import { INCIDENTS } from "./incidents.ts";
-import { type Finding, Model, NO_ANSWER } from "./model.ts";
-import { OPERATIONS, type User } from "./operations.ts";
+import { INCIDENTS, outageUntilSnapshot, SITE_INCIDENTS } from "./incidents.ts";
+import { type Finding, isUnderWay, Model, NO_ANSWER } from "./model.ts";
+import { OPERATIONS, type Operation, type User } from "./operations.ts";
+import type { StreetRegion } from "./region.ts";
+import { SITE_OPERATIONS, SITE_SETUP } from "./site.ts";
 import { Street, type StreetPlan } from "./street.ts";
 import { withWebUi } from "./webUi.ts";
 
 export type StreetRun = {
+  /** The default is `street`. */
+  readonly kind?: StreetPlan["kind"];
+  /** The migrated database that the kind `region` needs. */
+  readonly database?: Database | undefined;
   readonly seed: number;
   readonly operations: number;
   readonly protocolVersion: number;
+  /** Operations that must succeed at the first gateway, within one interval, before the random ones. */
+  readonly script?: readonly Operation["run"][];
   /** Plants a fault in the stored changes. */
   readonly wrapChanges?: (store: ChangeStore) => ChangeStore;
   /** Receives each operation, incident and outcome, as a name that can be counted and its details. */
   readonly onEvent?: (name: string, detail: string) => void;
 };
 
-type Session = Omit<User, "gateway"> & { readonly tell: (name: string, detail?: string) => void };
+type Session = Omit<User, "gateway"> & {
+  readonly region: StreetRegion | undefined;
+  readonly tell: (name: string, detail?: string) => void;
+};
 
 /** A repaired street that settles no waiting change for this many intervals never will. */
 const PATIENCE_INTERVALS = 40;
@@ -31,30 +43,23 @@ const LAST_INTERVALS = 3;
 
 /** Runs one street. It replaces `Date.now` meanwhile, because commands take the date from there. */
 export async function runStreet(run: StreetRun): Promise<readonly Finding[]> {
-  const { seed, operations, protocolVersion, wrapChanges, onEvent } = run;
+  const { seed, database, wrapChanges, onEvent } = run;
   const [draw, model, realNow] = [drawFrom(seed), new Model(), Date.now];
-  const plan = drawPlan(draw, protocolVersion);
+  const plan = drawPlan(draw, run);
   const street = new Street(await cheapDirectory("administration"), plan, wrapChanges);
   const { clock, gateways } = street.memory;
   const tell = (name: string, detail = "") =>
     onEvent?.(name, `${detail} (${clock.monotonicMs()} ms, block ${street.longestChain().blocks.length})`);
-  Date.now = () => clock.nowMs();
+  // The embedded database sets its timers by the real date, and a region's operations take the time from the agent.
+  if (database === undefined) Date.now = () => clock.nowMs();
   try {
     tell("street", JSON.stringify(plan));
+    const region = database && (await (await import("./region.ts")).joinRegion(database, street, model));
+    const papers = { payments: [], bankFiles: [], flats: [], signedFiles: [] };
     await street.start();
-    await withWebUi(street.memory, street.admins[0], async (ui) => {
-      const session = {
-        street,
-        plan,
-        ui,
-        draw,
-        model,
-        tell,
-        papers: { payments: [], bankFiles: [], signedFiles: [] },
-      };
-      for (let done = 0; done < operations; ) if (await step(session)) done += 1;
-      await settle(session);
-    });
+    await withWebUi(street.memory, street.admins[0], (ui) =>
+      administer({ street, plan, ui, draw, model, tell, papers, region }, run),
+    );
   } catch (error) {
     model.report("exception", error instanceof Error ? `${error.stack}` : String(error));
   } finally {
@@ -67,10 +72,14 @@ export async function runStreet(run: StreetRun): Promise<readonly Finding[]> {
   return model.findings;
 }
 
-function drawPlan(draw: Draw, protocolVersion: number): StreetPlan {
+function drawPlan(draw: Draw, { kind = "street", protocolVersion }: StreetRun): StreetPlan {
+  const fixed = { kind, protocolVersion, hasMemberVoting: false, mayUpgrade: false };
+  if (kind === "site") return { ...fixed, founders: 1, administrators: draw.whole(1, 2) };
+  if (kind === "snapshot") return { ...fixed, founders: 4, administrators: 2 };
   const founders = draw.one([1, 2, 3, 4, 4, 4]) ?? 1;
   const administrators = founders > 1 && draw.chance(0.8) ? 2 : 1;
   return {
+    kind,
     founders,
     administrators,
     protocolVersion,
@@ -79,12 +88,39 @@ function drawPlan(draw: Draw, protocolVersion: number): StreetPlan {
   };
 }
 
+async function administer(session: Session, { operations, script = [] }: StreetRun): Promise<void> {
+  const { street, plan, model } = session;
+  const [gateway] = street.admins;
+  const perform = async (run: Operation["run"], intervals: number) => {
+    const told = await run({ ...session, gateway });
+    if (told?.error) throw new Error(`${told.labels} failed with ${told.error}`);
+    if (told !== null) model.note(gateway.name, told, (await gateway.api.changes()).changes);
+    await street.pass(intervals);
+  };
+  for (const run of plan.kind === "site" ? SITE_SETUP : []) await perform(run, LAST_INTERVALS);
+  for (const run of script) await perform(run, 0.001);
+  for (let done = 0; done < operations; done += 1) {
+    if (plan.kind === "snapshot" && done === Math.floor(operations / 3)) await missSnapshot(session);
+    while (!(await step(session)));
+  }
+  await settle(session);
+}
+
+/** Switches the second gateway off with changes waiting, until it needs a snapshot. */
+async function missSnapshot(session: Session): Promise<void> {
+  const { street } = session;
+  await street.repair();
+  for (const gateway of [...street.admins, ...street.admins]) while (!(await operate(session, gateway)));
+  await outageUntilSnapshot(street, "dep2");
+}
+
 /** Causes an incident or tries an operation, and returns true if it performed an operation. */
 async function step(session: Session): Promise<boolean> {
-  const { street, draw, tell } = session;
+  const { street, draw, region, tell } = session;
   const gateway = draw.one(street.admins.filter(({ name }) => street.running.has(name)));
-  if (gateway !== undefined && draw.chance(0.75)) return operate(session, gateway);
-  const { name, run } = draw.row(INCIDENTS);
+  // A deployment needs two uploads and a block, so more time passes between operations.
+  if (gateway !== undefined && draw.chance(region ? 0.4 : 0.75)) return operate(session, gateway);
+  const { name, run } = draw.row(session.plan.kind === "site" ? SITE_INCIDENTS : INCIDENTS);
   await run(street, draw);
   await street.pass(0);
   tell(`incident: ${name}`, `running: ${[...street.running]}`);
@@ -94,7 +130,9 @@ async function step(session: Session): Promise<boolean> {
 
 async function operate(session: Session, gateway: AdminGateway): Promise<boolean> {
   const { street, draw, model, tell } = session;
-  const { name, run } = draw.row(OPERATIONS);
+  const { name, run } = draw.row(
+    session.region?.operations ?? (session.plan.kind === "site" ? SITE_OPERATIONS : OPERATIONS),
+  );
   if (draw.chance(0.03)) gateway.powerFailure = draw.chance(0.5) ? "before-write" : "after-write";
   const answer = await run({ ...session, gateway, ui: gateway === street.admins[0] ? session.ui : null });
   const isInterrupted = gateway.powerFailure === "happened";
@@ -109,12 +147,14 @@ async function operate(session: Session, gateway: AdminGateway): Promise<boolean
   return true;
 }
 
-/** Reads `edso changes` and `edso status` on each running gateway. */
-async function readReports({ street, model }: Session): Promise<void> {
+/** Reads `edso changes` and `edso status` on each running gateway, and the region's deployments. */
+async function readReports({ street, model, region }: Session): Promise<void> {
+  await region?.readStates();
   for (const gateway of street.admins.filter(({ name }) => street.running.has(name))) {
     const changes = (await gateway.edso("changes")).json().changes as ChangeView[];
     model.note(gateway.name, { labels: [], error: null }, changes);
-    const { notices = [] } = (await gateway.edso("status")).json() as StatusView;
+    const { notices = [], ledger } = (await gateway.edso("status")).json() as StatusView;
+    if (ledger.base > 0) model.withoutOldBlocks.add(gateway.name);
     model.checkNotices(
       gateway.name,
       notices.map(({ code }) => code),
@@ -124,7 +164,9 @@ async function readReports({ street, model }: Session): Promise<void> {
 
 async function settle(session: Session): Promise<void> {
   const { street, model, tell } = session;
-  const waiting = () => model.listed.filter(({ view }) => view.state === "waiting").length;
+  const waiting = () =>
+    model.listed.filter(({ view }) => view.state === "waiting").length +
+    [...model.deployed.values()].filter(isUnderWay).length;
   await street.repair();
   for (let idle = 0; idle < PATIENCE_INTERVALS; ) {
     const before = waiting();
@@ -133,10 +175,12 @@ async function settle(session: Session): Promise<void> {
     if (before === 0) break;
     idle = waiting() < before ? 0 : idle + LAST_INTERVALS;
   }
-  model.checkBlocks(street.longestChain().blocks);
-  for (const { gateway, label, view } of model.listed)
+  model.checkBlocks(street.wholeChain().blocks);
+  for (const [label, state] of model.deployed) tell(`deployment: ${state}`, label);
+  for (const name of model.withoutOldBlocks) tell("snapshot", name);
+  for (const { gateway, labels, view } of model.listed)
     tell(
       `change: ${view.code ?? view.state}`,
-      `${gateway}: ${label}, number ${view.sequence}, in block ${view.height}`,
+      `${gateway}: ${labels}, number ${view.sequence}, in block ${view.height}`,
     );
 }

@@ -5,16 +5,21 @@ import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { genesisPath } from "../../../agent/founding/ownGateway.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
+import type { RegionAccess } from "../../../agent/ports/region.ts";
 import type { StoreDisk } from "../../support/memoryStore.ts";
-import { INTERVAL_MS, MemoryStreet } from "../../support/memoryStreet.ts";
+import { MemoryStreet } from "../../support/memoryStreet.ts";
 import { adoptGenesis, blocksFile, reportsOf } from "../../support/recovery.ts";
 import { rememberedVerify } from "../../support/rememberedVerify.ts";
 import { signPolicy } from "../../support/testPolicy.ts";
 import { euroPolicy } from "../../support/testTariff.ts";
 import { AdminGateway } from "./gateway.ts";
 import { enrolmentNamed, identityNamed, writeHome } from "./homes.ts";
+import { SITE_INTERVAL_MS } from "./labels.ts";
+
+export const KINDS = ["street", "site", "region", "snapshot"] as const;
 
 export type StreetPlan = {
+  readonly kind: (typeof KINDS)[number];
   readonly founders: number;
   readonly administrators: number;
   readonly protocolVersion: number;
@@ -24,6 +29,9 @@ export type StreetPlan = {
 
 /** Each home that may join as a voter needs a running agent, and agents take most of the time of a run. */
 const NEWCOMERS = 2;
+/** A site's clock skips this long at a time, because the agents' periodic checks would take most of a run. */
+const SITE_LEAP_MS = 30_000;
+const SITE_PRICES = { timeZone: "UTC", standingCharge: "0.48" };
 const verify = rememberedVerify(nodeVerifier().verify);
 
 /** Owns the agents and the servers of one street. */
@@ -36,27 +44,41 @@ export class Street {
   readonly running = new Set<string>();
   /** The gateways that have not been admitted or invited yet. */
   readonly newcomers: string[];
+  /** Set this before the start to connect every gateway to a region. */
+  region: RegionAccess | undefined;
+  readonly #isSite: boolean;
   #files = 0;
 
   constructor(root: string, plan: StreetPlan, wrapChanges = (store: ChangeStore) => store) {
     const names = Array.from({ length: plan.founders + NEWCOMERS }, (_, index) => `dep${index + 1}`);
+    const isSite = plan.kind === "site";
+    this.#isSite = isSite;
     this.root = root;
     this.installed = new Set(names.slice(0, plan.founders));
     this.newcomers = names.slice(plan.founders);
     this.memory = new MemoryStreet({
       gateways: names.length,
       newcomers: this.newcomers,
-      enrolment: enrolmentNamed,
+      enrolment: (name) => enrolmentNamed(name, isSite),
+      ...(isSite && { intervalMs: SITE_INTERVAL_MS }),
       moreModules: (name) => {
         // MemoryStreet also asks while it is constructed, for runs that are never started.
         const admin = this.admins?.find((one) => one.name === name);
-        return admin === undefined ? {} : { changeStore: wrapChanges(admin.openChanges()) };
+        return {
+          ...(this.region && { region: this.region }),
+          ...(admin && { changeStore: wrapChanges(admin.openChanges()) }),
+        };
       },
       mode: "grid-tied",
       rules: plan.protocolVersion,
       amendGenesis: ({ microgridId, intervalMs, firstInterval: earliest }) => ({
         regulatorKey: identityNamed("grid-admin").publicKey,
-        policies: [signPolicy(euroPolicy({}, { microgridId, intervalMs, earliest }), "grid-admin")],
+        policies: [
+          signPolicy(
+            euroPolicy(isSite ? SITE_PRICES : {}, { microgridId, intervalMs, earliest, isSite }),
+            "grid-admin",
+          ),
+        ],
         ...(plan.hasMemberVoting && { constitution: { share: [1, 2], period: 12 } }),
       }),
     });
@@ -65,14 +87,20 @@ export class Street {
   }
 
   async start(): Promise<void> {
-    for (const { name } of this.admins) await writeHome(this.root, name);
+    for (const { name } of this.admins) await writeHome(this.root, name, this.#isSite);
     await this.#installGenesis(encodeGenesis(this.memory.genesis));
     await this.repair();
     await this.pass(3);
   }
 
-  pass(intervals: number): Promise<void> {
-    return this.memory.clock.advance(Math.round(intervals * INTERVAL_MS));
+  async pass(intervals: number): Promise<void> {
+    const { clock, genesis } = this.memory;
+    const endMs = clock.nowMs() + Math.round(intervals * genesis.body.intervalMs);
+    while (this.#isSite && endMs - clock.nowMs() > 2 * SITE_LEAP_MS) {
+      await clock.advance(500);
+      clock.leapTo(clock.nowMs() + SITE_LEAP_MS);
+    }
+    await clock.advance(endMs - clock.nowMs());
   }
 
   async switchOn(names: Iterable<string>): Promise<void> {
@@ -112,8 +140,14 @@ export class Street {
     // The street info already shows pending roster changes, but the candidates are the voters of the next block.
     const voters = (await newest?.agent.governance.dso())?.candidates.map(({ name }) => name) ?? [];
     const lost = voters.filter((name) => broken.includes(name) && name !== newest?.name);
+    await this.beginEpoch(voters, lost);
+    await this.repair();
+  }
+
+  /** Like {@link recover}, but starts no gateway. */
+  async beginEpoch(voters: readonly string[], lost: readonly string[]): Promise<void> {
     await this.cutPower(this.installed);
-    const blocks = await this.write(blocksFile(this.longestChain()));
+    const blocks = await this.write(blocksFile(this.wholeChain()));
     for (const name of lost) this.installed.delete(name);
     const reports = await reportsOf(
       this.memory,
@@ -128,13 +162,24 @@ export class Street {
     const { exit, error } = await admin.edso(words.join(" "), null);
     if (exit !== 0) throw new Error(`the recovery failed: ${error}`);
     await this.#installGenesis(Uint8Array.from(await readFile(out)));
-    await this.repair();
   }
 
   longestChain(): StoreDisk {
     return [...this.installed]
       .map((name) => this.memory.gateway(name).storeDisk)
       .reduce((longest, disk) => (disk.blocks.length > longest.blocks.length ? disk : longest));
+  }
+
+  /** Returns the longest chain. If that begins at a snapshot, other gateways supply the older blocks. */
+  wholeChain(): StoreDisk {
+    const [longest, others] = [
+      this.longestChain(),
+      this.memory.gateways.map(({ storeDisk }) => storeDisk.blocks),
+    ];
+    return {
+      ...longest,
+      blocks: Object.assign([], ...others, longest.blocks).slice(0, longest.blocks.length),
+    };
   }
 
   newPath(): string {

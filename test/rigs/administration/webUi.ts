@@ -1,6 +1,7 @@
 /** Runs a gateway's web UI, and sends the requests that the owner's browser sends. */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import type { BillsPreview } from "../../../agent/billing/accountingViews.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { genesisPath } from "../../../agent/founding/ownGateway.ts";
 import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
@@ -11,11 +12,15 @@ import { householdIn, type PageWorld, withPage } from "../../support/pageWorld.t
 import type { AdminGateway } from "./gateway.ts";
 import { identityNamed } from "./homes.ts";
 
-/** Each function returns the error code, or null if the web UI reported success. */
+/** Each function that changes something returns the error code, or null if the web UI reported success. */
 export type WebUi = {
   readonly changePrices: (tariff: TypedTariff) => Promise<string | null>;
   readonly changeAccounts: (change: object) => Promise<string | null>;
   readonly importPayments: (csv: string) => Promise<string | null>;
+  readonly signAgain: (ids: readonly string[]) => Promise<string | null>;
+  readonly dismiss: (ids: readonly string[]) => Promise<string | null>;
+  /** Returns the bills that the review shows. */
+  readonly reviewBills: (change: object) => Promise<BillsPreview["bills"]>;
 };
 
 const API = "/page/v1";
@@ -75,6 +80,13 @@ async function signIn({ ask, url, cookie, directory }: PageWorld): Promise<WebUi
       const proof = { passphrase: secretFor(hash), sealedKey: KEY_FILE };
       return code ?? (await ask(`${API}/prices/sign`, { tariff, start, hash, ...proof })).body.code ?? null;
     },
+    signAgain: async (ids) => {
+      const { hash, code } = (await ask(`${API}/changes/review`, { ids })).body;
+      const proof = { passphrase: secretFor(hash), sealedKey: KEY_FILE };
+      return code ?? (await ask(`${API}/changes/sign`, { ids, hash, ...proof })).body.code ?? null;
+    },
+    dismiss: async (ids) => (await ask(`${API}/changes/dismiss`, { ids })).body.code ?? null,
+    reviewBills: async (change) => (await job("review", change)).preview?.bills ?? [],
     importPayments: async (body) => {
       const request = { method: "POST", body, headers: { origin: url, cookie: cookie() } };
       const response = await fetch(`${url}${API}/accounts/upload?name=bank.csv`, request);

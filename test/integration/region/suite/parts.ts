@@ -1,5 +1,6 @@
 /** Lists the tests that run on every engine. */
 
+import { administrationTests } from "./administration.ts";
 import { backupTests } from "./backup.ts";
 import { databaseTests } from "./database.ts";
 import { exchangeTests } from "./exchange.ts";
@@ -26,4 +27,5 @@ export const PARTS = {
   treasurer: treasurerTests,
   prices: steeringPriceTests,
   "feed-in": steeringFeedInTests,
+  administration: administrationTests,
 };
