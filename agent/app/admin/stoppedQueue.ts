@@ -1,18 +1,20 @@
 /** Changes the queue of a stopped gateway. The caller must have locked the ledger. */
 
-import { changeFile } from "../../config/stored/changeFile.ts";
+import { changeFile, readChanges } from "../../config/stored/changeFile.ts";
 import { readStoredMeteringPoints } from "../../config/stored/siteFiles.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
+  GRID_ADMIN,
   type SignedTransaction,
   type Transaction,
   transactionId,
 } from "../../core/ledger/state/transaction.ts";
-import { isByGridAdmin } from "../../core/ledger/transactions/validateTransaction.ts";
+import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { resolveAliases } from "../../core/membership/aliases.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { RewindPlan } from "../../ports/rewind.ts";
+import { isSameTransaction } from "../../services/changes/changeRules.ts";
 import { queueAfter, storedWaiting } from "./readQueue.ts";
 
 /** Where a list of metering points goes in the queue. A list that is still waiting gives up its number. */
@@ -39,7 +41,9 @@ export async function placeForPoints(
     state,
     [...new Map(stored).values()].sort((one, other) => one.sequence - other.sequence),
   );
-  const { sequence = queue.nextSequence, content } = queue.waiting.findLast(isListOfPoints) ?? {};
+  const replaced = queue.waiting.findLast(isListOfPoints);
+  const sequence = replaced?.sequence ?? queue.nextSequence;
+  const content = (replaced ?? (imported && (await ifUnreported(dataDirectory, state, imported))))?.content;
   const { listed = [], retired = [] } =
     content?.kind === "roster" && content.change.kind === "points" ? content.change : {};
   const named = [...listed, ...retired.flatMap((id) => context.roster.byId.get(id) ?? [])];
@@ -51,12 +55,15 @@ export async function placeForPoints(
 }
 
 /** Removes the waiting list of metering points that a new import replaces. */
-export async function withdrawPoints(dataDirectory: string, sequence: number): Promise<void> {
+export async function withdrawPoints(dataDirectory: string, sequence: number, newest: number): Promise<void> {
   const store = changeFile(dataDirectory);
   const changes = await store.load();
   const kept = changes.filter(
-    ({ outcome, signed: { transaction } }) =>
-      outcome !== null || transaction.sequence !== sequence || !isListOfPoints(transaction),
+    ({ outcome, epoch, signed: { transaction } }) =>
+      outcome !== null ||
+      epoch !== newest ||
+      transaction.sequence !== sequence ||
+      !isListOfPoints(transaction),
   );
   if (kept.length < changes.length) await store.keep(kept);
 }
@@ -70,6 +77,20 @@ export function rewound(changes: readonly Change[], { to, repeated }: RewindPlan
     const outcome = again.has(idOf(change.signed)) ? null : { height: null, code: "CHANGE_REWOUND" };
     return { ...change, afterHeight: to.height, outcome, isSeen: false };
   });
+}
+
+/** Returns an import that neither the ledger nor the queue knows, so that nothing would report its loss. */
+async function ifUnreported(
+  dataDirectory: string,
+  state: LedgerState,
+  imported: SignedTransaction,
+): Promise<Transaction | null> {
+  const isQueued = (await readChanges(dataDirectory))?.some(({ signed }) =>
+    isSameTransaction(signed, imported),
+  );
+  return isQueued || imported.transaction.sequence <= lastSequence(state, GRID_ADMIN)
+    ? null
+    : imported.transaction;
 }
 
 function isListOfPoints({ content }: Transaction): boolean {

@@ -251,7 +251,7 @@ async function writeSignedChange(
   { config, context, admin, sequence }: Import,
 ): Promise<void> {
   const path = join(config.dataDirectory, POINTS_FILE_NAME);
-  await withdrawPoints(config.dataDirectory, sequence);
+  await withdrawPoints(config.dataDirectory, sequence, newestEpoch(context).number);
   if (transaction === null) return removeDurably(path);
   const { signed } = await signTransaction(admin, context, sequence, transaction.content);
   await replaceLike(path, encodeTransaction(signed), config.genesisFile);

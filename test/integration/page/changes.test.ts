@@ -16,7 +16,7 @@ import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
 import { deChanges } from "../../../agent/page/client/texts/deChanges.ts";
 import { enChanges } from "../../../agent/page/client/texts/enChanges.ts";
 import { boundPassphrase } from "../../../agent/page/prices/boundPassphrase.ts";
-import { Chromium } from "../../support/chromium.ts";
+import { Chromium, type Tab } from "../../support/chromium.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
 import { MemoryStreet, signerOf } from "../../support/memoryStreet.ts";
 import type { Office } from "../../support/office.ts";
@@ -122,46 +122,69 @@ test("both languages know the same kinds and reasons", () => {
     assert.equal(Object.keys(deChanges[table]), Object.keys(enChanges[table]));
 });
 
-if (hasPrograms("the list of changes in a browser", "chromium"))
+if (hasPrograms("the list of changes in a browser", "chromium")) {
   test("a phone shows 200 payments as their total, and signs refused prices again", () =>
-    withRefusedPrices(200, async ({ url }, { file }) => {
-      await writeFile(file("key"), keyFile);
-      const browser = await Chromium.start();
-      try {
-        const tab = await browser.open(`${url}/#/changes`, PHONE);
-        await tab.fill("Dashboard password", KEY_PASSPHRASE);
-        await tab.press("Sign in");
-        for (const text of [
-          "did not reach a block in time",
-          "is expected on",
-          "all 200 entries",
-          "€20,100.00",
-        ])
-          await tab.sees(text);
-        assert.equal(await pageFlaws(tab), []);
-        await tab.press("Sign again");
-        await tab.selectFile("Admin key file", file("key"));
-        await tab.fill("Passphrase", KEY_PASSPHRASE);
-        await tab.sees("€0.18/kWh");
-        await tab.press("Sign and submit");
-        await tab.sees("Earlier refusals");
-        assert.equal(tab.faults, []);
-      } finally {
-        await browser.close();
-      }
+    onPhone(200, async (tab, office) => {
+      for (const text of ["did not reach a block in time", "is expected on", "all 200 entries", "€20,100.00"])
+        await tab.sees(text);
+      assert.equal(await pageFlaws(tab), []);
+      await openReview(tab, office);
+      await tab.press("Sign and submit");
+      await tab.sees("Earlier refusals");
+      assert.equal(tab.faults, []);
     }));
 
+  test("a phone reports no success if other prices were signed during its review", () =>
+    onPhone(0, async (tab, office) => {
+      await openReview(tab, office);
+      await submitPrices(office, 2, "0.19");
+      await tab.press("Sign and submit");
+      await tab.sees("Nothing was signed");
+    }));
+}
+
 test.run();
+
+function onPhone(payments: number, act: (tab: Tab, office: Office) => Promise<void>) {
+  return withRefusedPrices(payments, async ({ url }, office) => {
+    const browser = await Chromium.start();
+    try {
+      const tab = await browser.open(`${url}/#/changes`, PHONE);
+      await tab.fill("Dashboard password", KEY_PASSPHRASE);
+      await tab.press("Sign in");
+      await act(tab, office);
+    } finally {
+      await browser.close();
+    }
+  });
+}
+
+async function openReview(tab: Tab, { file }: Office) {
+  await writeFile(file("key"), keyFile);
+  await tab.press("Sign again");
+  await tab.selectFile("Admin key file", file("key"));
+  await tab.fill("Passphrase", KEY_PASSPHRASE);
+  await tab.sees("€0.18/kWh");
+}
+
+function pricesFrom(from: number, trade: string, version: number) {
+  const street = { microgridId: "test-street", intervalMs: 60_000, earliest: intervalIndex(from) };
+  return signPolicy({ ...euroPolicy({ trade }, street), version }, "grid-admin");
+}
+
+async function submitPrices({ street, file }: Office, sequence: number, trade: string) {
+  const agent = agentClient(file("socket"), { timeoutMs: 300_000 });
+  const signed = pricesFrom((await agent.tariff()).nextInterval + 6, trade, 2);
+  await submitChanges({ agent, context: street.context, admin: signerOf("grid-admin"), sequence }, [
+    { kind: "policy", signed },
+  ]);
+}
 
 /**
  * Runs `act` as the owner of a dashboard that anyone may view. New prices have expired during an outage, and
  * payments of 1, 2, … euros are waiting.
  */
 function withRefusedPrices(payments: number, act: (world: PageWorld, office: Office) => Promise<void>) {
-  const pricesFrom = (from: number, trade: string, version: number) => {
-    const street = { microgridId: "test-street", intervalMs: 60_000, earliest: intervalIndex(from) };
-    return signPolicy({ ...euroPolicy({ trade }, street), version }, "grid-admin");
-  };
   return withPrices(
     { gateways: 2, policiesFrom: (first) => [pricesFrom(first, "0.20", 1)] },
     async (world, office) => {
@@ -170,8 +193,7 @@ function withRefusedPrices(payments: number, act: (world: PageWorld, office: Off
       const signing = { agent, context: street.context, admin: signerOf("grid-admin") };
       street.cutPower("dep2");
       await street.pass(2, {});
-      const signed = pricesFrom((await agent.tariff()).nextInterval + 6, "0.18", 2);
-      await submitChanges({ ...signing, sequence: 1 }, [{ kind: "policy", signed }]);
+      await submitPrices(office, 1, "0.18");
       await street.pass(6, {});
       await street.restart("dep2");
       await street.pass(4, {});

@@ -39,6 +39,7 @@ export type Operation = {
   readonly run: (user: User) => Promise<Told | null>;
 };
 
+/** Add new rows at the end, because recorded seeds use only the rows that existed when they failed. */
 export const OPERATIONS: readonly Operation[] = [
   { name: "payment", weight: 10, run: pay },
   { name: "payment in the web UI", weight: 4, run: payInWebUi },
@@ -64,6 +65,11 @@ export const OPERATIONS: readonly Operation[] = [
   { name: "signing again, in the web UI if there is one", weight: 4, run: signAgain },
   { name: "dismissal", weight: 1, run: (user) => dismiss({ ...user, ui: null }) },
   { name: "dismissal, in the web UI if there is one", weight: 2, run: dismiss },
+  {
+    name: "withdrawal",
+    weight: 2,
+    run: async ({ gateway }) => toldBy(await gateway.edso("changes withdraw")),
+  },
 ];
 
 async function pay(user: User) {

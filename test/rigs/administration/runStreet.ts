@@ -25,6 +25,8 @@ export type StreetRun = {
   readonly protocolVersion: number;
   /** Operations that must succeed at the first gateway, within one interval, before the random ones. */
   readonly script?: readonly Operation["run"][];
+  /** Limits the run to the first rows of its table of operations. */
+  readonly rows?: number;
   /** Plants a fault in the stored changes. */
   readonly wrapChanges?: (store: ChangeStore) => ChangeStore;
   /** Receives each operation, incident and outcome, as a name that can be counted and its details. */
@@ -32,6 +34,7 @@ export type StreetRun = {
 };
 
 type Session = Omit<User, "gateway"> & {
+  readonly table: readonly Operation[];
   readonly region: StreetRegion | undefined;
   readonly tell: (name: string, detail?: string) => void;
 };
@@ -55,10 +58,14 @@ export async function runStreet(run: StreetRun): Promise<readonly Finding[]> {
   try {
     tell("street", JSON.stringify(plan));
     const region = database && (await (await import("./region.ts")).joinRegion(database, street, model));
+    const table = (region?.operations ?? (plan.kind === "site" ? SITE_OPERATIONS : OPERATIONS)).slice(
+      0,
+      run.rows,
+    );
     const papers = { payments: [], bankFiles: [], flats: [], signedFiles: [] };
     await street.start();
     await withWebUi(street.memory, street.admins[0], (ui) =>
-      administer({ street, plan, ui, draw, model, tell, papers, region }, run),
+      administer({ street, plan, ui, draw, model, tell, papers, region, table }, run),
     );
   } catch (error) {
     model.report("exception", error instanceof Error ? `${error.stack}` : String(error));
@@ -130,9 +137,7 @@ async function step(session: Session): Promise<boolean> {
 
 async function operate(session: Session, gateway: AdminGateway): Promise<boolean> {
   const { street, draw, model, tell } = session;
-  const { name, run } = draw.row(
-    session.region?.operations ?? (session.plan.kind === "site" ? SITE_OPERATIONS : OPERATIONS),
-  );
+  const { name, run } = draw.row(session.table);
   if (draw.chance(0.03)) gateway.powerFailure = draw.chance(0.5) ? "before-write" : "after-write";
   const answer = await run({ ...session, gateway, ui: gateway === street.admins[0] ? session.ui : null });
   const isInterrupted = gateway.powerFailure === "happened";

@@ -18,7 +18,9 @@ export const SITE_SETUP: readonly Operation["run"][] = [
 ];
 
 export const SITE_OPERATIONS: readonly Operation[] = [
-  ...OPERATIONS.filter(({ name }) => /web UI|bank import|prices|signing again|dismissal/.test(name)),
+  ...OPERATIONS.filter(({ name }) =>
+    /web UI|bank import|prices|signing again|dismissal|withdrawal/.test(name),
+  ),
   { name: "payment", weight: 6, run: book },
   { name: "payment while stopped", weight: 1, run: whileStopped(book) },
   { name: "move", weight: 4, run: (user) => move({ ...user, ui: null }) },

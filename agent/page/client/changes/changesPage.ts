@@ -150,7 +150,9 @@ async function sign({ ids, hash }: SigningReview): Promise<void> {
   const answer = await act("changes/sign", { ids, hash, ...key });
   await refresh();
   // The gateway may have signed even though its answer was lost.
-  const isSigned = ids.every((id) => list?.changes.some((one) => one.id === id && one.isSignedAgain));
+  const isSigned =
+    answer.kind === "lost" &&
+    ids.every((id) => list?.changes.some((one) => one.id === id && one.isSignedAgain && one.isSeen));
   if (answer.kind === "done" || isSigned) return closeReview(texts.signed);
   if (answer.kind === "refused" && answer.refusal.code === "PAGE_REVIEW_OUTDATED") await plan(ids);
   change({ fault: state.fault ?? faultOf(answer) });

@@ -174,7 +174,7 @@ export const dePrices: typeof enPrices = {
       "Es wurde nichts signiert, weil gleichzeitig eine andere Änderung eintraf. Signieren Sie erneut.",
     CHANGE_NOT_REFUSED: "Diese Änderung wird nicht mehr als abgelehnt geführt.",
     CHANGE_NOT_REPEATABLE:
-      "Diese Änderung lässt sich nicht erneut signieren. Das ist bereits geschehen, oder ihr Zeitraum ist abgelaufen.",
+      "Es wurde nichts signiert, weil eine andere Änderung diese offenbar wiederholt oder ihr Zeitraum abgelaufen ist. Geben Sie sie erneut ein, falls sie noch fehlt.",
     PAGE_PRICES_INVALID: "Diese Preise sind nicht verwendbar. Prüfen Sie Ihre Eingaben.",
     PAGE_PRICES_OUTDATED:
       "Es wurde nichts signiert, weil sich der Beginn oder die Preise der Gemeinschaft geändert haben. Prüfen Sie die aktualisierte Übersicht und signieren Sie erneut.",

@@ -162,7 +162,7 @@ export const enPrices = {
     SIGNING_OVERTAKEN: "Nothing was signed, because another change arrived at the same moment. Sign again.",
     CHANGE_NOT_REFUSED: "This change is no longer listed as refused.",
     CHANGE_NOT_REPEATABLE:
-      "This change cannot be signed again. Somebody has already done so, or its period has ended.",
+      "Nothing was signed, because another change appears to repeat this one, or its period has ended. Enter it again if it is still missing.",
     PAGE_PRICES_INVALID: "These prices cannot be used. Check your input.",
     PAGE_PRICES_OUTDATED:
       "Nothing was signed, because the start time or the street’s prices have changed. Check the updated summary, and sign again.",
