@@ -7,7 +7,6 @@ import type { BaseDependencies } from "./dependencies.ts";
 import type { HelpTexts } from "./help.ts";
 import { examplesOf } from "./manual/examples.ts";
 import { VERSION_ARGUMENTS } from "./options/helpArguments.ts";
-import { warnOfHiddenConfig } from "./options/hiddenConfig.ts";
 import { overviewText } from "./overview.ts";
 
 const HELP: HelpTexts = { overview: (columns) => overviewText("main", columns), examples: examplesOf };
@@ -27,9 +26,10 @@ export async function createProgram(
       .description(summary)
       .helpGroup(group),
   );
-  return programOf(await Promise.all(commands), dependencies, HELP).hook("preAction", (_, command) =>
-    warnOfHiddenConfig(command, dependencies),
-  );
+  return programOf(await Promise.all(commands), dependencies, HELP).hook("preAction", async (_, command) => {
+    const { warnOfHiddenConfig } = await import("./options/hiddenConfig.ts");
+    warnOfHiddenConfig(command, dependencies);
+  });
 }
 
 /** Runs one command line, as {@link runProgram} does. */

@@ -6,6 +6,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
   GRID_ADMIN,
+  isSameTransaction,
   type SignedTransaction,
   type Transaction,
   transactionId,
@@ -14,7 +15,6 @@ import { isByGridAdmin, lastSequence } from "../../core/ledger/transactions/vali
 import { resolveAliases } from "../../core/membership/aliases.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { RewindPlan } from "../../ports/rewind.ts";
-import { isSameTransaction } from "../../services/changes/changeRules.ts";
 import { queueAfter, storedWaiting } from "./readQueue.ts";
 
 /** Where a list of metering points goes in the queue. A list that is still waiting gives up its number. */

@@ -1,3 +1,5 @@
+/** Loads the full configuration of the gateway that a command refers to. */
+
 import { loadConfig } from "../../config/settings/load.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import type { MeterDependencies } from "../dependencies.ts";

@@ -10,6 +10,7 @@ import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import {
   GRID_ADMIN,
+  isSameTransaction,
   MAX_QUEUED_CHANGES,
   type SignedTransaction,
 } from "../../core/ledger/state/transaction.ts";
@@ -33,7 +34,6 @@ import {
   isOfGridAdmin,
   isOpen,
   isReported,
-  isSameTransaction,
   isUnsent,
   refusedAs,
   stateOf,

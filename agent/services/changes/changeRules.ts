@@ -168,17 +168,6 @@ export function withoutOld(changes: readonly Change[]): readonly Change[] {
   return kept.filter((change) => !old.has(change));
 }
 
-/** Identifies the one place in the ledger that a transaction can take. */
-export function placeOf({ transaction: { signer, sequence } }: SignedTransaction): string {
-  return `${signer} ${sequence}`;
-}
-
-export function isSameTransaction(one: SignedTransaction, other: SignedTransaction): boolean {
-  return (
-    placeOf(one) === placeOf(other) && transactionId(one.transaction) === transactionId(other.transaction)
-  );
-}
-
 function isPolicy({ transaction }: SignedTransaction): boolean {
   return transaction.content.kind === "policy";
 }

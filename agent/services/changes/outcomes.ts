@@ -8,7 +8,7 @@ import { readBlock } from "../../core/ledger/blocks/block.ts";
 import type { SettledTransaction } from "../../core/ledger/settlement/settledTransaction.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import { GRID_ADMIN, isSameTransaction, placeOf } from "../../core/ledger/state/transaction.ts";
 import {
   adminKeyFor,
   isByGridAdmin,
@@ -19,7 +19,7 @@ import { type Height, height } from "../../core/units.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import { damagedBy } from "../ledger/ledgerOpening.ts";
-import { isSameTransaction, placeOf, refusedAs, stateOf } from "./changeRules.ts";
+import { refusedAs, stateOf } from "./changeRules.ts";
 
 /** The ledger at one height. */
 export type LedgerHead = { readonly next: LedgerContext; readonly state: LedgerState };

@@ -1,11 +1,15 @@
 /** Compares the waiting and refused changes with what other gateways have brought into the ledger since. */
 
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
+import {
+  GRID_ADMIN,
+  isSameTransaction,
+  type SignedTransaction,
+} from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
-import { isOfGridAdmin, isSameTransaction, stateOf, withRepeats } from "./changeRules.ts";
+import { isOfGridAdmin, stateOf, withRepeats } from "./changeRules.ts";
 import { transactionsDownFrom } from "./outcomes.ts";
 
 /**

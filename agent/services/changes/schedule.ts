@@ -1,13 +1,18 @@
 /** Puts the waiting changes and the transactions from other gateways in order, and decides which are due. */
 
 import { newestEpoch } from "../../core/ledger/state/context.ts";
-import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
+import {
+  GRID_ADMIN,
+  isSameTransaction,
+  placeOf,
+  type SignedTransaction,
+} from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
-import { isOfGridAdmin, isSameTransaction, placeOf } from "./changeRules.ts";
+import { isOfGridAdmin } from "./changeRules.ts";
 import { type Forecast, forecast } from "./forecast.ts";
 import type { LedgerHead } from "./outcomes.ts";
 

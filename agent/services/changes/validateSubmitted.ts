@@ -4,6 +4,8 @@ import { quorum } from "../../core/consensus/quorum.ts";
 import { contextAt, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
 import {
   GRID_ADMIN,
+  isSameTransaction,
+  placeOf,
   type SignedTransaction,
   type TransactionContent,
 } from "../../core/ledger/state/transaction.ts";
@@ -19,7 +21,6 @@ import { rosterOf } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
 import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import type { Releases } from "../ledger/releases.ts";
-import { isSameTransaction, placeOf } from "./changeRules.ts";
 import type { Forecast } from "./forecast.ts";
 import type { LedgerHead } from "./outcomes.ts";
 

@@ -71,6 +71,17 @@ export function transactionId(transaction: Transaction): Hash {
   return hashOf(encode(cborBody(transaction)));
 }
 
+/** Identifies the one place in the ledger that a transaction can take. */
+export function placeOf({ transaction: { signer, sequence } }: SignedTransaction): string {
+  return `${signer} ${sequence}`;
+}
+
+export function isSameTransaction(one: SignedTransaction, other: SignedTransaction): boolean {
+  return (
+    placeOf(one) === placeOf(other) && transactionId(one.transaction) === transactionId(other.transaction)
+  );
+}
+
 /** Returns the bytes to sign, which bind the transaction to one chain and epoch. */
 export function transactionSignBytes(transaction: Transaction, chainId: Hash, epoch: number): Uint8Array {
   return signBytes({ type: "transaction", chainId, epoch, height: 0, round: 0 }, transactionId(transaction));
