@@ -212,7 +212,7 @@ function withoutCollator(build) {
  * out the libraries for PNG images and for the shaping of Indic scripts, neither of which a bill contains.
  */
 function selfContainedPdf(build) {
-  build.onLoad({ filter: /\/agent\/billing\/document\/pdf\/fontFiles\.ts$/ }, ({ path }) => {
+  build.onLoad({ filter: /\/agent\/app\/billing\/document\/pdf\/fontFiles\.ts$/ }, ({ path }) => {
     const fonts = [...readFileSync(path, "utf8").matchAll(/export const (\w+) = fontFile\(\s*("[^"]+")/g)];
     const lines = fonts.map(
       ([, name, file]) => `import _${name} from ${file}; export const ${name} = unpack(_${name});`,
@@ -267,11 +267,11 @@ function indexed(parts) {
 }
 
 /**
- * Builds the web UI, which needs no external resources. Returns the JSON that agent/page/assets.ts serves,
+ * Builds the web UI, which needs no external resources. Returns the JSON that agent/web/shared/assets.ts serves,
  * which maps each path to its gzipped file in base64.
  */
 async function pageFiles() {
-  const folder = resolve(root, "agent/page/client");
+  const folder = resolve(root, "agent/ui");
   const options = {
     ...forBrowser(),
     splitting: true,

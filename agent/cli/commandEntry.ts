@@ -1,6 +1,6 @@
 /** What the table of commands states about each command and group. */
 import type { Command } from "commander";
-import type { BaseDependencies } from "./dependencies.ts";
+import type { BaseDependencies } from "./shared/dependencies.ts";
 
 /** One top-level command. */
 export type CommandEntry = {

@@ -3,7 +3,7 @@
  * command runs, so this file must import nothing but types and the two loaders.
  */
 import type { CommandEntry, CommandGroup } from "./commandEntry.ts";
-import { withMeters, withVerify } from "./dependencies.ts";
+import { withMeters, withVerify } from "./shared/dependencies.ts";
 
 type Rows = Readonly<Record<string, Omit<CommandEntry, "name" | "group">>>;
 

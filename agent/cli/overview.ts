@@ -2,8 +2,8 @@
 
 import type { CommandGroup } from "./commandEntry.ts";
 import { COMMAND_GROUPS, COMMANDS } from "./commands.ts";
-import { helpItem } from "./help.ts";
-import { NARROW_COLUMNS, wrapped } from "./terminal/text.ts";
+import { helpItem } from "./shared/help.ts";
+import { NARROW_COLUMNS, wrapped } from "./shared/terminal/text.ts";
 
 const NAME_COLUMNS = Math.max(...COMMANDS.map(({ name }) => name.length));
 

@@ -1,13 +1,13 @@
 /** Builds as much of the command tree as a command line needs, and runs it. */
 import { Command } from "commander";
 import type { CommandEntry } from "./commandEntry.ts";
-import { programOf, runProgram } from "./commandLine.ts";
 import { COMMANDS } from "./commands.ts";
-import type { BaseDependencies } from "./dependencies.ts";
-import type { HelpTexts } from "./help.ts";
-import { examplesOf } from "./manual/examples.ts";
-import { VERSION_ARGUMENTS } from "./options/helpArguments.ts";
 import { overviewText } from "./overview.ts";
+import { programOf, runProgram } from "./shared/commandLine.ts";
+import type { BaseDependencies } from "./shared/dependencies.ts";
+import type { HelpTexts } from "./shared/help.ts";
+import { examplesOf } from "./shared/manual/examples.ts";
+import { VERSION_ARGUMENTS } from "./shared/options/helpArguments.ts";
 
 const HELP: HelpTexts = { overview: (columns) => overviewText("main", columns), examples: examplesOf };
 const HELP_WORDS = ["--help", "-h", "help"];
@@ -27,7 +27,7 @@ export async function createProgram(
       .helpGroup(group),
   );
   return programOf(await Promise.all(commands), dependencies, HELP).hook("preAction", async (_, command) => {
-    const { warnOfHiddenConfig } = await import("./options/hiddenConfig.ts");
+    const { warnOfHiddenConfig } = await import("./shared/options/hiddenConfig.ts");
     warnOfHiddenConfig(command, dependencies);
   });
 }

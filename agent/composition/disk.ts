@@ -24,18 +24,18 @@ import { completeRewind } from "../adapters/store/rewindFiles.ts";
 import { statementFiles } from "../adapters/store/statementFiles.ts";
 import { updateReport } from "../adapters/systemd/updateReport.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
-import type { LedgerReader } from "../cli/dependencies.ts";
+import type { LedgerReader } from "../cli/shared/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { changeFile } from "../config/stored/changeFile.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import { isAgentError } from "../core/errors.ts";
 import { replaceDurably } from "../files/durableFile.ts";
+import { blockRun } from "../history/storedBlocks.ts";
 import type { ArchiveStore } from "../ports/archiveStore.ts";
 import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { Closers } from "../services/base/closers.ts";
 import { ledgerHistory } from "../services/ledger/ledgerHistory.ts";
 import { type DiskStart, ledgerAtStart } from "../services/ledgerAtStart.ts";
-import { blockRun } from "../storedBlocks.ts";
 
 /** The outbox is small, because only a few of this gateway's transactions wait for a block at a time. */
 const TRANSACTION_OUTBOX = { capacityBytes: 262_144, maxPending: 64 };

@@ -11,12 +11,12 @@ import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { MdnsNeighbourhood } from "../adapters/mdns/mdnsNeighbourhood.ts";
 import { loadKeys } from "../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
-import type { OpenFounding } from "../cli/dependencies.ts";
+import { foundingOf } from "../app/founding/founding.ts";
+import { ownAddresses } from "../app/founding/ownAddresses.ts";
+import type { OwnGateway } from "../app/founding/ownGateway.ts";
+import { type RunningFounding, runFounding } from "../app/founding/runFounding.ts";
+import type { OpenFounding } from "../cli/shared/dependencies.ts";
 import { loadClockTrust, loadGatewayPaths, loadListen } from "../config/settings/partialLoad.ts";
-import { foundingOf } from "../founding/founding.ts";
-import { ownAddresses } from "../founding/ownAddresses.ts";
-import type { OwnGateway } from "../founding/ownGateway.ts";
-import { type RunningFounding, runFounding } from "../founding/runFounding.ts";
 import type { Logger } from "../ports/logger.ts";
 
 /** The service's configuration file, if it is not in the data directory. */

@@ -3,8 +3,8 @@
  * only stored encrypted.
  */
 import { createKeys, generateKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
-import { openAdminKey, sealAdminKey } from "../cli/street/sealedAdminKey.ts";
-import type { GeneratedAdminKeys } from "../founding/foundingOptions.ts";
+import { openAdminKey, sealAdminKey } from "../app/admin/sealedAdminKey.ts";
+import type { GeneratedAdminKeys } from "../app/founding/foundingOptions.ts";
 import type { Identity } from "../ports/signer.ts";
 import { identityOf } from "./identity.ts";
 
@@ -17,7 +17,7 @@ export function generateAdmin(): GeneratedAdminKeys {
 /**
  * Decrypts a GridAdmin key file and returns its signing identity.
  *
- * @throws CliError `ADMIN_KEY_…`
+ * @throws AppError `ADMIN_KEY_…`
  */
 export async function openAdmin(sealed: Uint8Array, passphrase: string): Promise<Identity> {
   return identityOf(await openAdminKey(sealed, passphrase));

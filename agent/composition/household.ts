@@ -7,6 +7,9 @@ import manifest from "../../package.json" with { type: "json" };
 import { agentClient } from "../adapters/http/client.ts";
 import { networkApi } from "../adapters/http/networkApi.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
+import { currentGridAdmin } from "../app/founding/gridAdminSuccession.ts";
+import { genesisPath } from "../app/founding/ownGateway.ts";
+import type { PriceModules } from "../app/prices/streetPrices.ts";
 import { loadGatewayPaths } from "../config/settings/partialLoad.ts";
 import { readDirectory, readOwnStreet } from "../config/stored/directoryFiles.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
@@ -14,17 +17,14 @@ import { SITE_ADMIN_KEYS } from "../config/stored/siteFiles.ts";
 import type { LedgerContext } from "../core/ledger/state/context.ts";
 import { MAX_GENESIS_FILE_BYTES } from "../core/membership/genesisFile.ts";
 import { readInputFile } from "../files/inputFile.ts";
-import { currentGridAdmin } from "../founding/gridAdminSuccession.ts";
-import { genesisPath } from "../founding/ownGateway.ts";
-import type { AccountsModules } from "../page/accounts/accountsModules.ts";
+import { TotalsFiles } from "../history/totals/totalsFiles.ts";
+import type { AccountsModules } from "../web/accounts/accountsModules.ts";
 import {
   type HouseholdDependencies,
   type HouseholdModules,
   householdModules,
-} from "../page/householdModules.ts";
-import type { PriceModules } from "../page/prices/streetPrices.ts";
-import type { SiteModules } from "../page/site/siteQueries.ts";
-import { TotalsFiles } from "../totals/totalsFiles.ts";
+} from "../web/householdModules.ts";
+import type { SiteModules } from "../web/site/siteQueries.ts";
 import { configIn } from "./founding.ts";
 
 /**

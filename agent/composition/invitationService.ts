@@ -1,12 +1,12 @@
 /** Serves the invited visitors of a running agent, and follows its own admission. */
 import { readFile } from "node:fs/promises";
+import type { AdmissionWatch } from "../app/founding/invitations/admissionWatch.ts";
+import { readInvitations } from "../app/founding/invitations/invitationFiles.ts";
+import { type InvitationModules, InvitationService } from "../app/founding/invitations/invitationService.ts";
+import { readOwnAdmission } from "../app/founding/invitations/ownAdmissionFiles.ts";
 import type { Config } from "../config/settings/schema.ts";
 import type { SignedTransaction } from "../core/ledger/state/transaction.ts";
 import { enrolledMember } from "../core/membership/enrolment.ts";
-import type { AdmissionWatch } from "../founding/invitations/admissionWatch.ts";
-import { readInvitations } from "../founding/invitations/invitationFiles.ts";
-import { type InvitationModules, InvitationService } from "../founding/invitations/invitationService.ts";
-import { readOwnAdmission } from "../founding/invitations/ownAdmissionFiles.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import type { Closers } from "../services/base/closers.ts";
 import type { StartedAgent } from "../services/startAgent.ts";

@@ -7,7 +7,7 @@ import {
 import { defineMeter, type MeterDefinition } from "../../drivers/definition/definition.ts";
 import { lazyDefinition } from "../../drivers/definition/lazyDefinition.ts";
 import { METER_KINDS } from "../../drivers/registry.ts";
-import type { MeterCatalog } from "../cli/dependencies.ts";
+import type { MeterCatalog } from "../cli/shared/dependencies.ts";
 import { readDefinitionFile } from "../config/settings/definitionFile.ts";
 
 export const METER_CATALOG: MeterCatalog = {

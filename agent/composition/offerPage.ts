@@ -7,11 +7,11 @@ import { hostname } from "node:os";
 import { openLogger } from "../adapters/log/pinoLogger.ts";
 import { announcePage } from "../adapters/mdns/announcePage.ts";
 import { lanAddresses } from "../adapters/mdns/mdnsSocket.ts";
-import type { OfferedPage, PageOffer } from "../cli/dependencies.ts";
-import { EXIT_WITH_PARENT } from "../cli/terminal/parentWatch.ts";
+import type { OfferedPage, PageOffer } from "../cli/shared/dependencies.ts";
+import { EXIT_WITH_PARENT } from "../cli/shared/terminal/parentWatch.ts";
 import { hashOf } from "../core/hash.ts";
-import { PageOnDemand } from "../page/pageOnDemand.ts";
 import type { Logger } from "../ports/logger.ts";
+import { PageOnDemand } from "../web/pageOnDemand.ts";
 
 /**
  * Heap limits in MiB. By default, V8 sizes its heap according to the machine's memory.

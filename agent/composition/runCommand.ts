@@ -3,10 +3,10 @@
  * of them only when a command calls it.
  */
 import manifest from "../../package.json" with { type: "json" };
-import { type BaseDependencies, withMeters } from "../cli/dependencies.ts";
 import { lazyObject } from "../cli/lazyObject.ts";
 import { run } from "../cli/program.ts";
-import { processTerminal } from "../cli/terminal/terminal.ts";
+import { type BaseDependencies, withMeters } from "../cli/shared/dependencies.ts";
+import { processTerminal } from "../cli/shared/terminal/terminal.ts";
 import type { Machine } from "../ports/machine.ts";
 
 /** Lease for a port that a command opens. It lasts until the agent requests the port itself. */
@@ -37,7 +37,7 @@ const dependencies: BaseDependencies = {
   startRelay: async (plan) => (await import("./runRelay.ts")).runRelay(plan),
   startPage: async (run) => (await import("./page.ts")).startPage(run, await withMeters(dependencies)),
   offerPage: async (offer) => (await import("./offerPage.ts")).offerPage(offer),
-  verifierPage: async () => (await import("../page/verifierPage.ts")).verifierPage(),
+  verifierPage: async () => (await import("../web/verifierPage.ts")).verifierPage(),
   openFounding: async (dataDirectory, isReadOnly) =>
     (await import("./founding.ts")).openFounding(dataDirectory, isReadOnly),
   openInvitations: async (dataDirectory) => (await import("./invitations.ts")).openInvitations(dataDirectory),
@@ -62,7 +62,7 @@ const dependencies: BaseDependencies = {
   borrowLine: async (...given) => (await import("../adapters/http/borrowLine.ts")).borrowLine(...given),
   outputJsonSchemas: async () => (await import("../api/printed/outputs.ts")).outputJsonSchemas(),
   createDemoSite: async (plan) =>
-    (await import("../siteDemo/demoSite.ts")).makeDemoSite(plan, await withMeters(dependencies)),
+    (await import("../demo/site/demoSite.ts")).makeDemoSite(plan, await withMeters(dependencies)),
   startSimulatedLine: async (plan) => {
     const { startPlannedLine } = await import("../../drivers/simulator/plannedLine.ts");
     const { systemClock } = await import("../adapters/clock/systemClock.ts");

@@ -9,7 +9,7 @@ import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
 import { MAX_PASSES } from "../adapters/transport/relay/relayRegister.ts";
 import { startRelay } from "../adapters/transport/relay/relayServer.ts";
-import type { RelayPlan } from "../cli/dependencies.ts";
+import type { RelayPlan } from "../cli/shared/dependencies.ts";
 import { MAX_PASS_BYTES } from "../core/membership/pass.ts";
 import type { Relay } from "../ports/relay.ts";
 

@@ -1,9 +1,10 @@
 /** Maintains the daily totals alongside a running agent. */
+
+import { TotalsFiles } from "../history/totals/totalsFiles.ts";
+import { TotalsUpdater } from "../history/totals/totalsUpdater.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import { isLedgerDamage } from "../services/ledger/ledgerOpening.ts";
 import type { StartedAgent } from "../services/startAgent.ts";
-import { TotalsFiles } from "../totals/totalsFiles.ts";
-import { TotalsUpdater } from "../totals/totalsUpdater.ts";
 
 /** Starts maintaining the totals, and returns a function that stops it. */
 export function startTotals(

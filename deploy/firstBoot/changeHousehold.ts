@@ -6,8 +6,8 @@
 import { join } from "node:path";
 import { parseDocument } from "yaml";
 import { parseConfig } from "../../agent/config/settings/load.ts";
-import { ConfigError } from "../../agent/config/text/configError.ts";
 import { replaceDurably } from "../../agent/files/durableFile.ts";
+import { ConfigError } from "../../agent/input/configError.ts";
 import { asUser, type Owner } from "./asUser.ts";
 import type { CardMeter, CardSettings, Placed } from "./cardSettings.ts";
 import { textIfAny } from "./durableFile.ts";

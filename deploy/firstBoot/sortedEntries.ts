@@ -2,7 +2,7 @@
  * Assigns each setting to its section. Case, spaces and hyphens in names are ignored. A setting that exists
  * in only one section is assigned to it wherever it appears, because users easily omit or delete a heading.
  */
-import { nearest } from "../../agent/config/text/nearest.ts";
+import { nearest } from "../../agent/input/nearest.ts";
 import type { Entry } from "./entries.ts";
 import type { Refusal } from "./refusal.ts";
 

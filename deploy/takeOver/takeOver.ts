@@ -11,7 +11,7 @@ import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
 import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
-import { ConfigError } from "../../agent/config/text/configError.ts";
+import { ConfigError } from "../../agent/input/configError.ts";
 import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
 import { type MovedConfig, movedConfig } from "./movedConfig.ts";

@@ -2,8 +2,8 @@
 
 import { isatty } from "node:tty";
 import { SerialPort } from "serialport";
-import { onTick } from "../../agent/ticks.ts";
-import { after, monotonicMs } from "../../agent/timers.ts";
+import { onTick } from "../../agent/base/ticks.ts";
+import { after, monotonicMs } from "../../agent/base/timers.ts";
 import type { ByteChannel, ChannelListener } from "./byteChannel.ts";
 import { useMainThread } from "./mainThreadIo.ts";
 import { applyRs485Mode, type Rs485Mode } from "./rs485.ts";

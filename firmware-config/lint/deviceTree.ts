@@ -1,5 +1,5 @@
 /** Checks the `dtoverlay=` and `dtparam=` lines against the available overlays. */
-import { nearest } from "../../agent/config/text/nearest.ts";
+import { nearest } from "../../agent/input/nearest.ts";
 import { type Fault, faultOf } from "./fault.ts";
 import { BASE, KNOWN_OVERLAYS, type Overlays, takes } from "./overlays.ts";
 import type { Setting } from "./settings.ts";

@@ -1,5 +1,5 @@
 /** Parses config.txt into settings with their sections, and reports syntax problems. */
-import { nearest } from "../../agent/config/text/nearest.ts";
+import { nearest } from "../../agent/input/nearest.ts";
 import { type Fault, type FaultCode, faultOf, MAX_LINE_CHARACTERS } from "./fault.ts";
 import { type Line, strangeCharacter } from "./lines.ts";
 import { enter, type Filters, SECTION_NAMES } from "./section.ts";

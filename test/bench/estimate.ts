@@ -7,7 +7,7 @@ import { stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { EstimateView } from "../../agent/api/printed/estimate.ts";
-import { LocalTime } from "../../agent/config/policy/localTime.ts";
+import { LocalTime } from "../../agent/input/localTime.ts";
 import { optionsOrExit, positionalsOf, whole } from "../rigs/rig.ts";
 import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";

@@ -1,4 +1,4 @@
-import "../../agent/compat.ts";
+import "../../agent/base/compat.ts";
 import { openLibp2pStreet, openMemoryStreet } from "../support/transportStreet.ts";
 import { requestsContract } from "./transportRequests.contract.ts";
 

@@ -6,9 +6,9 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { type HouseholdPlan, planStreet } from "../../agent/cli/demo/street.ts";
-import { FIRST_HOUR } from "../../agent/config/policy/timeLapse.ts";
 import { unixMs } from "../../agent/core/units.ts";
+import { type HouseholdPlan, planStreet } from "../../agent/demo/street/street.ts";
+import { FIRST_HOUR } from "../../agent/input/timeLapse.ts";
 import { startPlannedLine } from "../../drivers/simulator/plannedLine.ts";
 import { buildProgram } from "../support/demoProcess.ts";
 import { Board, initGateway, startPage, type WaitingGateway } from "../support/foundingStreet.ts";

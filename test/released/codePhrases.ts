@@ -1,5 +1,5 @@
 /** The error codes, and the exit status of a command that fails with each of them. */
-import { explain } from "../../agent/cli/failures/failures.ts";
+import { explain } from "../../agent/app/failures/failures.ts";
 import { CODES, type CodeText } from "../../agent/codes/codes.ts";
 import { AgentError } from "../../agent/core/errors.ts";
 import type { Phrase, Surface } from "./surface.ts";

@@ -1,9 +1,9 @@
 /** The column headings of the CSV files that people give to edso. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { meaningOf } from "../../agent/billing/bank/headings.ts";
-import { type KnownRecipients, parseBankDetailsList } from "../../agent/billing/sepa/bankDetailsList.ts";
-import { readMeteringPointList } from "../../agent/cli/site/meteringPointList.ts";
+import { meaningOf } from "../../agent/app/billing/bank/headings.ts";
+import { type KnownRecipients, parseBankDetailsList } from "../../agent/app/billing/sepa/bankDetailsList.ts";
+import { readMeteringPointList } from "../../agent/app/site/meteringPointList.ts";
 import {
   readFeedInRequestTable,
   readSupplyTable,

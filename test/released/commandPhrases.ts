@@ -1,7 +1,7 @@
 /** The command tree: commands, aliases, arguments, flags, their choices and defaults, and what may be left out. */
 import type { Argument, Command, Option } from "commander";
-import type { CliDependencies } from "../../agent/cli/dependencies.ts";
 import { createProgram, run } from "../../agent/cli/program.ts";
+import type { CliDependencies } from "../../agent/cli/shared/dependencies.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../agent/core/membership/contracts.ts";
 import { listValue, type Phrase, type Surface } from "./surface.ts";
 

@@ -7,12 +7,12 @@ import { openApi } from "../../agent/api/openApi.ts";
 import {
   FounderRequestHandler,
   type FounderRequestOptions,
-} from "../../agent/founding/founderRequestHandler.ts";
-import { accountsRoutes } from "../../agent/page/accounts/accountsRoutes.ts";
-import type { PageParts } from "../../agent/page/pageParts.ts";
-import { pageRoutes } from "../../agent/page/routes.ts";
-import type { SiteQueries } from "../../agent/page/site/siteQueries.ts";
-import { siteRoutes } from "../../agent/page/site/siteRoutes.ts";
+} from "../../agent/app/founding/founderRequestHandler.ts";
+import { accountsRoutes } from "../../agent/web/accounts/accountsRoutes.ts";
+import type { PageParts } from "../../agent/web/pageParts.ts";
+import { pageRoutes } from "../../agent/web/routes.ts";
+import type { SiteQueries } from "../../agent/web/site/siteQueries.ts";
+import { siteRoutes } from "../../agent/web/site/siteRoutes.ts";
 import type { Schema } from "./jsonSchema.ts";
 import { outputPhrases } from "./outputPhrases.ts";
 import { inputSchema, rejectingSchema } from "./rejectingSchema.ts";

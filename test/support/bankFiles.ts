@@ -2,14 +2,14 @@
 
 import { readFileSync } from "node:fs";
 import { crc32, deflateRawSync } from "node:zlib";
-import { readStatement } from "../../agent/billing/bank/readStatement.ts";
-import type { Statement, StatementOptions } from "../../agent/billing/bank/statement.ts";
-import { paymentReference } from "../../agent/billing/paymentReference.ts";
-import type { EarlierPayment, ImportPlan, ImportTerms } from "../../agent/billing/payments/importPlan.ts";
-import { planImport } from "../../agent/billing/payments/planImport.ts";
-import { ConfigError } from "../../agent/config/text/configError.ts";
+import { readStatement } from "../../agent/app/billing/bank/readStatement.ts";
+import type { Statement, StatementOptions } from "../../agent/app/billing/bank/statement.ts";
+import { paymentReference } from "../../agent/app/billing/paymentReference.ts";
+import type { EarlierPayment, ImportPlan, ImportTerms } from "../../agent/app/billing/payments/importPlan.ts";
+import { planImport } from "../../agent/app/billing/payments/planImport.ts";
 import { isAgentError } from "../../agent/core/errors.ts";
 import { shortCoins } from "../../agent/core/market/coins.ts";
+import { ConfigError } from "../../agent/input/configError.ts";
 
 export const OWN_IBAN = "DE89370400440532013000";
 export const referenceOf = (account: string) => paymentReference("ledger", account);

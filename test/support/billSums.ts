@@ -6,7 +6,7 @@ import { readBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { intervalPostings } from "../../agent/core/ledger/settlement/settledInterval.ts";
 import { isNamedAccount } from "../../agent/core/market/accounts.ts";
 import { height } from "../../agent/core/units.ts";
-import { storedBlocks } from "../../agent/storedBlocks.ts";
+import { storedBlocks } from "../../agent/history/storedBlocks.ts";
 
 export function totalCents(bills: readonly Bill[]): number {
   return bills.reduce((sum, { figures }) => sum + figures.totalCents, 0);

@@ -6,9 +6,9 @@ import { statementFiles } from "../../agent/adapters/store/statementFiles.ts";
 import { loadGatewayPaths, loadName } from "../../agent/config/settings/partialLoad.ts";
 import { readOwnStreet } from "../../agent/config/stored/directoryFiles.ts";
 import { readState } from "../../agent/core/ledger/state/state.ts";
+import { TotalsFiles } from "../../agent/history/totals/totalsFiles.ts";
+import { type UpdateReport, updateTotals } from "../../agent/history/totals/updateTotals.ts";
 import { ledgerHistory } from "../../agent/services/ledger/ledgerHistory.ts";
-import { TotalsFiles } from "../../agent/totals/totalsFiles.ts";
-import { type UpdateReport, updateTotals } from "../../agent/totals/updateTotals.ts";
 
 /** Builds the totals in a data directory, which must contain its `edso.yaml`. */
 export async function buildTotals(dataDirectory: string): Promise<UpdateReport> {

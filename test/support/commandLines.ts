@@ -1,7 +1,7 @@
 /** Finds `edso` command lines in shell text, and parses them with the real commands without running them. */
 import type { Command } from "commander";
-import type { BaseDependencies } from "../../agent/cli/dependencies.ts";
 import { createProgram } from "../../agent/cli/program.ts";
+import type { BaseDependencies } from "../../agent/cli/shared/dependencies.ts";
 import type { RegionDependencies } from "../../agent/region/cli/dependencies.ts";
 import { regionProgram } from "../../agent/region/cli/program.ts";
 

@@ -1,9 +1,9 @@
 /** Fake meters that a scan finds at once, and that report the power that a test gives them. */
 
 import { unixMs } from "../../agent/core/units.ts";
-import type { ScannerTools } from "../../agent/page/meterScanner.ts";
 import type { FoundDevice } from "../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../agent/ports/meter.ts";
+import type { ScannerTools } from "../../agent/web/meterScanner.ts";
 import { kindInfo } from "../../drivers/commissioning/definitionSummary.ts";
 import { KNOWN_METERS } from "../../drivers/registry.ts";
 

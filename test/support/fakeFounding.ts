@@ -1,11 +1,11 @@
 /** Founds a street in memory. The neighbours have setup codes, and there are no network, files or keys. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { FoundingError } from "../../agent/app/founding/foundingError.ts";
 import { readOwnEnrolment } from "../../agent/config/stored/ownEnrolment.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import { enrolledMember } from "../../agent/core/membership/enrolment.ts";
 import { readShortCode } from "../../agent/core/membership/shortCode.ts";
-import { FoundingError } from "../../agent/founding/foundingError.ts";
 import type { Founding, FoundingState, Neighbour } from "../../agent/ports/founding.ts";
 
 /** A neighbour and the setup code that its web UI shows. */

@@ -2,8 +2,8 @@
 import { networkApi } from "../../agent/adapters/http/networkApi.ts";
 import type { HouseholdApi } from "../../agent/api/household/endpoints.ts";
 import type { StatusView } from "../../agent/api/status.ts";
-import type { HouseholdDependencies } from "../../agent/page/householdModules.ts";
-import { forecastOf } from "../../agent/page/ledger/streetForecast.ts";
+import { forecastOf } from "../../agent/app/statements/streetForecast.ts";
+import type { HouseholdDependencies } from "../../agent/web/householdModules.ts";
 import type { Chromium, Look, Tab } from "./chromium.ts";
 import { ACCOUNTS, POLICIES, STREET_INFO, statusAt, TARIFF } from "./fakeAgentView.ts";
 import { madeUpBalancesWh } from "./madeUpBalances.ts";

@@ -1,7 +1,8 @@
 /** A household's bus with a solar meter and a consumption meter, on which a test can turn on a kettle. */
-import type { ScannedMeter } from "../../agent/page/meterScanner.ts";
+
 import type { MeterDefinitionInfo } from "../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../agent/ports/meter.ts";
+import type { ScannedMeter } from "../../agent/web/meterScanner.ts";
 import { kindInfo } from "../../drivers/commissioning/definitionSummary.ts";
 import { eastronSdm120 } from "../../drivers/definitions/eastronSdm120.ts";
 import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";

@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { json } from "node:stream/consumers";
 import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../agent/config/stored/ownerFiles.ts";
-import { sealPassphrase } from "../../agent/page/client/sealPassphrase.ts";
+import { sealPassphrase } from "../../agent/ui/sealPassphrase.ts";
 import { freePorts } from "./freePorts.ts";
 import { type PageWorld, withPage } from "./pageWorld.ts";
 

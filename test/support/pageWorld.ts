@@ -12,15 +12,15 @@ import { loadReach } from "../../agent/config/settings/partialLoad.ts";
 import { setOpenPort } from "../../agent/config/settings/setOpenPort.ts";
 import { OwnerFiles } from "../../agent/config/stored/ownerFiles.ts";
 import type { ShortCode } from "../../agent/core/membership/shortCode.ts";
+import { TotalsFiles } from "../../agent/history/totals/totalsFiles.ts";
+import type { Logger } from "../../agent/ports/logger.ts";
 import {
   type HouseholdDependencies,
   type HouseholdModules,
   householdModules,
-} from "../../agent/page/householdModules.ts";
-import type { PageModules } from "../../agent/page/pageModules.ts";
-import { type PageOptions, PageServer } from "../../agent/page/pageServer.ts";
-import type { Logger } from "../../agent/ports/logger.ts";
-import { TotalsFiles } from "../../agent/totals/totalsFiles.ts";
+} from "../../agent/web/householdModules.ts";
+import type { PageModules } from "../../agent/web/pageModules.ts";
+import { type PageOptions, PageServer } from "../../agent/web/pageServer.ts";
 import { fakeBench } from "./fakeBench.ts";
 import { FakeFounding } from "./fakeFounding.ts";
 import { REAL_DISK } from "./realDisk.ts";

@@ -1,7 +1,7 @@
 /** A program that shows a progress bar on the real terminal, and then ends in the way that its argument names. */
 import { setTimeout } from "node:timers/promises";
-import { withProgress } from "../../agent/cli/terminal/progress.ts";
-import { processTerminal, untilInterrupted } from "../../agent/cli/terminal/terminal.ts";
+import { withProgress } from "../../agent/cli/shared/terminal/progress.ts";
+import { processTerminal, untilInterrupted } from "../../agent/cli/shared/terminal/terminal.ts";
 
 const terminal = processTerminal(process.env);
 const ending = process.argv[2];

@@ -9,7 +9,7 @@ import {
   recordsPublicKey,
 } from "../../agent/adapters/signer/keyFiles.ts";
 import { peerIdOf } from "../../agent/adapters/transport/peerId.ts";
-import type { CliDependencies } from "../../agent/cli/dependencies.ts";
+import type { CliDependencies } from "../../agent/cli/shared/dependencies.ts";
 import { readerOf } from "../../agent/core/membership/sealedDirectory.ts";
 import type { Identity } from "../../agent/ports/signer.ts";
 

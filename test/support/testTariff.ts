@@ -1,5 +1,5 @@
 /** Builds policies with a currency for tests, through the same planning as setup and `edso tariff set`. */
-import { planTariff, type TariffPlan } from "../../agent/config/policy/planTariff.ts";
+import { planTariff, type TariffPlan } from "../../agent/app/prices/planTariff.ts";
 import type { TariffRequest, TariffStreet } from "../../agent/config/policy/tariffRequest.ts";
 import { intervalIndex } from "../../agent/core/units.ts";
 

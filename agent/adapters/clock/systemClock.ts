@@ -1,8 +1,8 @@
 /** The clocks of the operating system. */
 
+import { after, monotonicMs } from "../../base/timers.ts";
 import { unixMs } from "../../core/units.ts";
 import type { Clock, ClockTrust } from "../../ports/clock.ts";
-import { after, monotonicMs } from "../../timers.ts";
 
 /** How to decide whether the wall clock can be trusted. */
 export type SystemClockOptions = {

@@ -4,9 +4,9 @@
  * file is JSON, padded with spaces so that each hold has its own sector.
  */
 import { readFile, stat } from "node:fs/promises";
+import { Turns } from "../../base/turns.ts";
 import { unixMs } from "../../core/units.ts";
 import type { ActuatorHold, HoldKeeper } from "../../ports/actuator.ts";
-import { Turns } from "../../turns.ts";
 import { JournalError } from "./journalError.ts";
 import { SECTOR_BYTES } from "./journalFormat.ts";
 import { sectorFile } from "./sectorFile.ts";

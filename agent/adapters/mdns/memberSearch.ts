@@ -8,10 +8,10 @@
 import { createHash } from "node:crypto";
 import { networkInterfaces } from "node:os";
 import { Bonjour } from "bonjour-service";
+import { onTick } from "../../base/ticks.ts";
 import { addressAt } from "../../core/membership/publicAddress.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Lan, LanSearch } from "../../ports/lan.ts";
-import { onTick } from "../../ticks.ts";
 import { type MdnsAnswer, portOf } from "./waitingGateways.ts";
 
 /** Time between two checks for missing members. Their enrolled addresses have been tried by then. */

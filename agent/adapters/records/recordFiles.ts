@@ -3,11 +3,11 @@ import { createReadStream } from "node:fs";
 import { mkdir, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { buffer } from "node:stream/consumers";
+import { Turns } from "../../base/turns.ts";
 import { MAX_RECORD_BYTES } from "../../core/records/entry.ts";
 import { RecordsError } from "../../core/records/recordsError.ts";
 import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
 import type { RecordFiles } from "../../ports/records.ts";
-import { Turns } from "../../turns.ts";
 
 /** All writes use the same temporary name, so a power cut leaves at most one such file behind. */
 const UNFINISHED = "unfinished";

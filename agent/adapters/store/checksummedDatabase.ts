@@ -4,9 +4,9 @@
  */
 
 import { Level } from "level";
+import { Turns } from "../../base/turns.ts";
 import type { Height } from "../../core/units.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
-import { Turns } from "../../turns.ts";
 import { verifiedValue } from "./checksummedValue.ts";
 import type { KeyRange } from "./keySpace.ts";
 import {

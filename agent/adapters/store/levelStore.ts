@@ -2,6 +2,7 @@
  * Stores the ledger in LevelDB. Each block is stored atomically and synced, and every value has a checksum.
  */
 
+import { Turns } from "../../base/turns.ts";
 import type { Hash } from "../../core/hash.ts";
 import { isSnapshotHeight } from "../../core/ledger/chain/snapshotPlan.ts";
 import { type Height, height } from "../../core/units.ts";
@@ -14,7 +15,6 @@ import type {
   StoredSnapshot,
 } from "../../ports/ledgerStore.ts";
 import type { StartProgress } from "../../ports/startProgress.ts";
-import { Turns } from "../../turns.ts";
 import { type ChecksummedDatabase, openDatabase } from "./checksummedDatabase.ts";
 import {
   BASE_KEY,

@@ -2,7 +2,6 @@
 
 import type { ChangeView } from "../../api/changes.ts";
 import type { LocalApi } from "../../api/endpoints.ts";
-import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import { readChanges } from "../../config/stored/changeFile.ts";
 import { readPendingTransactions } from "../../config/stored/pendingTransactions.ts";
 import { isAgentError } from "../../core/errors.ts";
@@ -16,7 +15,8 @@ import {
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
-import { datedText } from "../../services/ledger/datedText.ts";
+import { datedText } from "../../history/datedText.ts";
+import { waitingTransactions } from "../prices/tariffStreet.ts";
 import { refusalCodeOf } from "./changeError.ts";
 
 const MAX_IN_NOTICE = 20;

@@ -3,14 +3,14 @@
 import type { ChangeView } from "../../api/changes.ts";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
-import { expectedStreet, tariffStreetOf, waitingTransactions } from "../../config/policy/tariffStreet.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Transaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import { height, type IntervalIndex, intervalIndex } from "../../core/units.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import type { Signer } from "../../ports/signer.ts";
+import { expectedStreet, tariffStreetOf, waitingTransactions } from "../prices/tariffStreet.ts";
 import { ChangeError } from "./changeError.ts";
 import { freeSequenceOf, type SubmittingAgent, submitChanges } from "./submitChanges.ts";
 

@@ -1,7 +1,7 @@
 /** `edso admin`: the GridAdmin's commands. Most of them sign and submit a transaction. */
 
 import { Command } from "commander";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import { closeGapCommand } from "./closeGap.ts";
 import { majorityCommand, stopCommand } from "./council.ts";
 import { criticalCommands } from "./critical.ts";

@@ -3,13 +3,13 @@ import { randomUUID } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Command, Option } from "commander";
+import { MAX_SEALED_BYTES } from "../../app/backup/sealedFile.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { SITE_ADMIN_KEYS } from "../../config/stored/siteFiles.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
-import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
-import type { BaseDependencies, CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
+import type { BaseDependencies, CliDependencies } from "../shared/dependencies.ts";
+import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
 
 /** Options that {@link withAdminKey} adds. */
 export type AdminKeyFlags = PassphraseFlags & { readonly adminKeys?: string; readonly adminKey?: string };
@@ -36,7 +36,7 @@ export function adminKeyPlace(flags: AdminKeyFlags, dataDirectory: string | null
 /**
  * Loads the key, and returns it with the place that it came from. A key file is decrypted in memory only.
  *
- * @throws CliError `CLI_USAGE`, `ADMIN_KEY_…`, and any error from reading the key
+ * @throws AppError `CLI_USAGE`, `ADMIN_KEY_…`, and any error from reading the key
  */
 export async function loadAdminKey(
   flags: AdminKeyFlags,

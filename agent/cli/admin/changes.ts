@@ -3,15 +3,15 @@
 import { Command } from "commander";
 import type { ChangesView, ChangeView } from "../../api/changes.ts";
 import { planSigningAgain } from "../../app/admin/signAgain.ts";
-import { LocalTime, machineTimeZone } from "../../config/policy/localTime.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { termLines } from "../tariff/tariffLines.ts";
-import { print } from "../terminal/print.ts";
-import { wrapped } from "../terminal/text.ts";
+import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { termLines } from "../shared/prices/tariffLines.ts";
+import { print } from "../shared/terminal/print.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { withAdminKey } from "./adminKey.ts";
 import { isConfirmed } from "./confirmAndSubmit.ts";
 import { type AdminFlags, adminOf } from "./signing.ts";
@@ -105,7 +105,7 @@ async function signAgain(
   if (flags.json !== true)
     terminal.out(wrapped(`signing again for ${context.genesis.microgridId}:\n${shown}`, terminal.columns));
   if (!(await isConfirmed(flags, terminal)))
-    throw new CliError("SIGNING_UNCONFIRMED", { why: "the answer was not yes" });
+    throw new AppError("SIGNING_UNCONFIRMED", { why: "the answer was not yes" });
   const changes = await plan.commit(admin);
   print(flags, dependencies, { schema, changes }, () => changesText(changes, dependencies));
 }

@@ -1,5 +1,6 @@
 /** `edso admin close-gap`: settles an open gap in a member's readings from its closing meter readings. */
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import type { StreetInfo } from "../../config/stored/streetInfoFile.ts";
 import type { OpenGap } from "../../core/ledger/reports/openGaps.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
@@ -7,9 +8,8 @@ import type { MemberId } from "../../core/membership/address.ts";
 import { onLedger } from "../../core/membership/aliases.ts";
 import { MAX_METERS, METER_SERIAL } from "../../core/membership/enrolment.ts";
 import { intervalIndex, wh } from "../../core/units.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { collect, registersOption } from "../options/values.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { collect, registersOption } from "../shared/options/values.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
 type Flags = AdminFlags & { readonly meter?: readonly string[] };

@@ -2,20 +2,20 @@ import type { Command } from "commander";
 import type { ChangeView } from "../../api/changes.ts";
 import { isBehindGap, listChanges } from "../../app/admin/readQueue.ts";
 import { submitChanges } from "../../app/admin/submitChanges.ts";
-import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { type TransactionContent, transactionId } from "../../core/ledger/state/transaction.ts";
 import { resolveAliases } from "../../core/membership/aliases.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
 import { headBeforeSubmitting, reportOutcome } from "../gateway/submit.ts";
-import type { Signing, SigningGateway } from "../options/authority.ts";
-import type { AgentFlags } from "../options/gatewayOption.ts";
-import { waitingText } from "../terminal/print.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import type { Signing, SigningGateway } from "../shared/options/authority.ts";
+import type { AgentFlags } from "../shared/options/gatewayOption.ts";
+import { waitingText } from "../shared/terminal/print.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 /** More waiting transactions than this are counted instead of listed. */
 const MAX_LISTED = 8;
@@ -54,7 +54,7 @@ export async function isConfirmed(
 /**
  * Signs and submits transactions that the caller has shown, after one confirmation.
  *
- * @throws CliError `SIGNING_REPEATED`, `SIGNING_UNCONFIRMED`, `SIGNING_OVERTAKEN`, and the errors of
+ * @throws AppError `SIGNING_REPEATED`, `SIGNING_UNCONFIRMED`, `SIGNING_OVERTAKEN`, and the errors of
  *   {@link reportOutcome}; ApiError `API_REFUSED` if a transaction would have no effect
  */
 export async function confirmAndSubmit(
@@ -67,14 +67,14 @@ export async function confirmAndSubmit(
   for (const { content } of transactions) if (typeof content !== "function") refuseRepeat(gateway, content);
   printLines(submitter, waitingLines({ ...submitter, gateway }, changes));
   if (!(await isConfirmed(flags, dependencies.terminal)))
-    throw new CliError("SIGNING_UNCONFIRMED", {
+    throw new AppError("SIGNING_UNCONFIRMED", {
       why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
     });
   const contents: TransactionContent[] = [];
   for (const { content } of transactions)
     contents.push(typeof content === "function" ? await content() : content);
   const head = await headBeforeSubmitting(gateway.agent, dependencies);
-  const overtaken = () => new CliError("SIGNING_OVERTAKEN", { sequence: submitter.sequence });
+  const overtaken = () => new AppError("SIGNING_OVERTAKEN", { sequence: submitter.sequence });
   const views = await submitChanges({ ...submitter, agent: gateway.agent, overtaken }, contents);
   if (flags.json !== true)
     dependencies.terminal.out(wrapped(views.map(waitingText).join(""), dependencies.terminal.columns));
@@ -94,7 +94,7 @@ function withChangesBehindGap(gateway: SigningGateway, changes: readonly ChangeV
 function refuseRepeat({ waiting }: SigningGateway, content: TransactionContent): void {
   const same = waiting.find((one) => transactionId({ ...one, content }) === transactionId(one));
   if (same !== undefined)
-    throw new CliError("SIGNING_REPEATED", { why: `it is transaction ${same.sequence}` });
+    throw new AppError("SIGNING_REPEATED", { why: `it is transaction ${same.sequence}` });
 }
 
 function waitingLines(

@@ -5,13 +5,13 @@
 import { Command } from "commander";
 import { constitutionText } from "../../core/ledger/reports/transactionText.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   type CouncilFlags,
   constitutionOption,
   MAJORITY_HELP,
   OPEN_FOR_OPTION,
-} from "../options/councilOptions.ts";
+} from "../shared/options/councilOptions.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
 export function majorityCommand(dependencies: CliDependencies): Command {

@@ -1,6 +1,6 @@
 /** `edso admin critical|ordinary`: names and removes critical members in a street without member voting. */
 import { Command } from "commander";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
 const COMMANDS = [

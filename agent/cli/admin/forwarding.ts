@@ -3,10 +3,10 @@
  * GridAdmin forwards the statement: in the same command, or later from the file that `--out` names.
  */
 import type { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { hasOneKey, type Signing } from "../options/authority.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { hasOneKey, type Signing } from "../shared/options/authority.ts";
 import { adminKeyPlace, loadAdminKey, withAdminKey } from "./adminKey.ts";
 import { withSubmitOptions } from "./confirmAndSubmit.ts";
 import { type AdminFlags, type AdminSigning, withAdmin } from "./signing.ts";
@@ -27,7 +27,7 @@ export function withForwarding(command: Command, keys: string): Command {
  * Loads the GridAdmin's keys to forward a statement. If one key has both roles, the Regulator's `--keys` are
  * enough.
  *
- * @throws CliError `CLI_USAGE`, and the errors of {@link withAdmin}
+ * @throws AppError `CLI_USAGE`, and the errors of {@link withAdmin}
  */
 export function forwarderOf(
   signing: Signing,
@@ -48,7 +48,7 @@ export function forwarderOf(
 /**
  * Loads the keys in `--keys`, for a party that has no default.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export async function ownKeysOf(
   { keys }: ForwardingFlags,

@@ -3,6 +3,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { newGenesis } from "../../config/stored/newGenesis.ts";
 import { fromHex } from "../../core/bytes.ts";
 import { constitutionText } from "../../core/ledger/reports/transactionText.ts";
@@ -27,20 +28,19 @@ import { termsText } from "../../core/records/act.ts";
 import { PUBLIC_KEY_HEX } from "../../core/signature.ts";
 import { type IntervalIndex, intervalIndex, unixMs } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   type CouncilFlags,
   councilInGenesis,
   MAJORITY_OPTION,
   OPEN_FOR_OPTION,
-} from "../options/councilOptions.ts";
-import { readEnrolmentFiles, readSignedPolicy } from "../options/signedInputFiles.ts";
-import { collect, wholeNumber } from "../options/values.ts";
+} from "../shared/options/councilOptions.ts";
+import { readEnrolmentFiles, readSignedPolicy } from "../shared/options/signedInputFiles.ts";
+import { collect, wholeNumber } from "../shared/options/values.ts";
+import { hasPriceOptions, type PriceFlags, withPriceOptions } from "../shared/prices/priceOptions.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
-import { hasPriceOptions, type PriceFlags, withPriceOptions } from "../tariff/priceOptions.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { textTable, wrapped } from "../terminal/text.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
 import { RECORDS_OPTION, type RecordTermsFlags, recordsInGenesis, withRecordTerms } from "./recordTerms.ts";
 
@@ -115,7 +115,7 @@ async function signGenesis(
   const terms = { ...timing, ...councilInGenesis(flags, timing.intervalMs), ...recordsInGenesis(flags) };
   const protocolVersion = wholeNumber("--protocol-version", flags.rules, 1, NEWEST_PROTOCOL_VERSION);
   refuseUnusablePrices(flags, protocolVersion);
-  if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
+  if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
   const members = await readEnrolmentFiles(paths, flags.microgrid, dependencies.verify, protocolVersion);
   const policies = await Promise.all((flags.policy ?? []).map((path) => readSignedPolicy(path, terms)));
   const street = { ...timing, microgridId: flags.microgrid, mode: flags.mode, isSite: false };
@@ -159,13 +159,13 @@ function refuseUnusablePrices(flags: GenesisFlags, protocolVersion: number): voi
 /**
  * Encodes a genesis and validates the result in the same way as a gateway.
  *
- * @throws CliError `GENESIS_REFUSED` if gateways would reject it
+ * @throws AppError `GENESIS_REFUSED` if gateways would reject it
  */
 export function encodeValidatedGenesis(genesis: Genesis, dependencies: CliDependencies): Uint8Array {
   const encoded = encodeGenesis(genesis);
   const verdict = readGenesis(encoded, dependencies.verify);
   if (verdict.kind !== "accept") {
-    throw new CliError("GENESIS_REFUSED", {
+    throw new AppError("GENESIS_REFUSED", {
       why: `${verdict.code} ${resolveAliases(genesis.body, verdict.detail ?? "")}`.trim(),
       fix: "fix the problem above and sign again; nothing was written",
     });

@@ -2,10 +2,10 @@
  * Prompts for the grid mode, islanded or grid-tied. It is permanent, so the user should choose it explicitly.
  */
 
+import { usageError } from "../../app/failures/appError.ts";
 import { GRID_MODES, type GridMode } from "../../core/membership/genesis.ts";
-import { usageError } from "../failures/cliError.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 /** What happens in each mode when the street generates too little. */
 export const AT_NIGHT: Readonly<Record<GridMode, string>> = {
@@ -16,7 +16,7 @@ export const AT_NIGHT: Readonly<Record<GridMode, string>> = {
 /**
  * Asks for the grid mode.
  *
- * @throws CliError `CLI_USAGE` unless the answer is a mode or a prefix of one
+ * @throws AppError `CLI_USAGE` unless the answer is a mode or a prefix of one
  */
 export async function askMode(terminal: Terminal): Promise<GridMode> {
   terminal.error(

@@ -15,9 +15,9 @@ import {
 } from "../../core/grid/instruction.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
 import type { Currency } from "../../core/market/coins.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { timeOf } from "../options/period.ts";
-import { instructionLines } from "../terminal/instructionLines.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { timeOf } from "../shared/options/period.ts";
+import { instructionLines } from "../shared/terminal/instructionLines.ts";
 import { type AdminFlags, adminOf, type Decision, signDecision, withSigning } from "./signing.ts";
 
 export function instructionCommand(dependencies: CliDependencies): Command {

@@ -1,6 +1,8 @@
 /** `edso admin policy|issue`: deploys a policy that the Regulator has signed, and issues ledger units. */
 
 import { Command } from "commander";
+import { AppError } from "../../app/failures/appError.ts";
+import { replacementLines } from "../../app/prices/policySequence.ts";
 import { fromHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
@@ -8,13 +10,11 @@ import { coinsText, coinsWithUnit, unitName } from "../../core/market/coins.ts";
 import { cborSignedPolicy, isWeekly, type Policy, policyHash } from "../../core/membership/policy.ts";
 import { validatePolicyForm } from "../../core/membership/validatePolicy.ts";
 import { microCoins } from "../../core/units.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { replacementLines } from "../market/policySequence.ts";
-import { hasOneKey, type Signing } from "../options/authority.ts";
-import { readSignedPolicy } from "../options/signedInputFiles.ts";
-import { coinsOption } from "../options/values.ts";
-import { termLines } from "../tariff/tariffLines.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { hasOneKey, type Signing } from "../shared/options/authority.ts";
+import { readSignedPolicy } from "../shared/options/signedInputFiles.ts";
+import { coinsOption } from "../shared/options/values.ts";
+import { termLines } from "../shared/prices/tariffLines.ts";
 import { type AdminFlags, adminOf, type Decision, memberOf, signDecision, withSigning } from "./signing.ts";
 
 type IssueFlags = AdminFlags & { readonly to: string; readonly coins: string };
@@ -46,7 +46,7 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
     dependencies.verify,
   );
   if (verdict.kind !== "accept" && verdict.code === "POLICY_BAD_SIGNATURE")
-    throw new CliError("POLICY_REFUSED", {
+    throw new AppError("POLICY_REFUSED", {
       path,
       why: `${path}: ${verdict.code}, it is not signed by this street's Regulator`,
       fix: hasOneKey(signing.charter)
@@ -60,7 +60,7 @@ async function deploy(path: string, flags: AdminFlags, dependencies: CliDependen
         ? null
         : `${bytes} bytes are too many for one transaction`
       : `${verdict.code} ${verdict.detail ?? ""}`.trim();
-  if (why !== null) throw new CliError("POLICY_REFUSED", { path, why: `${path}: ${why}` });
+  if (why !== null) throw new AppError("POLICY_REFUSED", { path, why: `${path}: ${why}` });
   const { policy } = signed;
   const warnings = await replacementLines([policy], signing);
   const decision = policyDecision(signing, policy, { kind: "policy", signed });

@@ -1,19 +1,19 @@
 /** `edso admin payment`: records a payment to or from the street, or reverses an earlier one. */
 import { Command, Option } from "commander";
-import { readHouseholds } from "../../billing/street/households.ts";
-import { householdOf, isStreet } from "../../billing/street/streetAccounts.ts";
-import { StreetLedger } from "../../billing/street/streetLedger.ts";
-import { minorDigits } from "../../config/policy/writtenAmount.ts";
-import { thousandsWarnings } from "../../config/text/numberTypo.ts";
+import { readHouseholds } from "../../app/billing/street/households.ts";
+import { householdOf, isStreet } from "../../app/billing/street/streetAccounts.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { StreetLedger } from "../../app/ledger/streetLedger.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { isNamedAccount, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { coinsWithUnit, shortCoins } from "../../core/market/coins.ts";
 import { MAX_REASON_CHARACTERS, PAYMENT_REASON, paymentText } from "../../core/market/payment.ts";
 import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { type MicroCoins, microCoins } from "../../core/units.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { coinsOption, wholeNumber } from "../options/values.ts";
+import { thousandsWarnings } from "../../input/numberTypo.ts";
+import { minorDigits } from "../../input/writtenAmount.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { coinsOption, wholeNumber } from "../shared/options/values.ts";
 import {
   type AdminFlags,
   type AdminSigning,

@@ -2,8 +2,8 @@
 import { Command } from "commander";
 import { contractLabel, contractsOf, NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
 import { height } from "../../core/units.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { wholeNumber } from "../options/values.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { wholeNumber } from "../shared/options/values.ts";
 import { type AdminFlags, adminOf, signDecision, withSigning } from "./signing.ts";
 
 type Flags = AdminFlags & { readonly fromHeight: string };

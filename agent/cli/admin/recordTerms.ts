@@ -3,6 +3,7 @@
  * may read. `edso admin genesis` takes the same options.
  */
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import { INQUIRY_NOTICE_DAYS } from "../../core/ledger/transactions/applyRecords.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import {
@@ -13,10 +14,9 @@ import {
   type RecordTerms,
 } from "../../core/membership/recordTerms.ts";
 import { termsText } from "../../core/records/act.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { hasOneKey } from "../options/authority.ts";
-import { wholeNumber } from "../options/values.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { hasOneKey } from "../shared/options/authority.ts";
+import { wholeNumber } from "../shared/options/values.ts";
 import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
 
 /** The option that enables records in a new street. */
@@ -41,7 +41,7 @@ export function withRecordTerms(command: Command): Command {
 /**
  * Returns the `records` field of a genesis. The field is omitted unless an option about records was given.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function recordsInGenesis(
   flags: RecordTermsFlags & { readonly records?: boolean; readonly regulator?: string },

@@ -5,8 +5,8 @@
 
 import { existsSync } from "node:fs";
 import { Command } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
-import { wrongKindAdvice } from "../../config/text/fileKind.ts";
 import { quorum } from "../../core/consensus/quorum.ts";
 import { isProvenBy } from "../../core/consensus/recoveryCount.ts";
 import { planRecovery, type RecoveryPlan } from "../../core/ledger/chain/recover.ts";
@@ -35,15 +35,15 @@ import { memberNames } from "../../core/membership/memberNames.ts";
 import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { wrongKindAdvice } from "../../input/fileKind.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
-import { readEnrolmentFile } from "../options/signedInputFiles.ts";
-import { collect } from "../options/values.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import type { Display } from "../terminal/progress.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
+import { collect } from "../shared/options/values.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import type { Display } from "../shared/terminal/progress.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { type AdminKeyFlags, loadAdminKey, withGivenAdminKey } from "./adminKey.ts";
 import { tooFewAdvice, unsettledWarnings } from "./recoveryAdvice.ts";
 
@@ -148,7 +148,7 @@ async function recover(
       "missing required argument 'reports'",
       "list the report files; if no voter is left, use --successor and --blocks",
     );
-  if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
+  if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
   const { terminal } = dependencies;
   const file = await readGenesisLayers(flags.genesis, dependencies.verify);
   const { identity: admin, place } = await loadAdminKey(flags, null, dependencies);
@@ -183,12 +183,12 @@ async function recover(
 /**
  * Returns the key succession that leads from the GridAdmin key of the genesis to the key of `admin`.
  *
- * @throws CliError `RECOVERY_NOT_ADMIN` if there is none
+ * @throws AppError `RECOVERY_NOT_ADMIN` if there is none
  */
 function successionOf({ context, state }: ReportedChain, admin: Identity, directory: string) {
   const line = recoveryLine(context.genesis, state, admin.publicKey);
   if (line !== null) return line;
-  throw new CliError("RECOVERY_NOT_ADMIN", {
+  throw new AppError("RECOVERY_NOT_ADMIN", {
     directory,
     why: "according to the given blocks, this key belongs neither to the GridAdmin nor to a named successor",
   });
@@ -241,8 +241,8 @@ function validateReports(files: readonly ReportFile[], chain: ReportedChain): re
   );
   const why = faults.map(({ text }) => text).join("; ");
   if (faults.some(({ code }) => code === "REPORT_AHEAD"))
-    throw new CliError("RECOVERY_BLOCKS_SHORT", { height: chain.state.height, why });
-  if (faults.length > 0) throw new CliError("RECOVERY_REPORT_REFUSED", { why });
+    throw new AppError("RECOVERY_BLOCKS_SHORT", { height: chain.state.height, why });
+  if (faults.length > 0) throw new AppError("RECOVERY_REPORT_REFUSED", { why });
   return validated.flatMap(({ verdict }) => (verdict.kind === "accept" ? [verdict.value] : []));
 }
 
@@ -265,15 +265,15 @@ function planFor(
   throw refused(`${plan.code} ${member ?? ""}`);
 }
 
-function tooFew({ count }: RecoveryPlan, reports: number, { lost = [] }: RecoverFlags): CliError {
+function tooFew({ count }: RecoveryPlan, reports: number, { lost = [] }: RecoverFlags): AppError {
   const { voters, needed, sound, missing } = count;
   const why = `${needed} valid reports from the ${voters} voters are needed to prove what was decided; found ${sound}, ${missing} too few`;
   const fix = tooFewAdvice(count, reports, lost.length);
-  return new CliError("RECOVERY_TOO_FEW", { why, fix, needed, sound, missing });
+  return new AppError("RECOVERY_TOO_FEW", { why, fix, needed, sound, missing });
 }
 
-function refused(why: string): CliError {
-  return new CliError("RECOVERY_REFUSED", { why: why.trim() });
+function refused(why: string): AppError {
+  return new AppError("RECOVERY_REFUSED", { why: why.trim() });
 }
 
 /** The new roster no longer has the name of a lost voter that joined after the founding. */

@@ -4,15 +4,15 @@
  */
 import { existsSync } from "node:fs";
 import { Command } from "commander";
+import { AppError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
 import { encodeReport } from "../../core/ledger/chain/recoveryReport.ts";
 import { enclose } from "../../core/membership/enclosure.ts";
-import type { MeterDependencies, RenouncedEpoch } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { MeterDependencies, RenouncedEpoch } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = GatewayFlags & { readonly out: string; readonly json?: boolean };
 
@@ -28,7 +28,7 @@ export function renounceCommand(dependencies: MeterDependencies): Command {
 
 async function renounce(flags: Flags, dependencies: MeterDependencies): Promise<void> {
   const config = configOf(flags, dependencies);
-  if (existsSync(flags.out)) throw new CliError("CLI_FILE_EXISTS", { path: flags.out });
+  if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
   const renounced = await dependencies.renounceEpoch(config);
   await writeNewFile(flags.out, enclose(encodeReport(renounced.signed), renounced.enclosure ?? null));
   printReport(renounced, flags, dependencies);

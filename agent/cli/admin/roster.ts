@@ -4,9 +4,9 @@ import { maxFaulty } from "../../core/consensus/quorum.ts";
 import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../core/membership/rosterDelta.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { readEnrolmentFile } from "../options/signedInputFiles.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { openGapLines } from "./closeGap.ts";
 import {
   type AdminFlags,

@@ -3,11 +3,11 @@
  */
 import { existsSync } from "node:fs";
 import { Command } from "commander";
-import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { wrapped } from "../terminal/text.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = PassphraseFlags & { readonly out: string };
 
@@ -25,7 +25,7 @@ export function sealCommand(dependencies: CliDependencies): Command {
 
 async function seal(directory: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { out } = flags;
-  if (existsSync(out)) throw new CliError("CLI_FILE_EXISTS", { path: out });
+  if (existsSync(out)) throw new AppError("CLI_FILE_EXISTS", { path: out });
   const passphrase = await newPassphrase(flags, dependencies.terminal, "", "the GridAdmin's key");
   await writeNewFile(out, await dependencies.sealAdminKeys(directory, passphrase), FILE_MODE);
   dependencies.terminal.out(

@@ -4,14 +4,14 @@
  */
 import type { Command } from "commander";
 import { signTransaction } from "../../app/admin/submitChanges.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { StreetInfo } from "../../config/stored/streetInfoFile.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { isMemberId, type MemberId, shortName } from "../../core/membership/address.ts";
 import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   checkedKeys,
   hasOneKey,
@@ -19,10 +19,10 @@ import {
   type SigningFlags,
   signingOf,
   withStreetOptions,
-} from "../options/authority.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+} from "../shared/options/authority.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { type AdminKeyFlags, loadAdminKey, withAdminKey } from "./adminKey.ts";
 import { confirmAndSubmit, type SubmitFlags, withSubmitOptions } from "./confirmAndSubmit.ts";
 
@@ -94,7 +94,7 @@ export async function withAdmin(
  * Returns the Regulator's keys from `directory`. Without a directory, it returns the GridAdmin's keys if that
  * key has both roles.
  *
- * @throws CliError `CLI_USAGE`, `REGULATOR_KEYS_OTHER`
+ * @throws AppError `CLI_USAGE`, `REGULATOR_KEYS_OTHER`
  */
 export async function regulatorOf(
   { admin, charter, dependencies }: AdminSigning,
@@ -117,7 +117,7 @@ export async function regulatorOf(
  * Shows one or more transactions, and signs them with consecutive sequence numbers. It submits them after one
  * confirmation, or writes them to files if `--out` is given.
  *
- * @throws CliError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE`, and the errors of {@link confirmAndSubmit}
+ * @throws AppError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE`, and the errors of {@link confirmAndSubmit}
  */
 export async function signDecision(signing: AdminSigning, ...decisions: readonly Decision[]): Promise<void> {
   const { context, sequence, flags, terminal, gateway } = signing;
@@ -135,7 +135,7 @@ export async function signDecision(signing: AdminSigning, ...decisions: readonly
 /**
  * Finds a member by name or address, and returns its id and a text for display.
  *
- * @throws CliError `CLI_USAGE`; AddressError
+ * @throws AppError `CLI_USAGE`; AddressError
  */
 export function memberOf(
   { members, source, street }: StreetInfo,

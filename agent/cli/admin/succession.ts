@@ -5,6 +5,7 @@
 
 import { existsSync } from "node:fs";
 import { Command } from "commander";
+import { AppError } from "../../app/failures/appError.ts";
 import { readSignedFile } from "../../config/stored/signedFile.ts";
 import { toHex } from "../../core/bytes.ts";
 import { decode } from "../../core/codec.ts";
@@ -14,10 +15,9 @@ import {
   type SuccessionStep,
   signedStep,
 } from "../../core/membership/successionStatement.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { publicKeyOption, signSuccession, stepText } from "../options/authority.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { publicKeyOption, signSuccession, stepText } from "../shared/options/authority.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import {
   type AdminFlags,
   type AdminSigning,
@@ -131,5 +131,5 @@ async function readStep(path: string, sequence: number): Promise<SignedStep> {
   });
   if (step.deed.sequence === sequence) return step;
   const why = `it was signed for transaction ${step.deed.sequence}, not ${sequence}`;
-  throw new CliError("DEED_REFUSED", { path, why: `${path}: ${why}` });
+  throw new AppError("DEED_REFUSED", { path, why: `${path}: ${why}` });
 }

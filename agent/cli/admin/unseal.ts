@@ -4,12 +4,12 @@
  */
 import { existsSync } from "node:fs";
 import { Command } from "commander";
+import { MAX_SEALED_BYTES } from "../../app/backup/sealedFile.ts";
+import { AppError } from "../../app/failures/appError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
-import { MAX_SEALED_BYTES } from "../backup/sealedFile.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = PassphraseFlags & { readonly out: string };
 
@@ -24,7 +24,7 @@ export function unsealCommand(dependencies: CliDependencies): Command {
 
 async function unseal(path: string, flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { out } = flags;
-  if (existsSync(out)) throw new CliError("CLI_FILE_EXISTS", { path: out });
+  if (existsSync(out)) throw new AppError("CLI_FILE_EXISTS", { path: out });
   const sealed = await readInputFile(path, MAX_SEALED_BYTES);
   const passphrase = await givenPassphrase(flags, dependencies.terminal, "the GridAdmin's key");
   await dependencies.unsealAdminKeys(sealed, passphrase, out);

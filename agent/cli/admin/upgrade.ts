@@ -4,18 +4,18 @@ import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { freeSequenceOf, submitChanges } from "../../app/admin/submitChanges.ts";
-import { waitingTransactions } from "../../config/policy/tariffStreet.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { toHex } from "../../core/bytes.ts";
 import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
 import { height } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
 import { submitAndReport } from "../gateway/submit.ts";
-import { agentOf, type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { agentOf, type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { type AdminKeyFlags, loadAdminKey, withAdminKey } from "./adminKey.ts";
 import { isConfirmed, type SubmitFlags, withSubmitOptions } from "./confirmAndSubmit.ts";
 
@@ -32,7 +32,7 @@ async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<voi
   const agent = agentOf(flags, dependencies);
   const streetInfo = await agent.charter();
   if (streetInfo.rules.known < NEWEST_PROTOCOL_VERSION)
-    throw new CliError("UPGRADE_GATEWAYS_OLD", {
+    throw new AppError("UPGRADE_GATEWAYS_OLD", {
       why: `the running agent only supports protocol version ${streetInfo.rules.known}`,
       fix: "restart the agent with this release, and try again",
     });
@@ -43,7 +43,7 @@ async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<voi
   const admin = await gridAdminOf(streetInfo, flags, dependencies);
   terminal.out(wrapped(announcement(streetInfo, unheard), terminal.columns));
   if (!(await isConfirmed(flags, terminal)))
-    throw new CliError("UPGRADE_UNCONFIRMED", { why: "the answer was not yes" });
+    throw new AppError("UPGRADE_UNCONFIRMED", { why: "the answer was not yes" });
   const send = () => submitUpgrade(admin, streetInfo, flags, dependencies);
   await submitAndReport(flags, dependencies, send, "upgrade");
   terminal.out(
@@ -68,7 +68,7 @@ function alreadyDone({ rules }: StreetInfoView, waiting: readonly Transaction[])
 /**
  * Returns the other gateways whose protocol version is not known from a recent reading, such as a witness.
  *
- * @throws CliError `UPGRADE_GATEWAYS_OLD` if a gateway reports that it does not support the new version
+ * @throws AppError `UPGRADE_GATEWAYS_OLD` if a gateway reports that it does not support the new version
  */
 function gatewaysOfUnknownVersion(
   { members, rules }: StreetInfoView,
@@ -77,7 +77,7 @@ function gatewaysOfUnknownVersion(
   const others = members.filter(({ name }) => neighbours.has(name));
   const old = others.filter(({ knows }) => knows !== null && knows < rules.known).map(({ name }) => name);
   if (old.length > 0)
-    throw new CliError("UPGRADE_GATEWAYS_OLD", {
+    throw new AppError("UPGRADE_GATEWAYS_OLD", {
       why: `these gateways do not support protocol version ${rules.known} yet: ${old.join(", ")}`,
     });
   return others.filter(({ knows }) => knows === null).map(({ name }) => name);
@@ -91,7 +91,7 @@ async function gridAdminOf(
   const { dataDirectory } = placesOf(flags, dependencies);
   const { identity: admin, place } = await loadAdminKey(flags, dataDirectory, dependencies);
   if (toHex(admin.publicKey) === gridAdmin.key) return admin;
-  throw new CliError("ADMIN_KEYS_OTHER", {
+  throw new AppError("ADMIN_KEYS_OTHER", {
     why: `${place} does not contain the key of this street's GridAdmin`,
     fix: "use the GridAdmin key that `edso street-info` shows",
   });
@@ -115,7 +115,7 @@ async function submitUpgrade(
   dependencies: CliDependencies,
 ): Promise<TransactionView> {
   const context = await readGenesisFile(placesOf(flags, dependencies).genesisFile, dependencies.verify);
-  const overtaken = (cause: unknown) => new CliError("UPGRADE_WAITING", {}, cause);
+  const overtaken = (cause: unknown) => new AppError("UPGRADE_WAITING", {}, cause);
   const [view] = await submitChanges(
     { agent: agentOf(flags, dependencies), context, admin, sequence: freeSequenceOf(streetInfo), overtaken },
     [{ kind: "rules", edition: streetInfo.rules.known, from: height(streetInfo.height + 1) }],

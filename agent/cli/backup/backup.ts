@@ -4,24 +4,30 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Command } from "commander";
+import {
+  encodeContents,
+  gatherFiles,
+  KEYS_DIRECTORY,
+  readContents,
+  serviceFiles,
+} from "../../app/backup/contents.ts";
+import { seal } from "../../app/backup/sealedFile.ts";
+import { sealStream } from "../../app/backup/sealedStream.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { exportBytes } from "../../app/ledger/exportBytes.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { height } from "../../core/units.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { exportBytes } from "../ledger/exportBytes.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { configPath, type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { withProgressOver } from "../terminal/progress.ts";
-import { wrapped } from "../terminal/text.ts";
-import { encodeContents, gatherFiles, KEYS_DIRECTORY, readContents, serviceFiles } from "./contents.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { configPath, type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { withProgressOver } from "../shared/terminal/progress.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { encodeFullContents } from "./fullContents.ts";
-import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "./passphrase.ts";
-import { seal } from "./sealedFile.ts";
-import { sealStream } from "./sealedStream.ts";
 
 type Flags = GatewayFlags & PassphraseFlags & { readonly out: string; readonly full?: boolean };
 
@@ -44,7 +50,7 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
   const { version, terminal, env } = dependencies;
   const { out: path } = flags;
   const config = configOf(flags, dependencies);
-  if (existsSync(path)) throw new CliError("CLI_FILE_EXISTS", { path });
+  if (existsSync(path)) throw new AppError("CLI_FILE_EXISTS", { path });
   await dependencies.loadIdentity(join(config.dataDirectory, KEYS_DIRECTORY));
   const files = await gatherFiles(configPath(flags, env), config);
   const contents = encodeContents({ name: config.name, version, files });

@@ -8,11 +8,11 @@
 import { createReadStream, type Dirent } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { MAX_SEALED_BYTES } from "../../app/backup/sealedFile.ts";
+import { damaged } from "../../app/backup/sealing.ts";
+import { AppError } from "../../app/failures/appError.ts";
 import { bytes, decode, encode, text, tuple } from "../../core/codec.ts";
-import { CliError } from "../failures/cliError.ts";
-import { errnoOf } from "../terminal/files.ts";
-import { MAX_SEALED_BYTES } from "./sealedFile.ts";
-import { damaged } from "./sealing.ts";
+import { errnoOf } from "../shared/terminal/files.ts";
 
 /** The path under which the ledger is stored, in the form of `edso ledger export --format cbor`. */
 export const LEDGER_EXPORT = "ledger.export";
@@ -46,7 +46,7 @@ const pieceDecoder = tuple(text(MAX_PATH_CHARACTERS, PATH), bytes(0, PIECE_BYTES
  * @param small the encoded contents of the small backup
  * @param ledger the bytes of the exported ledger
  * @param onFile is called with the path of each included file
- * @throws CliError `CLI_FILE_UNREADABLE`
+ * @throws AppError `CLI_FILE_UNREADABLE`
  */
 export async function* encodeFullContents(
   small: Uint8Array,
@@ -63,7 +63,7 @@ export async function* encodeFullContents(
 /**
  * Splits decrypted content into its records.
  *
- * @throws CliError `BACKUP_DAMAGED`
+ * @throws AppError `BACKUP_DAMAGED`
  */
 export async function* recordsOf(
   content: AsyncIterable<Uint8Array>,
@@ -83,7 +83,7 @@ export async function* recordsOf(
   if (rest.length > 0) throw damaged(path, "its last record is incomplete");
 }
 
-/** Reads a record after the first. @throws CliError `BACKUP_DAMAGED` */
+/** Reads a record after the first. @throws AppError `BACKUP_DAMAGED` */
 export function readPiece(record: Uint8Array, path: string): FilePiece {
   const read = decode(record, pieceDecoder, MAX_SEALED_BYTES);
   if (read.kind === "accept") return read.value;
@@ -132,7 +132,7 @@ async function* fileRecords(
 function unlessGone(path: string, cause: unknown): readonly never[] {
   const errno = errnoOf(cause);
   if (errno === "ENOENT") return [];
-  throw new CliError("CLI_FILE_UNREADABLE", { path, errno }, cause);
+  throw new AppError("CLI_FILE_UNREADABLE", { path, errno }, cause);
 }
 
 function withLength(record: Uint8Array): Uint8Array {

@@ -2,13 +2,13 @@
 import { readdir, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { Command } from "commander";
+import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
+import { AppError } from "../../app/failures/appError.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
-import type { BaseDependencies, LedgerReader } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { agentOf, configPath, nameOf, placesOf } from "../options/gatewayOption.ts";
-import { wrapped } from "../terminal/text.ts";
-import { KEYS_DIRECTORY } from "./contents.ts";
+import type { BaseDependencies, LedgerReader } from "../shared/dependencies.ts";
+import { agentOf, configPath, nameOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = { readonly data: string; readonly yes?: boolean };
 
@@ -91,7 +91,7 @@ function announcement({ name, dataDirectory, config, doomed, kept }: Plan, { dat
 async function confirm({ name }: Plan, { terminal }: BaseDependencies): Promise<void> {
   const { text } = await terminal.ask(`type ${name} to delete it, or anything else to cancel: `, "shown");
   if (text.trim() !== name)
-    throw new CliError("RESET_UNCONFIRMED", { why: "the answer was not the gateway's name" });
+    throw new AppError("RESET_UNCONFIRMED", { why: "the answer was not the gateway's name" });
 }
 
 /**
@@ -105,7 +105,7 @@ async function refuseWhileRunning(flags: Flags, dependencies: BaseDependencies):
       () => true,
       (error: unknown) => !(isAgentError(error) && error.code === "API_UNREACHABLE"),
     );
-  if (isRunning) throw new CliError("RESET_AGENT_RUNS", { why: "it responds on its socket" });
+  if (isRunning) throw new AppError("RESET_AGENT_RUNS", { why: "it responds on its socket" });
 }
 
 async function holdLedger(

@@ -5,31 +5,31 @@
 import { mkdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { Command } from "commander";
-import { parseConfig } from "../../config/settings/load.ts";
-import { type Config, configJsonSchema } from "../../config/settings/schema.ts";
-import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
-import { SCHEMA_FILE_NAME } from "../../config/settings/template.ts";
-import { syncDirectory } from "../../files/durableFile.ts";
-import { readInputFile } from "../../files/inputFile.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { interruptible } from "../terminal/interruptible.ts";
-import { wrapped } from "../terminal/text.ts";
 import {
   type BackupContents,
   KEYS_DIRECTORY,
   readContents,
   type StoredFile,
   serviceFiles,
-} from "./contents.ts";
-import { fillDirectory, refuseUnlessEmpty } from "./directory.ts";
+} from "../../app/backup/contents.ts";
+import { fillDirectory, refuseUnlessEmpty } from "../../app/backup/directory.ts";
+import { MAX_SEALED_BYTES, unseal } from "../../app/backup/sealedFile.ts";
+import { type CheckedFile, checkFile, unsealStream } from "../../app/backup/sealedStream.ts";
+import { FORMATS } from "../../app/backup/sealing.ts";
+import { parseConfig } from "../../config/settings/load.ts";
+import { type Config, configJsonSchema } from "../../config/settings/schema.ts";
+import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
+import { SCHEMA_FILE_NAME } from "../../config/settings/template.ts";
+import { syncDirectory } from "../../files/durableFile.ts";
+import { readInputFile } from "../../files/inputFile.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { CONFIG_FILE_NAME } from "../shared/options/gatewayOption.ts";
+import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { interruptible } from "../shared/terminal/interruptible.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { recordsOf } from "./fullContents.ts";
-import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "./passphrase.ts";
 import { type RestoredLedger, restoreHistory } from "./restoreHistory.ts";
-import { MAX_SEALED_BYTES, unseal } from "./sealedFile.ts";
-import { type CheckedFile, checkFile, unsealStream } from "./sealedStream.ts";
-import { FORMATS } from "./sealing.ts";
 
 type Flags = PassphraseFlags & { readonly data: string };
 

@@ -4,15 +4,15 @@
  */
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { AppError } from "../../app/failures/appError.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { contextOfNext } from "../../core/ledger/state/context.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
 import { syncDirectories, syncFile } from "../../files/durableFile.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
 import { fillLedger } from "../ledger/fillLedger.ts";
-import { errnoOf } from "../terminal/files.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { errnoOf } from "../shared/terminal/files.ts";
 import { LEDGER_EXPORT, readPiece } from "./fullContents.ts";
 
 /** The ledger that was restored. */
@@ -34,7 +34,7 @@ const JOURNALS = ["votes.journal", "outbox.journal"];
  *
  * @param records the records of the backup at `path`, without the first
  * @param directory the new data directory, which has the genesis but no keys yet
- * @throws CliError `BACKUP_DAMAGED`, `CLI_FILE_UNWRITABLE`; StoreError
+ * @throws AppError `BACKUP_DAMAGED`, `CLI_FILE_UNWRITABLE`; StoreError
  */
 export async function restoreHistory(
   records: AsyncIterable<Uint8Array>,
@@ -82,7 +82,7 @@ async function writeFiles(
       await writeFile(file, content, { flag: written.has(file) ? "a" : "wx", mode: 0o600 });
     } catch (cause) {
       const errno = errnoOf(cause);
-      throw new CliError("CLI_FILE_UNWRITABLE", { path: file, errno }, cause);
+      throw new AppError("CLI_FILE_UNWRITABLE", { path: file, errno }, cause);
     }
     written.add(file);
   }

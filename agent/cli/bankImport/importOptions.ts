@@ -1,7 +1,7 @@
-/** The options of the commands that import a bank file. An invalid option throws CliError `CLI_USAGE`. */
+/** The options of the commands that import a bank file. An invalid option throws AppError `CLI_USAGE`. */
 
 import { type Command, Option } from "commander";
-import { DATE_ORDERS, type DateOrder } from "../../billing/payments/valueParsers.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import {
   type Answers,
   COLUMN_FIELDS,
@@ -10,7 +10,7 @@ import {
   SKIP,
 } from "../../config/stored/bankImportsFile.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
-import { usageError } from "../failures/cliError.ts";
+import { DATE_ORDERS, type DateOrder } from "../../input/valueParsers.ts";
 
 export type ImportFlags = {
   readonly dates?: DateOrder;

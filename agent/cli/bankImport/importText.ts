@@ -1,14 +1,14 @@
 /** Formats a bank statement and its plan for a terminal and for `--json`. */
 
 import type { BankImportView } from "../../api/printed/bankImport.ts";
-import type { Statement } from "../../billing/bank/statement.ts";
-import type { ImportPlan, ImportTerms, PlannedRow } from "../../billing/payments/importPlan.ts";
-import { reasonText } from "../../billing/payments/reasonText.ts";
-import { isSameAccount } from "../../billing/payments/screenRows.ts";
-import { columnLines } from "../../config/text/columnReport.ts";
+import type { Statement } from "../../app/billing/bank/statement.ts";
+import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/billing/payments/importPlan.ts";
+import { reasonText } from "../../app/billing/payments/reasonText.ts";
+import { isSameAccount } from "../../app/billing/payments/screenRows.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { coinsText, unitName } from "../../core/market/coins.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { textTable } from "../terminal/text.ts";
+import { columnLines } from "../../input/columnReport.ts";
+import { textTable } from "../shared/terminal/text.ts";
 
 /** The length of a SEPA reference. Longer texts are complete in the JSON output. */
 const MAX_SHOWN_CHARACTERS = 140;

@@ -1,15 +1,15 @@
 /** Reads a bank file, asks about its doubtful rows, and shows what would be recorded. The caller signs it. */
 
 import type { BankImportView } from "../../api/printed/bankImport.ts";
-import { MAX_STATEMENT_BYTES } from "../../billing/bank/statement.ts";
-import type { ImportPlan, ImportTerms, PlannedRow } from "../../billing/payments/importPlan.ts";
-import { checkDigest, planImport } from "../../billing/payments/planImport.ts";
+import { MAX_STATEMENT_BYTES } from "../../app/billing/bank/statement.ts";
+import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/billing/payments/importPlan.ts";
+import { checkDigest, planImport } from "../../app/billing/payments/planImport.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { type Answers, keepBankImport, readBankImports, SKIP } from "../../config/stored/bankImportsFile.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { answersOf, type ImportFlags, mappingOf } from "./importOptions.ts";
 import {
   bookingTable,
@@ -53,7 +53,7 @@ export async function reviewImport(request: ImportRequest): Promise<ReviewedImpo
     await readInputFile(path, MAX_STATEMENT_BYTES),
     await readBankImports(dataDirectory),
   ];
-  const { readStatement } = await import("../../billing/bank/readStatement.ts");
+  const { readStatement } = await import("../../app/billing/bank/readStatement.ts");
   const { currency, digits } = terms;
   const options = { name: path, currency, dateOrder: flags.dates, mapping, keptMappings: kept.mappings };
   const [statement, style] = [readStatement(bytes, options), { currency, digits, accountText }];

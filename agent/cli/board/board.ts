@@ -10,11 +10,11 @@ import {
 import { HEADER_BOARDS, type HeaderBoard } from "../../../firmware-config/edit/headerBoards.ts";
 import { type Fault, faultText, reportText } from "../../../firmware-config/lint/fault.ts";
 import type { BoardsView } from "../../api/printed/boards.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { print } from "../terminal/print.ts";
-import { textTable } from "../terminal/text.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { print } from "../shared/terminal/print.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { filesWith, readBootFolder, writeBootFolder } from "./bootFolder.ts";
 
 type Dependencies = Pick<BaseDependencies, "terminal">;
@@ -52,7 +52,7 @@ async function enable(board: HeaderBoard, path: string): Promise<readonly string
   const folder = readBootFolder(path);
   const missing = missingOverlays(folder.files, board).map((name) => `overlays/${name}.dtbo`);
   if (missing.length > 0)
-    throw new CliError("BOARD_NO_OVERLAY", { why: `${path} has no ${missing.join(", ")}` });
+    throw new AppError("BOARD_NO_OVERLAY", { why: `${path} has no ${missing.join(", ")}` });
   const texts = accepted(enableBoard(folder.texts, board));
   const faults = lintForBoards(filesWith(folder, texts), accepted(splitConfig(texts.config)).boards);
   refuseErrors(faults);
@@ -115,7 +115,7 @@ function boardNamed(id: string): HeaderBoard {
 }
 
 function accepted<Result extends { readonly kind: "split" | "changed" }>(result: Result | Conflict): Result {
-  if (result.kind === "conflict") throw new CliError("BOARD_CONFLICT", { why: result.why, fix: result.next });
+  if (result.kind === "conflict") throw new AppError("BOARD_CONFLICT", { why: result.why, fix: result.next });
   return result;
 }
 
@@ -124,7 +124,7 @@ function refuseErrors(faults: readonly Fault[]): void {
   if (first === undefined) return;
   const place = first.line === 0 ? first.file : `line ${first.line} of ${first.file}`;
   const more = others.length === 0 ? "" : ` (and ${others.length} more)`;
-  throw new CliError("BOARD_FILES_INVALID", {
+  throw new AppError("BOARD_FILES_INVALID", {
     why: `${place}: ${first.what}: ${first.why}${more}`,
     fix: first.next,
   });

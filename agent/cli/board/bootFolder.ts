@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { readBootPartition } from "../../../firmware-config/bootPartition.ts";
 import type { BootTexts } from "../../../firmware-config/edit/changeBoards.ts";
 import type { BootFiles } from "../../../firmware-config/lint/lint.ts";
+import { AppError } from "../../app/failures/appError.ts";
 import { replaceDurably, syncFile } from "../../files/durableFile.ts";
-import { CliError } from "../failures/cliError.ts";
 
 /** The contents of a boot partition. */
 export type BootFolder = { readonly path: string; readonly files: BootFiles; readonly texts: BootTexts };
@@ -15,18 +15,18 @@ const PERMISSION_BITS = 0o777;
 /**
  * Reads the boot files of a Raspberry Pi.
  *
- * @throws CliError `BOARD_NO_BOOT_FILES`
+ * @throws AppError `BOARD_NO_BOOT_FILES`
  */
 export function readBootFolder(path: string): BootFolder {
   let files: BootFiles;
   try {
     files = readBootPartition(path);
   } catch (error) {
-    throw new CliError("BOARD_NO_BOOT_FILES", { why: (error as Error).message, ...sudoAdvice(error) }, error);
+    throw new AppError("BOARD_NO_BOOT_FILES", { why: (error as Error).message, ...sudoAdvice(error) }, error);
   }
   const textOf = (name: string, bytes: Uint8Array | null) => {
     if (bytes === null)
-      throw new CliError("BOARD_NO_BOOT_FILES", { why: `${join(path, name)} does not exist` });
+      throw new AppError("BOARD_NO_BOOT_FILES", { why: `${join(path, name)} does not exist` });
     return Buffer.from(bytes).toString("latin1");
   };
   const texts = {
@@ -45,7 +45,7 @@ export function filesWith({ files }: BootFolder, { config, cmdline }: BootTexts)
  * Replaces the files that differ, in the given order, and returns their paths. Each file is complete at any
  * moment.
  *
- * @throws CliError `BOARD_NOT_WRITTEN`
+ * @throws AppError `BOARD_NOT_WRITTEN`
  */
 export async function writeBootFolder(
   folder: BootFolder,
@@ -63,7 +63,7 @@ export async function writeBootFolder(
       // FAT keeps a file's size and first cluster in its directory entry, and writes them with the file.
       await syncFile(path);
     } catch (error) {
-      throw new CliError("BOARD_NOT_WRITTEN", { why: (error as Error).message, ...sudoAdvice(error) }, error);
+      throw new AppError("BOARD_NOT_WRITTEN", { why: (error as Error).message, ...sudoAdvice(error) }, error);
     }
     written.push(path);
   }

@@ -2,22 +2,22 @@
 import { Command, Option } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { BylawsView, ProposalRequest } from "../../api/votes.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { encode, MAX_COINS, MAX_PRICE } from "../../core/codec.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
 import { cborEnrolment } from "../../core/membership/enrolment.ts";
 import { PRICINGS, type Pricing, SPLITS, type Split } from "../../core/membership/policy.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
 import { submitAndReport } from "../gateway/submit.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   type CouncilFlags,
   constitutionOption,
   MAJORITY_HELP,
   OPEN_FOR_OPTION,
-} from "../options/councilOptions.ts";
-import { readEnrolmentFile } from "../options/signedInputFiles.ts";
-import { coinsOption } from "../options/values.ts";
-import { wrapped } from "../terminal/text.ts";
+} from "../shared/options/councilOptions.ts";
+import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
+import { coinsOption } from "../shared/options/values.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { type MemberVoteFlags, memberVoteCommand, withLedgerErrorCode } from "./councilCommand.ts";
 
 type BylawFlags = MemberVoteFlags & {

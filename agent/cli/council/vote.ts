@@ -2,13 +2,13 @@
 
 import { Command } from "commander";
 import type { ProposalView, VotesView } from "../../api/votes.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { decisionLine } from "../../app/ledger/transactionView.ts";
 import { submitAndReport } from "../gateway/submit.ts";
-import { decisionLine } from "../ledger/transactionView.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { print } from "../terminal/print.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { print } from "../shared/terminal/print.ts";
 import { type MemberVoteFlags, memberVoteCommand, withLedgerErrorCode } from "./councilCommand.ts";
 import { proposeCommand } from "./propose.ts";
 

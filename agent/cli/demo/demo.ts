@@ -1,12 +1,17 @@
 /** `edso demo`: runs a whole street on one machine, with simulated meters and one process per gateway. */
 import { randomInt } from "node:crypto";
 import { Command } from "commander";
-import { usageError } from "../failures/cliError.ts";
-import { wholeNumber } from "../options/values.ts";
-import { commandLineOf } from "./report.ts";
-import { type DemoOptions, runDemo } from "./run.ts";
-import type { DemoDependencies } from "./setup.ts";
-import { allowedIntervalSeconds, DEFAULT_STREET, DEMO_GATEWAYS, householdName } from "./street.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { commandLineOf } from "../../demo/street/report.ts";
+import { type DemoOptions, runDemo } from "../../demo/street/run.ts";
+import type { DemoDependencies } from "../../demo/street/setup.ts";
+import {
+  allowedIntervalSeconds,
+  DEFAULT_STREET,
+  DEMO_GATEWAYS,
+  householdName,
+} from "../../demo/street/street.ts";
+import { wholeNumber } from "../shared/options/values.ts";
 
 const DEFAULT_GATEWAYS = 4;
 const DEFAULT_INTERVAL_SECONDS = 5;
@@ -63,7 +68,7 @@ export function demoCommand(dependencies: DemoDependencies): Command {
 /**
  * Parses and validates the options.
  *
- * @throws CliError `CLI_USAGE`, with the allowed values
+ * @throws AppError `CLI_USAGE`, with the allowed values
  */
 export function readDemoFlags(flags: DemoFlags): DemoOptions {
   const { intervals, showcase: isShowcase = false } = flags;

@@ -1,18 +1,18 @@
 /** The arguments and options that tell `edso estimate` which files to read, and how. */
 import { existsSync } from "node:fs";
 import { type Command, Option } from "commander";
-import { DATE_ORDERS, type DateOrder } from "../../billing/payments/valueParsers.ts";
-import { isTimeZone, timeZoneFix } from "../../config/policy/localTime.ts";
-import { EstimateError, quoted } from "../../estimate/estimateError.ts";
-import { UNITS, unitNamed } from "../../estimate/meterData/energyValues.ts";
-import type { NamedFile } from "../../estimate/meterData/homes.ts";
-import { columnsNamed, type NamedColumns } from "../../estimate/meterData/layouts.ts";
-import { MAX_VALUES, type ReadOptions } from "../../estimate/meterData/meterFile.ts";
-import { readMeterFile } from "../../estimate/meterData/readMeterFile.ts";
-import { fixedZone, type Zone, zoneNamed } from "../../estimate/meterData/timestamps.ts";
-import { usageError } from "../failures/cliError.ts";
-import { collect } from "../options/values.ts";
-import { type Display, withProgress } from "../terminal/progress.ts";
+import { EstimateError, quoted } from "../../app/estimate/estimateError.ts";
+import { UNITS, unitNamed } from "../../app/estimate/meterData/energyValues.ts";
+import type { NamedFile } from "../../app/estimate/meterData/homes.ts";
+import { columnsNamed, type NamedColumns } from "../../app/estimate/meterData/layouts.ts";
+import { MAX_VALUES, type ReadOptions } from "../../app/estimate/meterData/meterFile.ts";
+import { readMeterFile } from "../../app/estimate/meterData/readMeterFile.ts";
+import { fixedZone, type Zone, zoneNamed } from "../../app/estimate/meterData/timestamps.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { isTimeZone, timeZoneFix } from "../../input/localTime.ts";
+import { DATE_ORDERS, type DateOrder } from "../../input/valueParsers.ts";
+import { collect } from "../shared/options/values.ts";
+import { type Display, withProgress } from "../shared/terminal/progress.ts";
 
 /** Twelve monthly files in each direction for 200 homes fit. */
 const MAX_FILES = 5_000;
@@ -64,7 +64,7 @@ export function withDataOptions(command: Command): Command {
 /**
  * Checks the name of a time zone, and returns it.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function timeZoneOption(option: string, name: string): string {
   if (isTimeZone(name)) return name;
@@ -75,7 +75,7 @@ export function timeZoneOption(option: string, name: string): string {
  * Converts the options for the readers.
  *
  * @param streetZone applies to files whose format has no time zone of its own
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function readOptionsOf(flags: DataFlags, intervalMs: number, streetZone: string): ReadOptions {
   const unit = unitNamed(flags.unit ?? "");
@@ -105,7 +105,7 @@ export function readOptionsOf(flags: DataFlags, intervalMs: number, streetZone: 
 /**
  * Reads the files of the command line. Each argument is a path, or `NAME=PATH`.
  *
- * @throws FileError; EstimateError; CliError `CLI_USAGE`
+ * @throws FileError; EstimateError; AppError `CLI_USAGE`
  */
 export async function readFiles(
   args: readonly string[],

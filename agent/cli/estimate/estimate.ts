@@ -3,22 +3,22 @@ import { existsSync } from "node:fs";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { Command } from "commander";
 import type { EstimateView } from "../../api/printed/estimate.ts";
-import { dateAt, firstOfDate, isDate, laterDate } from "../../config/policy/calendar.ts";
-import { LocalTime, machineTimeZone } from "../../config/policy/localTime.ts";
-import type { Basis } from "../../estimate/caveats.ts";
-import { estimateViewOf } from "../../estimate/estimateView.ts";
-import { homesOf, type NamedFile } from "../../estimate/meterData/homes.ts";
-import type { Span } from "../../estimate/meterData/series.ts";
-import { periodOf } from "../../estimate/period.ts";
-import { reportHtml } from "../../estimate/report/reportHtml.ts";
-import { type Street, settleHomes, type Tallies } from "../../estimate/settleHomes.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { compilePolicy } from "../market/compilePolicy.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { print } from "../terminal/print.ts";
-import { type Display, withProgress } from "../terminal/progress.ts";
+import type { Basis } from "../../app/estimate/caveats.ts";
+import { estimateViewOf } from "../../app/estimate/estimateView.ts";
+import { homesOf, type NamedFile } from "../../app/estimate/meterData/homes.ts";
+import type { Span } from "../../app/estimate/meterData/series.ts";
+import { periodOf } from "../../app/estimate/period.ts";
+import { reportHtml } from "../../app/estimate/report/reportHtml.ts";
+import { type Street, settleHomes, type Tallies } from "../../app/estimate/settleHomes.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { compilePolicy } from "../../app/prices/compilePolicy.ts";
+import { dateAt, firstOfDate, isDate, laterDate } from "../../input/calendar.ts";
+import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { print } from "../shared/terminal/print.ts";
+import { type Display, withProgress } from "../shared/terminal/progress.ts";
 import { type DataFlags, readFiles, readOptionsOf, timeZoneOption, withDataOptions } from "./dataOptions.ts";
 import { estimateText } from "./estimateText.ts";
 import { type PriceFlags, type Prices, pricesOf, withPriceOptions } from "./priceOptions.ts";
@@ -44,7 +44,7 @@ export function estimateCommand(dependencies: BaseDependencies): Command {
   return withDataOptions(withPriceOptions(command)).action(async (args: readonly string[], flags: Flags) => {
     const { out } = flags;
     // Reading and settling can take a minute, so this is checked first.
-    if (out !== undefined && existsSync(out)) throw new CliError("CLI_FILE_EXISTS", { path: out });
+    if (out !== undefined && existsSync(out)) throw new AppError("CLI_FILE_EXISTS", { path: out });
     const view = await estimate(args, flags, dependencies);
     if (out !== undefined) await writeNewFile(out, reportHtml(view));
     print(

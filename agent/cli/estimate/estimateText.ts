@@ -9,9 +9,9 @@ import {
   moneyFormat,
   priceRows,
   sharingSentences,
-} from "../../estimate/report/wording.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { figureTable } from "../terminal/text.ts";
+} from "../../app/estimate/report/wording.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 
 const LABEL_COLUMNS = 9;
 /** A longer name is shortened in the middle, so that the table fits into 80 columns. */

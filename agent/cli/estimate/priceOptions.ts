@@ -1,12 +1,12 @@
 /** The options that give `edso estimate` its prices: a policy file, or three prices. */
 import { type Command, Option } from "commander";
+import { HOUR_MS } from "../../app/estimate/meterData/series.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { type PolicyFile, policyFileSchema } from "../../config/policy/policySchema.ts";
-import { isCurrency, isUsualPrice, readPrice } from "../../config/policy/writtenAmount.ts";
 import { floorDivided } from "../../core/integers.ts";
 import { coinsText, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
 import { PRICE_NAMES, type PriceName } from "../../core/membership/tariff.ts";
-import { HOUR_MS } from "../../estimate/meterData/series.ts";
-import { usageError } from "../failures/cliError.ts";
+import { isCurrency, isUsualPrice, readPrice } from "../../input/writtenAmount.ts";
 import { checkedPolicy } from "../market/policyCheck.ts";
 
 const PRICE_FLAGS = {
@@ -51,7 +51,7 @@ export function withPriceOptions(command: Command): Command {
 /**
  * Reads the policy file, or builds a policy from the price options.
  *
- * @throws CliError `CLI_USAGE`, `POLICY_REFUSED`; ConfigError `POLICY_FILE_…`
+ * @throws AppError `CLI_USAGE`, `POLICY_REFUSED`; ConfigError `POLICY_FILE_…`
  */
 export function pricesOf(flags: PriceFlags): Prices {
   const { file: policy, ambiguous } =

@@ -2,15 +2,15 @@
 import { Command } from "commander";
 import type { DoctorView, Finding } from "../../api/diagnostics.ts";
 import type { StatusView } from "../../api/status.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
+import { diagnose } from "../../app/doctor/diagnose.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { verdictText } from "../gateway/healthText.ts";
-import { type AgentFlags, withGateway } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
-import { paint, type Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
-import { diagnose } from "./diagnose.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
+import { paint, type Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 const MARKS = {
   ok: ["✔", "green"],
@@ -35,7 +35,7 @@ export function doctorCommand(dependencies: MeterDependencies): Command {
       );
       const failed = new Set(findings.flatMap(({ state, check }) => (state === "fail" ? [check] : [])));
       if (failed.size > 0)
-        throw new CliError("DOCTOR_FOUND_FAULTS", {
+        throw new AppError("DOCTOR_FOUND_FAULTS", {
           why: `failed checks: ${[...failed].map(labelOf).join(", ")}`,
         });
     });

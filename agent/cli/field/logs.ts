@@ -4,14 +4,14 @@
  */
 import { Command, Option } from "commander";
 import type { LogView } from "../../api/diagnostics.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { codeText } from "../../codes/codes.ts";
 import type { JournalQuery, Machine } from "../../ports/machine.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
 import { codeEntryText, codesLike } from "../manual/codes.ts";
-import { wholeNumber } from "../options/values.ts";
-import { untilInterrupted } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { untilInterrupted } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { LEVELS, logText, logViewOf, PRIORITY_OF } from "./logLine.ts";
 
 type LogsFlags = Partial<Readonly<Record<"code" | "since" | "until" | "journal", string>>> & {

@@ -2,12 +2,12 @@
 import { Command } from "commander";
 import type { PeersView } from "../../api/diagnostics.ts";
 import type { StatusView } from "../../api/status.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { type DisplayNames, shownName } from "../../core/membership/displayName.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { type AgentFlags, findAgent, withAgentOptions } from "../options/gatewayFlags.ts";
-import { print } from "../terminal/print.ts";
-import { textTable, wrapped } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, findAgent, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { print } from "../shared/terminal/print.ts";
+import { textTable, wrapped } from "../shared/terminal/text.ts";
 
 const WORST_FIRST = ["away", "heard", "connected"];
 /** How the `state` and `way` values of the API are shown in the table. */

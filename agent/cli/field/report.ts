@@ -6,13 +6,13 @@
 import { arch, freemem, loadavg, release, totalmem, uptime } from "node:os";
 import { Command } from "commander";
 import type { ReportView } from "../../api/diagnostics.ts";
+import { diagnose } from "../../app/doctor/diagnose.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { explain } from "../../app/failures/failures.ts";
 import { MAX_UNIT } from "../../config/settings/lineSettings.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { explain } from "../failures/failures.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { diagnose } from "./diagnose.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
 import { PRIORITY_OF } from "./logLine.ts";
 import { newestEvents } from "./logs.ts";
 
@@ -53,7 +53,7 @@ export function reportCommand(dependencies: MeterDependencies): Command {
         ? "yes"
         : (await terminal.ask(`Write this to ${flags.out}? [y/N] `, "shown")).text;
       if (!/^y(es)?$/i.test(answer.trim()))
-        throw new CliError("SUPPORT_UNCONFIRMED", { why: "the answer was not yes" });
+        throw new AppError("SUPPORT_UNCONFIRMED", { why: "the answer was not yes" });
       await writeNewFile(flags.out, text);
       terminal.error(`wrote ${flags.out}; nothing was sent\n`);
     });

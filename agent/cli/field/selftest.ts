@@ -7,16 +7,8 @@ import { Command } from "commander";
 import type { Finding } from "../../api/diagnostics.ts";
 import type { ProbeView, SelftestReport, SelftestView } from "../../api/selftest.ts";
 import type { StatusView } from "../../api/status.ts";
-import type { Config } from "../../config/settings/schema.ts";
-import type { Supervision } from "../../ports/machine.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { print } from "../terminal/print.ts";
-import { checkPower } from "./checks/computer.ts";
-import { findingsOf } from "./checks/finding.ts";
+import { checkPower } from "../../app/doctor/checks/computer.ts";
+import { findingsOf } from "../../app/doctor/checks/finding.ts";
 import {
   checkBoard,
   checkProbedDisk,
@@ -26,8 +18,16 @@ import {
   checkService,
   checkTimeSource,
   checkWatchdogs,
-} from "./checks/hardware.ts";
-import { askAgent } from "./diagnose.ts";
+} from "../../app/doctor/checks/hardware.ts";
+import { askAgent } from "../../app/doctor/diagnose.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
+import type { Config } from "../../config/settings/schema.ts";
+import type { Supervision } from "../../ports/machine.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { print } from "../shared/terminal/print.ts";
 import { findingText } from "./doctor.ts";
 import { ALLOWED, allowed, reportText, systemFacts } from "./report.ts";
 
@@ -65,7 +65,7 @@ export function selftestCommand(dependencies: MeterDependencies): Command {
       if (flags.json !== true)
         dependencies.terminal.error(`wrote ${path}, which has no secrets or readings; nothing was sent\n`);
       const failed = checksIn("fail", findings);
-      if (failed !== "") throw new CliError("SELFTEST_FAILED", { why: `failed checks: ${failed}` });
+      if (failed !== "") throw new AppError("SELFTEST_FAILED", { why: `failed checks: ${failed}` });
     });
 }
 

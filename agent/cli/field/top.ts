@@ -2,14 +2,14 @@
 import { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { IntervalView } from "../../api/interval.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { explain } from "../../app/failures/failures.ts";
 import { height } from "../../core/units.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { explain } from "../failures/failures.ts";
-import { type AgentFlags, agentOf, withGateway } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import type { Screen } from "../terminal/screen.ts";
-import { pause, untilInterrupted } from "../terminal/terminal.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import type { Screen } from "../shared/terminal/screen.ts";
+import { pause, untilInterrupted } from "../shared/terminal/terminal.ts";
 import { HELP_LINES, topLines } from "./topScreen.ts";
 
 type FetchScreen = () => Promise<readonly string[]>;

@@ -3,7 +3,7 @@
  */
 import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { faultText, healthIn, localTime, verdictLine } from "../gateway/healthText.ts";
 import { clockText, meterLines } from "../gateway/status.ts";
 import { peerLines, peersViewOf } from "./peers.ts";

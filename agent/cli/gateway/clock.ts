@@ -1,10 +1,10 @@
 /** `edso clock`: commands in which the user states the current time. */
 import { Command } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { type UnixMs, unixMs } from "../../core/units.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
 import { type RewindFlags, rewindLedger } from "./clockRewind.ts";
 
 type ConfirmFlags = GatewayFlags & { readonly time: string; readonly json?: boolean };
@@ -42,7 +42,7 @@ export function clockCommand(dependencies: CliDependencies): Command {
  * Compares the system clock with the time that the user gave.
  *
  * @returns the system time, and how far it is ahead of the user's time
- * @throws CliError `CLOCK_DIFFERS`
+ * @throws AppError `CLOCK_DIFFERS`
  */
 function comparedWith(time: string): { readonly nowMs: UnixMs; readonly aheadMs: number } {
   const saidMs = INSTANT.test(time) ? Date.parse(time) : Number.NaN;
@@ -55,7 +55,7 @@ function comparedWith(time: string): { readonly nowMs: UnixMs; readonly aheadMs:
   const aheadMs = nowMs - saidMs;
   if (Math.abs(aheadMs) <= MAX_OFFSET_MS) return { nowMs, aheadMs };
   const off = `${Math.round(Math.abs(aheadMs) / 1000)} s ${aheadMs > 0 ? "ahead of" : "behind"}`;
-  throw new CliError("CLOCK_DIFFERS", {
+  throw new AppError("CLOCK_DIFFERS", {
     why: `the clock shows ${new Date(nowMs).toISOString()}, which is ${off} your watch`,
   });
 }
@@ -65,7 +65,7 @@ async function confirmClock(flags: ConfirmFlags, dependencies: CliDependencies):
   const now = new Date(nowMs).toISOString();
   const { dataDirectory } = placesOf(flags, dependencies);
   await dependencies.rememberClockSet(dataDirectory).catch((cause: NodeJS.ErrnoException) => {
-    throw new CliError("CLI_FILE_UNWRITABLE", { path: dataDirectory, why: cause.message }, cause);
+    throw new AppError("CLI_FILE_UNWRITABLE", { path: dataDirectory, why: cause.message }, cause);
   });
   const text = `the clock shows ${now} and is confirmed until the next boot\nnext: do the same on the street's other gateways; no restart is needed\n`;
   print(flags, dependencies, { schema: "edso.clock-vouch/1", now, aheadMs }, () => text);

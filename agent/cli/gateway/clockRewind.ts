@@ -3,15 +3,15 @@
  */
 
 import { statSync } from "node:fs";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { LedgerEnd, RewindPlan } from "../../ports/rewind.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { type GatewayFlags, placesOf } from "../options/gatewayOption.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, placesOf } from "../shared/options/gatewayOption.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 export type RewindFlags = GatewayFlags & { readonly time: string; readonly yes?: boolean };
 
@@ -35,11 +35,11 @@ export async function rewindLedger(
       flags.yes !== true &&
       !/^y(es)?$/i.test((await terminal.ask("Rewind the ledger? [y/N] ", "shown")).text.trim())
     )
-      throw new CliError("REWIND_UNCONFIRMED", { why: "the answer was not yes" });
+      throw new AppError("REWIND_UNCONFIRMED", { why: "the answer was not yes" });
     // The rewound ledger may end weeks in the past, and the agent must not mistake that for another clock
     // jump.
     await dependencies.rememberClockSet(dataDirectory).catch((cause: NodeJS.ErrnoException) => {
-      throw new CliError("CLI_FILE_UNWRITABLE", { path: dataDirectory, why: cause.message }, cause);
+      throw new AppError("CLI_FILE_UNWRITABLE", { path: dataDirectory, why: cause.message }, cause);
     });
     const copy = await rewind.apply();
     terminal.out(

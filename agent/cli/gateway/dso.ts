@@ -4,10 +4,10 @@
  */
 import { Command } from "commander";
 import type { DsoView, EvidenceView } from "../../api/governance.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { print, waitingText } from "../terminal/print.ts";
-import { textTable } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { print, waitingText } from "../shared/terminal/print.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { mandateText } from "./status.ts";
 
 export function dsoCommand(dependencies: BaseDependencies): Command {

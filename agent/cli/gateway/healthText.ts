@@ -1,11 +1,11 @@
 /** Formats the agent's verdict and its faults. `edso status`, `edso doctor` and `edso top` share these texts. */
 import type { FaultView, HealthView } from "../../api/health.ts";
 import type { StatusView } from "../../api/status.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { CODES } from "../../codes/codes.ts";
 import { shownName } from "../../core/membership/displayName.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { paint } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+import { paint } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 const MARKS = {
   ok: ["✔", "green"],

@@ -3,6 +3,8 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
+import { faultOfDefinition } from "../../app/meters/definitionChoice.ts";
 import { DIAL_FORM, isDialAddress, MAX_ADDRESSES } from "../../config/settings/multiaddress.ts";
 import {
   type CreatedGateway,
@@ -19,16 +21,14 @@ import {
 } from "../../config/stored/newGateway.ts";
 import { ENROLMENT_FILE_NAME } from "../../config/stored/ownEnrolment.ts";
 import { OwnerFiles } from "../../config/stored/ownerFiles.ts";
-import { ConfigError } from "../../config/text/configError.ts";
 import { isMicrogridId } from "../../core/membership/address.ts";
 import { enrolledMember, MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import { addressAt, isPublicAddress } from "../../core/membership/publicAddress.ts";
 import { isZeroSerial } from "../../core/metering/sameSerial.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { faultOfDefinition } from "../options/definitionChoice.ts";
-import { collect, ratingOption } from "../options/values.ts";
-import { wrapped } from "../terminal/text.ts";
+import { ConfigError } from "../../input/configError.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { collect, ratingOption } from "../shared/options/values.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { type LineOption, linesOf, withLineOptions } from "./lineOptions.ts";
 import { readMeterSpec } from "./meterOption.ts";
 
@@ -176,7 +176,7 @@ function planOf(flags: InitFlags, dependencies: MeterDependencies): GatewayPlan 
 /**
  * Plans a new gateway and validates its configuration.
  *
- * @throws CliError `CLI_USAGE` with the first configuration error
+ * @throws AppError `CLI_USAGE` with the first configuration error
  */
 export function checkedPlan(
   directory: string,

@@ -3,6 +3,7 @@
  * options, each of the others belongs to the `--line` before it.
  */
 import { type Command, Option } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import {
   DEFAULT_BAUD_RATE,
   isMbus,
@@ -12,8 +13,7 @@ import {
 import { readMeterKey } from "../../config/settings/meterKeyFile.ts";
 import type { NewLine, NewMeter } from "../../config/stored/newGateway.ts";
 import { mayEncrypt } from "../../core/membership/meterArrangement.ts";
-import { usageError } from "../failures/cliError.ts";
-import { collect, portOption } from "../options/values.ts";
+import { collect, portOption } from "../shared/options/values.ts";
 import { readMeterSpec } from "./meterOption.ts";
 
 const NAMES = ["line", "meter", "baud", "parity", "stop-bits", "key-file"] as const;
@@ -50,7 +50,7 @@ export function withLineOptions(command: Command): LineOption[] {
 /**
  * Returns the buses that the options describe.
  *
- * @throws CliError `CLI_USAGE`; FileError `METER_KEY`
+ * @throws AppError `CLI_USAGE`; FileError `METER_KEY`
  */
 export function linesOf(typed: readonly LineOption[], telegramLine: string | undefined): readonly NewLine[] {
   const groups = groupsOf(typed);

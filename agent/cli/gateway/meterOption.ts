@@ -1,9 +1,10 @@
 /** Parses the `--meter` option of `edso init`. */
+
+import { usageError } from "../../app/failures/appError.ts";
 import { isMbus, MAX_ADDRESS, MAX_UNIT } from "../../config/settings/lineSettings.ts";
 import type { NewMeter } from "../../config/stored/newGateway.ts";
 import { FUELS, METER_ROLES } from "../../core/membership/enrolment.ts";
-import { usageError } from "../failures/cliError.ts";
-import { wholeNumber } from "../options/values.ts";
+import { wholeNumber } from "../shared/options/values.ts";
 
 export const FORM = "role:definition:unit:serial[:fuel], such as generation:eastron-sdm120:1:20239784:solar";
 

@@ -3,11 +3,11 @@
  * UI.
  */
 import { Command, Option } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import { KEY_NAME, type KeyRight, type OwnerFiles } from "../../config/stored/ownerFiles.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { deviceOption, ownerFilesOf } from "../options/ownerFilesOption.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { deviceOption, ownerFilesOf } from "../shared/options/ownerFilesOption.ts";
 
 type KeyFlags = GatewayFlags & {
   readonly change?: boolean;

@@ -2,12 +2,12 @@
 
 import { resolve } from "node:path";
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import { isLineAddress, isNetworkAddress, LINE_ADDRESS_FORM } from "../../config/settings/lineAddress.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { placesOf } from "../options/gatewayOption.ts";
-import { collect, wholeNumber } from "../options/values.ts";
-import { watchParent } from "../terminal/parentWatch.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
+import { collect, wholeNumber } from "../shared/options/values.ts";
+import { watchParent } from "../shared/terminal/parentWatch.ts";
 import { pageUrls, SERVICE_PAGE, welcomeText } from "./pageWelcome.ts";
 
 type PageFlags = {

@@ -1,6 +1,6 @@
 /** Formats a street's protocol version for `edso status` and `edso street-info`. */
 import type { ProtocolVersionView } from "../../api/streetInfo.ts";
-import { paint } from "../terminal/terminal.ts";
+import { paint } from "../shared/terminal/terminal.ts";
 
 /** Returns the `protocol` line, followed by any warnings about gateways that need an update. */
 export function protocolVersionLines(rules: ProtocolVersionView, hasColour: boolean): readonly string[] {

@@ -1,8 +1,8 @@
 /** `edso region` in a program without the regional service, which is installed separately. */
 import { Command } from "commander";
+import { AppError } from "../../app/failures/appError.ts";
 import { CODES } from "../../codes/codes.ts";
-import { CliError } from "../failures/cliError.ts";
-import { NARROW_COLUMNS, wrapped } from "../terminal/text.ts";
+import { NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
 
 export function regionCommand(): Command {
   const { what, next } = CODES.REGION_NOT_INSTALLED;
@@ -11,7 +11,7 @@ export function regionCommand(): Command {
     .allowUnknownOption()
     .addHelpText("after", wrapped(`\nNote that ${what}. To use it, ${next}.\n`, NARROW_COLUMNS))
     .action(() => {
-      throw new CliError("REGION_NOT_INSTALLED", {
+      throw new AppError("REGION_NOT_INSTALLED", {
         why: "gateways do not need it, so their package leaves it out",
       });
     });

@@ -2,12 +2,12 @@
  * `edso relay`: relays traffic between the gateways of known streets that have no publicly reachable gateway.
  */
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import { isPassPeerId } from "../../core/membership/pass.ts";
 import type { Relay } from "../../ports/relay.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { collect, wholeNumber } from "../options/values.ts";
-import { watchParent } from "../terminal/parentWatch.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { collect, wholeNumber } from "../shared/options/values.ts";
+import { watchParent } from "../shared/terminal/parentWatch.ts";
 import { readStreets, type StreetFiles } from "./relayedStreets.ts";
 
 type Flags = StreetFiles & {

@@ -1,5 +1,6 @@
 /** Reads the streets that a relay serves, and their members, from the files given on the command line. */
 
+import { AppError } from "../../app/failures/appError.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { readSignedFile } from "../../config/stored/signedFile.ts";
 import { readStreetInfo } from "../../config/stored/streetInfoFile.ts";
@@ -9,9 +10,8 @@ import { GRID_ADMIN, transactionSignBytes } from "../../core/ledger/state/transa
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import type { Verify } from "../../core/signature.ts";
 import type { RelayedStreet } from "../../ports/relay.ts";
-import { CliError } from "../failures/cliError.ts";
-import { readEnrolmentFile } from "../options/signedInputFiles.ts";
-import { TRANSACTION_FILE } from "../terminal/files.ts";
+import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
+import { TRANSACTION_FILE } from "../shared/terminal/files.ts";
 
 /** Paths of the files that describe changes since a genesis. */
 export type StreetFiles = {
@@ -26,7 +26,7 @@ type Admin = { readonly street: LedgerContext; readonly key: Uint8Array };
 /**
  * Reads each street with its current members.
  *
- * @throws FileError `GENESIS_REFUSED`, `CHARTER_REFUSED`; CliError `ENROLMENT_REFUSED`
+ * @throws FileError `GENESIS_REFUSED`, `CHARTER_REFUSED`; AppError `ENROLMENT_REFUSED`
  */
 export async function readStreets(
   genesisFiles: readonly string[],
@@ -92,7 +92,7 @@ async function readAdmission(
     ),
   );
   if (admin === undefined || (change?.kind !== "admit" && change?.kind !== "rekey"))
-    throw new CliError("ENROLMENT_REFUSED", {
+    throw new AppError("ENROLMENT_REFUSED", {
       why: `${path} is not an admission signed by the GridAdmin of one of these streets; if a successor signed it, add --street-info`,
       fix: "use the file from `edso admin admit`",
     });

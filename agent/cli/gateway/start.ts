@@ -1,12 +1,12 @@
 /** `edso start`: runs the agent until it is stopped by a signal or fails. */
 
 import { Command } from "commander";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
 import type { Config } from "../../config/settings/schema.ts";
-import type { MeterDependencies, RunningAgent } from "../dependencies.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { watchParent } from "../terminal/parentWatch.ts";
-import type { StopSignal } from "../terminal/terminal.ts";
+import type { MeterDependencies, RunningAgent } from "../shared/dependencies.ts";
+import { configPath, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { watchParent } from "../shared/terminal/parentWatch.ts";
+import type { StopSignal } from "../shared/terminal/terminal.ts";
 
 /** The exit status that a shell reports for a process that was killed by each signal. */
 const EXIT_BY_SIGNAL: Readonly<Record<Exclude<StopSignal, "SIGHUP">, number>> = { SIGINT: 130, SIGTERM: 143 };

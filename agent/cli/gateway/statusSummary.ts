@@ -1,7 +1,7 @@
 /** Fits the verdict, the worst faults and the main facts of a gateway on one screen. */
 import type { FaultView } from "../../api/health.ts";
 import type { StatusView } from "../../api/status.ts";
-import { NARROW_COLUMNS, wrapped } from "../terminal/text.ts";
+import { NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
 import { faultLines, healthIn, verdictLine } from "./healthText.ts";
 
 /** The terminal has 24 lines, and the shell's prompt needs one. */

@@ -3,11 +3,11 @@ import { Command } from "commander";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
 import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
-import { paint } from "../terminal/terminal.ts";
-import { textTable } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
+import { paint } from "../shared/terminal/terminal.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { protocolVersionLines } from "./protocolVersionLines.ts";
 
 export function streetInfoCommand(dependencies: BaseDependencies): Command {

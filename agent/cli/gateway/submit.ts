@@ -2,13 +2,13 @@ import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
 import { awaitOutcome } from "../../app/admin/awaitOutcome.ts";
 import { isBehindGap, listChanges } from "../../app/admin/readQueue.ts";
+import { AppError } from "../../app/failures/appError.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
 import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { readTransactionFile } from "../terminal/files.ts";
-import { print, waitingText } from "../terminal/print.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { readTransactionFile } from "../shared/terminal/files.ts";
+import { print, waitingText } from "../shared/terminal/print.ts";
 
 type Flags = AgentFlags & { readonly wait?: boolean };
 type Agent = ReturnType<typeof agentOf>;
@@ -69,7 +69,7 @@ export async function submitAndReport(
  * in an interactive terminal, and otherwise not at all.
  *
  * @param head the height of the ledger before the transaction was submitted
- * @throws CliError `TRANSACTION_UNSETTLED`, `TRANSACTION_NO_EFFECT`
+ * @throws AppError `TRANSACTION_UNSETTLED`, `TRANSACTION_NO_EFFECT`
  */
 export async function reportOutcome(
   flags: Flags,
@@ -80,7 +80,7 @@ export async function reportOutcome(
   const agent = agentOf(flags, dependencies);
   const outcome = await awaitOutcome(agent, view, head, patienceMsOf(flags, dependencies));
   if (outcome === null && flags.wait === true)
-    throw new CliError("TRANSACTION_UNSETTLED", { sequence: view.sequence });
+    throw new AppError("TRANSACTION_UNSETTLED", { sequence: view.sequence });
   const isProposal = outcome?.refusal === PUT_TO_VOTE;
   if (outcome?.refusal && !isProposal) {
     const { what, next } = codeText(outcome.refusal) ?? CODES.TRANSACTION_NO_EFFECT;
@@ -88,7 +88,7 @@ export async function reportOutcome(
       outcome.height === null
         ? `${what} (${outcome.refusal})`
         : `block ${outcome.height}: ${what} (${outcome.refusal}); sequence number ${view.sequence} is now used`;
-    throw new CliError("TRANSACTION_NO_EFFECT", { ...outcome, why, fix: next });
+    throw new AppError("TRANSACTION_NO_EFFECT", { ...outcome, why, fix: next });
   }
   print(
     flags,

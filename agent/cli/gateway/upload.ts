@@ -5,15 +5,15 @@ import { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { UploadFilesView } from "../../api/printed/gateway.ts";
 import type { TakenAnswerView, UploadRequest } from "../../api/region.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { codeText } from "../../codes/codes.ts";
 import { MAX_ANSWER_BYTES } from "../../core/region/uploadAnswer.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { type AgentFlags, placesOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { errnoOf, writeNewFile } from "../terminal/files.ts";
-import { print } from "../terminal/print.ts";
-import { withProgress } from "../terminal/progress.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, placesOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { errnoOf, writeNewFile } from "../shared/terminal/files.ts";
+import { print } from "../shared/terminal/print.ts";
+import { withProgress } from "../shared/terminal/progress.ts";
 
 type Flags = AgentFlags & { readonly out?: string; readonly answer?: string };
 type UploadFile = UploadFilesView["files"][number];
@@ -50,7 +50,7 @@ async function writeUploads(
 ): Promise<readonly UploadFile[]> {
   const { microgrid, ledger } = await agent.status();
   await mkdir(folder, { recursive: true }).catch((cause: unknown) => {
-    throw new CliError("CLI_FILE_UNWRITABLE", { path: folder, errno: errnoOf(cause) }, cause);
+    throw new AppError("CLI_FILE_UNWRITABLE", { path: folder, errno: errnoOf(cause) }, cause);
   });
   const held = Math.max(first?.next ?? 1, ledger.base) - 1;
   const task = { label: "Writing", total: ledger.height - held, unit: "blocks" };

@@ -4,7 +4,7 @@
  */
 import type { FeedInResponseView } from "../../api/printed/grid.ts";
 import { type Currency, coinsText } from "../../core/market/coins.ts";
-import { figureTable } from "../terminal/text.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 
 type Row = { readonly interval: number; readonly call?: FeedInResponseView | undefined };
 

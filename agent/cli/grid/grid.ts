@@ -2,17 +2,17 @@
 
 import { Command } from "commander";
 import type { GridView } from "../../api/grid.ts";
+import { planLines } from "../../app/ledger/gridRecordView.ts";
 import type { TableClock } from "../../config/policy/instructionTable.ts";
 import { offerText, restrictionText } from "../../core/ledger/reports/gridText.ts";
 import { type Currency, shortCoins, unitName } from "../../core/market/coins.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { planLines } from "../ledger/gridRecordView.ts";
-import { agentCurrency } from "../options/agentCurrency.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { type PeriodFlags, timeOf } from "../options/period.ts";
-import { beginText, periodTable, tariffCells } from "../terminal/instructionLines.ts";
-import { print } from "../terminal/print.ts";
-import { figureTable } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { agentCurrency } from "../shared/options/agentCurrency.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type PeriodFlags, timeOf } from "../shared/options/period.ts";
+import { beginText, periodTable, tariffCells } from "../shared/terminal/instructionLines.ts";
+import { print } from "../shared/terminal/print.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 
 export function gridCommand(dependencies: BaseDependencies): Command {
   return withAgentOptions(new Command())

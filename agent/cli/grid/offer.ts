@@ -2,19 +2,19 @@
 
 import { Argument, Command, Option } from "commander";
 import type { OfferRequest } from "../../api/grid.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { MAX_PRICE } from "../../core/codec.ts";
 import { DEVICE_ACTIONS, type DeviceAction } from "../../core/grid/deviceOffer.ts";
 import { MAX_GRID_WH } from "../../core/grid/periods.ts";
 import { offerText } from "../../core/ledger/reports/gridText.ts";
 import { FUELS, type Fuel } from "../../core/membership/meterRoles.ts";
 import { intervalIndex } from "../../core/units.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { agentCurrency } from "../options/agentCurrency.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { type PeriodFlags, timeOf, wantedPeriod } from "../options/period.ts";
-import { coinsOption, wholeNumber } from "../options/values.ts";
-import { print, waitingText } from "../terminal/print.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { agentCurrency } from "../shared/options/agentCurrency.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type PeriodFlags, timeOf, wantedPeriod } from "../shared/options/period.ts";
+import { coinsOption, wholeNumber } from "../shared/options/values.ts";
+import { print, waitingText } from "../shared/terminal/print.ts";
 
 type DeviceFlags = AgentFlags & { readonly fuel?: Fuel };
 type OfferFlags = DeviceFlags &

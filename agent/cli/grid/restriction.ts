@@ -1,14 +1,14 @@
 /** `edso restriction`: restricts the sources of the energy that this household buys from its neighbours. */
 import { Command } from "commander";
 import type { RestrictionRequest } from "../../api/grid.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { namesNothing } from "../../core/grid/restriction.ts";
 import { restrictionText } from "../../core/ledger/reports/gridText.ts";
 import { FUELS, MEMBER_NAME } from "../../core/membership/enrolment.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { collect } from "../options/values.ts";
-import { print, waitingText } from "../terminal/print.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { collect } from "../shared/options/values.ts";
+import { print, waitingText } from "../shared/terminal/print.ts";
 
 type Flags = AgentFlags & { readonly fuel?: readonly string[]; readonly area?: string };
 

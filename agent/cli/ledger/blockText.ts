@@ -7,14 +7,14 @@ import type {
   ReadingView,
   SettledView,
 } from "../../api/printed/ledger.ts";
+import { adjustmentLines, overRatingLines } from "../../app/ledger/correctionView.ts";
+import { disconnectionEventLine } from "../../app/ledger/disconnectionEventView.ts";
+import { gridRecordLines } from "../../app/ledger/gridRecordView.ts";
+import { totalsLine } from "../../app/ledger/totalsView.ts";
+import { decisionLine, transactionLine } from "../../app/ledger/transactionView.ts";
 import { type Currency, coinsText } from "../../core/market/coins.ts";
-import { paint } from "../terminal/terminal.ts";
-import { spentOn, textTable } from "../terminal/text.ts";
-import { adjustmentLines, overRatingLines } from "./correctionView.ts";
-import { disconnectionEventLine } from "./disconnectionEventView.ts";
-import { gridRecordLines } from "./gridRecordView.ts";
-import { totalsLine } from "./totalsView.ts";
-import { decisionLine, transactionLine } from "./transactionView.ts";
+import { paint } from "../shared/terminal/terminal.ts";
+import { spentOn, textTable } from "../shared/terminal/text.ts";
 
 const RIGHT = ["left", "right", "right", "right", "left"] as const;
 

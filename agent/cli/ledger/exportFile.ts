@@ -9,6 +9,7 @@
  */
 
 import { stat } from "node:fs/promises";
+import { AppError } from "../../app/failures/appError.ts";
 import { joinBytes } from "../../core/bytes.ts";
 import { bytes, cborHash, count, decode, encode, hash, tuple } from "../../core/codec.ts";
 import { MAX_CERTIFICATE_BYTES } from "../../core/consensus/certificateCodec.ts";
@@ -21,8 +22,7 @@ import { MAX_STATE_BYTES } from "../../core/ledger/state/state.ts";
 import { height } from "../../core/units.ts";
 import { streamInputFile } from "../../files/inputFile.ts";
 import type { StoredChange } from "../../ports/ledgerStore.ts";
-import { CliError } from "../failures/cliError.ts";
-import { type Display, withProgressOver } from "../terminal/progress.ts";
+import { type Display, withProgressOver } from "../shared/terminal/progress.ts";
 
 /** One item of the sequence. */
 export type ExportItem =
@@ -50,7 +50,7 @@ export function encodeExportItem(item: ExportItem): Uint8Array {
 /**
  * Reads the items of an export in order, and shows the progress on the terminal. It does not verify them.
  *
- * @throws CliError `CLI_FILE_MISSING`, `CLI_FILE_UNREADABLE`
+ * @throws AppError `CLI_FILE_MISSING`, `CLI_FILE_UNREADABLE`
  */
 export async function* readExportFile(
   path: string,
@@ -80,7 +80,7 @@ function readItem(path: string, number: number, encoded: Uint8Array): ExportItem
   const read = decode(encoded, itemDecoder, MAX_ITEM_BYTES);
   if (read.kind === "accept") return read.value;
   const why = `${path}: item ${number} is not a valid block (${read.code})`;
-  throw new CliError("CLI_FILE_UNREADABLE", {
+  throw new AppError("CLI_FILE_UNREADABLE", {
     path,
     why,
     fix: "create the file with `edso ledger export --format cbor > FILE`",

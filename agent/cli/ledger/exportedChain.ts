@@ -2,6 +2,9 @@
  * Verifies an exported ledger, which is untrusted input. Like a snapshot, its first state must be certified
  * by a quorum of the voters that its membership history leads to. Every block is recomputed.
  */
+
+import type { AppErrorCode } from "../../app/failures/appError.ts";
+import { AppError } from "../../app/failures/appError.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import type { CertifiedState } from "../../core/ledger/chain/certifiedState.ts";
 import { proveState } from "../../core/ledger/chain/certifiedState.ts";
@@ -17,9 +20,7 @@ import { epochAt } from "../../core/membership/epoch.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import { accept, reject } from "../../core/verdict.ts";
 import type { StoredBlock, StoredChange } from "../../ports/ledgerStore.ts";
-import type { CliErrorCode } from "../failures/cliError.ts";
-import { CliError } from "../failures/cliError.ts";
-import type { Display } from "../terminal/progress.ts";
+import type { Display } from "../shared/terminal/progress.ts";
 import type { ExportItem } from "./exportFile.ts";
 import { readExportFile } from "./exportFile.ts";
 
@@ -43,12 +44,12 @@ type VerifyProgress = ExportedStep & { readonly historyWalk: RosterHistoryWalk |
  * Reads an export and yields each step once it is verified. The progress is shown on the terminal.
  *
  * @param failure the error code that the calling command uses for an invalid chain
- * @throws CliError with that code, the height and the reason; otherwise as {@link readExportFile}
+ * @throws AppError with that code, the height and the reason; otherwise as {@link readExportFile}
  */
 export async function* exportedChain(
   context: LedgerContext,
   path: string,
-  failure: CliErrorCode,
+  failure: AppErrorCode,
   terminal: Display = {},
 ): AsyncGenerator<ExportedEntry, void> {
   const changes: StoredChange[] = [];
@@ -57,7 +58,7 @@ export async function* exportedChain(
     const next = follow(context, progress, item);
     if (next.kind !== "accept") {
       const why = `${path}: height ${item.height}: ${next.code} ${next.detail ?? ""}`.trim();
-      throw new CliError(failure, { height: item.height, reason: next.code, why });
+      throw new AppError(failure, { height: item.height, reason: next.code, why });
     }
     progress = next.value;
     if (item.kind === "change") changes.push(item);

@@ -2,13 +2,14 @@
  * Fills a ledger store from an export and recomputes every block. After an interruption it resumes where it
  * stopped.
  */
+
+import { AppError, type AppErrorCode } from "../../app/failures/appError.ts";
 import { snapshotProtocolVersion } from "../../core/ledger/blocks/blockProtocolVersion.ts";
 import { rosterHistoryEntry } from "../../core/ledger/chain/rosterHistoryEntry.ts";
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
-import { CliError, type CliErrorCode } from "../failures/cliError.ts";
-import type { Display } from "../terminal/progress.ts";
+import type { Display } from "../shared/terminal/progress.ts";
 import { type ExportedEntry, exportedChain } from "./exportedChain.ts";
 
 /**
@@ -23,7 +24,7 @@ export async function fillLedger(
   store: LedgerStore,
   context: LedgerContext,
   path: string,
-  failure: CliErrorCode,
+  failure: AppErrorCode,
   terminal: Display,
   interrupted?: AbortSignal,
 ): Promise<LedgerState> {
@@ -34,7 +35,7 @@ export async function fillLedger(
     const { height, head } = step.state;
     if (height > (found?.height ?? 0)) await storeEntry(store, step);
     else if (height === found?.height && head !== found.blockHash)
-      throw new CliError(failure, {
+      throw new AppError(failure, {
         height,
         why: `block ${height} of this gateway differs from the one in ${path}`,
       });

@@ -4,6 +4,11 @@
  */
 
 import type { FramesView, FrameView } from "../../api/printed/ledger.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { headerAt, readBlocks } from "../../app/ledger/blocks.ts";
+import { isFinal, snapshotAt } from "../../app/ledger/lateReadings.ts";
+import { prunedDetail } from "../../app/ledger/prunedHistory.ts";
+import type { LedgerSource } from "../../app/ledger/source.ts";
 import { readOwnEnrolment } from "../../config/stored/ownEnrolment.ts";
 import type { Hash } from "../../core/hash.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
@@ -13,14 +18,9 @@ import { laterInterval } from "../../core/metering/interval.ts";
 import { framesHashOf } from "../../core/metering/intervalContent.ts";
 import type { Measured } from "../../core/metering/reading.ts";
 import type { Height, IntervalIndex } from "../../core/units.ts";
+import { firstBlockReaching } from "../../history/storedBlocks.ts";
 import type { KeptFrame } from "../../ports/frameStore.ts";
-import { firstBlockReaching } from "../../storedBlocks.ts";
-import { CliError } from "../failures/cliError.ts";
-import { hexText } from "../terminal/text.ts";
-import { headerAt, readBlocks } from "./blocks.ts";
-import { isFinal, snapshotAt } from "./lateReadings.ts";
-import { prunedDetail } from "./prunedHistory.ts";
-import type { LedgerSource } from "./source.ts";
+import { hexText } from "../shared/terminal/text.ts";
 
 type Signed = { readonly height: Height; readonly content: Measured };
 
@@ -28,13 +28,13 @@ type Signed = { readonly height: Height; readonly content: Measured };
  * Returns this gateway's member id. It looks for the name in the genesis roster, and otherwise reads the
  * enrolment in the data directory, which covers a gateway that was admitted later.
  *
- * @throws CliError `LEDGER_NO_READING` if the gateway is not enrolled
+ * @throws AppError `LEDGER_NO_READING` if the gateway is not enrolled
  */
 export async function ownMember(roster: Roster, name: string, dataDirectory: string): Promise<MemberId> {
   const member = roster.members.find((candidate) => candidate.name === name);
   if (member !== undefined) return member.id;
   const own = await readOwnEnrolment(dataDirectory);
-  if (own === null) throw new CliError("LEDGER_NO_READING", { name, why: `${name} is not enrolled` });
+  if (own === null) throw new AppError("LEDGER_NO_READING", { name, why: `${name} is not enrolled` });
   return memberIdOf(own.body.publicKey);
 }
 
@@ -42,7 +42,7 @@ export async function ownMember(roster: Roster, name: string, dataDirectory: str
  * Returns the frames of this gateway's reading for an interval. The caller must check whether they match the
  * signed hash.
  *
- * @throws CliError `LEDGER_NO_READING`, `LEDGER_DAMAGED`, `FRAMES_NOT_KEPT`
+ * @throws AppError `LEDGER_NO_READING`, `LEDGER_DAMAGED`, `FRAMES_NOT_KEPT`
  */
 export async function ownFrames(
   source: LedgerSource,
@@ -52,7 +52,7 @@ export async function ownFrames(
   const { height: at, content } = await signedReadingOf(source, self, interval);
   const signedFramesHash = content.framesHash;
   const found = await keptFrames(source, signedFramesHash);
-  if (found === null) throw new CliError("FRAMES_NOT_KEPT", { interval, height: at, signedFramesHash });
+  if (found === null) throw new AppError("FRAMES_NOT_KEPT", { interval, height: at, signedFramesHash });
   return { schema: "edso.ledger-frames/1", interval, height: at, signedFramesHash, ...found };
 }
 
@@ -109,7 +109,7 @@ async function signedReadingOf(
     const state = await snapshotAt(source, stored.height);
     if (state !== null && isFinal(state, [self], { from: interval, to: laterInterval(interval, 1) })) break;
   }
-  throw new CliError("LEDGER_NO_READING", {
+  throw new AppError("LEDGER_NO_READING", {
     interval,
     newestHeight: newest,
     ...(first === base && prunedDetail(base)),

@@ -2,23 +2,23 @@
 
 import { Command, Option } from "commander";
 import type { VerifyReport } from "../../api/printed/ledgerVerify.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { type NamedBlock, namedBlocks } from "../../app/ledger/blocks.ts";
+import { exportBytes } from "../../app/ledger/exportBytes.ts";
+import { prunedDetail } from "../../app/ledger/prunedHistory.ts";
+import { type LedgerSource, openLedgerSource, type SourceOrder } from "../../app/ledger/source.ts";
 import { readOwnStreet } from "../../config/stored/directoryFiles.ts";
 import { type ErrorDetail, isAgentError } from "../../core/errors.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { height as heightOf, intervalIndex } from "../../core/units.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { type GatewayFlags, nameOf, placesOf, withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { withProgressOver } from "../terminal/progress.ts";
-import { wrapped } from "../terminal/text.ts";
-import { type NamedBlock, namedBlocks } from "./blocks.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, nameOf, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { withProgressOver } from "../shared/terminal/progress.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { blockText } from "./blockText.ts";
-import { exportBytes } from "./exportBytes.ts";
 import { framesText, ownFrames, ownMember } from "./frames.ts";
-import { prunedDetail } from "./prunedHistory.ts";
-import { type LedgerSource, openLedgerSource, type SourceOrder } from "./source.ts";
 import { streetTerms } from "./streetTerms.ts";
 import { verifyLedger } from "./verify.ts";
 import { totalsText, verifyTotals } from "./verifyTotals.ts";
@@ -91,7 +91,7 @@ async function show(height: string | undefined, flags: Flags, dependencies: CliD
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const newest = await newestHeight(source);
     const at = wanted ?? newest;
-    if (at === 0 || at > newest) throw new CliError("LEDGER_NO_BLOCK", { height: at, newestHeight: newest });
+    if (at === 0 || at > newest) throw new AppError("LEDGER_NO_BLOCK", { height: at, newestHeight: newest });
     const { currency } = await streetTerms({ source, context });
     for await (const { view } of namedBlocks(source, context, at, at, currency)) {
       terminal.out(
@@ -117,7 +117,7 @@ async function frames(flags: FramesFlags, dependencies: CliDependencies): Promis
     dependencies.terminal.out(body);
     const { framesHash, height, signedFramesHash } = found;
     if (framesHash !== signedFramesHash)
-      throw new CliError("FRAMES_DIFFER", { interval, height, framesHash, signedFramesHash });
+      throw new AppError("FRAMES_DIFFER", { interval, height, framesHash, signedFramesHash });
   });
 }
 
@@ -155,7 +155,7 @@ async function exportBlocks(flags: ExportFlags, dependencies: CliDependencies): 
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const { height: newest = 0, base: begin = 0 } = (await source.head()) ?? {};
     const to = last ?? newest;
-    if (to > newest) throw new CliError("LEDGER_NO_BLOCK", { height: to, newestHeight: newest });
+    if (to > newest) throw new AppError("LEDGER_NO_BLOCK", { height: to, newestHeight: newest });
     // Blocks from before an adopted snapshot may still be stored. They are exported if the whole range lies
     // below the base.
     const lowest = heightOf(to < begin ? 0 : begin);

@@ -1,14 +1,15 @@
 /** Reads the street's currency, time zone and policies, which every report about money needs. */
+
+import { nullForOlderAgent } from "../../app/ledger/blocks.ts";
+import type { OpenLedger } from "../../app/ledger/source.ts";
 import { CODES } from "../../codes/codes.ts";
 import { NO_PRICES_TEXT } from "../../core/ledger/reports/policyWarning.ts";
 import { genesisState } from "../../core/ledger/state/context.ts";
 import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
 import type { Currency } from "../../core/market/coins.ts";
 import { newestTariff } from "../../core/market/policy.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
-import { nullForOlderAgent } from "./blocks.ts";
-import type { OpenLedger } from "./source.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 /** The terms of a street as of its newest block. */
 export type StreetTerms = {

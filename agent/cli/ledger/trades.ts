@@ -5,15 +5,15 @@
 
 import { Command } from "commander";
 import type { OrderRow, TradeRow } from "../../api/printed/ledger.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { heightOfInterval, namedBlocks } from "../../app/ledger/blocks.ts";
+import type { LedgerSource } from "../../app/ledger/source.ts";
 import { type Currency, coinsText } from "../../core/market/coins.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { spentOn, textTable } from "../terminal/text.ts";
-import { heightOfInterval, namedBlocks } from "./blocks.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { spentOn, textTable } from "../shared/terminal/text.ts";
 import { newestHeight, withLedger } from "./ledger.ts";
-import type { LedgerSource } from "./source.ts";
 import { streetTerms } from "./streetTerms.ts";
 
 const DEFAULT_BLOCKS = "10";
@@ -85,7 +85,7 @@ async function rangeOf(wanted: Wanted, source: LedgerSource): Promise<readonly [
   if ("last" in wanted)
     return [Math.max(1, (await source.head())?.base ?? 0, newest - wanted.last + 1), newest];
   if (wanted.height > newest) {
-    throw new CliError("LEDGER_NO_BLOCK", { height: wanted.height, newestHeight: newest });
+    throw new AppError("LEDGER_NO_BLOCK", { height: wanted.height, newestHeight: newest });
   }
   return [wanted.height, wanted.height];
 }

@@ -4,6 +4,16 @@
  */
 
 import type { VerifiedRosterHistory, VerifyReport } from "../../api/printed/ledgerVerify.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import {
+  archiveError,
+  archivesUpTo,
+  damagedLedgerError,
+  firstState,
+  readArchive,
+  rosterHistoryOf,
+} from "../../app/ledger/prunedHistory.ts";
+import type { LedgerSource, SourceHead } from "../../app/ledger/source.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { validateRosterHistoryEnd, votersAfterStoredEntry } from "../../core/ledger/chain/knownVoters.ts";
 import { beginWalk, isRosterHistoryTruncated } from "../../core/ledger/chain/rosterHistoryWalk.ts";
@@ -13,26 +23,21 @@ import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts"
 import { baseHeight } from "../../core/membership/epoch.ts";
 import { type Height, height } from "../../core/units.ts";
 import type { Refusal } from "../../core/verdict.ts";
-import { replay } from "../../replay.ts";
-import type { LedgerReader } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { type Display, type ReportProgress, withProgress, withProgressOver } from "../terminal/progress.ts";
+import { replay } from "../../history/replay.ts";
+import type { LedgerReader } from "../shared/dependencies.ts";
 import {
-  archiveError,
-  archivesUpTo,
-  damagedLedgerError,
-  firstState,
-  readArchive,
-  rosterHistoryOf,
-} from "./prunedHistory.ts";
-import type { LedgerSource, SourceHead } from "./source.ts";
+  type Display,
+  type ReportProgress,
+  withProgress,
+  withProgressOver,
+} from "../shared/terminal/progress.ts";
 
 type Walk = { readonly state: LedgerState; readonly signatures: number };
 
 /**
  * Verifies the whole ledger, shows the progress on the terminal, and returns a report.
  *
- * @throws CliError `LEDGER_DAMAGED` with the height and the reason, `LEDGER_BEHIND_OUTBOX`; StoreError
+ * @throws AppError `LEDGER_DAMAGED` with the height and the reason, `LEDGER_BEHIND_OUTBOX`; StoreError
  *   `STORE_DAMAGED`
  */
 export async function verifyLedger(
@@ -85,7 +90,7 @@ async function* blocksAbove(source: LedgerSource, above: number, to: number) {
   for (let at = height(above + 1); at <= to; at = height(at + 1)) {
     const stored = await source.block(at);
     if (stored === null && at < ((await source.head())?.base ?? 0))
-      throw new CliError("LEDGER_BEGINS_LATER", { height: at });
+      throw new AppError("LEDGER_BEGINS_LATER", { height: at });
     if (stored === null) throw damagedLedgerError(at, "BLOCK_MISSING");
     yield stored;
   }
@@ -109,7 +114,7 @@ async function compareStored(
   if (release === null) return { outboxHeight: null };
   if (release.height > top) {
     const why = `the outbox records a reading from this gateway in block ${release.height}, but the ledger ends at block ${top}`;
-    throw new CliError("LEDGER_BEHIND_OUTBOX", { height: top, outboxHeight: release.height, why });
+    throw new AppError("LEDGER_BEHIND_OUTBOX", { height: top, outboxHeight: release.height, why });
   }
   const isKnown = release.height >= (head?.base ?? 0);
   // The replay has already verified the hash of every stored block.

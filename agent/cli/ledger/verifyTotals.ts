@@ -1,10 +1,11 @@
 /** The part of `edso ledger verify` that checks the daily totals. */
+
+import type { LedgerSource } from "../../app/ledger/source.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import { type CheckedTotals, checkTotals } from "../../totals/checkTotals.ts";
-import { TotalsFiles } from "../../totals/totalsFiles.ts";
-import { withProgressOver } from "../terminal/progress.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import type { LedgerSource } from "./source.ts";
+import { type CheckedTotals, checkTotals } from "../../history/totals/checkTotals.ts";
+import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
+import { withProgressOver } from "../shared/terminal/progress.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
 
 /**
  * Checks the daily totals against the blocks. Returns null if the gateway has no totals.

@@ -1,14 +1,14 @@
 /** `edso codes` explains error codes, on the terminal or as a page of the manual. */
 import { Command, Option } from "commander";
 import type { CodesView } from "../../api/diagnostics.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { CODE_AREAS, CODES, type CodeText, codeText } from "../../codes/codes.ts";
-import { nearest } from "../../config/text/nearest.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { print } from "../terminal/print.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
-import { markdownTable } from "./markdownTable.ts";
+import { nearest } from "../../input/nearest.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { markdownTable } from "../shared/manual/markdownTable.ts";
+import { print } from "../shared/terminal/print.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { missingReasonText } from "./missingReasons.ts";
 
 const PAGE_HEAD = `# Error codes
@@ -39,7 +39,7 @@ export function codesCommand(dependencies: BaseDependencies): Command {
 /**
  * Returns the given code if it exists, and otherwise all codes that begin with it.
  *
- * @throws CliError `CLI_USAGE` if there is none
+ * @throws AppError `CLI_USAGE` if there is none
  */
 export function codesLike(given: string): readonly string[] {
   const wanted = given.toUpperCase().replaceAll("-", "_");

@@ -3,8 +3,8 @@
  * key would be too slow on a small board.
  */
 import { Argument, Command, type Option } from "commander";
-import type { BaseDependencies } from "../dependencies.ts";
-import { commandTree, type Described, preferredFlag } from "./commandTree.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { commandTree, type Described, preferredFlag } from "../shared/manual/commandTree.ts";
 
 type Word = readonly [word: string, says: string];
 

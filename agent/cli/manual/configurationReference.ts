@@ -1,7 +1,7 @@
 /** Generates the configuration reference of the manual from the schema of `edso.yaml`. */
 import { environmentSettings } from "../../config/settings/environment.ts";
 import { type SettingSchema, settingAt } from "../../config/settings/schema.ts";
-import { markdownTable } from "./markdownTable.ts";
+import { markdownTable } from "../shared/manual/markdownTable.ts";
 
 const PAGE_HEAD = `# Configuration reference
 

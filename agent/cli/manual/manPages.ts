@@ -7,13 +7,13 @@
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { Command, Option } from "commander";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { commandReference } from "./commandReference.ts";
-import { commandTree, type Described } from "./commandTree.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { commandReference } from "../shared/manual/commandReference.ts";
+import { commandTree, type Described } from "../shared/manual/commandTree.ts";
+import { examplesOf } from "../shared/manual/examples.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
 import { configurationReference } from "./configurationReference.ts";
-import { examplesOf } from "./examples.ts";
 
 type Item = readonly [term: string, says: string];
 type Flags = { readonly out?: string; readonly markdown?: "cli" | "configuration" };

@@ -1,8 +1,8 @@
 /** `edso schema` prints the JSON Schema of a command's --json output. */
 import { Command } from "commander";
-import { nearest } from "../../config/text/nearest.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { nearest } from "../../input/nearest.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
 
 export function schemaCommand({ terminal, outputJsonSchemas }: BaseDependencies): Command {
   return new Command()

@@ -3,17 +3,17 @@
 import { Command, Option } from "commander";
 import type { BidRequest, BidsView } from "../../api/bids.ts";
 import type { TransactionView } from "../../api/governance.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { MAX_PRICE } from "../../core/codec.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { type Currency, coinsText, coinsWithUnit, unitName } from "../../core/market/coins.ts";
 import { FUELS, MEMBER_NAME } from "../../core/membership/enrolment.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { agentCurrency } from "../options/agentCurrency.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { coinsOption, wholeNumber } from "../options/values.ts";
-import { print, waitingText } from "../terminal/print.ts";
-import { textTable } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { agentCurrency } from "../shared/options/agentCurrency.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { coinsOption, wholeNumber } from "../shared/options/values.ts";
+import { print, waitingText } from "../shared/terminal/print.ts";
+import { textTable } from "../shared/terminal/text.ts";
 
 type BidFlags = AgentFlags & {
   readonly limit: string;
@@ -90,7 +90,7 @@ async function place(
     const code = isAgentError(error) && error.code === "API_REFUSED" ? String(error.detail.apiCode) : "";
     const fix = FIXES[code];
     if (!isAgentError(error) || fix === undefined) throw error;
-    throw new CliError("BID_REFUSED", { bidCode: code, why: `${code}: ${error.detail.reason}`, fix }, error);
+    throw new AppError("BID_REFUSED", { bidCode: code, why: `${code}: ${error.detail.reason}`, fix }, error);
   }
 }
 

@@ -2,8 +2,9 @@
 
 import { Command } from "commander";
 import type { DuesView } from "../../api/printed/market.ts";
-import { dateAt, isDate, laterDate, periodOfDate } from "../../config/policy/calendar.ts";
-import type { LocalTime } from "../../config/policy/localTime.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { type DuesLedger, readDues } from "../../app/statements/readDues.ts";
 import { greatest } from "../../core/integers.ts";
 import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import { duesByHousehold } from "../../core/ledger/reports/dues.ts";
@@ -19,20 +20,19 @@ import type { MemberId } from "../../core/membership/address.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { SUPPLIER_PAYERS, type SupplierPayer } from "../../core/membership/tariff.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
-import { TotalsFiles } from "../../totals/totalsFiles.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
+import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
+import { dateAt, isDate, laterDate, periodOfDate } from "../../input/calendar.ts";
+import type { LocalTime } from "../../input/localTime.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { type StreetTerms, streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
-import { type CsvFlags, separatorOf, withCsv } from "../options/csvOption.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
-import { timeOf } from "../options/period.ts";
-import { payable, signedSumText, sumText } from "../terminal/money.ts";
-import { print } from "../terminal/print.ts";
-import type { Display } from "../terminal/progress.ts";
-import { figureTable, wrapped } from "../terminal/text.ts";
-import { type DuesLedger, readDues } from "./readDues.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
+import { type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { timeOf } from "../shared/options/period.ts";
+import { payable, signedSumText, sumText } from "../shared/terminal/money.ts";
+import { print } from "../shared/terminal/print.ts";
+import type { Display } from "../shared/terminal/progress.ts";
+import { figureTable, wrapped } from "../shared/terminal/text.ts";
 
 type Flags = GatewayFlags &
   CsvFlags & { readonly month?: string; readonly timeZone?: string; readonly json?: boolean };

@@ -34,20 +34,20 @@ import {
 } from "../admin/forwarding.ts";
 import { instructionDecision } from "../admin/instruction.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   checkedKeys,
   publicKeyOption,
   type SigningStreet,
   streetOf,
   withStreetOptions,
-} from "../options/authority.ts";
-import { timeOf } from "../options/period.ts";
-import { wholeNumber } from "../options/values.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { instructionLines } from "../terminal/instructionLines.ts";
-import { print } from "../terminal/print.ts";
-import { printColumns } from "../terminal/printColumns.ts";
+} from "../shared/options/authority.ts";
+import { timeOf } from "../shared/options/period.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { instructionLines } from "../shared/terminal/instructionLines.ts";
+import { print } from "../shared/terminal/print.ts";
+import { printColumns } from "../shared/terminal/printColumns.ts";
 
 type Flags = ForwardingFlags & { readonly number?: string; readonly timeZone?: string };
 

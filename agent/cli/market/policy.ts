@@ -5,12 +5,12 @@ import type { AccountsView, PoliciesView, PolicyView } from "../../api/money.ts"
 import { CODES } from "../../codes/codes.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import { coinsText, unitName } from "../../core/market/coins.ts";
-import type { BaseDependencies, CliDependencies } from "../dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { sumText } from "../terminal/money.ts";
-import { print } from "../terminal/print.ts";
-import { textTable } from "../terminal/text.ts";
+import type { BaseDependencies, CliDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { sumText } from "../shared/terminal/money.ts";
+import { print } from "../shared/terminal/print.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { checkCommand, signCommand } from "./policyCheck.ts";
 
 type ShowFlags = AgentFlags & { readonly all?: boolean; readonly interval?: string };

@@ -1,10 +1,16 @@
 /** `edso policy check|sign`: compiles a policy file, shows how it was understood, and signs it. */
 import { Command } from "commander";
-import { LocalTime } from "../../config/policy/localTime.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import {
+  compilePolicy,
+  MAX_POLICY_BYTES,
+  membersThatFit,
+  signedBytes,
+} from "../../app/prices/compilePolicy.ts";
+import { refuseOutOfSequence, replacementLines } from "../../app/prices/policySequence.ts";
 import { readPolicyFile } from "../../config/policy/policyFile.ts";
 import { pricesOf } from "../../config/policy/policyRules.ts";
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
-import { keyOf } from "../../config/text/configError.ts";
 import { encode } from "../../core/codec.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import {
@@ -14,6 +20,8 @@ import {
   policySignBytes,
 } from "../../core/membership/policy.ts";
 import { policyFault } from "../../core/membership/validatePolicy.ts";
+import { keyOf } from "../../input/configError.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import {
   type ForwardingFlags,
   forwarderOf,
@@ -23,15 +31,12 @@ import {
 } from "../admin/forwarding.ts";
 import { policyDecision } from "../admin/money.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { checkedKeys, type Signing, signingOf } from "../options/authority.ts";
-import { withGateway } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { textTable, wrapped } from "../terminal/text.ts";
-import { compilePolicy, MAX_POLICY_BYTES, membersThatFit, signedBytes } from "./compilePolicy.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { checkedKeys, type Signing, signingOf } from "../shared/options/authority.ts";
+import { withGateway } from "../shared/options/gatewayOption.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { amountWarnings, creditDays, policyFileWarnings, policyReviewLines } from "./policyReview.ts";
-import { refuseOutOfSequence, replacementLines } from "./policySequence.ts";
 
 type CheckFlags = { readonly json?: boolean };
 
@@ -111,7 +116,7 @@ async function signAndSubmit(
 /** Refuses a policy file that this street cannot take in transactions, before a key is asked for. */
 function refuseUnfit(path: string, { file, compiled }: Checked, { context: { genesis } }: Signing): void {
   const refused = (why: string, fix: string) =>
-    new CliError("POLICY_REFUSED", { path, why: `${path} ${why}`, fix });
+    new AppError("POLICY_REFUSED", { path, why: `${path} ${why}`, fix });
   const seconds = genesis.intervalMs / 1_000;
   if (file.microgrid !== genesis.microgridId)
     throw refused(`is for the street ${file.microgrid}`, `set microgrid: ${genesis.microgridId}`);
@@ -131,7 +136,7 @@ export function checkedPolicy(path: string): Checked {
   for (const policy of compiled) {
     const fault = policyFault(policy);
     if (fault !== undefined)
-      throw new CliError("POLICY_REFUSED", {
+      throw new AppError("POLICY_REFUSED", {
         path,
         why: `${fault.code} ${faultText(file, policy, fault.detail)}`,
       });
@@ -178,7 +183,7 @@ function sizeWarnings(path: string, compiled: readonly Policy[]): readonly strin
   if (!areTooLong) return [`${many}: deploy the later ones as the earlier ones expire, or ${fix}`];
   if (!areTooMany)
     return [`the policy fits into a genesis but not into a transaction: for a running street, ${fix}`];
-  throw new CliError("POLICY_REFUSED", {
+  throw new AppError("POLICY_REFUSED", {
     path,
     why: `${many}, and they are too large for a transaction`,
     fix,

@@ -3,12 +3,11 @@
  * a price of 0 was meant to be 0.30.
  */
 
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { disconnectionTermRows } from "../../app/prices/compileDisconnectionTerms.ts";
 import { datedTermsOf, weekOfFile } from "../../config/policy/compileTariff.ts";
 import { pricesOf } from "../../config/policy/policyRules.ts";
 import type { PolicyFile, TariffEntry } from "../../config/policy/policySchema.ts";
-import { keyOf } from "../../config/text/configError.ts";
-import { thousandsWarnings } from "../../config/text/numberTypo.ts";
-import { readSource } from "../../config/text/yamlSource.ts";
 import { ceilDivided, greatest, least } from "../../core/integers.ts";
 import { AFTER_END_TEXTS } from "../../core/ledger/reports/policyWarning.ts";
 import { zoneFault } from "../../core/market/biddingZones.ts";
@@ -16,10 +15,11 @@ import { coinsWithUnit, microCoinsOf, shortCoins } from "../../core/market/coins
 import { SINCE } from "../../core/membership/contracts.ts";
 import { KEEP_DAYS, NETTING_HOURS } from "../../core/membership/policy.ts";
 import { MINUTES_PER_WEEK } from "../../core/membership/tariff.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { datedLines } from "../tariff/tariffLines.ts";
-import { figureTable, textTable } from "../terminal/text.ts";
-import { disconnectionTermRows } from "./compileDisconnectionTerms.ts";
+import { keyOf } from "../../input/configError.ts";
+import { thousandsWarnings } from "../../input/numberTypo.ts";
+import { readSource } from "../../input/yamlSource.ts";
+import { datedLines } from "../shared/prices/tariffLines.ts";
+import { figureTable, textTable } from "../shared/terminal/text.ts";
 
 type Rows = readonly (readonly string[])[];
 

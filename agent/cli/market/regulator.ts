@@ -5,18 +5,18 @@
 
 import { Command } from "commander";
 import type { StreetReportView } from "../../api/printed/market.ts";
-import type { LocalTime } from "../../config/policy/localTime.ts";
+import { answerView } from "../../app/ledger/gridRecordView.ts";
 import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import type { StreetReport } from "../../core/ledger/reports/streetReport.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import type { LocalTime } from "../../input/localTime.ts";
 import { feedInColumns, feedInTable } from "../grid/feedInReport.ts";
-import { answerView } from "../ledger/gridRecordView.ts";
-import { type CsvFlags, separatorOf, withCsv } from "../options/csvOption.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../options/period.ts";
-import { textTable } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../shared/options/period.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { regulatorInstructionCommands } from "./gridInstructions.ts";
 import { regulatorSuccessionCommands } from "./regulatorSuccession.ts";
 import { reportedStreet } from "./reportedStreet.ts";

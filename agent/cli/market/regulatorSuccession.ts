@@ -16,7 +16,7 @@ import {
 } from "../admin/forwarding.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
 import { successionDecision } from "../admin/succession.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   checkedKeys,
   publicKeyOption,
@@ -25,9 +25,9 @@ import {
   signSuccession,
   stepText,
   withStreetOptions,
-} from "../options/authority.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { wrapped } from "../terminal/text.ts";
+} from "../shared/options/authority.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 const OUT_DESCRIPTION =
   "write the statement to this file for `edso admin succession`, instead of submitting it";

@@ -3,6 +3,11 @@
  * from an export.
  */
 
+import { usageError } from "../../app/failures/appError.ts";
+import { headerAt, heightReaching, keptState, readBlocks, snapshotBefore } from "../../app/ledger/blocks.ts";
+import { withLaterHouseholds } from "../../app/ledger/laterHouseholds.ts";
+import { firstState } from "../../app/ledger/prunedHistory.ts";
+import type { OpenLedger } from "../../app/ledger/source.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
 import { type PolicyWarning, policyWarning } from "../../core/ledger/reports/policyWarning.ts";
@@ -30,17 +35,12 @@ import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { nextVersion } from "../../core/membership/validatePolicy.ts";
 import { oldestOpen } from "../../core/metering/coverage.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { headerAt, heightReaching, keptState, readBlocks, snapshotBefore } from "../ledger/blocks.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
-import { withLaterHouseholds } from "../ledger/laterHouseholds.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import { firstState } from "../ledger/prunedHistory.ts";
-import type { OpenLedger } from "../ledger/source.ts";
-import type { GatewayFlags } from "../options/gatewayOption.ts";
-import type { WantedPeriod } from "../options/period.ts";
-import { withProgressOver } from "../terminal/progress.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import type { GatewayFlags } from "../shared/options/gatewayOption.ts";
+import type { WantedPeriod } from "../shared/options/period.ts";
+import { withProgressOver } from "../shared/terminal/progress.ts";
 
 /** The report for a period, with the two notices that can accompany it. */
 export type ReportedStreet = {
@@ -60,7 +60,7 @@ type PeriodIn = (genesis: GenesisBody) => WantedPeriod;
  * Builds the report from the export that `--blocks` names, or else from the gateway's ledger.
  *
  * @param periodIn returns the period once the genesis is known
- * @throws CliError `CLI_USAGE`, `LEDGER_DAMAGED`
+ * @throws AppError `CLI_USAGE`, `LEDGER_DAMAGED`
  */
 export async function reportedStreet(
   flags: Flags,

@@ -3,6 +3,10 @@
  * direction that its role needs.
  */
 
+import { AppError } from "../../app/failures/appError.ts";
+import { chosenDefinition } from "../../app/meters/definitionChoice.ts";
+import { meterFailure } from "../../app/meters/failure.ts";
+import { type OpenLines, openLines } from "../../app/meters/lines.ts";
 import { TELEGRAM_KINDS } from "../../config/settings/lineSettings.ts";
 import { arrangementFaults } from "../../core/membership/meterArrangement.ts";
 import {
@@ -14,12 +18,8 @@ import {
   type SignSample,
 } from "../../core/metering/signCheck.ts";
 import type { MeterReadOut } from "../../ports/meter.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { chosenDefinition } from "../options/definitionChoice.ts";
-import { pause } from "../terminal/terminal.ts";
-import { meterFailure } from "./failure.ts";
-import { type OpenLines, openLines } from "./lines.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { pause } from "../shared/terminal/terminal.ts";
 import type { SelectedMeter } from "./target.ts";
 
 /** A meter with the samples taken from it, and the result of the direction check. */
@@ -48,7 +48,7 @@ const SAMPLE_EVERY_MS = 1_000;
  * aborted.
  *
  * @param wanted meters that are known to respond
- * @throws CliError `METER_UNREADABLE`
+ * @throws AppError `METER_UNREADABLE`
  */
 export async function watchSigns(
   wanted: readonly SelectedMeter[],
@@ -113,14 +113,14 @@ export function signJson(watched: Watched): string {
 /**
  * Throws for the first meter that counts in the wrong direction.
  *
- * @throws CliError `METER_REVERSED`, `METER_SIGN_CONTRADICTS`
+ * @throws AppError `METER_REVERSED`, `METER_SIGN_CONTRADICTS`
  */
 export function refuseWrongSigns(watched: readonly Watched[]): void {
   for (const each of watched) {
     const fault = faultOf(each);
     if (fault === null) continue;
     const { port, unitId, definition } = each.target;
-    throw new CliError(fault.code, { port, unitId, definition, why: shownBy(each), fix: fault.fix });
+    throw new AppError(fault.code, { port, unitId, definition, why: shownBy(each), fix: fault.fix });
   }
 }
 
@@ -128,7 +128,7 @@ export function refuseWrongSigns(watched: readonly Watched[]): void {
  * Checks that the home's energy can be settled from its meters. `watched` must hold every meter of the
  * configuration.
  *
- * @throws CliError `METER_GENERATION_BEHIND`, `METER_NO_EXPORT`
+ * @throws AppError `METER_GENERATION_BEHIND`, `METER_NO_EXPORT`
  */
 export function refuseArrangement(watched: readonly Watched[]): void {
   const meters = watched.flatMap(({ role, household, target, samples, hasRareCounters }) => {
@@ -140,7 +140,7 @@ export function refuseArrangement(watched: readonly Watched[]): void {
   });
   // The configuration does not contain fuels, so battery metering is checked by `edso status` instead.
   const fault = arrangementFaults(meters).find((code) => code !== "METER_BATTERY_UNMETERED");
-  if (fault !== undefined) throw new CliError(fault, {});
+  if (fault !== undefined) throw new AppError(fault, {});
 }
 
 function isDone({ finding, hasRareCounters = false }: Watched): boolean {

@@ -2,14 +2,15 @@
  * The load check of `edso meter test`. It uses a load of known size to find a wrong CT ratio or unit, which
  * no register reveals.
  */
+
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { meterFailure } from "../../app/meters/failure.ts";
+import { openLines } from "../../app/meters/lines.ts";
 import type { SignSample } from "../../core/metering/signCheck.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { pause } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { pause } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { sampleOf } from "./direction.ts";
-import { meterFailure } from "./failure.ts";
-import { openLines } from "./lines.ts";
 import type { SelectedMeter } from "./target.ts";
 
 /**
@@ -31,7 +32,7 @@ type Finding = { readonly kind: "right" | "wrong" | "unknown"; readonly says: st
  * Asks the user to switch the load on, and compares it with the power and counters of each meter except
  * generation meters.
  *
- * @throws CliError `METER_SCALE`, `METER_UNREADABLE`, `CLI_USAGE`
+ * @throws AppError `METER_SCALE`, `METER_UNREADABLE`, `CLI_USAGE`
  */
 export async function testKnownLoad(
   wanted: readonly SelectedMeter[],
@@ -52,7 +53,7 @@ export async function testKnownLoad(
       `${load.isJson ? JSON.stringify(output) : wrapped(text, dependencies.terminal.columns)}\n`,
     );
     const wrong = Object.values(findings).find(({ kind }) => kind === "wrong");
-    if (wrong !== undefined) throw new CliError("METER_SCALE", { port, unitId, definition, why: wrong.says });
+    if (wrong !== undefined) throw new AppError("METER_SCALE", { port, unitId, definition, why: wrong.says });
   }
 }
 

@@ -1,10 +1,10 @@
 /** `edso meter`: lists the meter definitions, and finds, tests, reads and monitors the meters on a bus. */
 
 import { Command } from "commander";
+import { lineSettings } from "../../app/meters/failure.ts";
 import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { textTable } from "../terminal/text.ts";
-import { lineSettings } from "./failure.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { monitorCommand } from "./monitor.ts";
 import { profileCommand } from "./profile.ts";
 import { readCommand } from "./read.ts";

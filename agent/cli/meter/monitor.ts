@@ -3,15 +3,15 @@
  * frame on the bus.
  */
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
+import { type OpenLines, openLines, withBorrowedLines } from "../../app/meters/lines.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { WireFrame } from "../../ports/commissioning.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { pause, type Terminal, untilInterrupted } from "../terminal/terminal.ts";
-import { hexText } from "../terminal/text.ts";
-import { type OpenLines, openLines, withBorrowedLines } from "./lines.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { pause, type Terminal, untilInterrupted } from "../shared/terminal/terminal.ts";
+import { hexText } from "../shared/terminal/text.ts";
 import { lineOf, type MeterFlags, type SelectedMeter, selectedMeters, withMeter } from "./target.ts";
 
 type MonitorFlags = MeterFlags & {

@@ -4,13 +4,13 @@
  */
 import { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { unixMs } from "../../core/units.ts";
 import type { ProfileSample } from "../../ports/profileStore.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { agentOf, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { textTable } from "../terminal/text.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { agentOf, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { textTable } from "../shared/terminal/text.ts";
 
 type ProfileFlags = GatewayFlags & {
   readonly minutes: string;
@@ -62,7 +62,7 @@ async function pointsOf(client: LocalApi, fromMs: number, toMs: number): Promise
   while (nextMs < toMs && points.length < MAX_POINTS) {
     const page = await client.profile({ fromMs: unixMs(nextMs), toMs: unixMs(toMs), limit: PAGE_POINTS });
     if (page === null)
-      throw new CliError("PROFILE_NOT_KEPT", { why: "profile.everySeconds is 0 in the configuration" });
+      throw new AppError("PROFILE_NOT_KEPT", { why: "profile.everySeconds is 0 in the configuration" });
     const lastMs = page.at(-1)?.atMs;
     if (lastMs === undefined || page.length < PAGE_POINTS || lastMs === nextMs) return [...points, ...page];
     points.push(...page.filter(({ atMs }) => atMs < lastMs));

@@ -1,15 +1,15 @@
 /** `edso meter read`: reads every quantity of the meters, once or repeatedly. */
 import { Command } from "commander";
+import { chosenDefinition, definitionWarning } from "../../app/meters/definitionChoice.ts";
+import { lineSettings, meterFailure } from "../../app/meters/failure.ts";
+import { type OpenLines, openLines, withBorrowedLines } from "../../app/meters/lines.ts";
 import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
 import type { MeterReadOut } from "../../ports/meter.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { chosenDefinition, definitionWarning } from "../options/definitionChoice.ts";
-import { withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { pause, untilInterrupted } from "../terminal/terminal.ts";
-import { textTable, wrapped } from "../terminal/text.ts";
-import { lineSettings, meterFailure } from "./failure.ts";
-import { type OpenLines, openLines, withBorrowedLines } from "./lines.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { pause, untilInterrupted } from "../shared/terminal/terminal.ts";
+import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { type MeterFlags, type SelectedMeter, selectedMeters, withMeter } from "./target.ts";
 
 type ReadFlags = MeterFlags & {

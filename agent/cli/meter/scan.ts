@@ -1,6 +1,10 @@
 /** `edso meter scan`: finds the meters on a bus, whatever their baud rate, parity and unit id. */
 
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { lineSettings, SILENT_LINE } from "../../app/meters/failure.ts";
+import { withBorrowedLines } from "../../app/meters/lines.ts";
 import { isUnitOn, MBUS_BAUD_RATES, MBUS_SETTINGS } from "../../config/settings/lineSettings.ts";
 import type {
   BareLine,
@@ -10,16 +14,12 @@ import type {
   ScanProgress,
   ScanReport,
 } from "../../ports/commissioning.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { timeLeftText } from "../terminal/progress.ts";
-import { type Terminal, untilInterrupted } from "../terminal/terminal.ts";
-import { textTable, wrapped } from "../terminal/text.ts";
-import { lineSettings, SILENT_LINE } from "./failure.ts";
-import { withBorrowedLines } from "./lines.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { timeLeftText } from "../shared/terminal/progress.ts";
+import { type Terminal, untilInterrupted } from "../shared/terminal/terminal.ts";
+import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { portOf, rs485Option, unitOf } from "./target.ts";
 
 type ScanFlags = GatewayFlags & {

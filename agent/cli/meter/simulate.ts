@@ -10,9 +10,9 @@ import { DEFAULT_BAUD_RATE } from "../../config/settings/lineSettings.ts";
 import { unixMs } from "../../core/units.ts";
 import { FileError } from "../../files/fileError.ts";
 import type { PlannedLine, PlannedMeter } from "../../ports/simulatedLine.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { wholeNumber } from "../options/values.ts";
-import { untilInterrupted } from "../terminal/terminal.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { untilInterrupted } from "../shared/terminal/terminal.ts";
 
 type SimulateFlags = {
   readonly port?: string;

@@ -2,13 +2,13 @@
 
 import { Command, Option } from "commander";
 import type { SwapRequest, TransactionView } from "../../api/governance.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { METER_ROLES, METER_SERIAL, type MeterRole } from "../../core/membership/enrolment.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { agentOf, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { registersOption } from "../options/values.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { agentOf, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { registersOption } from "../shared/options/values.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 type SwapFlags = GatewayFlags & {
   readonly role: MeterRole;
@@ -75,7 +75,7 @@ function refusalOf(error: unknown): unknown {
   const code = isAgentError(error) && error.code === "API_REFUSED" ? String(error.detail.apiCode) : "";
   const fix = FIXES[code];
   if (!isAgentError(error) || fix === undefined) return error;
-  return new CliError(
+  return new AppError(
     "METER_SWAP_REFUSED",
     { swapCode: code, why: `${code}: ${error.detail.reason}`, fix },
     error,

@@ -5,6 +5,9 @@
 
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { chosenDefinition } from "../../app/meters/definitionChoice.ts";
 import { isLineAddress, isNetworkAddress, LINE_ADDRESS_FORM } from "../../config/settings/lineAddress.ts";
 import {
   answerTimeoutMs,
@@ -18,12 +21,9 @@ import {
 } from "../../config/settings/lineSettings.ts";
 import type { LineConfig, MeterConfig } from "../../config/settings/schema.ts";
 import type { MeterRole } from "../../core/membership/enrolment.ts";
-import type { LineTarget, MeterDependencies, MeterTarget } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { chosenDefinition } from "../options/definitionChoice.ts";
-import type { GatewayFlags } from "../options/gatewayOption.ts";
-import { portOption, wholeNumber } from "../options/values.ts";
+import type { LineTarget, MeterDependencies, MeterTarget } from "../shared/dependencies.ts";
+import type { GatewayFlags } from "../shared/options/gatewayOption.ts";
+import { portOption, wholeNumber } from "../shared/options/values.ts";
 
 /** Options that {@link withLine} adds. */
 export type LineFlags = {
@@ -104,7 +104,7 @@ function useMbusSettings(command: Command): void {
 /**
  * Returns every configured meter, or the one on `--port`.
  *
- * @throws CliError `CLI_USAGE`; ConfigError
+ * @throws AppError `CLI_USAGE`; ConfigError
  */
 export function selectedMeters(flags: MeterFlags, dependencies: MeterDependencies): readonly SelectedMeter[] {
   if (flags.port !== undefined) return [single(flags.port, flags, dependencies)];
@@ -120,7 +120,7 @@ export function selectedMeters(flags: MeterFlags, dependencies: MeterDependencie
 /**
  * Parses `--port` into an absolute path or a network address.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function portOf(text: string): string {
   if (!isLineAddress(text))
@@ -150,7 +150,7 @@ export function unitOnLine(port: string, flags: MeterFlags): Omit<MeterTarget, "
 /**
  * Parses a unit id.
  *
- * @throws CliError `CLI_USAGE` if the id is not valid on that kind of port
+ * @throws AppError `CLI_USAGE` if the id is not valid on that kind of port
  */
 export function unitOf(option: string, text: string, port: string, definition?: string): number {
   if (/^\d+$/.test(text) && isUnitOn(port, Number(text), definition)) return Number(text);

@@ -3,16 +3,18 @@
  */
 
 import { Command } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { hintOf, lineSettings, othersHint } from "../../app/meters/failure.ts";
+import { withBorrowedLines } from "../../app/meters/lines.ts";
 import { answerTimeoutMs, isMbus, TELEGRAM_KINDS } from "../../config/settings/lineSettings.ts";
 import { readMeterKey } from "../../config/settings/meterKeyFile.ts";
 import { isDefinitionFile } from "../../config/settings/schema.ts";
 import type { LineTestReport, WireBytes, WireTry } from "../../ports/commissioning.ts";
-import type { LineTarget, MeterDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { untilInterrupted } from "../terminal/terminal.ts";
-import { hexText, wrapped } from "../terminal/text.ts";
+import type { LineTarget, MeterDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { untilInterrupted } from "../shared/terminal/terminal.ts";
+import { hexText, wrapped } from "../shared/terminal/text.ts";
 import {
   refuseArrangement,
   refuseWrongSigns,
@@ -21,9 +23,7 @@ import {
   type Watched,
   watchSigns,
 } from "./direction.ts";
-import { hintOf, lineSettings, othersHint } from "./failure.ts";
 import { testKnownLoad } from "./knownLoad.ts";
-import { withBorrowedLines } from "./lines.ts";
 import { type MeterFlags, type SelectedMeter, selectedMeters, unitOnLine, withMeter } from "./target.ts";
 
 type TestFlags = MeterFlags & {
@@ -84,7 +84,7 @@ async function testMeters(flags: TestFlags, dependencies: MeterDependencies): Pr
       let watched: readonly Watched[] = [];
       if (watchMs > 0 && answering.length > 0)
         watched = await testSigns(answering, watchMs, signal, flags, dependencies);
-      if (failed[0] !== undefined) throw new CliError("METER_UNREADABLE", failed[0]);
+      if (failed[0] !== undefined) throw new AppError("METER_UNREADABLE", failed[0]);
       if (!signal.aborted) refuseArrangement(watched);
       if (loadW !== null && !signal.aborted)
         await testKnownLoad(answering, { loadW, watchMs, isJson: flags.json === true }, signal, dependencies);

@@ -1,10 +1,10 @@
 /** `edso meter validate` and `edso meter schema`: tools for writing a custom meter definition. */
 
 import { Command } from "commander";
-import { ConfigError } from "../../config/text/configError.ts";
+import { ConfigError } from "../../input/configError.ts";
 import type { DefinitionSummary } from "../../ports/commissioning.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { figureTable, wrapped } from "../terminal/text.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { figureTable, wrapped } from "../shared/terminal/text.ts";
 
 export function validateCommand(dependencies: MeterDependencies): Command {
   return new Command("validate")

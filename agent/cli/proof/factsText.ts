@@ -3,7 +3,7 @@
 import type { CheckedProof } from "../../core/ledger/proofs/checkProof.ts";
 import { type FactRows, factHeadings, factRows, omissionText } from "../../core/ledger/proofs/factRows.ts";
 import type { ProvenFacts } from "../../core/ledger/proofs/provenFacts.ts";
-import { figureTable } from "../terminal/text.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 
 const TEXT_COLUMNS = 3;
 

@@ -4,6 +4,10 @@
  */
 
 import { Command } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { explain, explanationText } from "../../app/failures/failures.ts";
+import { LightNode } from "../../app/proofs/lightNode.ts";
+import { LightPointers } from "../../app/proofs/lightPointers.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { type CertifiedHeader, MAX_RUN_BYTES, readHeaderRun } from "../../core/ledger/proofs/headerRun.ts";
@@ -11,12 +15,8 @@ import { MAX_POINTER_RUN_BYTES, readPointerRun } from "../../core/ledger/proofs/
 import { type Refusal, reject } from "../../core/verdict.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { explain, explanationText } from "../failures/failures.ts";
-import { pause, untilInterrupted } from "../terminal/terminal.ts";
-import { LightNode } from "./lightNode.ts";
-import { LightPointers } from "./lightPointers.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { pause, untilInterrupted } from "../shared/terminal/terminal.ts";
 
 type Flags = {
   readonly genesis: string;
@@ -154,8 +154,8 @@ async function followRosterHistory(node: LightNode, ask: Ask, until: number): Pr
   }
 }
 
-function refused({ code, detail = "" }: Refusal): CliError {
-  return new CliError(code === "GENESIS_OUTDATED" ? code : "LIGHT_REFUSED", {
+function refused({ code, detail = "" }: Refusal): AppError {
+  return new AppError(code === "GENESIS_OUTDATED" ? code : "LIGHT_REFUSED", {
     why: `${code} ${detail}`.trim(),
   });
 }
@@ -186,7 +186,7 @@ function requester(url: string, headers: Record<string, string>, interrupted: Ab
         throw new Error(`HTTP ${answer.status} ${String(body.code).slice(0, 64)}`);
       return Uint8Array.from(Buffer.from(body[field], "base64"));
     } catch (error) {
-      throw new CliError("LIGHT_UNANSWERED", { url }, (error as Error).cause ?? error);
+      throw new AppError("LIGHT_UNANSWERED", { url }, (error as Error).cause ?? error);
     }
   };
 }

@@ -5,6 +5,20 @@
 
 import { join } from "node:path";
 import { Command } from "commander";
+import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { isFinal, unverifiedState } from "../../app/ledger/lateReadings.ts";
+import type { OpenLedger } from "../../app/ledger/source.ts";
+import {
+  type LabelledMeter,
+  type OcmfGateway,
+  ocmfDataSet,
+  ocmfPayloads,
+  ocmfXml,
+} from "../../app/proofs/ocmfDataSets.ts";
+import { ownBlocks } from "../../app/proofs/ownBlocks.ts";
+import { householdLedger } from "../../app/statements/householdLedger.ts";
 import { equalBytes, toHex } from "../../core/bytes.ts";
 import { periodOfReading, readingsIn } from "../../core/ledger/proofs/shownFacts.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
@@ -17,18 +31,10 @@ import type { EnrolledMeter } from "../../core/membership/enrolment.ts";
 import { rosterOf } from "../../core/membership/roster.ts";
 import type { Reading } from "../../core/metering/reading.ts";
 import { publicKeyDer } from "../../core/signature.ts";
-import { KEYS_DIRECTORY } from "../backup/contents.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { isFinal, unverifiedState } from "../ledger/lateReadings.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import type { OpenLedger } from "../ledger/source.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../options/period.ts";
-import { householdLedger } from "../statement/householdLedger.ts";
-import { type LabelledMeter, type OcmfGateway, ocmfDataSet, ocmfPayloads, ocmfXml } from "./ocmfDataSets.ts";
-import { ownBlocks } from "./ownBlocks.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../shared/options/period.ts";
 
 type Flags = GatewayFlags &
   PeriodFlags & { readonly member?: string; readonly each?: boolean; readonly json?: boolean };
@@ -58,7 +64,7 @@ async function print(ledger: OpenLedger, flags: Flags, dependencies: MeterDepend
   const own = [...book.households].find(
     ([id]) => keys.has(id) && signingKeysOf(book, id).some((key) => equalBytes(key, identity.publicKey)),
   );
-  if (own === undefined) throw new CliError("OCMF_NOT_OWN", { member: name });
+  if (own === undefined) throw new AppError("OCMF_NOT_OWN", { member: name });
   const [member, enrolled] = own;
   const { readings, swaps } = await readingsAndSwapsOf(ledger, member, period);
   const id = memberIdOf(identity.publicKey);
@@ -73,7 +79,7 @@ async function print(ledger: OpenLedger, flags: Flags, dependencies: MeterDepend
   for (const payload of groups.flatMap((group) => ocmfPayloads(group, gateway)))
     dataSets.push(ocmfDataSet(payload, await identity.sign(new TextEncoder().encode(payload))));
   if (dataSets.length === 0)
-    throw new CliError("PROOF_NO_FACT", { why: `${name} has no settled meter readings in that period` });
+    throw new AppError("PROOF_NO_FACT", { why: `${name} has no settled meter readings in that period` });
   const publicKey = toHex(publicKeyDer(identity.publicKey));
   await dependencies.terminal.write(
     flags.json === true
@@ -128,7 +134,7 @@ function labels(
   return (place, interval) => {
     const role = enrolled[place]?.role;
     const meter = found[place] ?? configured.find((one) => one.role === role && !found.includes(one));
-    if (meter === undefined) throw new CliError("OCMF_NOT_OWN", { role: role ?? null });
+    if (meter === undefined) throw new AppError("OCMF_NOT_OWN", { role: role ?? null });
     const later = swaps.find(({ swap }) => swap.meter === place && swap.interval >= interval);
     return { ...meter, serial: later?.oldSerial ?? meter.serial };
   };

@@ -4,6 +4,9 @@
  */
 
 import { Command } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { gatherProof } from "../../app/proofs/gatherProof.ts";
+import { householdLedger } from "../../app/statements/householdLedger.ts";
 import { checkProofIn } from "../../core/ledger/proofs/checkProof.ts";
 import { readProof } from "../../core/ledger/proofs/proofFile.ts";
 import type { Subject } from "../../core/ledger/proofs/shownFacts.ts";
@@ -11,11 +14,10 @@ import { isTrade, parseLineRef } from "../../core/ledger/reports/lineRef.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { streetTerms } from "../ledger/streetTerms.ts";
-import { type GatewayFlags, nameOf, withGateway } from "../options/gatewayOption.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, nameOf, withGateway } from "../shared/options/gatewayOption.ts";
 import {
   intervalOption,
   type PeriodFlags,
@@ -23,12 +25,10 @@ import {
   type WantedPeriod,
   wantedPeriod,
   withPeriod,
-} from "../options/period.ts";
-import { householdLedger } from "../statement/householdLedger.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { wrapped } from "../terminal/text.ts";
+} from "../shared/options/period.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { checkedJson, factsText } from "./factsText.ts";
-import { gatherProof } from "./gatherProof.ts";
 import { ocmfCommand } from "./ocmf.ts";
 
 type Flags = GatewayFlags &
@@ -110,10 +110,10 @@ async function write(
     const subject = wanted.subject ?? { kind: "statement", period };
     const proof = await gatherProof(ledger, keys, subject, period.from);
     if (proof === null)
-      throw new CliError("PROOF_NO_FACT", { why: `this gateway has no such ${subject.kind} for ${member}` });
+      throw new AppError("PROOF_NO_FACT", { why: `this gateway has no such ${subject.kind} for ${member}` });
     const checked = checkProofIn(context, proof);
     if (!checked.isProven)
-      throw new CliError("LEDGER_DAMAGED", { reason: checked.code, why: `${checked.code}: ${checked.why}` });
+      throw new AppError("LEDGER_DAMAGED", { reason: checked.code, why: `${checked.code}: ${checked.why}` });
     await writeNewFile(flags.out, proof, PROOF_MODE);
     terminal.out(
       flags.json === true

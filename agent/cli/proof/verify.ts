@@ -1,19 +1,19 @@
 /** `edso verify`: checks a proof using only the genesis, and prints each step. */
 
 import { Command } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { LightNode } from "../../app/proofs/lightNode.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
-import { wrongKindAdvice } from "../../config/text/fileKind.ts";
 import { checkProofIn } from "../../core/ledger/proofs/checkProof.ts";
 import { MAX_PROOF_BYTES } from "../../core/ledger/proofs/proofFile.ts";
 import type { ProvenFacts } from "../../core/ledger/proofs/provenFacts.ts";
 import { stepText } from "../../core/ledger/proofs/stepText.ts";
 import { CURRENCY_CODE } from "../../core/membership/tariff.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { wrapped } from "../terminal/text.ts";
+import { wrongKindAdvice } from "../../input/fileKind.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { checkedJson, factsText } from "./factsText.ts";
-import { LightNode } from "./lightNode.ts";
 
 type Flags = {
   readonly genesis: string;
@@ -48,7 +48,7 @@ async function check(path: string, flags: Flags, { terminal, verify }: CliDepend
       other === undefined
         ? { why: `${path}: ${checked.why}` }
         : { why: `${path} ${other.message}`, fix: other.fix };
-    throw new CliError(checked.code, { path, ...detail });
+    throw new AppError(checked.code, { path, ...detail });
   }
   if (flags.light !== undefined) {
     await (await LightNode.open(flags.light, context)).confirm(checked.height, checked.blockHash);

@@ -3,21 +3,21 @@
 import { existsSync } from "node:fs";
 import { Command } from "commander";
 import type { AccessView } from "../../api/records.ts";
+import { downloadRecords } from "../../app/records/download.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { shortName } from "../../core/membership/address.ts";
 import { fingerprint, formatReader, readerOf } from "../../core/records/reader.ts";
 import { DAY_SECONDS, dayStart } from "../../core/records/timeRange.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   type AgentFlags,
   agentOf,
   placesOf,
   withAgentOptions,
   withGateway,
-} from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
+} from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
 import { type DayFlags, dayOption, dayRangeOption, dayRangeText, instantText, withDays } from "./days.ts";
-import { downloadRecords } from "./download.ts";
 import { inquiriesCommand } from "./inquiries.ts";
 import { keysOption, type ReaderFlags, readerContextOf, withReaderOptions } from "./readerContext.ts";
 import { accessText, allowedText, auditText, recordEntryView } from "./recordsText.ts";

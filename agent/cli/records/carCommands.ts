@@ -4,15 +4,15 @@
  */
 
 import { Command } from "commander";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { downloadRecords, failureOfAnswer } from "../../app/records/download.ts";
 import type { KeyEnvelope } from "../../core/records/keyEnvelope.ts";
 import { encodeQuestion, readRecordsAnswer } from "../../core/records/message.ts";
 import { streamInputFile } from "../../files/inputFile.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { type AgentFlags, withAgentOptions } from "../options/gatewayOption.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { print } from "../terminal/print.ts";
-import { downloadRecords, failureOfAnswer } from "./download.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { print } from "../shared/terminal/print.ts";
 import { localConnection, type ReaderFlags, readerContextOf, withReaderOptions } from "./readerContext.ts";
 import { recordEntryView } from "./recordsText.ts";
 

@@ -1,8 +1,8 @@
 /** Parses and formats the days of records. All days are in UTC. */
 import type { Command } from "commander";
-import { isDate, laterDate } from "../../config/policy/calendar.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { DAY_SECONDS, dayStart, LATEST_SECONDS, type TimeRange } from "../../core/records/timeRange.ts";
-import { usageError } from "../failures/cliError.ts";
+import { isDate, laterDate } from "../../input/calendar.ts";
 
 const DAY_LENGTH = "2027-01-31".length;
 
@@ -18,7 +18,7 @@ export function withDays(command: Command): Command {
 /**
  * Parses `--from` and `--to` into a time range.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function dayRangeOption({ from, to }: DayFlags): TimeRange {
   if (from === undefined)
@@ -34,7 +34,7 @@ export function dayRangeOption({ from, to }: DayFlags): TimeRange {
 /**
  * Parses a day or a month, and returns its start in Unix seconds.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function dayOption(option: string, typed: string): number {
   const date = dateOf(typed);

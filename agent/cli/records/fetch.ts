@@ -1,5 +1,6 @@
 /** `edso records fetch`: downloads records and decrypts them on the reader's own computer. */
 import { Command } from "commander";
+import { downloadRecords, throwIfForged, throwIfUnavailable } from "../../app/records/download.ts";
 import { csvText } from "../../core/ledger/reports/csv.ts";
 import { type RecordContent, readContent } from "../../core/records/content.ts";
 import { cidOf } from "../../core/records/entry.ts";
@@ -9,10 +10,9 @@ import { covers } from "../../core/records/timeRange.ts";
 import { unixMs } from "../../core/units.ts";
 import { streamInputFile } from "../../files/inputFile.ts";
 import type { CarriedRecord } from "../../ports/records.ts";
-import type { CliDependencies } from "../dependencies.ts";
 import { pointJson } from "../meter/profile.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import { dayRangeText } from "./days.ts";
-import { downloadRecords, throwIfForged, throwIfUnavailable } from "./download.ts";
 import { type ReaderContext, type ReaderFlags, readerContextOf, withReaderOptions } from "./readerContext.ts";
 
 type Flags = ReaderFlags & { readonly car?: string };

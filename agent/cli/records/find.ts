@@ -1,16 +1,16 @@
 /** `edso records find`: lists the records that a light node has pointers to, without contacting the street. */
 import { existsSync } from "node:fs";
 import { Command } from "commander";
+import { AppError } from "../../app/failures/appError.ts";
+import { LightNode } from "../../app/proofs/lightNode.ts";
+import { LightPointers, type Pointer } from "../../app/proofs/lightPointers.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { cidOf } from "../../core/records/entry.ts";
 import { overlaps } from "../../core/records/timeRange.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { LightNode } from "../proof/lightNode.ts";
-import { LightPointers, type Pointer } from "../proof/lightPointers.ts";
-import { print } from "../terminal/print.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { print } from "../shared/terminal/print.ts";
 import { type DayFlags, dayRangeOption, withDays } from "./days.ts";
 import { pointersText } from "./recordsText.ts";
 
@@ -28,7 +28,7 @@ export function findCommand(dependencies: CliDependencies): Command {
       const context = await readGenesisFile(flags.genesis, dependencies.verify);
       const wanted = typed === undefined ? null : shortName(typed, context.genesis);
       if (wanted !== null && !isMemberId(wanted))
-        throw new CliError("MEMBER_UNKNOWN", {
+        throw new AppError("MEMBER_UNKNOWN", {
           why: `${wanted} is not a member's address, and a light node knows no names`,
           fix: "leave out the owner to see the addresses of all households",
         });
@@ -49,7 +49,7 @@ export function findCommand(dependencies: CliDependencies): Command {
 /**
  * Returns a light node's pointer to the record with this CID.
  *
- * @throws CliError `LIGHT_NO_RECORD`, `LIGHT_DAMAGED`, `CLI_FILE_MISSING`
+ * @throws AppError `LIGHT_NO_RECORD`, `LIGHT_DAMAGED`, `CLI_FILE_MISSING`
  */
 export async function pointerTo(cid: string, directory: string, context: LedgerContext): Promise<Pointer> {
   const pointers = await openPointers(directory, context);
@@ -57,11 +57,11 @@ export async function pointerTo(cid: string, directory: string, context: LedgerC
   const [first] = (await pointers.find(({ digest }) => `${cidOf(digest)}` === cid)).toSorted(
     (one, other) => one.height - other.height,
   );
-  if (first === undefined) throw new CliError("LIGHT_NO_RECORD", { cid, newestHeight: pointers.height });
+  if (first === undefined) throw new AppError("LIGHT_NO_RECORD", { cid, newestHeight: pointers.height });
   return first;
 }
 
 async function openPointers(directory: string, context: LedgerContext): Promise<LightPointers> {
-  if (!existsSync(directory)) throw new CliError("CLI_FILE_MISSING", { path: directory });
+  if (!existsSync(directory)) throw new AppError("CLI_FILE_MISSING", { path: directory });
   return LightPointers.open(directory, await LightNode.open(directory, context));
 }

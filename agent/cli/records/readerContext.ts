@@ -5,6 +5,8 @@
 
 import { join } from "node:path";
 import type { Command } from "commander";
+import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { DIAL_FORM, isDialAddress, isRelayAddress, RELAY_FORM } from "../../config/settings/multiaddress.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import type { Hash } from "../../core/hash.ts";
@@ -24,17 +26,15 @@ import { type AccessRequest, REASON } from "../../core/records/request.ts";
 import { LATEST_SECONDS, type TimeRange } from "../../core/records/timeRange.ts";
 import type { ReaderConnection, ReaderTools } from "../../ports/records.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { KEYS_DIRECTORY } from "../backup/contents.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   type AgentFlags,
   agentOf,
   type GatewayFlags,
   placesOf,
   withAgentOptions,
-} from "../options/gatewayOption.ts";
-import { collect } from "../options/values.ts";
+} from "../shared/options/gatewayOption.ts";
+import { collect } from "../shared/options/values.ts";
 import { type DayFlags, dayRangeOption, withDays } from "./days.ts";
 import { pointerTo } from "./find.ts";
 
@@ -93,7 +93,7 @@ export function withConnectionOptions(command: Command): Command {
  * Validates the options, and loads the reader's keys and the genesis.
  *
  * @param named the owner of the records, or undefined for the reader's own household
- * @throws CliError `CLI_USAGE`, `MEMBER_UNKNOWN`; any error from reading the keys or the genesis
+ * @throws AppError `CLI_USAGE`, `MEMBER_UNKNOWN`; any error from reading the keys or the genesis
  */
 export async function readerContextOf(
   named: string | undefined,
@@ -191,7 +191,7 @@ async function ownerOf(named: string, flags: ReaderFlags, dependencies: CliDepen
   const members = flags.genesis === undefined ? (await agentOf(flags, dependencies).charter()).members : [];
   const found = members.find(({ name }) => name === named)?.address ?? "";
   if (isMemberId(found)) return found;
-  throw new CliError("MEMBER_UNKNOWN", {
+  throw new AppError("MEMBER_UNKNOWN", {
     why: `${named} is neither a member's address nor a name known here`,
     fix: "ask the owner for the address that `edso access list` prints",
   });

@@ -4,10 +4,10 @@
  */
 
 import { Command } from "commander";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
 import { exportCommand, importCommand } from "./carCommands.ts";
 import { type DayFlags, dayRangeOption, dayRangeText, withDays } from "./days.ts";
 import { fetchCommand } from "./fetch.ts";
@@ -67,7 +67,7 @@ function eraseCommand(dependencies: CliDependencies): Command {
           "shown",
         );
         if (answer.text.trim() !== "erase")
-          throw new CliError("RECORDS_UNCONFIRMED", { why: 'the answer was not "erase"' });
+          throw new AppError("RECORDS_UNCONFIRMED", { why: 'the answer was not "erase"' });
       }
       const follows = `erasing ${dayRangeText(span)}; copies that were already fetched or exported are not affected\n\`edso records receipts\` shows which gateways have deleted the records`;
       await sendOrder(flags, dependencies, { kind: "erase", span }, follows);

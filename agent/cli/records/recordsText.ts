@@ -1,10 +1,10 @@
 /** Formats records, grants and access decisions as text. All times are in UTC. */
 import type { AccessView, InquiryView, ReaderView, RecordsView } from "../../api/records.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { termsText } from "../../core/records/act.ts";
 import { cidOf } from "../../core/records/entry.ts";
 import type { KeyEnvelope } from "../../core/records/keyEnvelope.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { textTable } from "../terminal/text.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { dayRangeText, instantText } from "./days.ts";
 
 const ALLOWED: Readonly<Record<string, string>> = {

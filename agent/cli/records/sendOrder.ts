@@ -1,9 +1,9 @@
 /** Sends a command from the owner of the records to the owner's gateway. */
 
 import type { RecordsOrder } from "../../api/records.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { type AgentFlags, agentOf } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
 
 /**
  * Sends the command and prints the result.

@@ -4,20 +4,20 @@
  */
 
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { withBorrowedLines } from "../../app/meters/lines.ts";
 import { type MeterOnLine, meteringPointMeters } from "../../config/settings/meteringPointsInConfig.ts";
 import type { MeterConfig } from "../../config/settings/schema.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
 import { sampleOf } from "../meter/direction.ts";
-import { withBorrowedLines } from "../meter/lines.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { busTimingText, type PolledMeter, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
 
 type Flags = GatewayFlags & { readonly loadWatts?: string };

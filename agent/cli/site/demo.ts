@@ -5,18 +5,18 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { Command } from "commander";
-import { machineTimeZone } from "../../config/policy/localTime.ts";
 import { DEFAULT_PAGE_PORT } from "../../config/settings/pageSchema.ts";
 import { OwnerFiles } from "../../config/stored/ownerFiles.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
-import { DemoError, DemoGateways, type GatewayExit } from "../demo/gateways.ts";
-import { commandLineOf } from "../demo/report.ts";
-import { prepareDataDirectory } from "../demo/setup.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
-import { wholeNumber } from "../options/values.ts";
-import { wrapped } from "../terminal/text.ts";
+import { DemoError, DemoGateways, type GatewayExit } from "../../demo/street/gateways.ts";
+import { commandLineOf } from "../../demo/street/report.ts";
+import { prepareDataDirectory } from "../../demo/street/setup.ts";
+import { machineTimeZone } from "../../input/localTime.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { CONFIG_FILE_NAME } from "../shared/options/gatewayOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { billCommand } from "./accounts/bill.ts";
 
 type Flags = {

@@ -6,23 +6,23 @@
 import { Command } from "commander";
 import type { DisconnectionView } from "../../api/disconnections.ts";
 import type { SiteStepsView } from "../../api/printed/bills.ts";
-import { submitContents } from "../../billing/accounts/openAccounts.ts";
-import { pointName } from "../../billing/accounts/siteAccounts.ts";
-import { flatsOf } from "../../billing/bills/overview.ts";
-import { LocalTime, machineTimeZone } from "../../config/policy/localTime.ts";
+import { submitContents } from "../../app/billing/accounts/openAccounts.ts";
+import { pointName } from "../../app/billing/accounts/siteAccounts.ts";
+import { flatsOf } from "../../app/billing/bills/overview.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { stageText } from "../../app/ledger/disconnectionEventView.ts";
 import { balanceOf } from "../../core/market/accounts.ts";
 import type { Currency } from "../../core/market/coins.ts";
 import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { disconnectionActText } from "../../core/site/disconnectionRecord.ts";
 import { holderAt } from "../../core/site/tenancy.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { stageText } from "../ledger/disconnectionEventView.ts";
-import { agentCurrency } from "../options/agentCurrency.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { sumText } from "../terminal/money.ts";
-import { textTable } from "../terminal/text.ts";
+import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { agentCurrency } from "../shared/options/agentCurrency.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { sumText } from "../shared/terminal/money.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import {
   type AccountsFlags,
   type AccountsSession,

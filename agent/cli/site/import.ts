@@ -8,6 +8,17 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { type PlaceForPoints, placeForPoints, withdrawPoints } from "../../app/admin/stoppedQueue.ts";
 import { signTransaction } from "../../app/admin/submitChanges.ts";
+import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { faultOfDefinition } from "../../app/meters/definitionChoice.ts";
+import { kindWarnings } from "../../app/site/kindWarnings.ts";
+import { type ListedMeter, readMeteringPointList } from "../../app/site/meteringPointList.ts";
+import {
+  type MeteringPointsPlan,
+  planMeteringPoints,
+  type SiteLedger,
+} from "../../app/site/meteringPointsChange.ts";
 import { parseConfig } from "../../config/settings/load.ts";
 import {
   meteringPointMeters,
@@ -17,7 +28,6 @@ import type { Config } from "../../config/settings/schema.ts";
 import { changeBillTexts } from "../../config/stored/billTextsFile.ts";
 import { readOwnStreet, saveDirectory } from "../../config/stored/directoryFiles.ts";
 import { POINTS_FILE_NAME } from "../../config/stored/siteFiles.ts";
-import { readBounded } from "../../config/text/boundedFile.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
 import { beginBlock, newestEpoch, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
@@ -29,20 +39,14 @@ import { baseHeight } from "../../core/membership/epoch.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { meteringPointsOf, rosterOf } from "../../core/membership/roster.ts";
 import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
+import { readBounded } from "../../input/boundedFile.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { type AdminKeyFlags, withAdminKey } from "../admin/adminKey.ts";
-import { KEYS_DIRECTORY } from "../backup/contents.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { faultOfDefinition } from "../options/definitionChoice.ts";
-import { configPath, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { collect } from "../options/values.ts";
-import { printColumns } from "../terminal/printColumns.ts";
-import { wrapped } from "../terminal/text.ts";
-import { kindWarnings } from "./kindWarnings.ts";
-import { type ListedMeter, readMeteringPointList } from "./meteringPointList.ts";
-import { type MeteringPointsPlan, planMeteringPoints, type SiteLedger } from "./meteringPointsChange.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { configPath, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { collect } from "../shared/options/values.ts";
+import { printColumns } from "../shared/terminal/printColumns.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { busTimingText, type PolledMeter, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
 import { loadSiteAdminKey, withHeadState } from "./stoppedGateway.ts";
 
@@ -105,12 +109,12 @@ async function importList(
   const street = await readOwnStreet(config, dependencies.verify, admin);
   await withHeadState(dataDirectory, street, dependencies, async (head) => {
     if (head.height < baseHeight(newestEpoch(street)))
-      throw new CliError("SITE_REFUSED", {
+      throw new AppError("SITE_REFUSED", {
         why: "this gateway does not have the site's blocks yet",
         fix: "run `edso site restore` first",
       });
     if (!equalBytes(admin.publicKey, holderOf(street.genesis, head, GRID_ADMIN)))
-      throw new CliError("ADMIN_KEYS_OTHER", { why: `the keys in ${keys} are not the GridAdmin's` });
+      throw new AppError("ADMIN_KEYS_OTHER", { why: `the keys in ${keys} are not the GridAdmin's` });
     const retire = (flags.retire ?? []).map(labelOf);
     const next = beginBlock(street, head);
     const place = await placeForPoints(dataDirectory, next.context, head);
@@ -143,7 +147,7 @@ async function enrol(asked: Import, dependencies: MeterDependencies): Promise<vo
   );
   if (flags.dryRun) return;
   if (!flags.yes && !/^y(es)?$/i.test((await terminal.ask("Enrol as shown? [y/N] ", "shown")).text.trim()))
-    throw new CliError("SITE_UNCONFIRMED");
+    throw new AppError("SITE_UNCONFIRMED");
   // The signed transaction is written last, so an import that is interrupted before then can simply be run
   // again.
   if (context.genesis.directory?.isOpen) await saveDirectory(config.dataDirectory, context.genesis.directory);
@@ -203,7 +207,7 @@ function refuseLoss(
   { retire, waiting, isAwaited, context, state }: Import,
 ): void {
   if (transaction === null && isAwaited)
-    throw new CliError("SITE_REFUSED", {
+    throw new AppError("SITE_REFUSED", {
       why: "this list cancels the previous import, and later changes are waiting behind that",
       fix: "let the agent run for two blocks, and then import this list",
     });
@@ -218,7 +222,7 @@ function refuseLoss(
     ...new Set([...unknown, ...waiting.filter((name) => !statuses.has(name) && !retire.includes(name))]),
   ];
   if (left.length > 0)
-    throw new CliError("SITE_REFUSED", {
+    throw new AppError("SITE_REFUSED", {
       why: `the previous import is not in a block yet, and this list leaves out ${left.join(", ")}`,
       fix: "add them to the list or --retire them, or first let the agent run for two blocks",
     });
@@ -265,7 +269,7 @@ async function writeSignedChange(
 async function replaceLike(path: string, content: string | Uint8Array, like: string): Promise<void> {
   await replaceDurably(path, content, { mode: (await stat(like)).mode }).catch(
     (cause: NodeJS.ErrnoException) => {
-      throw new CliError("CLI_FILE_UNWRITABLE", { path, errno: cause.code ?? "" }, cause);
+      throw new AppError("CLI_FILE_UNWRITABLE", { path, errno: cause.code ?? "" }, cause);
     },
   );
 }

@@ -7,6 +7,7 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import type { LineConfig } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
@@ -21,7 +22,6 @@ import {
 } from "../../config/stored/newGateway.ts";
 import { newGenesis } from "../../config/stored/newGenesis.ts";
 import { OwnerFiles } from "../../config/stored/ownerFiles.ts";
-import { readBounded } from "../../config/text/boundedFile.ts";
 import { CONTRACTS } from "../../core/membership/contracts.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { MEMBER_NAME } from "../../core/membership/enrolment.ts";
@@ -30,17 +30,17 @@ import { encodeGenesisFile } from "../../core/membership/genesisFile.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
+import { readBounded } from "../../input/boundedFile.ts";
 import { encodeValidatedGenesis, SEED_BYTES, timingOf } from "../admin/genesis.ts";
-import type { MeterDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
 import { checkAddresses, checkedPlan, invalidNameError } from "../gateway/init.ts";
 import { checkedPolicy } from "../market/policyCheck.ts";
-import { CONFIG_FILE_NAME } from "../options/gatewayOption.ts";
-import { readEnrolmentFile } from "../options/signedInputFiles.ts";
-import { collect, portOption } from "../options/values.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { CONFIG_FILE_NAME } from "../shared/options/gatewayOption.ts";
+import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
+import { collect, portOption } from "../shared/options/values.ts";
+import { PRICE_FLAGS, type PriceFlags, withPriceOptions } from "../shared/prices/priceOptions.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
-import { PRICE_FLAGS, type PriceFlags, withPriceOptions } from "../tariff/priceOptions.ts";
-import { wrapped } from "../terminal/text.ts";
 import { ADMIN_KEYS_OPTION, adminKeysOf } from "./stoppedGateway.ts";
 
 type Flags = PriceFlags & {
@@ -170,7 +170,7 @@ async function finish(
 function leftoversOf({ directory, config }: GatewayPlan): "replace" | "finish" {
   const [genesis, path] = [join(directory, GENESIS_FILE_NAME), join(directory, CONFIG_FILE_NAME)];
   const taken = [genesis, join(directory, "ledger")].find((one) => existsSync(one));
-  if (taken !== undefined) throw new CliError("CLI_FILE_EXISTS", { path: taken });
+  if (taken !== undefined) throw new AppError("CLI_FILE_EXISTS", { path: taken });
   return existsSync(path) && readBounded(path, "CONFIG") === config ? "replace" : "finish";
 }
 
@@ -208,12 +208,12 @@ function pricesIn(
 ): readonly Policy[] {
   const { file, compiled, warnings } = checkedPolicy(path);
   if (file.microgrid !== site || file.intervalSeconds * 1_000 !== intervalMs)
-    throw new CliError("POLICY_REFUSED", {
+    throw new AppError("POLICY_REFUSED", {
       why: `${path} is for ${file.microgrid}, with intervals of ${file.intervalSeconds} s`,
       fix: `set microgrid: ${site} and intervalSeconds: ${intervalMs / 1_000} in the file`,
     });
   if (file.supplierPaidBy === "homes")
-    throw new CliError("POLICY_REFUSED", {
+    throw new AppError("POLICY_REFUSED", {
       why: `${path} lets each home pay the supplier, but the flats of a site share one connection`,
       fix: "remove supplierPaidBy from the file",
     });

@@ -1,20 +1,20 @@
 /** Reads the serial number and the registers of every meter of a site. The buses are read in parallel. */
 
+import { AppError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { meterFailure } from "../../app/meters/failure.ts";
+import { openLines } from "../../app/meters/lines.ts";
+import { lineName } from "../../app/site/meteringPointList.ts";
 import type { MeterOnLine } from "../../config/settings/meteringPointsInConfig.ts";
 import type { Config, LineConfig, MeterConfig } from "../../config/settings/schema.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { boundaryToleranceMs } from "../../core/metering/interval.ts";
 import { isSerialOfDevice } from "../../core/metering/sameSerial.ts";
 import type { MeterReadOut } from "../../ports/meter.ts";
-import type { MeterDependencies, PacedReadOut } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
 import { sampleOf } from "../meter/direction.ts";
-import { meterFailure } from "../meter/failure.ts";
-import { openLines } from "../meter/lines.ts";
 import { withDefinitionDefaults } from "../meter/target.ts";
-import { textTable } from "../terminal/text.ts";
-import { lineName } from "./meteringPointList.ts";
+import type { MeterDependencies, PacedReadOut } from "../shared/dependencies.ts";
+import { textTable } from "../shared/terminal/text.ts";
 
 /**
  * The fraction of the sampling window around an interval boundary that a bus should leave free for meters
@@ -32,7 +32,7 @@ export type PolledMeter<Meter extends MeterOnLine = MeterOnLine> = Meter & {
 /**
  * Reads each meter once, and returns the results in the same order.
  *
- * @throws CliError `METER_UNREADABLE` if a port cannot be opened
+ * @throws AppError `METER_UNREADABLE` if a port cannot be opened
  */
 export async function pollMeters<Meter extends MeterOnLine>(
   meters: readonly Meter[],
@@ -107,17 +107,17 @@ export function pollTable<Meter extends PolledMeter>(
   return `${textTable(headings, rows, ["left", "left", "left", "left", "right", "right"]).join("\n")}\n`;
 }
 
-/** Throws CliError `SITE_METERS_DIFFER` if any of the meters has a problem. */
+/** Throws AppError `SITE_METERS_DIFFER` if any of the meters has a problem. */
 export function throwIfFaulty(polled: readonly Pick<PolledMeter, "meter" | "fault">[]): void {
   const faults = polled.flatMap(({ meter, fault }) => (fault === null ? [] : `${meter.point}: ${fault}`));
-  if (faults.length > 0) throw new CliError("SITE_METERS_DIFFER", { why: faults.join("; ") });
+  if (faults.length > 0) throw new AppError("SITE_METERS_DIFFER", { why: faults.join("; ") });
 }
 
 /**
  * Reports how long it takes to read all meters of each bus.
  *
  * @param polled the meters that were read. Their mean read time is assumed for all meters on their bus.
- * @throws CliError `SITE_LINE_FULL`
+ * @throws AppError `SITE_LINE_FULL`
  */
 export function busTimingText(polled: readonly PolledMeter[], { lines }: Config, intervalMs: number): string {
   const windowMs = 2 * boundaryToleranceMs(intervalMs);
@@ -126,7 +126,7 @@ export function busTimingText(polled: readonly PolledMeter[], { lines }: Config,
     if (each.length === 0 || line.meters.length === 1) return "";
     const roundMs = (each.reduce((sum, ms) => sum + ms) / each.length) * line.meters.length;
     const why = `bus ${lineName(line, place)}: reading ${line.meters.length} meters takes ${(roundMs / 1_000).toFixed(1)} s of the ${windowMs / 1_000} s available`;
-    if (roundMs > windowMs) throw new CliError("SITE_LINE_FULL", { why });
+    if (roundMs > windowMs) throw new AppError("SITE_LINE_FULL", { why });
     return `${why}${roundMs > windowMs * (1 - RESERVE_FRACTION) ? "; warning: little time is left for retries" : ""}\n`;
   });
   return texts.join("");

@@ -5,9 +5,9 @@
 
 import { Command } from "commander";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
-import type { CliDependencies } from "../dependencies.ts";
 import { fillLedger } from "../ledger/fillLedger.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
 import { rethrowAsRunning } from "./stoppedGateway.ts";
 
 export function siteRestoreCommand(dependencies: CliDependencies): Command {

@@ -1,7 +1,7 @@
 /** `edso site`: the commands for a site, which has many meters behind one grid connection. */
 
 import { Command } from "commander";
-import type { MeterDependencies } from "../dependencies.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
 import { bookCommand, cashierCommand, invoiceCommand } from "./accounts/money.ts";
 import { moveCommand } from "./accounts/move.ts";
 import { payCommand } from "./accounts/pay.ts";

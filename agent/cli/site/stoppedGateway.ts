@@ -2,14 +2,14 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
+import { AppError } from "../../app/failures/appError.ts";
 import { SITE_ADMIN_KEYS } from "../../config/stored/siteFiles.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
 import { accept } from "../../core/verdict.ts";
 import { type AdminKeyFlags, loadAdminKey } from "../admin/adminKey.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 
 export const ADMIN_KEYS_OPTION = [
   "--admin-keys <dir>",
@@ -34,7 +34,7 @@ export function loadSiteAdminKey(flags: AdminKeyFlags, dataDirectory: string, de
  * Calls `act` with the state after the newest block. The ledger stays locked meanwhile, so that no agent can
  * start on it.
  *
- * @throws CliError `SITE_AGENT_RUNS`, `LEDGER_DAMAGED`
+ * @throws AppError `SITE_AGENT_RUNS`, `LEDGER_DAMAGED`
  */
 export async function withHeadState(
   dataDirectory: string,
@@ -47,7 +47,7 @@ export async function withHeadState(
   try {
     const head = await reader.head();
     const read = head === null ? accept(genesisState(context)) : readState(head.state);
-    if (read.kind !== "accept") throw new CliError("LEDGER_DAMAGED", { reason: read.code });
+    if (read.kind !== "accept") throw new AppError("LEDGER_DAMAGED", { reason: read.code });
     await act(read.value);
   } finally {
     await reader.close();
@@ -56,5 +56,5 @@ export async function withHeadState(
 
 /** Rethrows an error from opening the ledger. A locked store is reported as a running agent. */
 export function rethrowAsRunning(error: unknown): never {
-  throw isAgentError(error) && error.code === "STORE_LOCKED" ? new CliError("SITE_AGENT_RUNS") : error;
+  throw isAgentError(error) && error.code === "STORE_LOCKED" ? new AppError("SITE_AGENT_RUNS") : error;
 }

@@ -2,6 +2,15 @@
 
 import { Command } from "commander";
 import type { ExplainedLine, ReadingProof } from "../../api/printed/statement.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { missingBlockError, readBlocks, snapshotBefore } from "../../app/ledger/blocks.ts";
+import { withLaterHouseholds } from "../../app/ledger/laterHouseholds.ts";
+import { archiveError, archivesUpTo, firstState, readArchive } from "../../app/ledger/prunedHistory.ts";
+import type { LedgerSource } from "../../app/ledger/source.ts";
+import { explainedText } from "../../app/statements/explainedLine.ts";
+import { type PricingTerms, pricingOf } from "../../app/statements/pricing.ts";
+import { readingProof } from "../../app/statements/readingProof.ts";
+import { statementLineView } from "../../app/statements/view.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
@@ -24,21 +33,12 @@ import { isNamedAccount, type Posting } from "../../core/market/accounts.ts";
 import { accountNumber } from "../../core/market/siteAccount.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { missingBlockError, readBlocks, snapshotBefore } from "../ledger/blocks.ts";
-import { withLaterHouseholds } from "../ledger/laterHouseholds.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import { archiveError, archivesUpTo, firstState, readArchive } from "../ledger/prunedHistory.ts";
-import type { LedgerSource } from "../ledger/source.ts";
 import { streetTerms } from "../ledger/streetTerms.ts";
-import { type GatewayFlags, nameOf, withGateway } from "../options/gatewayOption.ts";
-import { timeOf } from "../options/period.ts";
-import { wrapped } from "../terminal/text.ts";
-import { explainedText } from "./explainedLine.ts";
-import { type PricingTerms, pricingOf } from "./pricing.ts";
-import { readingProof } from "./readingProof.ts";
-import { statementLineView } from "./view.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, nameOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { timeOf } from "../shared/options/period.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = GatewayFlags & { readonly json?: boolean; readonly timeZone?: string };
 
@@ -77,7 +77,7 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
     const found = await blockAt(source, context, ref);
     const { book } = found;
     const fact = factOf(found.block, found.ref);
-    if (fact === null) throw new CliError("LINE_UNKNOWN", { reference: text, height: ref.height });
+    if (fact === null) throw new AppError("LINE_UNKNOWN", { reference: text, height: ref.height });
     const proofs = fact.readings.map((signed) =>
       readingProof({ source, verify: dependencies.verify, book, self }, found.block.header, signed),
     );
@@ -111,7 +111,7 @@ async function blockAt(source: LedgerSource, context: LedgerContext, ref: LineRe
         return { block, ref, book, isBound: isBound(block), isDropped: false };
     }
   }
-  throw new CliError("LEDGER_NO_BLOCK", { height: ref.height, newestHeight: newest });
+  throw new AppError("LEDGER_NO_BLOCK", { height: ref.height, newestHeight: newest });
 }
 
 async function inclusionProofAt(
@@ -218,7 +218,7 @@ function explainedLine(
 function throwIfInvalid({ block, readings }: ExplainedLine): void {
   const { height } = block;
   if (!block.isBound)
-    throw new CliError("LEDGER_DAMAGED", {
+    throw new AppError("LEDGER_DAMAGED", {
       height,
       reason: "BODY_OTHER",
       why: `height ${height}: BODY_OTHER`,
@@ -226,8 +226,8 @@ function throwIfInvalid({ block, readings }: ExplainedLine): void {
   const forged = readings.find(({ isSignatureValid }) => !isSignatureValid);
   if (forged !== undefined) {
     const why = `height ${height}: the reading from ${forged.member} has an invalid signature`;
-    throw new CliError("LEDGER_DAMAGED", { height, reason: "BAD_SIGNATURE", why });
+    throw new AppError("LEDGER_DAMAGED", { height, reason: "BAD_SIGNATURE", why });
   }
   const changed = readings.find(({ frames }) => frames.verdict === "differ");
-  if (changed !== undefined) throw new CliError("FRAMES_DIFFER", { interval: changed.interval, height });
+  if (changed !== undefined) throw new AppError("FRAMES_DIFFER", { interval: changed.interval, height });
 }

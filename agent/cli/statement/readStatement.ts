@@ -3,6 +3,23 @@
  * with the number of lines.
  */
 import type { NeighbourView } from "../../api/printed/statement.ts";
+import type { OpenLedger } from "../../app/ledger/source.ts";
+import {
+  type HouseholdLedger,
+  type HouseholdQuery,
+  householdLedger,
+  type OwnFacts,
+  type Reader,
+  type Run,
+} from "../../app/statements/householdLedger.ts";
+import { neighbourViews } from "../../app/statements/neighbourViews.ts";
+import {
+  appendPart,
+  type DatedSums,
+  type PartsOf,
+  type SummedDays,
+  summedDays,
+} from "../../app/statements/summedDays.ts";
 import { addExchange, addToNeighbours, type NeighbourSums } from "../../core/ledger/reports/neighbourSums.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import {
@@ -15,23 +32,12 @@ import {
 import { isNamedAccount } from "../../core/market/accounts.ts";
 import { isSiteAccount } from "../../core/market/siteAccount.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { gapsIn } from "../../totals/gaps.ts";
-import type { TotalsFiles } from "../../totals/totalsFiles.ts";
-import type { OpenLedger } from "../ledger/source.ts";
-import type { WantedPeriod } from "../options/period.ts";
-import { withProgress } from "../terminal/progress.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import {
-  type HouseholdLedger,
-  type HouseholdQuery,
-  householdLedger,
-  type OwnFacts,
-  type Reader,
-  type Run,
-} from "./householdLedger.ts";
+import { gapsIn } from "../../history/totals/gaps.ts";
+import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
+import type { WantedPeriod } from "../shared/options/period.ts";
+import { withProgress } from "../shared/terminal/progress.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
 import { LineSpool } from "./lineSpool.ts";
-import { neighbourViews } from "./neighbourViews.ts";
-import { appendPart, type DatedSums, type PartsOf, type SummedDays, summedDays } from "./summedDays.ts";
 
 /** The result of reading a household's period. */
 export type ReadStatement = HouseholdLedger & {
@@ -59,7 +65,7 @@ export type StatementRequest = {
  * Reads and adds up a statement, and shows the progress on the terminal. If the daily totals turn out to be
  * unusable, it reads again without them.
  *
- * @throws CliError as {@link householdLedger}
+ * @throws AppError as {@link householdLedger}
  */
 export async function readStatement(
   ledger: OpenLedger,

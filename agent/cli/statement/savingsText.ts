@@ -1,8 +1,8 @@
 /** Formats the amounts of a period that are not part of the balance. */
 import type { PeriodView } from "../../api/printed/statement.ts";
 import type { Currency } from "../../core/market/coins.ts";
-import { signedSumText, sumText } from "../terminal/money.ts";
-import { figureTable } from "../terminal/text.ts";
+import { signedSumText, sumText } from "../shared/terminal/money.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 
 const DIRECT = [
   ["directBought", "bought"],

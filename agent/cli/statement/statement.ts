@@ -5,25 +5,31 @@
 
 import { Command, Option } from "commander";
 import type { SummaryView } from "../../api/printed/statement.ts";
-import { type CalendarUnit, dateAt, periodOfDate, periodsBy } from "../../config/policy/calendar.ts";
-import type { LocalTime } from "../../config/policy/localTime.ts";
+import type { OpenLedger } from "../../app/ledger/source.ts";
+import { summaryView } from "../../app/statements/summaryView.ts";
+import { type StreamedStatement, statementJson, statementView } from "../../app/statements/view.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { isSiteAccount } from "../../core/market/siteAccount.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
-import { TotalsFiles } from "../../totals/totalsFiles.ts";
-import type { CliDependencies } from "../dependencies.ts";
+import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
+import { type CalendarUnit, dateAt, periodOfDate, periodsBy } from "../../input/calendar.ts";
+import type { LocalTime } from "../../input/localTime.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import type { OpenLedger } from "../ledger/source.ts";
 import { streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
-import { type CsvFlags, separatorOf, withCsv } from "../options/csvOption.ts";
-import { type GatewayFlags, nameOf, placesOf, withGateway } from "../options/gatewayOption.ts";
-import { type PeriodFlags, timeOf, type WantedPeriod, wantedPeriod, withPeriod } from "../options/period.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
+import { type GatewayFlags, nameOf, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import {
+  type PeriodFlags,
+  timeOf,
+  type WantedPeriod,
+  wantedPeriod,
+  withPeriod,
+} from "../shared/options/period.ts";
 import { type ReadStatement, readStatement } from "./readStatement.ts";
 import { summaryCsv, summaryText } from "./summaryText.ts";
-import { summaryView } from "./summaryView.ts";
 import { statementCsv, statementText } from "./text.ts";
-import { type StreamedStatement, statementJson, statementView } from "./view.ts";
 
 type Flags = GatewayFlags &
   PeriodFlags &
@@ -86,7 +92,7 @@ async function withEnergy(
 ): Promise<ReadStatement> {
   const account = [...(read.keys as ReadonlySet<string>)].find(isSiteAccount);
   if (account === undefined) return read;
-  const { withAccountEnergy } = await import("./accountEnergy.ts");
+  const { withAccountEnergy } = await import("../../app/statements/accountEnergy.ts");
   const place = { dataDirectory: placesOf(flags, dependencies).dataDirectory, env: dependencies.env };
   return withAccountEnergy(read, account, ledger, place).catch((error: unknown) => {
     if (!isAgentError(error)) throw error;

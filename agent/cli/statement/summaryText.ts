@@ -4,12 +4,12 @@
  */
 
 import type { SummaryView, Sums } from "../../api/printed/statement.ts";
-import type { LocalTime } from "../../config/policy/localTime.ts";
 import { type CsvCell, type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import type { SumKind } from "../../core/ledger/reports/statementSums.ts";
 import { unitName } from "../../core/market/coins.ts";
-import { signedSumText, sumText } from "../terminal/money.ts";
-import { figureTable, NARROW_COLUMNS, wrapped } from "../terminal/text.ts";
+import type { LocalTime } from "../../input/localTime.ts";
+import { signedSumText, sumText } from "../shared/terminal/money.ts";
+import { figureTable, NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
 import { directSum, savingsLines } from "./savingsText.ts";
 import { CURRENCY_COLUMNS, ENERGIES, energyLines, neighbourTable } from "./text.ts";
 

@@ -1,15 +1,15 @@
 /** Formats a statement as text and as CSV. */
 
 import type { PeriodView, StatementLineView, StatementView } from "../../api/printed/statement.ts";
-import type { LocalTime } from "../../config/policy/localTime.ts";
+import type { StreamedStatement } from "../../app/statements/view.ts";
 import { type CsvCell, type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import { lineKindText } from "../../core/ledger/reports/lineKindText.ts";
 import { coinsText, unitName } from "../../core/market/coins.ts";
 import { paymentText } from "../../core/market/payment.ts";
-import { sumText } from "../terminal/money.ts";
-import { figureTable, fits, signedCoins, wrapped } from "../terminal/text.ts";
+import type { LocalTime } from "../../input/localTime.ts";
+import { sumText } from "../shared/terminal/money.ts";
+import { figureTable, fits, signedCoins, wrapped } from "../shared/terminal/text.ts";
 import { savingsLines } from "./savingsText.ts";
-import type { StreamedStatement } from "./view.ts";
 
 /** The label of each energy total. An indented total is a part of the one above it. */
 export const ENERGIES = [

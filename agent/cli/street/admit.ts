@@ -6,8 +6,8 @@
 import { Command } from "commander";
 import type { Neighbour } from "../../ports/founding.ts";
 import { type AdminKeyFlags, encryptedAdminKey, withGivenAdminKey } from "../admin/adminKey.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { print } from "../terminal/print.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { print } from "../shared/terminal/print.ts";
 import { ASK_TERMS_OPTION, needsConsent } from "./terms.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 

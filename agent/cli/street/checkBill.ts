@@ -3,18 +3,18 @@
 import { isDeepStrictEqual } from "node:util";
 import { Command } from "commander";
 import type { Bill } from "../../api/printed/bills.ts";
-import { withRoundingShare } from "../../billing/bills/runRounding.ts";
-import { sumParts } from "../../billing/street/periodCharges.ts";
-import { assertSettled } from "../../billing/street/planStreetBills.ts";
-import { householdOf, type StreetAccounts } from "../../billing/street/streetAccounts.ts";
-import { streetFigures } from "../../billing/street/streetFigures.ts";
-import { billPaymentOf, paymentsFrom } from "../../billing/street/streetPayments.ts";
-import { TreasuryError } from "../../billing/street/treasuryError.ts";
+import { withRoundingShare } from "../../app/billing/bills/runRounding.ts";
+import { sumParts } from "../../app/billing/street/periodCharges.ts";
+import { assertSettled } from "../../app/billing/street/planStreetBills.ts";
+import { householdOf, type StreetAccounts } from "../../app/billing/street/streetAccounts.ts";
+import { streetFigures } from "../../app/billing/street/streetFigures.ts";
+import { billPaymentOf, paymentsFrom } from "../../app/billing/street/streetPayments.ts";
+import { TreasuryError } from "../../app/billing/street/treasuryError.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import { type BaseDependencies, withVerify } from "../dependencies.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
+import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
 import { centsText, type StreetSession, withStreetSession } from "./streetSession.ts";
 
 /** A street's bill has a few dozen lines and payments. */

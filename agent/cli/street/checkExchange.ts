@@ -1,8 +1,9 @@
 /** `edso street check-exchange`: recomputes a statement of the exchange between streets with this gateway's ledger. */
 import type { ExchangeCheckView } from "../../api/printed/street.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { heightReaching, readBlocks } from "../../app/ledger/blocks.ts";
+import type { OpenLedger } from "../../app/ledger/source.ts";
 import { quarterHoursOfMonth } from "../../config/policy/months.ts";
-import { minorDigits } from "../../config/policy/writtenAmount.ts";
 import { ExchangeError, readStatementFile } from "../../config/stored/exchangeFiles.ts";
 import { addInterval, closeFlows, openFlows, type QuarterHourRange } from "../../core/exchange/flows.ts";
 import {
@@ -13,16 +14,21 @@ import {
 } from "../../core/exchange/statementFile.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { heightReaching, readBlocks } from "../ledger/blocks.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import { minorDigits } from "../../input/writtenAmount.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import type { OpenLedger } from "../ledger/source.ts";
-import type { GatewayFlags } from "../options/gatewayOption.ts";
-import { sumText } from "../terminal/money.ts";
-import { print } from "../terminal/print.ts";
-import { withProgressOver } from "../terminal/progress.ts";
-import { amountLine, coverageLines, headingLines, linesTable, pricesText } from "./exchangeText.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import type { GatewayFlags } from "../shared/options/gatewayOption.ts";
+import {
+  amountLine,
+  coverageLines,
+  headingLines,
+  linesTable,
+  pricesText,
+} from "../shared/terminal/exchangeText.ts";
+import { sumText } from "../shared/terminal/money.ts";
+import { print } from "../shared/terminal/print.ts";
+import { withProgressOver } from "../shared/terminal/progress.ts";
 
 /** One wrong figure often repeats in every quarter hour. --json lists them all. */
 const SHOWN_DIFFERENCES = 10;

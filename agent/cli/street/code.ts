@@ -3,15 +3,15 @@ import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Command, Option } from "commander";
+import { AppError } from "../../app/failures/appError.ts";
 import { ownClaimCode } from "../../config/stored/claimCodeFile.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../../core/membership/shortCode.ts";
 import type { FoundingState } from "../../ports/founding.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
 import { pageUrls, SERVICE_PAGE, welcomeText } from "../gateway/pageWelcome.ts";
-import { placesOf } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 
 type CodeFlags = StreetFlags & { readonly welcome?: boolean };
@@ -60,7 +60,7 @@ async function ownCode(directory: string, dependencies: BaseDependencies): Promi
   const own = await founding.own().finally(stop);
   if (own.kind !== "new") return own;
   const code = await ownClaimCode(directory, () => randomBytes(SHORT_CODE_BYTES)).catch((cause: Error) => {
-    throw new CliError("CLI_FILE_UNWRITABLE", { path: directory, why: cause.message }, cause);
+    throw new AppError("CLI_FILE_UNWRITABLE", { path: directory, why: cause.message }, cause);
   });
   return { ...own, code: showShortCode(code) };
 }

@@ -6,6 +6,7 @@
 import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { Command, Option } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { toHex } from "../../core/bytes.ts";
 import { GRID_MODES, type GridMode } from "../../core/membership/genesis.ts";
 import type { Policy } from "../../core/membership/policy.ts";
@@ -20,28 +21,27 @@ import {
   recordsInGenesis,
   withRecordTerms,
 } from "../admin/recordTerms.ts";
-import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../backup/passphrase.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { publicKeyOption } from "../options/authority.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { publicKeyOption } from "../shared/options/authority.ts";
 import {
   type CouncilFlags,
   councilInGenesis,
   MAJORITY_OPTION,
   OPEN_FOR_OPTION,
-} from "../options/councilOptions.ts";
-import { wholeNumber } from "../options/values.ts";
-import { firstTariff, NO_PRICES } from "../tariff/firstTariff.ts";
+} from "../shared/options/councilOptions.ts";
+import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
+import { wholeNumber } from "../shared/options/values.ts";
 import {
   hasPriceOptions,
   type PriceFlags,
   plannedTariff,
   requestOf,
   withPriceOptions,
-} from "../tariff/priceOptions.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { print } from "../terminal/print.ts";
-import { wrapped } from "../terminal/text.ts";
+} from "../shared/prices/priceOptions.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { print } from "../shared/terminal/print.ts";
+import { wrapped } from "../shared/terminal/text.ts";
+import { firstTariff, NO_PRICES } from "../tariff/firstTariff.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags &
@@ -91,7 +91,7 @@ export function createStreetCommand(dependencies: BaseDependencies): Command {
 async function createStreet(flags: Flags, dependencies: BaseDependencies): Promise<void> {
   const { terminal } = dependencies;
   const { street: microgridId, adminKey: path } = flags;
-  if (existsSync(path)) throw new CliError("CLI_FILE_EXISTS", { path });
+  if (existsSync(path)) throw new AppError("CLI_FILE_EXISTS", { path });
   const intervalSeconds = wholeNumber("--interval-seconds", flags.intervalSeconds, 1, MAX_INTERVAL_SECONDS);
   const council = councilInGenesis(flags, intervalSeconds * 1_000);
   const chosen = { ...council.constitution, ...shownRecordTerms(flags, dependencies) };

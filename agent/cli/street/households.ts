@@ -2,14 +2,14 @@
 
 import { randomBytes } from "node:crypto";
 import { Command, Option } from "commander";
-import { parseTenantText } from "../../billing/accounts/typedValues.ts";
-import { streetOverview } from "../../billing/street/streetAccounting.ts";
-import { householdOf } from "../../billing/street/streetAccounts.ts";
+import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
+import { streetOverview } from "../../app/billing/street/streetAccounting.ts";
+import { householdOf } from "../../app/billing/street/streetAccounts.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { changeTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
-import { type BaseDependencies, withVerify } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { figureTable } from "../terminal/text.ts";
+import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 import { centsText, type StreetSession, withStreetSession } from "./streetSession.ts";
 
 type RecipientFlags = GatewayFlags & {

@@ -5,15 +5,15 @@
 import { existsSync } from "node:fs";
 import { Command } from "commander";
 import { renderSVG } from "uqr";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { INVITATION_DAYS } from "../../core/membership/invitationCode.ts";
 import type { CreatedInvitation } from "../../ports/invitations.ts";
 import { type AdminKeyFlags, encryptedAdminKey, withGivenAdminKey } from "../admin/adminKey.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { placesOf } from "../options/gatewayOption.ts";
-import { collect, durationSeconds } from "../options/values.ts";
-import { writeNewFile } from "../terminal/files.ts";
-import { print } from "../terminal/print.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
+import { collect, durationSeconds } from "../shared/options/values.ts";
+import { writeNewFile } from "../shared/terminal/files.ts";
+import { print } from "../shared/terminal/print.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags &
@@ -49,7 +49,7 @@ async function invite(name: string, flags: Flags, dependencies: BaseDependencies
   const { out, qr, address: addresses = [] } = flags;
   const order = { name, validSeconds: secondsOf(flags.valid), addresses };
   const taken = [out, qr].find((path) => path !== undefined && existsSync(path));
-  if (taken !== undefined) throw new CliError("CLI_FILE_EXISTS", { path: taken });
+  if (taken !== undefined) throw new AppError("CLI_FILE_EXISTS", { path: taken });
   const invitations = await dependencies.openInvitations(placesOf(flags, dependencies).dataDirectory);
   const { sealed, passphrase } = await encryptedAdminKey(flags, dependencies);
   const made = await invitations.invite(order, sealed, passphrase);

@@ -1,15 +1,15 @@
 /** `edso street join`: uses an invitation to find the street, get admitted and fetch the genesis. */
 
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
 import { MAX_TYPED_INVITATION } from "../../core/membership/invitationCode.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
 import type { Joined } from "../../ports/invitations.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import { placesOf } from "../options/gatewayOption.ts";
-import { collect } from "../options/values.ts";
-import { print } from "../terminal/print.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
+import { collect } from "../shared/options/values.ts";
+import { print } from "../shared/terminal/print.ts";
 import { ASK_TERMS_OPTION, needsConsent } from "./terms.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 

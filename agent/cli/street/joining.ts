@@ -2,11 +2,11 @@
 import { Command } from "commander";
 import type { JoiningHome, JoiningView } from "../../api/joining.ts";
 import { codeText } from "../../codes/codes.ts";
-import type { BaseDependencies } from "../dependencies.ts";
 import { localTime } from "../gateway/healthText.ts";
-import { type AgentFlags, findAgent, withAgentOptions } from "../options/gatewayFlags.ts";
-import { print } from "../terminal/print.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, findAgent, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { print } from "../shared/terminal/print.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 export function joiningCommand(dependencies: BaseDependencies): Command {
   return withAgentOptions(new Command("joining"))

@@ -5,10 +5,10 @@
 
 import { Command } from "commander";
 import type { Neighbour } from "../../ports/founding.ts";
-import { type BaseDependencies, withVerify } from "../dependencies.ts";
-import { type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
-import { textTable } from "../terminal/text.ts";
+import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import { admitCommand } from "./admit.ts";
 import { checkBillCommand } from "./checkBill.ts";
 import { codeCommand } from "./code.ts";

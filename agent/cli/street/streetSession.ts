@@ -1,13 +1,17 @@
 /** Opens a street's accounts for the treasurer's commands. */
 
-import type { Household } from "../../billing/street/households.ts";
-import { isStreet, readStreetAccounts, type StreetAccounts } from "../../billing/street/streetAccounts.ts";
-import { TreasuryError } from "../../billing/street/treasuryError.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
+import type { Household } from "../../app/billing/street/households.ts";
+import {
+  isStreet,
+  readStreetAccounts,
+  type StreetAccounts,
+} from "../../app/billing/street/streetAccounts.ts";
+import { TreasuryError } from "../../app/billing/street/treasuryError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { withLedger } from "../ledger/ledger.ts";
-import { agentOf, type GatewayFlags, placesOf } from "../options/gatewayOption.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { agentOf, type GatewayFlags, placesOf } from "../shared/options/gatewayOption.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 export type StreetSession = {
   readonly street: StreetAccounts;

@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { Command, Option } from "commander";
+import { AppError, usageError } from "../../app/failures/appError.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { keepRecordConsent, readOfferedTerms } from "../../config/stored/recordConsentFiles.ts";
 import {
@@ -10,11 +11,10 @@ import {
   recordOfferLines,
   recordOfferOf,
 } from "../../core/membership/recordOffer.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { agentOf, placesOf } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { type StreetFlags, withStreetCommandOptions } from "./withFounding.ts";
 
 type Flags = StreetFlags & { readonly genesis?: string; readonly accept?: boolean };
@@ -65,7 +65,7 @@ async function acceptOffer(flags: Flags, dependencies: BaseDependencies): Promis
       "run this after `edso street join`, or the gateway that adds this home, has asked for it",
     );
   await keepRecordConsent(path, offered).catch((cause: Error) => {
-    throw new CliError("CLI_FILE_UNWRITABLE", { path, why: cause.message }, cause);
+    throw new AppError("CLI_FILE_UNWRITABLE", { path, why: cause.message }, cause);
   });
 }
 

@@ -1,8 +1,8 @@
 /** The options and the founding service that the `edso street` commands share. */
 import type { Command } from "commander";
 import type { Founding } from "../../ports/founding.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../options/gatewayOption.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
 
 /** Options of every `edso street` command. */
 export type StreetFlags = GatewayFlags & { readonly json?: boolean };

@@ -1,14 +1,14 @@
 /** `edso surplus evcc` and `edso surplus home-assistant`: print a controller's configuration with a new key. */
 import { Command } from "commander";
+import { usageError } from "../../app/failures/appError.ts";
+import { configOf } from "../../app/gateway/checkedConfig.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { EVCC_DEVICE } from "../../core/surplus/deviceNames.ts";
-import { type BaseDependencies, withMeters } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
 import { pageUrls, SERVICE_PAGE } from "../gateway/pageWelcome.ts";
-import { configOf } from "../options/checkedConfig.ts";
-import { agentOf, type GatewayFlags, withGateway } from "../options/gatewayOption.ts";
-import { deviceOption, ownerFilesOf } from "../options/ownerFilesOption.ts";
-import { wholeNumber } from "../options/values.ts";
+import { type BaseDependencies, withMeters } from "../shared/dependencies.ts";
+import { agentOf, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { deviceOption, ownerFilesOf } from "../shared/options/ownerFilesOption.ts";
+import { wholeNumber } from "../shared/options/values.ts";
 import { evccConfig } from "./evccConfig.ts";
 import { homeAssistantPackage } from "./homeAssistantPackage.ts";
 

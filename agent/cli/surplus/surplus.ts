@@ -1,11 +1,11 @@
 /** `edso surplus`: shows the surplus signal, and turns it on or off. */
 import { Command } from "commander";
 import type { SurplusConsent } from "../../api/surplus.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { surplusText } from "../gateway/surplusText.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
 import { evccCommand, homeAssistantCommand } from "./controllers.ts";
 
 type OnFlags = AgentFlags & { readonly sharePower?: boolean; readonly claims: boolean };

@@ -1,7 +1,10 @@
 /** Changes the tariff of a running street: plans the policy, shows it, asks, signs and submits it. */
 import type { Command } from "commander";
+import { AppError } from "../../app/failures/appError.ts";
+import { MAX_POLICY_BYTES, signedBytes } from "../../app/prices/compilePolicy.ts";
+import { refuseOldProtocol, tariffStreetAt } from "../../app/prices/runningStreet.ts";
+import { bylawWarnings } from "../../app/prices/tariffWarnings.ts";
 import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
-import { bylawWarnings } from "../../config/policy/tariffWarnings.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import {
@@ -11,14 +14,11 @@ import {
   withForwarding,
 } from "../admin/forwarding.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { MAX_POLICY_BYTES, signedBytes } from "../market/compilePolicy.ts";
-import { type Signing, signingOf } from "../options/authority.ts";
-import { withGateway } from "../options/gatewayOption.ts";
-import { plannedTariff } from "./priceOptions.ts";
-import { refuseOldProtocol, tariffStreetAt } from "./runningStreet.ts";
-import { planLines } from "./tariffLines.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type Signing, signingOf } from "../shared/options/authority.ts";
+import { withGateway } from "../shared/options/gatewayOption.ts";
+import { plannedTariff } from "../shared/prices/priceOptions.ts";
+import { planLines } from "../shared/prices/tariffLines.ts";
 
 /** Options that {@link withTariffSigning} adds. */
 export type TariffSigningFlags = ForwardingFlags & { readonly from?: string };
@@ -40,7 +40,7 @@ export function withTariffSigning(command: Command): Command {
  *
  * @param requestFor returns the request, given the street with its deployed and waiting policies
  * @param outcome what happens after the transaction is submitted, as a clause in lower case
- * @throws CliError `TARIFF_NEEDS_UPGRADE`, `TARIFF_REFUSED`, and the errors of {@link signDecision}
+ * @throws AppError `TARIFF_NEEDS_UPGRADE`, `TARIFF_REFUSED`, and the errors of {@link signDecision}
  */
 export async function changeTariff(
   flags: TariffSigningFlags,
@@ -79,7 +79,7 @@ export async function changeTariff(
 
 function refuseTooLarge(policy: Policy): void {
   if (signedBytes(policy) <= MAX_POLICY_BYTES) return;
-  throw new CliError("TARIFF_REFUSED", {
+  throw new AppError("TARIFF_REFUSED", {
     why: "with the individual credit limits and ratings that it keeps, the policy is too large for a transaction",
     fix: "use fewer periods, or sign a policy file that lists fewer members",
   });

@@ -1,18 +1,18 @@
 /** `edso tariff dated`: lets prices follow a market, and names the gateway that publishes the market's prices. */
 import { Command, Option } from "commander";
 import type { StatusView } from "../../api/status.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { type DatedFlags, requestedTerms } from "../../app/prices/datedTerms.ts";
+import { policyBefore } from "../../app/prices/tariffWarnings.ts";
 import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
-import { policyBefore } from "../../config/policy/tariffWarnings.ts";
-import { nearest } from "../../config/text/nearest.ts";
 import { OPEN_ZONES } from "../../core/market/biddingZones.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import type { Signing } from "../options/authority.ts";
-import { agentOf } from "../options/gatewayOption.ts";
+import { nearest } from "../../input/nearest.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import type { Signing } from "../shared/options/authority.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { changeTariff, type TariffSigningFlags, withTariffSigning } from "./changeTariff.ts";
-import { type DatedFlags, requestedTerms } from "./datedTerms.ts";
 
 type Flags = TariffSigningFlags &
   DatedFlags &
@@ -58,14 +58,14 @@ function requestOf(flags: Flags, street: TariffStreet, signing: Signing, status:
   if (flags.off === true) {
     if (inOrder.some(({ to, tariff }) => tariff?.dated && to > street.earliest))
       return { floor, cap, dated: null };
-    throw new CliError("TARIFF_REFUSED", {
+    throw new AppError("TARIFF_REFUSED", {
       why: "the street has no dated prices",
       fix: "nothing needs to change",
     });
   }
   const tariff = (flags.from === undefined ? policyBefore(street, street.earliest) : inOrder.at(-1))?.tariff;
   if (tariff === undefined || tariff.week.length === 0)
-    throw new CliError("TARIFF_REFUSED", {
+    throw new AppError("TARIFF_REFUSED", {
       why: "dated prices need a currency and a weekly tariff, which applies when a market price is missing",
       fix: "run `edso tariff set` first",
     });
@@ -87,7 +87,7 @@ function publisherOf(wanted: string, { charter }: Signing, status: StatusView): 
   const found = gateways.find(({ name, address }) => wanted === name || wanted.split(".")[0] === address);
   if (found !== undefined) return found.address as MemberId;
   const names = gateways.map(({ name }) => name);
-  throw new CliError("TARIFF_REFUSED", {
+  throw new AppError("TARIFF_REFUSED", {
     why: `the publisher "${wanted}" is not a gateway of this street`,
     fix: `add --publisher with a gateway's name, such as ${nearest(wanted, names) ?? names[0]}`,
   });

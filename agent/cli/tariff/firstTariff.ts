@@ -1,16 +1,23 @@
 /** Plans the first prices of a street that is being created, from the price options of a setup command. */
-import type { TariffPlan } from "../../config/policy/planTariff.ts";
+
+import { usageError } from "../../app/failures/appError.ts";
+import type { TariffPlan } from "../../app/prices/planTariff.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { type Policy, policySignBytes, type SignedPolicy } from "../../core/membership/policy.ts";
 import { SUPPLIER_PAYERS, type SupplierPayer } from "../../core/membership/tariff.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { wrapped } from "../terminal/text.ts";
-import { hasPriceOptions, PAYER_TEXTS, type PriceFlags, plannedTariff, requestOf } from "./priceOptions.ts";
-import { planLines } from "./tariffLines.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import {
+  hasPriceOptions,
+  PAYER_TEXTS,
+  type PriceFlags,
+  plannedTariff,
+  requestOf,
+} from "../shared/prices/priceOptions.ts";
+import { planLines } from "../shared/prices/tariffLines.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 
 /** What is known about a street before its genesis is signed. */
 export type NewStreet = Pick<GenesisBody, "microgridId" | "intervalMs" | "mode" | "firstInterval"> &
@@ -27,7 +34,7 @@ export const NO_PRICES =
  * Returns the first policy, or null if no price option was given. In a terminal it asks who pays the supplier,
  * unless the options or the kind of street decide that.
  *
- * @throws CliError `TARIFF_REFUSED`, `CLI_USAGE`
+ * @throws AppError `TARIFF_REFUSED`, `CLI_USAGE`
  */
 export async function firstTariff(
   flags: PriceFlags,

@@ -2,24 +2,24 @@
 import { Command, Option } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { QueueRequest } from "../../api/priceQueue.ts";
-import { DATE_ORDERS, type DateOrder } from "../../billing/payments/valueParsers.ts";
-import { isTimeZone, timeZoneFix } from "../../config/policy/localTime.ts";
-import { tariffStreetOf } from "../../config/policy/tariffStreet.ts";
+import { fixedZone, type Zone, zoneNamed } from "../../app/estimate/meterData/timestamps.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { PRICE_UNITS, type PriceUnit } from "../../app/prices/priceFile/column.ts";
+import { readPriceFile } from "../../app/prices/priceFile/readPriceFile.ts";
+import { tariffStreetOf } from "../../app/prices/tariffStreet.ts";
 import { greatest } from "../../core/integers.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import { type PriceSpan, seriesOfSpans } from "../../core/market/priceSpans.ts";
-import { fixedZone, type Zone, zoneNamed } from "../../estimate/meterData/timestamps.ts";
+import { isTimeZone, timeZoneFix } from "../../input/localTime.ts";
+import { DATE_ORDERS, type DateOrder } from "../../input/valueParsers.ts";
 import { isConfirmed } from "../admin/confirmAndSubmit.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { CliError, usageError } from "../failures/cliError.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
-import { wrapped } from "../terminal/text.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { startText } from "../shared/prices/tariffLines.ts";
+import { print } from "../shared/terminal/print.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import { type ImportStreet, planImport } from "./importPlan.ts";
-import { PRICE_UNITS, type PriceUnit } from "./priceFile/column.ts";
-import { readPriceFile } from "./priceFile/readPriceFile.ts";
-import { startText } from "./tariffLines.ts";
 
 type ImportFlags = AgentFlags & {
   readonly column?: string;
@@ -68,7 +68,7 @@ async function importPrices(path: string, flags: ImportFlags, dependencies: Base
   if (flags.json !== true)
     terminal.out(wrapped(shown.map((line) => `${escapeControls(line)}\n`).join(""), terminal.columns));
   if (!(await isConfirmed(flags, terminal)))
-    throw new CliError("SIGNING_UNCONFIRMED", {
+    throw new AppError("SIGNING_UNCONFIRMED", {
       why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
     });
   const queued = await agent.queuePrices(queueRequestOf(spans, street.intervalMs));
@@ -83,7 +83,7 @@ async function importPrices(path: string, flags: ImportFlags, dependencies: Base
 /**
  * Returns the street, if a current or scheduled policy names this gateway as the publisher.
  *
- * @throws CliError `PRICES_NOT_PUBLISHER`
+ * @throws AppError `PRICES_NOT_PUBLISHER`
  */
 async function publishingStreet(agent: LocalApi): Promise<ImportStreet & { readonly usualPrice: bigint }> {
   const [view, status, { members }] = await Promise.all([agent.tariff(), agent.status(), agent.charter()]);
@@ -111,12 +111,12 @@ async function publishingStreet(agent: LocalApi): Promise<ImportStreet & { reado
   }
   const other = tariffs.at(-1)?.dated?.publisher;
   if (other === undefined)
-    throw new CliError("PRICES_NOT_PUBLISHER", {
+    throw new AppError("PRICES_NOT_PUBLISHER", {
       why: "the street has no terms for dated prices",
       fix: "set them with `edso tariff dated`, and wait until that change is in a block",
     });
   const name = members.find(({ address }) => address === other)?.name ?? other;
-  throw new CliError("PRICES_NOT_PUBLISHER", {
+  throw new AppError("PRICES_NOT_PUBLISHER", {
     why: `the publisher is ${name}`,
     fix: `run this command on the gateway of ${name}`,
   });

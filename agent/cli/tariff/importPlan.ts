@@ -1,6 +1,7 @@
 /** Converts the prices of a file to a street's intervals, and describes the prices that households would get. */
-import { periodsBy } from "../../config/policy/calendar.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
+
+import { AppError } from "../../app/failures/appError.ts";
+import { type PriceFile, unitText } from "../../app/prices/priceFile/readPriceFile.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import { floorDivided, greatest, least } from "../../core/integers.ts";
 import { coinsText, shortCoins } from "../../core/market/coins.ts";
@@ -18,10 +19,10 @@ import { policiesOver } from "../../core/market/runOn.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { type DatedTerms, PRICE_NAMES, type Prices } from "../../core/membership/tariff.ts";
 import { intervalIndex, pricePerKwh } from "../../core/units.ts";
-import { CliError } from "../failures/cliError.ts";
-import { figureTable, textTable } from "../terminal/text.ts";
-import { type PriceFile, unitText } from "./priceFile/readPriceFile.ts";
-import { PRICE_LABELS } from "./tariffLines.ts";
+import { periodsBy } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import { PRICE_LABELS } from "../shared/prices/tariffLines.ts";
+import { figureTable, textTable } from "../shared/terminal/text.ts";
 
 /** A street, and the address of the gateway that is to publish the prices. */
 export type ImportStreet = Pick<TariffStreet, "intervalMs" | "earliest" | "deployed" | "mode"> & {
@@ -46,7 +47,7 @@ const UNLIMITED = { floor: pricePerKwh(-(10n ** 12n)), cap: pricePerKwh(10n ** 1
  * Plans the import of a file.
  *
  * @param listsAll whether to show every price, or the lowest and highest of each day
- * @throws CliError `PRICES_PAST`, `PRICES_QUEUE_FULL`, `PRICES_NOT_PUBLISHER`, `PRICES_TOO_MANY`
+ * @throws AppError `PRICES_PAST`, `PRICES_QUEUE_FULL`, `PRICES_NOT_PUBLISHER`, `PRICES_TOO_MANY`
  */
 export function planImport(file: PriceFile, street: ImportStreet, listsAll: boolean): ImportPlan {
   const { intervalMs, earliest, currency } = street;
@@ -56,21 +57,21 @@ export function planImport(file: PriceFile, street: ImportStreet, listsAll: bool
   const coming = spansWithin(all, { from: earliest, to: Number.POSITIVE_INFINITY });
   const { to } = rangeOf(all);
   if (coming.length === 0)
-    throw new CliError("PRICES_PAST", {
+    throw new AppError("PRICES_PAST", {
       why: `the file's last whole interval ends at ${at(to)}, but the earliest that can get a price starts at ${at(earliest)}`,
       fix: "import prices for a later time; prices never change backwards",
     });
   if ((to - earliest) * intervalMs > (MAX_QUEUED_DAYS - 1) * DAY_MS)
-    throw new CliError("PRICES_QUEUE_FULL", { why: `the file's prices end at ${at(to)}` });
+    throw new AppError("PRICES_QUEUE_FULL", { why: `the file's prices end at ${at(to)}` });
   const days = derivedByDay(coming, street, time);
   const derived = days.flatMap((day) => day.derived);
   if (derived.length === 0)
-    throw new CliError("PRICES_NOT_PUBLISHER", {
+    throw new AppError("PRICES_NOT_PUBLISHER", {
       why: `it is not the publisher at any time before ${at(to)}`,
     });
   const gaps = spansOutside([rangeOf(coming)], coming);
   if (gaps.length > MAX_GAPS)
-    throw new CliError("PRICES_TOO_MANY", {
+    throw new AppError("PRICES_TOO_MANY", {
       why: `the file has ${gaps.length} gaps, the first at ${at(gaps[0]?.from ?? 0)}, and each gap starts a new series`,
       fix: "fill the gaps, or import a shorter period",
     });

@@ -1,9 +1,14 @@
 /** `edso tariff set`: sets or changes the currency and the prices of a running street in one step. */
 import { Command } from "commander";
-import type { CliDependencies } from "../dependencies.ts";
-import { usageError } from "../failures/cliError.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import {
+  hasPriceOptions,
+  type PriceFlags,
+  requestOf,
+  withPriceOptions,
+} from "../shared/prices/priceOptions.ts";
 import { changeTariff, type TariffSigningFlags, withTariffSigning } from "./changeTariff.ts";
-import { hasPriceOptions, type PriceFlags, requestOf, withPriceOptions } from "./priceOptions.ts";
 
 export function setCommand(dependencies: CliDependencies): Command {
   return withTariffSigning(withPriceOptions(new Command("set"), "either"))

@@ -2,20 +2,26 @@
 import { Command } from "commander";
 import type { ShownTariffView, TariffTermsView } from "../../api/printed/tariff.ts";
 import type { TariffStepView, TariffView } from "../../api/tariff.ts";
-import { clockText, LocalTime, machineTimeZone } from "../../config/policy/localTime.ts";
-import { tariffStreetOf } from "../../config/policy/tariffStreet.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { tariffStreetOf } from "../../app/prices/tariffStreet.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { MAX_WEEKLY_PRICES, MINUTES_PER_DAY } from "../../core/membership/tariff.ts";
 import { intervalIndex } from "../../core/units.ts";
-import type { BaseDependencies } from "../dependencies.ts";
-import { escapeControls } from "../failures/escapeControls.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../options/gatewayOption.ts";
-import { print } from "../terminal/print.ts";
-import { figureTable } from "../terminal/text.ts";
-import { DAY_NAMES, PRICE_LABELS, startText, type TariffTerms, termLines } from "./tariffLines.ts";
+import { clockText, LocalTime, machineTimeZone } from "../../input/localTime.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import {
+  DAY_NAMES,
+  PRICE_LABELS,
+  startText,
+  type TariffTerms,
+  termLines,
+} from "../shared/prices/tariffLines.ts";
+import { print } from "../shared/terminal/print.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 
 type Flags = AgentFlags & { readonly upcoming?: boolean };
 

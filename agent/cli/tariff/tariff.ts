@@ -1,6 +1,6 @@
 /** `edso tariff`: the commands that show and change a street's currency and prices. */
 import { Command } from "commander";
-import type { CliDependencies } from "../dependencies.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
 import { datedCommand } from "./dated.ts";
 import { importCommand } from "./import.ts";
 import { setCommand } from "./set.ts";

@@ -3,7 +3,7 @@
  * session that started it. If it is killed anyway, the previous version is restored.
  */
 import { spawn } from "node:child_process";
-import { CliError } from "../failures/cliError.ts";
+import { AppError } from "../../app/failures/appError.ts";
 
 /** The fields of the updater's output that this command uses. */
 export type UpdaterAnswer = {
@@ -33,7 +33,7 @@ const EXIT_BUSY = 75;
  *
  * @param updater path of the updater
  * @param source absolute path or URL of the update bundle
- * @throws CliError `UPDATE_BUSY`, `UPDATE_ENDED`
+ * @throws AppError `UPDATE_BUSY`, `UPDATE_ENDED`
  */
 export async function runUpdater(
   updater: string,
@@ -47,8 +47,8 @@ export async function runUpdater(
   const answer = answerIn(out);
   if (answer !== null) return answer;
   if (exit === EXIT_BUSY)
-    throw new CliError("UPDATE_BUSY", { why: "another process holds the updater's lock" });
-  throw new CliError("UPDATE_ENDED", { why: `the updater exited with ${exit} and reported no result` });
+    throw new AppError("UPDATE_BUSY", { why: "another process holds the updater's lock" });
+  throw new AppError("UPDATE_ENDED", { why: `the updater exited with ${exit} and reported no result` });
 }
 
 function outputOf(program: string, args: readonly string[]): Promise<{ out: string; exit: number | string }> {

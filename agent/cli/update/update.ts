@@ -5,10 +5,10 @@
 import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import { Command } from "commander";
-import type { CliDependencies } from "../dependencies.ts";
-import { CliError } from "../failures/cliError.ts";
-import { ExplainedFailure } from "../failures/failures.ts";
-import { print } from "../terminal/print.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { ExplainedFailure } from "../../app/failures/failures.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { print } from "../shared/terminal/print.ts";
 import { runUpdater, type UpdaterAnswer } from "./runUpdater.ts";
 
 /** Where the Debian package installs the updater. */
@@ -43,8 +43,8 @@ export function updateCommand(
     .argument("<source>", "path or URL of a release's .edso-update file")
     .option("--json", "print the result as JSON")
     .action(async (source: string, flags: { readonly json?: boolean }) => {
-      if (!existsSync(updater)) throw new CliError("UPDATE_NO_PACKAGE", { why: `${updater} does not exist` });
-      if (!isRoot) throw new CliError("UPDATE_NOT_ROOT", { why: "it replaces the installed program" });
+      if (!existsSync(updater)) throw new AppError("UPDATE_NO_PACKAGE", { why: `${updater} does not exist` });
+      if (!isRoot) throw new AppError("UPDATE_NOT_ROOT", { why: "it replaces the installed program" });
       const answer = await runUpdater(updater, ADDRESS.test(source) ? source : resolve(source), hasSystemd);
       const { exit, ...result } = answer;
       if (answer.code !== null) throw new ExplainedFailure(failureOf(answer));

@@ -8,14 +8,14 @@ import { join } from "node:path";
 import * as z from "zod";
 import type { PolicyTariff } from "../../core/membership/tariff.ts";
 import { similarNameFix } from "../../files/inputFile.ts";
+import { compactIdentifier, isBic, isCreditorId, isIban } from "../../input/bankIdentifiers.ts";
+import { readBounded } from "../../input/boundedFile.ts";
+import { isTimeZone, machineTimeZone, timeZoneFix } from "../../input/localTime.ts";
+import { minorDigits } from "../../input/writtenAmount.ts";
 import type { Environment } from "../settings/environment.ts";
 import type { SettingSchema } from "../settings/schema.ts";
 import { parseFile } from "../settings/yamlFile.ts";
-import { compactIdentifier, isBic, isCreditorId, isIban } from "../text/bankIdentifiers.ts";
-import { readBounded } from "../text/boundedFile.ts";
-import { isTimeZone, machineTimeZone, timeZoneFix } from "./localTime.ts";
 import { money } from "./policySchema.ts";
-import { minorDigits } from "./writtenAmount.ts";
 
 export const BILL_FILE_NAME = "bill.yaml";
 

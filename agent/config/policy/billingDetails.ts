@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { parseDocument } from "yaml";
 import { replaceDurably } from "../../files/durableFile.ts";
-import { readBounded } from "../text/boundedFile.ts";
+import { readBounded } from "../../input/boundedFile.ts";
 import { BILL_FILE_NAME, type BillSettings, parseBillSettings } from "./billSettings.ts";
 
 const TEXTS = [

@@ -5,7 +5,7 @@ import type { MemberId } from "../../core/membership/address.ts";
 import { FUELS, type Fuel } from "../../core/membership/enrolment.ts";
 import type { DatedTerms, PolicyTariff, PriceName, WeeklyPrices } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, type PricePerKwh, pricePerKwh } from "../../core/units.ts";
-import { canonicalTimeZone, LocalTime, minutesOf } from "./localTime.ts";
+import { canonicalTimeZone, LocalTime, minutesOf } from "../../input/localTime.ts";
 import type { PolicyFile, TariffEntry } from "./policySchema.ts";
 import { tariffOffsets } from "./utcOffsets.ts";
 import { overWeek, withoutRepeats } from "./weeklyPrices.ts";

@@ -11,8 +11,8 @@ import {
   DISCONNECTION_TRIGGERS,
   MAX_SPARED_DATES,
 } from "../../core/membership/disconnectionTerms.ts";
-import type { FaultAdvice } from "../text/configError.ts";
-import { isDate } from "./calendar.ts";
+import { isDate } from "../../input/calendar.ts";
+import type { FaultAdvice } from "../../input/configError.ts";
 
 export const WEEKDAYS = ["mon", "tue", "wed", "thu", "fri", "sat", "sun"] as const;
 

@@ -13,13 +13,13 @@ import {
 } from "../../core/grid/periods.ts";
 import { isCoins, microCoinsOf } from "../../core/market/coins.ts";
 import { intervalIndex, type PricePerKwh, pricePerKwh, type Wh, wh } from "../../core/units.ts";
-import type { ColumnReport } from "../text/columnReport.ts";
-import { ConfigError, type ConfigFault, type FaultAdvice } from "../text/configError.ts";
-import { readTable } from "../text/listFile.ts";
-import { numberTypo, thousandsWarnings } from "../text/numberTypo.ts";
-import { type Table, type TableRow, tableFault } from "../text/tableFile.ts";
-import { isDate } from "./calendar.ts";
-import type { LocalTime } from "./localTime.ts";
+import { isDate } from "../../input/calendar.ts";
+import type { ColumnReport } from "../../input/columnReport.ts";
+import { ConfigError, type ConfigFault, type FaultAdvice } from "../../input/configError.ts";
+import { readTable } from "../../input/listFile.ts";
+import type { LocalTime } from "../../input/localTime.ts";
+import { numberTypo, thousandsWarnings } from "../../input/numberTypo.ts";
+import { type Table, type TableRow, tableFault } from "../../input/tableFile.ts";
 
 const TIME =
   /^(2\d{3}-\d\d-\d\d)(?:[T ]((?:[01]\d|2[0-3]):[0-5]\d)(?::([0-5]\d))?(?:\.0+)?(Z|[+-](?:0\d|1[0-4]):[0-5]\d)?)?$/;

@@ -1,8 +1,8 @@
 /** Converts local months such as `2027-03` and days such as `2027-03-28` to times and quarter hours. */
 import type { QuarterHourRange } from "../../core/exchange/flows.ts";
 import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
-import { dateAt, laterDate } from "./calendar.ts";
-import type { LocalTime } from "./localTime.ts";
+import { dateAt, laterDate } from "../../input/calendar.ts";
+import type { LocalTime } from "../../input/localTime.ts";
 
 /** Matches a month of this century. */
 export const MONTH = /^20\d\d-(0[1-9]|1[0-2])$/;

@@ -4,8 +4,8 @@
  */
 
 import { resolve } from "node:path";
+import { readBounded } from "../../input/boundedFile.ts";
 import { type FileGrammar, parseFile } from "../settings/yamlFile.ts";
-import { readBounded } from "../text/boundedFile.ts";
 import { policyFileFaults } from "./policyRules.ts";
 import { type PolicyFile, policyFileSchema, policyJsonSchema } from "./policySchema.ts";
 

@@ -6,12 +6,12 @@ import { MAX_PRICE } from "../../core/codec.ts";
 import { coinsWithUnit, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
 import { isMemberId, validateMemberReference } from "../../core/membership/address.ts";
 import { MAX_WEEKLY_PRICES, PRICE_NAMES } from "../../core/membership/tariff.ts";
+import { intervalFrom } from "../../input/calendar.ts";
+import { isNamedTimeZone, LocalTime, timeZoneFix } from "../../input/localTime.ts";
+import { isUsualPrice } from "../../input/writtenAmount.ts";
 import type { FileGrammar } from "../settings/yamlFile.ts";
-import { intervalFrom } from "./calendar.ts";
 import { weekOfFile } from "./compileTariff.ts";
-import { isNamedTimeZone, LocalTime, timeZoneFix } from "./localTime.ts";
 import type { PolicyFile } from "./policySchema.ts";
-import { isUsualPrice } from "./writtenAmount.ts";
 
 /**
  * Maximum length of a policy in intervals. It allows more than ten years of 15-minute intervals, or a month

@@ -19,12 +19,12 @@ import {
 } from "../../core/membership/policy.ts";
 import { MAX_DAILY_MIXES, MAX_FORMULA_PERMILLE, SUPPLIER_PAYERS } from "../../core/membership/tariff.ts";
 import { FOSSIL_FUELS } from "../../core/membership/validatePolicy.ts";
+import { isDate } from "../../input/calendar.ts";
+import type { FaultAdvice } from "../../input/configError.ts";
+import { isTimeZone, timeZoneFix } from "../../input/localTime.ts";
+import { isCurrency } from "../../input/writtenAmount.ts";
 import type { SettingSchema } from "../settings/schema.ts";
-import type { FaultAdvice } from "../text/configError.ts";
-import { isDate } from "./calendar.ts";
 import { disconnectionTermsSchema } from "./disconnectionTermsSchema.ts";
-import { isTimeZone, timeZoneFix } from "./localTime.ts";
-import { isCurrency } from "./writtenAmount.ts";
 
 const MONEY = /^\d{1,12}(\.\d{1,6})?$/;
 const PRICE = /^[-\u2212]?\d{1,12}(\.\d{1,6})?$/;

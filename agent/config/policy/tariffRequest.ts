@@ -7,7 +7,7 @@ import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import type { DailyMix, DatedTerms, PriceName, SupplierPayer } from "../../core/membership/tariff.ts";
 import type { IntervalIndex } from "../../core/units.ts";
-import { type AmountFault, type ReadAmount, readAmount, readPrice } from "./writtenAmount.ts";
+import { type AmountFault, type ReadAmount, readAmount, readPrice } from "../../input/writtenAmount.ts";
 
 /** Typed prices per kWh. The trade price can also be `halfway`, between the supplier's two prices. */
 export type TypedPrices = { readonly [Name in PriceName]?: string | undefined };

@@ -2,7 +2,7 @@
 
 import { MAX_UTC_OFFSETS, type UtcOffset } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
-import type { LocalTime } from "./localTime.ts";
+import type { LocalTime } from "../../input/localTime.ts";
 
 /** A tariff lists the clock changes of ten years. Its prices continue after that, with the last offset. */
 export const TARIFF_PERIOD_MS = 3_653 * 86_400_000;

@@ -15,7 +15,7 @@ import {
   type WeeklyPrices,
 } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, intervalIndex, pricePerKwh } from "../../core/units.ts";
-import { type LocalTime, minutesOf } from "./localTime.ts";
+import { type LocalTime, minutesOf } from "../../input/localTime.ts";
 import {
   TariffRefused,
   type TariffRequest,

@@ -6,7 +6,7 @@ import { parseDocument } from "yaml";
 import { MAX_RELAYS } from "../../core/wire/joinRequest.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
-import { readBounded } from "../text/boundedFile.ts";
+import { readBounded } from "../../input/boundedFile.ts";
 import { loadReach } from "./partialLoad.ts";
 
 const PERMISSIONS = 0o777;

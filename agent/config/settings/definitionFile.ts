@@ -3,7 +3,7 @@
  * line, column, key and fix. The drivers own the grammar of definitions, so the caller passes it in.
  */
 import { resolve } from "node:path";
-import { readBounded } from "../text/boundedFile.ts";
+import { readBounded } from "../../input/boundedFile.ts";
 import { type FileGrammar, parseFile } from "./yamlFile.ts";
 
 /**

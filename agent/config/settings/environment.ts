@@ -3,9 +3,9 @@
  * `log.level`.
  */
 
-import type { ConfigFault } from "../text/configError.ts";
-import { nearest } from "../text/nearest.ts";
-import { AMBIGUOUS_THOUSANDS } from "../text/writtenNumbers.ts";
+import type { ConfigFault } from "../../input/configError.ts";
+import { nearest } from "../../input/nearest.ts";
+import { AMBIGUOUS_THOUSANDS } from "../../input/writtenNumbers.ts";
 import { type SettingSchema, settingAt } from "./schema.ts";
 
 /** Environment variables, as in `process.env`. */

@@ -5,8 +5,8 @@
 import { dirname, resolve } from "node:path";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
-import { MAX_CONFIG_BYTES } from "../text/configError.ts";
-import { readSource } from "../text/yamlSource.ts";
+import { MAX_CONFIG_BYTES } from "../../input/configError.ts";
+import { readSource } from "../../input/yamlSource.ts";
 import type { Environment } from "./environment.ts";
 import {
   DEFAULT_GENESIS_FILE,

@@ -4,9 +4,9 @@
  */
 
 import { dirname, resolve } from "node:path";
-import { readBounded } from "../text/boundedFile.ts";
-import { ConfigError, type ConfigFault, keyOf } from "../text/configError.ts";
-import { type ConfigSource, readSource } from "../text/yamlSource.ts";
+import { readBounded } from "../../input/boundedFile.ts";
+import { ConfigError, type ConfigFault, keyOf } from "../../input/configError.ts";
+import { type ConfigSource, readSource } from "../../input/yamlSource.ts";
 import { type Environment, namedAfterVariable, overrideFromEnvironment, variableOf } from "./environment.ts";
 import { resolveGatewayPaths } from "./gatewayPaths.ts";
 import { isNetworkAddress } from "./lineAddress.ts";

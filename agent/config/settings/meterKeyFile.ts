@@ -4,8 +4,8 @@
  */
 
 import { FileError } from "../../files/fileError.ts";
-import { readBounded } from "../text/boundedFile.ts";
-import { ConfigError } from "../text/configError.ts";
+import { readBounded } from "../../input/boundedFile.ts";
+import { ConfigError } from "../../input/configError.ts";
 
 /** The keys in a key file. */
 type MeterKey = { readonly encryption: Uint8Array; readonly authentication: Uint8Array | null };

@@ -6,9 +6,9 @@
 
 import { isRoleSet, METER_ROLES, type MeterRole, ROLE_SETS } from "../../core/membership/enrolment.ts";
 import { MAX_METERS } from "../../core/membership/meterRoles.ts";
-import { type ConfigFault, type ConfigFaultCode, keyOf } from "../text/configError.ts";
-import { nearest } from "../text/nearest.ts";
-import type { ConfigSource } from "../text/yamlSource.ts";
+import { type ConfigFault, type ConfigFaultCode, keyOf } from "../../input/configError.ts";
+import { nearest } from "../../input/nearest.ts";
+import type { ConfigSource } from "../../input/yamlSource.ts";
 import { isNetworkAddress } from "./lineAddress.ts";
 import {
   isMbus,

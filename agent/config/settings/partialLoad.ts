@@ -4,9 +4,9 @@
  */
 import { dirname, resolve } from "node:path";
 import * as z from "zod";
-import { readBounded } from "../text/boundedFile.ts";
-import { ConfigError } from "../text/configError.ts";
-import { readSource } from "../text/yamlSource.ts";
+import { readBounded } from "../../input/boundedFile.ts";
+import { ConfigError } from "../../input/configError.ts";
+import { readSource } from "../../input/yamlSource.ts";
 import { type Environment, namedAfterVariable, overrideFromEnvironment } from "./environment.ts";
 import { type GatewayPaths, resolveGatewayPaths } from "./gatewayPaths.ts";
 import { type Config, configSchema } from "./schema.ts";

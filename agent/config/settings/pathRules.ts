@@ -4,9 +4,9 @@
  */
 import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import { type ConfigFault, type FaultAdvice, keyOf } from "../text/configError.ts";
-import { oddCharacter } from "../text/oddCharacter.ts";
-import type { ConfigSource } from "../text/yamlSource.ts";
+import { type ConfigFault, type FaultAdvice, keyOf } from "../../input/configError.ts";
+import { oddCharacter } from "../../input/oddCharacter.ts";
+import type { ConfigSource } from "../../input/yamlSource.ts";
 import { isNetworkAddress } from "./lineAddress.ts";
 import type { ParsedConfig } from "./schema.ts";
 

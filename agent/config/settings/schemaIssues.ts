@@ -1,11 +1,11 @@
 /** Converts schema validation issues into faults that say what was found and how to fix it. */
 
 import type * as z from "zod";
-import { type ConfigFault, type ConfigFaultCode, type FaultAdvice, keyOf } from "../text/configError.ts";
-import { nearest } from "../text/nearest.ts";
-import { numberTypo } from "../text/numberTypo.ts";
-import { oddCharacter } from "../text/oddCharacter.ts";
-import type { ConfigSource } from "../text/yamlSource.ts";
+import { type ConfigFault, type ConfigFaultCode, type FaultAdvice, keyOf } from "../../input/configError.ts";
+import { nearest } from "../../input/nearest.ts";
+import { numberTypo } from "../../input/numberTypo.ts";
+import { oddCharacter } from "../../input/oddCharacter.ts";
+import type { ConfigSource } from "../../input/yamlSource.ts";
 import { type SettingSchema, settingAt } from "./schema.ts";
 import { valueTypo } from "./valueTypo.ts";
 

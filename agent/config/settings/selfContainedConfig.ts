@@ -6,8 +6,8 @@
 import { basename, resolve } from "node:path";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
-import { MAX_CONFIG_BYTES } from "../text/configError.ts";
-import { readSource } from "../text/yamlSource.ts";
+import { MAX_CONFIG_BYTES } from "../../input/configError.ts";
+import { readSource } from "../../input/yamlSource.ts";
 import { parseConfig } from "./load.ts";
 import { type Config, isDefinitionFile } from "./schema.ts";
 

@@ -3,7 +3,7 @@ import { stat } from "node:fs/promises";
 import { parseDocument } from "yaml";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
-import { readBounded } from "../text/boundedFile.ts";
+import { readBounded } from "../../input/boundedFile.ts";
 
 const PERMISSIONS = 0o777;
 

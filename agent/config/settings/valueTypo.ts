@@ -1,7 +1,7 @@
 /** Recognises common typos in rejected values, so that the message can name the cause instead of the rule. */
-import type { FaultAdvice } from "../text/configError.ts";
-import { numberTypo } from "../text/numberTypo.ts";
-import { oddCharacter } from "../text/oddCharacter.ts";
+import type { FaultAdvice } from "../../input/configError.ts";
+import { numberTypo } from "../../input/numberTypo.ts";
+import { oddCharacter } from "../../input/oddCharacter.ts";
 import type { SettingSchema } from "./schema.ts";
 
 /** Explains the typo in `text`, which was rejected for `setting`. Returns undefined if none is recognised. */

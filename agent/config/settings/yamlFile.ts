@@ -3,8 +3,8 @@
  * fix.
  */
 import type * as z from "zod";
-import { ConfigError, type ConfigFault, type ConfigFaultCode, keyOf } from "../text/configError.ts";
-import { readSource } from "../text/yamlSource.ts";
+import { ConfigError, type ConfigFault, type ConfigFaultCode, keyOf } from "../../input/configError.ts";
+import { readSource } from "../../input/yamlSource.ts";
 import { type SettingSchema, settingIn } from "./schema.ts";
 import { faultsOfIssues } from "./schemaIssues.ts";
 

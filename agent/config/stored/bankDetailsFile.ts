@@ -6,7 +6,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
-import { compactIdentifier, isBic, isIban, isMandateId } from "../text/bankIdentifiers.ts";
+import { compactIdentifier, isBic, isIban, isMandateId } from "../../input/bankIdentifiers.ts";
 import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY, TENANT_TEXT } from "./tenantsFile.ts";
 

@@ -7,9 +7,9 @@ import { STATEMENT_FILE_SCHEMA, type StatementFile } from "../../core/exchange/s
 import { PROVENANCES } from "../../core/market/provenance.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
-import { isTimeZone } from "../policy/localTime.ts";
+import { isTimeZone } from "../../input/localTime.ts";
+import { isCurrency } from "../../input/writtenAmount.ts";
 import { MONTH } from "../policy/months.ts";
-import { isCurrency } from "../policy/writtenAmount.ts";
 
 /** A month of quarter hours takes up to 1 MB, and a statement has at most 15 months. */
 const MAX_FILE_BYTES = 32 * 2 ** 20;

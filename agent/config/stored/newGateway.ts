@@ -20,12 +20,12 @@ import { serialOfPart } from "../../core/metering/sameSerial.ts";
 import type { Verify } from "../../core/signature.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
+import { ConfigError, type FaultAdvice } from "../../input/configError.ts";
 import { isNetworkAddress } from "../settings/lineAddress.ts";
 import { TELEGRAM_KINDS } from "../settings/lineSettings.ts";
 import { type LoadOptions, parseConfig } from "../settings/load.ts";
 import { type ConfigInput, configJsonSchema, type LineConfig } from "../settings/schema.ts";
 import { renderConfig, SCHEMA_FILE_NAME } from "../settings/template.ts";
-import { ConfigError, type FaultAdvice } from "../text/configError.ts";
 import { meterKeyName, type NewMeterKey, writeMeterKeys } from "./meterKeyFiles.ts";
 import { ENROLMENT_FILE_NAME } from "./ownEnrolment.ts";
 

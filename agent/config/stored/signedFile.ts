@@ -5,7 +5,7 @@
 import type { Refusal, Verdict } from "../../core/verdict.ts";
 import { FileError, type FileErrorCode } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import { type FileKind, SEND_AGAIN, wrongKindAdvice } from "../text/fileKind.ts";
+import { type FileKind, SEND_AGAIN, wrongKindAdvice } from "../../input/fileKind.ts";
 
 /** How much of an oversized file is read to identify what it is. */
 const MAX_LOOKED_AT_BYTES = 1_048_576;

@@ -1,7 +1,7 @@
 /** Calls the service's API for a command. A refusal is thrown with the service's own error code and details. */
 import { X509Certificate } from "node:crypto";
 import type { Command } from "commander";
-import { usageError } from "../../cli/failures/cliError.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import { codeText } from "../../codes/codes.ts";
 import { AgentError } from "../../core/errors.ts";
 import { readInputFile } from "../../files/inputFile.ts";
@@ -56,7 +56,7 @@ export function withApiOptions(command: Command, { needsToken = true } = {}): Co
 /**
  * Returns a client for the service and the login that the options or the environment name.
  *
- * @throws CliError `CLI_USAGE`, FileError
+ * @throws AppError `CLI_USAGE`, FileError
  */
 export async function apiClient(
   flags: ApiFlags,

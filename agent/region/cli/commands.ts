@@ -1,6 +1,6 @@
 /** Lists the commands of `edso region`. A command's module is imported only when it is needed. */
 import type { Command } from "commander";
-import type { Example } from "../../cli/manual/examples.ts";
+import type { Example } from "../../cli/shared/manual/examples.ts";
 import type { RegionDependencies } from "./dependencies.ts";
 
 /** One command below `edso region`. */

@@ -1,5 +1,5 @@
 /** What every command of the regional service gets. Tests replace it. */
-import type { Terminal } from "../../cli/terminal/terminal.ts";
+import type { Terminal } from "../../cli/shared/terminal/terminal.ts";
 import type { Environment } from "../../config/settings/environment.ts";
 import type { Send } from "./send.ts";
 

@@ -1,8 +1,8 @@
 /** `edso region manual`: prints the reference of all commands, which `npm run docs` stores in the manual. */
 import { Command } from "commander";
-import { commandSection, commandsByHeading } from "../../cli/manual/commandReference.ts";
-import { commandTree } from "../../cli/manual/commandTree.ts";
-import { type Example, examplesOf } from "../../cli/manual/examples.ts";
+import { commandSection, commandsByHeading } from "../../cli/shared/manual/commandReference.ts";
+import { commandTree } from "../../cli/shared/manual/commandTree.ts";
+import { type Example, examplesOf } from "../../cli/shared/manual/examples.ts";
 import type { RegionDependencies } from "./dependencies.ts";
 
 const PAGE_HEAD = `# Commands of the regional service

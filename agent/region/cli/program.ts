@@ -1,7 +1,7 @@
 /** Builds as much of `edso region` as a command line needs, and runs it. */
 import { Command } from "commander";
-import { programOf, runProgram } from "../../cli/commandLine.ts";
-import { examplesOf } from "../../cli/manual/examples.ts";
+import { programOf, runProgram } from "../../cli/shared/commandLine.ts";
+import { examplesOf } from "../../cli/shared/manual/examples.ts";
 import { REGION_COMMANDS, regionExamples } from "./commands.ts";
 import type { RegionDependencies } from "./dependencies.ts";
 

@@ -1,6 +1,6 @@
 /** Runs `edso region` in this process. */
 import manifest from "../../../package.json" with { type: "json" };
-import { processTerminal } from "../../cli/terminal/terminal.ts";
+import { processTerminal } from "../../cli/shared/terminal/terminal.ts";
 import { runRegionCommand } from "./program.ts";
 import { send } from "./send.ts";
 

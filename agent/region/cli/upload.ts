@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Command } from "commander";
-import { CliError, usageError } from "../../cli/failures/cliError.ts";
-import { writeNewFile } from "../../cli/terminal/files.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { AppError, usageError } from "../../app/failures/appError.ts";
+import { writeNewFile } from "../../cli/shared/terminal/files.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import { AgentError } from "../../core/errors.ts";
 import { MAX_UPLOAD_BYTES, openUpload, UPLOAD_MEDIA_TYPE } from "../../core/region/upload.ts";
 import { readUploadAnswer, type UploadAnswer } from "../../core/region/uploadAnswer.ts";
@@ -42,7 +42,7 @@ async function upload(
   dependencies: RegionDependencies,
 ): Promise<void> {
   // The service counts the transactions in an answer as fetched, so the answer must not be lost.
-  if (existsSync(flags.answer)) throw new CliError("CLI_FILE_EXISTS", { path: flags.answer });
+  if (existsSync(flags.answer)) throw new AppError("CLI_FILE_EXISTS", { path: flags.answer });
   await checkFiles(paths);
   const api = await apiClient(flags, dependencies, { needsToken: false });
   let posted = await post(api, paths[0], dependencies);

@@ -1,7 +1,7 @@
 /** `edso region whoami`: checks the URL and the token, and shows the login. */
 import { Command } from "commander";
-import { escapeControls } from "../../cli/failures/escapeControls.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import type { SessionView } from "../logins/sessionApi.ts";
 import { type ApiFlags, apiClient, withApiOptions } from "./apiClient.ts";
 import type { RegionDependencies } from "./dependencies.ts";

@@ -1,6 +1,6 @@
 /** Plays the past weeks of the demo, on a clock that it moves forward to the present. */
-import { laterDate } from "../../config/policy/calendar.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
+import { laterDate } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import { settleExchange } from "../exchange/settleExchange.ts";
 import { stateTerms } from "../exchange/terms.ts";
 import type { Region } from "../region.ts";

@@ -1,5 +1,5 @@
 /** Sums up the demo from the service's own reports. */
-import { laterDate } from "../../config/policy/calendar.ts";
+import { laterDate } from "../../input/calendar.ts";
 import { monthList } from "../exchange/statements.ts";
 import type { Region, RegionSettings } from "../region.ts";
 import { dayAt } from "../reports/days.ts";

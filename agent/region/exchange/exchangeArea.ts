@@ -1,8 +1,8 @@
 /** Locks an area's exchange, and marks the days that have to be matched again. */
 
-import { laterDate } from "../../config/policy/calendar.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
 import { daysBetween, monthAt, monthStartMs } from "../../config/policy/months.ts";
+import { laterDate } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 

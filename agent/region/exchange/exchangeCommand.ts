@@ -1,12 +1,12 @@
 /** `edso region exchange`: states the terms of the exchange between streets, and shows and recomputes its statements. */
 import { Command } from "commander";
-import { usageError } from "../../cli/failures/cliError.ts";
-import { type CsvFlags, separatorOf, withCsv } from "../../cli/options/csvOption.ts";
-import { collect, wholeNumber } from "../../cli/options/values.ts";
-import { writeNewFile } from "../../cli/terminal/files.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { type CsvFlags, separatorOf, withCsv } from "../../cli/shared/options/csvOption.ts";
+import { collect, wholeNumber } from "../../cli/shared/options/values.ts";
+import { writeNewFile } from "../../cli/shared/terminal/files.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import { MONTH } from "../../config/policy/months.ts";
-import { readPrice } from "../../config/policy/writtenAmount.ts";
+import { readPrice } from "../../input/writtenAmount.ts";
 import { type ApiClient, type ApiFlags, apiClient, withApiOptions } from "../cli/apiClient.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
 import { areaName } from "../logins/areas.ts";

@@ -4,8 +4,8 @@
  * @source docs/reference/region/exchange.md, "Routes"
  */
 import * as z from "zod";
-import { laterDate } from "../../config/policy/calendar.ts";
 import { monthText, PRICE_FIELDS } from "../../config/stored/exchangeFiles.ts";
+import { laterDate } from "../../input/calendar.ts";
 import { csvResponse } from "../http/responses.ts";
 import { type Route, route } from "../http/route.ts";
 import { areaName, requireArea } from "../logins/areas.ts";

@@ -4,8 +4,9 @@
  *
  * @source docs/reference/region/exchange.md, "Which streets take part"
  */
-import { laterDate } from "../../config/policy/calendar.ts";
+
 import { monthAt, monthStartMs } from "../../config/policy/months.ts";
+import { laterDate } from "../../input/calendar.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 import { firstChangedMs } from "./dayFlows.ts";

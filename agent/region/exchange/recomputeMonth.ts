@@ -5,14 +5,12 @@
 import { deserialize, serialize } from "node:v8";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { nodeVerifier } from "../../adapters/signer/nodeVerifier.ts";
-import { usageError } from "../../cli/failures/cliError.ts";
-import { kwhText, pricesText } from "../../cli/street/exchangeText.ts";
-import { sumText } from "../../cli/terminal/money.ts";
-import { print } from "../../cli/terminal/print.ts";
-import { figureTable } from "../../cli/terminal/text.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { kwhText, pricesText } from "../../cli/shared/terminal/exchangeText.ts";
+import { sumText } from "../../cli/shared/terminal/money.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
+import { figureTable } from "../../cli/shared/terminal/text.ts";
 import { quarterHoursOfMonth } from "../../config/policy/months.ts";
-import { minorDigits } from "../../config/policy/writtenAmount.ts";
 import { ExchangeError, readAreaStatement } from "../../config/stored/exchangeFiles.ts";
 import {
   differingFigures,
@@ -24,6 +22,8 @@ import {
 } from "../../core/exchange/figures.ts";
 import type { Flow, QuarterHourRange } from "../../core/exchange/flows.ts";
 import { matchQuarterHour } from "../../core/exchange/matching.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import { minorDigits } from "../../input/writtenAmount.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
 import type { AreaStatement, Figures, Recomputation, StreetLines } from "./exchangeApi.ts";
 import { filesByStreet, provenFlows } from "./provenFlows.ts";

@@ -5,7 +5,7 @@
  *
  * @source docs/reference/region/exchange.md, "Closing and corrections"
  */
-import { laterDate } from "../../config/policy/calendar.ts";
+import { laterDate } from "../../input/calendar.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 import type { Job } from "../service/job.ts";

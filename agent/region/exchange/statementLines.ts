@@ -4,9 +4,8 @@
  *
  * @source docs/reference/region/exchange.md, "Closing and corrections"
  */
-import { laterDate } from "../../config/policy/calendar.ts";
+
 import { daysBetween, monthStartMs, quarterHoursOfMonth } from "../../config/policy/months.ts";
-import { minorDigits } from "../../config/policy/writtenAmount.ts";
 import {
   differenceOf,
   differingFigures,
@@ -15,6 +14,8 @@ import {
   sumOfFigures,
 } from "../../core/exchange/figures.ts";
 import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
+import { laterDate } from "../../input/calendar.ts";
+import { minorDigits } from "../../input/writtenAmount.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 import type { ExchangeTerms, Figures, StatementLine } from "./exchangeApi.ts";

@@ -1,5 +1,5 @@
 /** Formats the terms and statements of the exchange for a terminal. */
-import { escapeControls } from "../../cli/failures/escapeControls.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
 import {
   amountLine,
   coverageLines,
@@ -7,9 +7,9 @@ import {
   kwhText,
   linesTable,
   stateText,
-} from "../../cli/street/exchangeText.ts";
-import { sumText } from "../../cli/terminal/money.ts";
-import { figureTable } from "../../cli/terminal/text.ts";
+} from "../../cli/shared/terminal/exchangeText.ts";
+import { sumText } from "../../cli/shared/terminal/money.ts";
+import { figureTable } from "../../cli/shared/terminal/text.ts";
 import { sumOfFigures } from "../../core/exchange/figures.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import type { AreaStatement, MonthList, StatementLine, StreetStatement, TermsList } from "./exchangeApi.ts";

@@ -4,10 +4,11 @@
  *
  * @source docs/reference/region/exchange.md, "Statements"
  */
-import { laterDate } from "../../config/policy/calendar.ts";
+
 import { monthAt } from "../../config/policy/months.ts";
 import { sumOfFigures } from "../../core/exchange/figures.ts";
 import type { AreaTotals, StatementHeading } from "../../core/exchange/statement.ts";
+import { laterDate } from "../../input/calendar.ts";
 import type { Queries } from "../database/database.ts";
 import { type Region, streetIdText } from "../region.ts";
 import { RegionError } from "../regionError.ts";

@@ -3,9 +3,10 @@
  *
  * @source docs/reference/region/exchange.md, "Terms"
  */
-import { laterDate } from "../../config/policy/calendar.ts";
+
 import { monthAt, monthStartMs } from "../../config/policy/months.ts";
 import { shortCoins } from "../../core/market/coins.ts";
+import { laterDate } from "../../input/calendar.ts";
 import type { Queries } from "../database/database.ts";
 import { requireArea } from "../logins/areas.ts";
 import type { Login, Region } from "../region.ts";

@@ -1,5 +1,5 @@
 /** Token buckets for a bounded number of keys. */
-import { LruCache } from "../../page/lruCache.ts";
+import { LruCache } from "../../base/lruCache.ts";
 
 /** A key that is forgotten starts with a full bucket. Keys that are in use are forgotten last. */
 const MAX_KEYS = 50_000;

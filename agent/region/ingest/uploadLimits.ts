@@ -6,8 +6,8 @@
  * @source docs/reference/region/storage.md, "Limits"
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { LruCache } from "../../page/lruCache.ts";
-import { Turns } from "../../turns.ts";
+import { LruCache } from "../../base/lruCache.ts";
+import { Turns } from "../../base/turns.ts";
 import { RegionError } from "../regionError.ts";
 import { TokenBuckets } from "./tokenBuckets.ts";
 

@@ -2,7 +2,7 @@
  * Limits the invalid tokens from each client. There is no limit for all clients together or for a login, because a
  * stranger could use either to lock everybody out.
  */
-import { LruCache } from "../../page/lruCache.ts";
+import { LruCache } from "../../base/lruCache.ts";
 
 export const MAX_FAILURES = 10;
 export const FAILURE_PERIOD_MS = 60_000;

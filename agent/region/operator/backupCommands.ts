@@ -2,10 +2,10 @@
 import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { Command } from "commander";
-import { CliError } from "../../cli/failures/cliError.ts";
-import { escapeControls } from "../../cli/failures/escapeControls.ts";
-import { writeNewFile } from "../../cli/terminal/files.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { writeNewFile } from "../../cli/shared/terminal/files.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { renameDurably } from "../../files/durableFile.ts";
 import { type BackupSummary, checkBackup } from "../backup/backupFormat.ts";
@@ -27,7 +27,7 @@ const AFTER_A_RESTORE =
 export function backupCommand(dependencies: RegionDependencies): Command {
   const command = new Command().argument("<file>", "new file for the backup");
   return withDataOptions(command).action(async (file: string, flags: DataFlags) => {
-    if (existsSync(file)) throw new CliError("CLI_FILE_EXISTS", { path: file });
+    if (existsSync(file)) throw new AppError("CLI_FILE_EXISTS", { path: file });
     const summary = await withOperator(flags, dependencies, (operator) => saveTo(file, operator));
     print(flags, dependencies, summary, () => `Saved ${contentText(summary)} to ${file}.\n`);
   });

@@ -5,7 +5,7 @@
 import { existsSync } from "node:fs";
 import { readdir, rm, stat, statfs } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { usageError } from "../../cli/failures/cliError.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import type { Environment } from "../../config/settings/environment.ts";
 import { createDurably, makeDirectoryDurably, renameDurably, syncFile } from "../../files/durableFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
@@ -37,7 +37,7 @@ export function dataDirectoryOf({ data }: { readonly data?: string }, env: Envir
 /**
  * Finds the one database that the directory or the environment names, without opening it.
  *
- * @throws RegionError `REGION_NOT_CREATED`, `REGION_DATA_OWNER`, CliError `CLI_USAGE`
+ * @throws RegionError `REGION_NOT_CREATED`, `REGION_DATA_OWNER`, AppError `CLI_USAGE`
  */
 export async function existingStorage(directory: string, env: Environment): Promise<Storage> {
   await requireOwner(directory);

@@ -1,8 +1,8 @@
 /** `edso region init`: creates a region with the settings that can never change. */
 import { Command } from "commander";
-import { usageError } from "../../cli/failures/cliError.ts";
-import { escapeControls } from "../../cli/failures/escapeControls.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
 import type { Database } from "../database/database.ts";
 import type { RegionSettings } from "../region.ts";

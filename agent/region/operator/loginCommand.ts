@@ -1,9 +1,9 @@
 /** `edso region login`: manages the logins of the parties. It runs on the server, and needs no login itself. */
 import { Command, Option } from "commander";
-import { usageError } from "../../cli/failures/cliError.ts";
-import { collect } from "../../cli/options/values.ts";
-import { print } from "../../cli/terminal/print.ts";
-import { textTable } from "../../cli/terminal/text.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { collect } from "../../cli/shared/options/values.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
+import { textTable } from "../../cli/shared/terminal/text.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
 import { checked } from "../http/input.ts";
 import type { IssuedLogin, ListedLogin } from "../logins/logins.ts";

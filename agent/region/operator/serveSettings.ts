@@ -4,7 +4,7 @@ import { type BlockList, isIP } from "node:net";
 import { createSecureContext } from "node:tls";
 import type { Command } from "commander";
 import { isLogLevel, LOG_LEVELS, type LogLevel } from "../../adapters/log/logLevel.ts";
-import { usageError } from "../../cli/failures/cliError.ts";
+import { usageError } from "../../app/failures/appError.ts";
 import type { Environment } from "../../config/settings/environment.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
@@ -51,7 +51,7 @@ export function withServeOptions(command: Command): Command {
 /**
  * Combines the options with the environment, and checks the result.
  *
- * @throws CliError `CLI_USAGE`, RegionError `REGION_TLS_NEEDED`
+ * @throws AppError `CLI_USAGE`, RegionError `REGION_TLS_NEEDED`
  */
 export function serveSettings(flags: ServeFlags, env: Environment): ServeSettings {
   const given = (name: Name) => flags[name] ?? (env[variableOf(name)] || undefined);

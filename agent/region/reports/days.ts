@@ -1,6 +1,6 @@
 /** Counts in the days of a region's time zone, which have 23 or 25 hours when the clocks change. */
-import { dateAt, laterDate } from "../../config/policy/calendar.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
+import { dateAt, laterDate } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import type { Region } from "../region.ts";
 import type { ReportPeriod } from "./reportsApi.ts";
 

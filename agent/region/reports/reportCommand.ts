@@ -1,7 +1,7 @@
 /** `edso region report`: prints the reports of the three parties and the access log, as text, JSON or CSV. */
 import { Command, Option } from "commander";
-import { type CsvFlags, separatorOf, withCsv } from "../../cli/options/csvOption.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { type CsvFlags, separatorOf, withCsv } from "../../cli/shared/options/csvOption.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import type { CsvSeparator } from "../../core/ledger/reports/csv.ts";
 import { type ApiClient, type ApiFlags, apiClient, withApiOptions } from "../cli/apiClient.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";

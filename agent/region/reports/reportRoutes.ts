@@ -1,7 +1,7 @@
 /** The routes below `/reports`. Each report is JSON, or CSV if its path ends in `.csv`. */
 import * as z from "zod";
-import { isDate } from "../../config/policy/calendar.ts";
 import type { CsvSeparator } from "../../core/ledger/reports/csv.ts";
+import { isDate } from "../../input/calendar.ts";
 import { csvResponse } from "../http/responses.ts";
 import { type Route, route } from "../http/route.ts";
 import { areaName, coveredAreas } from "../logins/areas.ts";

@@ -1,10 +1,10 @@
 /** Formats the reports for a terminal. An unknown figure is a dash. */
 
-import { escapeControls } from "../../cli/failures/escapeControls.ts";
-import { figureTable } from "../../cli/terminal/text.ts";
-import { laterDate } from "../../config/policy/calendar.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { figureTable } from "../../cli/shared/terminal/text.ts";
 import { coinsText, shortCoins } from "../../core/market/coins.ts";
 import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
+import { laterDate } from "../../input/calendar.ts";
 import { localText } from "./days.ts";
 import type {
   AccessLog,

@@ -1,6 +1,7 @@
 /** Resolves the areas and the period of a report, and finds the streets that it should cover. */
-import { laterDate } from "../../config/policy/calendar.ts";
+
 import type { GridMode } from "../../core/membership/genesis.ts";
+import { laterDate } from "../../input/calendar.ts";
 import { requireArea } from "../logins/areas.ts";
 import type { Login, Region } from "../region.ts";
 import { RegionError } from "../regionError.ts";

@@ -1,6 +1,7 @@
 /** Builds the supplier's report of some areas: residual load and feed-in by quarter hour, with their forecast. */
-import { laterDate } from "../../config/policy/calendar.ts";
+
 import { QUARTER_HOUR_MS } from "../../core/region/quarterHours.ts";
+import { laterDate } from "../../input/calendar.ts";
 import type { Login, Region } from "../region.ts";
 import { RegionError } from "../regionError.ts";
 import { logAccess } from "./accessLog.ts";

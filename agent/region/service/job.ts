@@ -1,5 +1,5 @@
 /** Runs the background jobs of the service. */
-import { pause } from "../../cli/terminal/terminal.ts";
+import { pause } from "../../cli/shared/terminal/terminal.ts";
 import type { Region } from "../region.ts";
 
 /** Work that the service repeats. Several processes may share a database, so a job must be safe to run twice at once. */

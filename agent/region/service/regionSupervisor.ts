@@ -3,7 +3,7 @@
  * older, stops using one that a newer release has changed, and knows the cause while the region is not ready.
  */
 import { isDeepStrictEqual } from "node:util";
-import { pause } from "../../cli/terminal/terminal.ts";
+import { pause } from "../../cli/shared/terminal/terminal.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Database } from "../database/database.ts";
 import { migrate, pendingMigrations } from "../database/migrate.ts";

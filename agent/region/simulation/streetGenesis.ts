@@ -1,7 +1,6 @@
 /** Founds a simulated street. Its keys, enrolments, policy and genesis are as valid as those of a real one. */
 import { randomBytes } from "node:crypto";
 import { randomNonceSigner } from "../../adapters/signer/randomNonceSigner.ts";
-import { LocalTime } from "../../config/policy/localTime.ts";
 import { utcOffsets } from "../../config/policy/utcOffsets.ts";
 import { CONTRACTS } from "../../core/membership/contracts.ts";
 import { type Enrolment, type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
@@ -14,6 +13,7 @@ import {
 import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import { MINUTES_PER_DAY } from "../../core/membership/tariff.ts";
 import { intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { RegionSettings } from "../region.ts";
 import type { StreetAssets } from "./streetEnergy.ts";

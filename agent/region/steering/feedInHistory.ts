@@ -1,5 +1,5 @@
 /** Sums what streets fed in at the time of day of a period, on each of the last days. */
-import { LocalTime } from "../../config/policy/localTime.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import type { Region } from "../region.ts";
 import type { EnergyTerms } from "./api.ts";
 import { type History, NO_HISTORY } from "./division.ts";

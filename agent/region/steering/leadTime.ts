@@ -3,7 +3,7 @@
  *
  * @source docs/reference/region/steering.md, "Lead time"
  */
-import { earliestStart } from "../../config/policy/planTariff.ts";
+import { earliestStart } from "../../app/prices/planTariff.ts";
 import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 

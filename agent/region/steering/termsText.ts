@@ -1,6 +1,7 @@
 /** Describes the terms of a deployment for people. */
-import type { LocalTime } from "../../config/policy/localTime.ts";
+
 import { shortCoins } from "../../core/market/coins.ts";
+import type { LocalTime } from "../../input/localTime.ts";
 import type { DeploymentTerms, EnergyTerms } from "./api.ts";
 
 export function termsText(terms: DeploymentTerms, time: LocalTime, currency: string): string {

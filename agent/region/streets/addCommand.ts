@@ -1,7 +1,7 @@
 /** `edso region street add`: sends genesis files to the service, without the names and readings in them. */
 import { Command } from "commander";
-import { usageError } from "../../cli/failures/cliError.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import { AgentError } from "../../core/errors.ts";
 import { MAX_GENESIS_FILE_BYTES, openGenesisFile } from "../../core/membership/genesisFile.ts";
 import { publicGenesisFile } from "../../core/region/upload.ts";

@@ -3,6 +3,7 @@
  * helps only if it holds all of them. An entry therefore has only the id and the key of each gateway.
  */
 
+import { LruCache } from "../../base/lruCache.ts";
 import { joinBytes } from "../../core/bytes.ts";
 import type { VerifyContext } from "../../core/consensus/certificate.ts";
 import { contextFromRosters } from "../../core/ledger/proofs/knownRosters.ts";
@@ -13,7 +14,6 @@ import { gatewaysOf } from "../../core/membership/roster.ts";
 import type { ChainFacts } from "../../core/region/verifyUpload.ts";
 import { PUBLIC_KEY_BYTES } from "../../core/signature.ts";
 import { height } from "../../core/units.ts";
-import { LruCache } from "../../page/lruCache.ts";
 import type { Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 import type { StoredStreet } from "./storedStreet.ts";

@@ -1,9 +1,9 @@
 /** `edso region street`: the GridAdmin's commands for the streets of a region. */
 import { Command, Option } from "commander";
-import { usageError } from "../../cli/failures/cliError.ts";
-import { escapeControls } from "../../cli/failures/escapeControls.ts";
-import { writeNewFile } from "../../cli/terminal/files.ts";
-import { print } from "../../cli/terminal/print.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { writeNewFile } from "../../cli/shared/terminal/files.ts";
+import { print } from "../../cli/shared/terminal/print.ts";
 import { type ApiClient, type ApiFlags, apiClient, withApiOptions } from "../cli/apiClient.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
 import { addCommand } from "./addCommand.ts";

@@ -1,6 +1,6 @@
 /** Describes streets for a terminal. */
-import { escapeControls } from "../../cli/failures/escapeControls.ts";
-import { textTable } from "../../cli/terminal/text.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { textTable } from "../../cli/shared/terminal/text.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { FILTERS, type ForkEvidence, type Street, type StreetList } from "./streetsApi.ts";
 

@@ -1,5 +1,5 @@
 /** Serves the web UI's files. They contain no data, so they need no login. */
-import { type Asset, assetsOf, buildNow, serveAsset } from "../../page/assets.ts";
+import { type Asset, assetsOf, buildNow, serveAsset } from "../../web/shared/assets.ts";
 import { publicRoute, type Route } from "../http/route.ts";
 
 /** The files in the form that `assetsOf` reads. `build.js` injects them. */

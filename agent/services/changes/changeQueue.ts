@@ -6,6 +6,7 @@
  */
 
 import type { Submitted } from "../../api/changes.ts";
+import { Turns } from "../../base/turns.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import {
@@ -25,7 +26,6 @@ import type { Change, ChangeStore } from "../../ports/changeStore.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { Turns } from "../../turns.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";

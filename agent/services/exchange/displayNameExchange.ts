@@ -4,6 +4,8 @@
  *
  * @source docs/reference/protocol/display-names.md
  */
+
+import { onTick } from "../../base/ticks.ts";
 import { toHex } from "../../core/bytes.ts";
 import { type Hash, hashBytes, hashOf } from "../../core/hash.ts";
 import type { MemberId } from "../../core/membership/address.ts";
@@ -24,7 +26,6 @@ import type { DisplayNameStore } from "../../ports/displayNameStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { PeerRequest, RequestChannel, Transport } from "../../ports/transport.ts";
-import { onTick } from "../../ticks.ts";
 import type { Refusals } from "../base/refusals.ts";
 
 /** The dependencies of {@link DisplayNameExchange}. */

@@ -6,6 +6,7 @@
  * @source docs/reference/protocol/network.md, "Publicly reachable gateways"
  */
 
+import { onTick } from "../../base/ticks.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { addressAt, isPublicAddress, isPublicHost } from "../../core/membership/publicAddress.ts";
@@ -20,7 +21,6 @@ import {
 } from "../../core/wire/publicPeerUpdate.ts";
 import type { Cancel } from "../../ports/clock.ts";
 import type { PeerRequest, PublicPeerChannel, Transport } from "../../ports/transport.ts";
-import { onTick } from "../../ticks.ts";
 import type { Refusals } from "../base/refusals.ts";
 import type { HeardMembers } from "./heardMembers.ts";
 import type { OpenPort } from "./openPort.ts";

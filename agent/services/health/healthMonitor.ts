@@ -1,8 +1,8 @@
 /** Keeps the list of current faults, remembers when each began, and reports each beginning and end once. */
 import type { FaultView, HealthChange, HealthView } from "../../api/health.ts";
+import { onTick } from "../../base/ticks.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { onTick } from "../../ticks.ts";
 import type { FoundFault } from "./fault.ts";
 
 /** The dependencies of {@link HealthMonitor}. */

@@ -13,9 +13,9 @@ import { genesisState, type LedgerContext } from "../../core/ledger/state/contex
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { type Height, height as heightOf } from "../../core/units.ts";
 import type { Refusal } from "../../core/verdict.ts";
+import { replay } from "../../history/replay.ts";
 import type { LedgerStore, StoredBlock, StoredHead } from "../../ports/ledgerStore.ts";
 import type { StartProgress } from "../../ports/startProgress.ts";
-import { replay } from "../../replay.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import { faultOfRosterHistory } from "./storedRosterHistory.ts";
 

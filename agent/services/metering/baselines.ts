@@ -4,6 +4,8 @@
  *
  * @source docs/reference/protocol/late-energy.md, "A gap without a start boundary"
  */
+
+import { Turns } from "../../base/turns.ts";
 import { decode, encode, energy, interval, list, text, tuple } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import { MAX_MEMBERS } from "../../core/membership/genesis.ts";
@@ -12,7 +14,6 @@ import type { RosterMember } from "../../core/membership/roster.ts";
 import type { CountedBoundary } from "../../core/metering/periodicCounters.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { Turns } from "../../turns.ts";
 
 /** One member's baseline. It is stored only while this gateway has signed nothing for the interval that it begins. */
 export type OwnBaseline = {

@@ -5,10 +5,10 @@
  * @source docs/guides/operator/notifications.md
  */
 import type { FaultView } from "../../api/health.ts";
+import { onTick } from "../../base/ticks.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { NotificationChannel, NotifiedEvent, SentNotificationStore } from "../../ports/notifications.ts";
-import { onTick } from "../../ticks.ts";
 import { notificationOf, type Sender } from "./notificationText.ts";
 
 /** The dependencies of {@link Notifier}. */

@@ -5,6 +5,7 @@
  * @source docs/reference/protocol/records.md, "Access requests"
  */
 
+import { Turns } from "../../base/turns.ts";
 import type { Hash } from "../../core/hash.ts";
 import { MAX_WAITING_PER_SIGNER } from "../../core/ledger/state/transaction.ts";
 import { MAX_DECISIONS } from "../../core/records/act.ts";
@@ -23,7 +24,6 @@ import {
   requestDigest,
 } from "../../core/records/request.ts";
 import { INSTANT } from "../../core/records/timeRange.ts";
-import { Turns } from "../../turns.ts";
 import { nowSeconds, type RecordsModules } from "./recordsContext.ts";
 import { StoredValue } from "./storedValue.ts";
 

@@ -4,6 +4,7 @@
  * @source docs/reference/protocol/records.md, "Holders"
  */
 
+import { Turns } from "../../base/turns.ts";
 import { equalBytes, toHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import type { MemberId } from "../../core/membership/address.ts";
@@ -14,7 +15,6 @@ import { type Answered, MAX_RECORDS_OF_OWNER } from "../../core/records/message.
 import { registerEntryOf } from "../../core/records/register.ts";
 import { grantAllows } from "../../core/records/request.ts";
 import { DAY_SECONDS, dayStart, overlaps } from "../../core/records/timeRange.ts";
-import { Turns } from "../../turns.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
 import { RecordStore, type StoredRecord } from "./recordStore.ts";
 import {

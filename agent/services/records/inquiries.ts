@@ -3,6 +3,8 @@
  *
  * @source docs/reference/protocol/records.md, "Inquiries"
  */
+
+import { Turns } from "../../base/turns.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { MAX_WAITING_PER_SIGNER } from "../../core/ledger/state/transaction.ts";
@@ -20,7 +22,6 @@ import {
 import { type RecordsAnswer, refusedWith } from "../../core/records/message.ts";
 import { REQUEST_SECONDS } from "../../core/records/request.ts";
 import { covers } from "../../core/records/timeRange.ts";
-import { Turns } from "../../turns.ts";
 import type { Holdings } from "./holdings.ts";
 import {
   isCurrent,

@@ -5,10 +5,10 @@
  * @source docs/reference/protocol/records.md
  */
 import type { AccessView, RecordsOrder, RecordsOrderView, RecordsView } from "../../api/records.ts";
+import { Turns } from "../../base/turns.ts";
 import { isStopped } from "../../core/council/council.ts";
 import { accept, type Verdict } from "../../core/verdict.ts";
 import type { Cancel } from "../../ports/clock.ts";
-import { Turns } from "../../turns.ts";
 import { answerQuestion } from "./answers.ts";
 import { eraseIfUnwanted, runOwnerCommand } from "./ownerCommands.ts";
 import { openParts, type RecordsParts } from "./parts.ts";

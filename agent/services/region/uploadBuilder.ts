@@ -30,11 +30,11 @@ import {
 } from "../../core/region/upload.ts";
 import { MAX_HELD_POLICIES, type Wanted } from "../../core/region/uploadAnswer.ts";
 import { type Height, height } from "../../core/units.ts";
+import { blockRun, storedBlocks } from "../../history/storedBlocks.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { LedgerStore, StoredBlock } from "../../ports/ledgerStore.ts";
 import type { RegionAccess } from "../../ports/region.ts";
 import type { Signer } from "../../ports/signer.ts";
-import { blockRun, storedBlocks } from "../../storedBlocks.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { ledgerDamaged } from "../ledger/ledgerOpening.ts";
 import { changesBetween } from "../ledger/storedRosterHistory.ts";

@@ -1,8 +1,8 @@
 /** Builds the uploads that `edso upload` writes to files, and takes the answers that come back as files. */
 import type { BuiltUploadView, UploadFilesApi, UploadRequest } from "../../api/region.ts";
+import { Turns } from "../../base/turns.ts";
 import { readUploadAnswer } from "../../core/region/uploadAnswer.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
-import { Turns } from "../../turns.ts";
 import { AnswerIntake, type AnswerIntakeModules } from "./answerIntake.ts";
 import { UploadBuilder, type UploadBuilderModules } from "./uploadBuilder.ts";
 

@@ -5,6 +5,7 @@
  */
 import type { BoostRelayView } from "../../api/boostRelay.ts";
 import type { SurplusApi, SurplusView } from "../../api/surplus.ts";
+import { onTick } from "../../base/ticks.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { availableW } from "../../core/surplus/availablePower.ts";
 import { type DeviceDraw, type LoadSample, nextDeviceDraw } from "../../core/surplus/deviceDraw.ts";
@@ -19,7 +20,6 @@ import {
 import type { BoostContact } from "../../ports/actuator.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { onTick } from "../../ticks.ts";
 
 /**
  * The board opens the contact this long after the last renewal. It is no multiple of the renewal period, so a

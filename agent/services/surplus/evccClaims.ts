@@ -4,10 +4,10 @@
  * @source docs/reference/surplus-outputs.md, "evcc"
  */
 import type { SurplusApi } from "../../api/surplus.ts";
+import { onTick } from "../../base/ticks.ts";
 import { EVCC_DEVICE } from "../../core/surplus/deviceNames.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Evcc, EvccAnswer } from "../../ports/evcc.ts";
-import { onTick } from "../../ticks.ts";
 
 const POLL_EVERY_MS = 10_000;
 /** The claim survives two failed requests, and ends without any action if evcc stays silent. */

@@ -3,8 +3,8 @@ import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { signerFor } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
+import { blockRun, storedBlocks } from "../../history/storedBlocks.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
-import { blockRun, storedBlocks } from "../../storedBlocks.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { HISTORY_DAYS, type SettledPower } from "./settledPower.ts";
 

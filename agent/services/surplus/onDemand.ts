@@ -3,9 +3,9 @@
  * stands. The neighbours' notes are forwarded either way, because this gateway may be their only link.
  */
 import type { ClaimRequest, ConsentRequest, SurplusApi, SurplusView } from "../../api/surplus.ts";
+import { Turns } from "../../base/turns.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { SurplusChoices, SurplusConsentStore } from "../../ports/surplusConsent.ts";
-import { Turns } from "../../turns.ts";
 import type { Closers } from "../base/closers.ts";
 import type { NoteGate, NoteGateModules } from "./noteGate.ts";
 import type { SignalModules, SignalView, SurplusSignal } from "./signal.ts";

@@ -3,6 +3,7 @@
  * power to the advisor, publishes the note that is due, and reports the advice. No other service waits for it.
  */
 import type { ClaimRequest, SurplusView } from "../../api/surplus.ts";
+import { onTick } from "../../base/ticks.ts";
 import { signerFor } from "../../core/membership/roster.ts";
 import { encodeNote, type Note, noteSignBytes } from "../../core/surplus/note.ts";
 import { surplusTiming } from "../../core/surplus/timing.ts";
@@ -12,7 +13,6 @@ import type { Dispatchable } from "../../ports/dispatchable.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { SurplusChoices } from "../../ports/surplusConsent.ts";
-import { onTick } from "../../ticks.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { Advisor, type Situation } from "./advisor.ts";
 import { type BlockerModules, blockerOf, notForwardedBy } from "./blockers.ts";

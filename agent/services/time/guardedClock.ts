@@ -7,11 +7,11 @@
  * @source docs/reference/clock.md, "A clock that jumps ahead"
  */
 
+import { onTick } from "../../base/ticks.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { Cancel, Clock, ClockTrust, PeerClock, StreetTime } from "../../ports/clock.ts";
 import type { ClockNotes } from "../../ports/clockNotes.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { onTick } from "../../ticks.ts";
 
 const HOUR_MS = 3_600_000;
 /**

@@ -17,13 +17,13 @@ import { lastSequence } from "../../core/ledger/transactions/validateTransaction
 import { refusalWithPlainNames } from "../../core/membership/aliases.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
 import { accept, type Verdict } from "../../core/verdict.ts";
+import { datedText } from "../../history/datedText.ts";
 import type { Change, ChangeStore } from "../../ports/changeStore.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { ChangeQueue } from "../changes/changeQueue.ts";
 import { canSignAgain, isDoubled, isUnseenRefusal, stateOf } from "../changes/changeRules.ts";
 import type { Forecast } from "../changes/forecast.ts";
 import type { LedgerHead } from "../changes/outcomes.ts";
-import { datedText } from "../ledger/datedText.ts";
 import type { Releases } from "../ledger/releases.ts";
 import { namesOf } from "./governanceView.ts";
 

@@ -11,13 +11,13 @@
  * @source docs/reference/protocol/recovery.md, "Full, read-only and failing disks"
  */
 
+import { onTick } from "../../base/ticks.ts";
 import { DISK_ERROR_ADVICE } from "../../codes/advice.ts";
 import { CODES } from "../../codes/codes.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { DiskSpace, DiskStatus } from "../../ports/diskSpace.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { onTick } from "../../ticks.ts";
 import type { Profile } from "../metering/profile.ts";
 import type { Blocker, VotingBlockers } from "./votingBlockers.ts";
 

@@ -1,7 +1,7 @@
 /** The questions that a household asks of a running gateway, and what each costs the command and the agent together. */
 import { setTimeout as sleep } from "node:timers/promises";
-import { dateAt, firstOfDate, laterDate } from "../../../agent/config/policy/calendar.ts";
-import { LocalTime } from "../../../agent/config/policy/localTime.ts";
+import { dateAt, firstOfDate, laterDate } from "../../../agent/input/calendar.ts";
+import { LocalTime } from "../../../agent/input/localTime.ts";
 import { freePorts } from "../../support/freePorts.ts";
 import { onSmallMachine } from "../targets/smallMachine.ts";
 import { median } from "../timing.ts";

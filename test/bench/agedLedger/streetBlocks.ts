@@ -3,7 +3,6 @@
 import { hash } from "node:crypto";
 import { join } from "node:path";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
-import { demoPolicy } from "../../../agent/cli/demo/policy.ts";
 import { NO_ITEMS } from "../../../agent/core/consensus/item.ts";
 import { mandateFor } from "../../../agent/core/consensus/mandate.ts";
 import { type CommitCertificate, signBytesOf } from "../../../agent/core/consensus/message.ts";
@@ -22,6 +21,7 @@ import {
 import { policySignBytes } from "../../../agent/core/membership/policy.ts";
 import { readingSignBytes, type SignedReading } from "../../../agent/core/metering/reading.ts";
 import { type Height, microCoins, round } from "../../../agent/core/units.ts";
+import { demoPolicy } from "../../../agent/demo/street/policy.ts";
 import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { measuredFrom } from "../../support/chainBuilder.ts";

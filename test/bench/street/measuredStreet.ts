@@ -3,15 +3,15 @@ import { rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { renderConfig } from "../../../agent/config/settings/template.ts";
 import {
   gatewayConfig,
   layOutStreet,
   type Street,
   type StreetOptions,
-} from "../../../agent/cli/demo/setup.ts";
-import { DEFAULT_STREET, timeLapseOf } from "../../../agent/cli/demo/street.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
-import { renderConfig } from "../../../agent/config/settings/template.ts";
+} from "../../../agent/demo/street/setup.ts";
+import { DEFAULT_STREET, timeLapseOf } from "../../../agent/demo/street/street.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { GatewayProcess, type UnaskedEnd } from "../../rigs/chaos/gatewayProcess.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../../rigs/chaos/simulatedMeters.ts";

@@ -1,7 +1,7 @@
 /** `npm run rig -- bench-street` measures and profiles what an interval costs one gateway as the street grows. */
 import { resolve } from "node:path";
-import { allowedIntervalSeconds } from "../../../agent/cli/demo/street.ts";
 import { MAX_MEMBERS } from "../../../agent/core/membership/genesis.ts";
+import { allowedIntervalSeconds } from "../../../agent/demo/street/street.ts";
 import { buildProgram, PROGRAM, removeProgram } from "../../rigs/chaos/program.ts";
 import { oneOf, parseFlags, runRig, whole } from "../../rigs/rig.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";

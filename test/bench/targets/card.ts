@@ -2,7 +2,7 @@
 import { execFile, execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
 import type { GatewayProcess } from "../../rigs/chaos/gatewayProcess.ts";
 import { whyNot } from "../../rigs/powercut/machine.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";

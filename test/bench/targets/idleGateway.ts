@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { HOUSEHOLD_EVENTS } from "../../../agent/api/household/endpoints.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { cpuMsOf, pidsOf } from "../street/costs.ts";

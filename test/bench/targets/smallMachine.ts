@@ -1,7 +1,7 @@
 /** Makes processes see the memory size of a Raspberry Pi Zero 2 W, from which V8 sizes its heap. */
 import { readFileSync } from "node:fs";
 
-export { SMALL_MACHINE_ENV } from "../../../agent/cli/demo/gateways.ts";
+export { SMALL_MACHINE_ENV } from "../../../agent/demo/street/gateways.ts";
 
 /** The memory that the Pi's kernel leaves of 512 MB. */
 const TOTAL_KIB = 436_224;

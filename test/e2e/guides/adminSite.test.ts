@@ -6,7 +6,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { parse, stringify } from "yaml";
-import { LocalTime } from "../../../agent/config/policy/localTime.ts";
+import { LocalTime } from "../../../agent/input/localTime.ts";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
 import { outputWith, withGuideShell } from "../../support/guideShell.ts";
 

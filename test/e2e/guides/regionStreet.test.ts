@@ -6,7 +6,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { intervalAt, laterInterval } from "../../../agent/core/metering/interval.ts";
 import { unixMs } from "../../../agent/core/units.ts";
-import { createHouse } from "../../../agent/siteDemo/createHouse.ts";
+import { createHouse } from "../../../agent/demo/site/createHouse.ts";
 import { command, LoggingProcess, withRegionalService } from "../../rigs/uploads/processes.ts";
 import { edsoArguments } from "../../support/commandLines.ts";
 import { buildProgram, edso } from "../../support/demoProcess.ts";

@@ -3,7 +3,7 @@
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { bookingOf } from "../../../agent/billing/accounts/balances.ts";
+import { bookingOf } from "../../../agent/app/billing/accounts/balances.ts";
 import { MAX_COINS } from "../../../agent/core/codec.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { applyAccountSteps } from "../../../agent/core/ledger/transactions/site/applyAccountSteps.ts";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BankImportView } from "../../../agent/api/printed/bankImport.ts";
-import { paymentReference } from "../../../agent/billing/paymentReference.ts";
+import { paymentReference } from "../../../agent/app/billing/paymentReference.ts";
 import { BANK_IMPORTS_FILE } from "../../../agent/config/stored/bankImportsFile.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
 import { withBilledHouse } from "../../support/billedHouse.ts";

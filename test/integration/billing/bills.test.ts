@@ -5,14 +5,17 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
-import { Bookkeeper, type SiteLedger } from "../../../agent/billing/accounts/bookkeeper.ts";
-import { loadDailySummaries, saveDailySummary } from "../../../agent/billing/accounts/dailySummaryFiles.ts";
-import { billHash, billJson } from "../../../agent/billing/bills/billFiles.ts";
+import { Bookkeeper, type SiteLedger } from "../../../agent/app/billing/accounts/bookkeeper.ts";
+import {
+  loadDailySummaries,
+  saveDailySummary,
+} from "../../../agent/app/billing/accounts/dailySummaryFiles.ts";
+import { billHash, billJson } from "../../../agent/app/billing/bills/billFiles.ts";
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
 import { policySignBytes } from "../../../agent/core/membership/policy.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
-import type { HistoryMeter } from "../../../agent/siteDemo/historyMeter.ts";
-import { meterOf } from "../../../agent/siteDemo/scenario.ts";
+import type { HistoryMeter } from "../../../agent/demo/site/historyMeter.ts";
+import { meterOf } from "../../../agent/demo/site/scenario.ts";
 import { type BilledHouse, HOUSE_TIME, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
 import { failsWith } from "../../support/failure.ts";
 import { euroPolicy } from "../../support/testTariff.ts";

@@ -6,7 +6,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
-import { saveBatch } from "../../../agent/billing/sepa/batchFiles.ts";
+import { saveBatch } from "../../../agent/app/billing/sepa/batchFiles.ts";
 import { HOUR_MS, withBilledHouse } from "../../support/billedHouse.ts";
 import { failsWith } from "../../support/failure.ts";
 

@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
-import { roundingShares } from "../../../agent/billing/bills/runRounding.ts";
+import { roundingShares } from "../../../agent/app/billing/bills/runRounding.ts";
 import { agentOver, HOUR_MS, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
 import { assertBalanced, chargedCents, totalCents } from "../../support/billSums.ts";
 import { propertySeed } from "../../support/propertySeed.ts";

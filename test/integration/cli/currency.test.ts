@@ -4,7 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { StatementView } from "../../../agent/api/printed/statement.ts";
-import { signedSumText, sumText } from "../../../agent/cli/terminal/money.ts";
+import { signedSumText, sumText } from "../../../agent/cli/shared/terminal/money.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { edso } from "../../support/cliWorld.ts";
 import type { StreetOptions } from "../../support/memoryStreet.ts";

@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { DemoGateways } from "../../../agent/cli/demo/gateways.ts";
+import { DemoGateways } from "../../../agent/demo/street/gateways.ts";
 import { bundleTests } from "../../support/bundleTests.ts";
 import { isLiving } from "../../support/processGroup.ts";
 import { until } from "../../support/until.ts";

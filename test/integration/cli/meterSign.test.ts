@@ -3,7 +3,7 @@
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { OpenLine } from "../../../agent/cli/dependencies.ts";
+import type { OpenLine } from "../../../agent/cli/shared/dependencies.ts";
 import { testLine } from "../../../drivers/commissioning/lineTest.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";

@@ -4,7 +4,7 @@ import { spawnSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { ocmfPayloads } from "../../../agent/cli/proof/ocmfDataSets.ts";
+import { ocmfPayloads } from "../../../agent/app/proofs/ocmfDataSets.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
 import { measuredFrom, testReading } from "../../support/chainBuilder.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";

@@ -2,8 +2,8 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { LedgerSource } from "../../../agent/cli/ledger/source.ts";
-import { gatherProof } from "../../../agent/cli/proof/gatherProof.ts";
+import type { LedgerSource } from "../../../agent/app/ledger/source.ts";
+import { gatherProof } from "../../../agent/app/proofs/gatherProof.ts";
 import { checkProofIn } from "../../../agent/core/ledger/proofs/checkProof.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";

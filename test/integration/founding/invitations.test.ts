@@ -2,12 +2,22 @@
 import { keepRecordConsent, readOfferedTerms } from "../../../agent/config/stored/recordConsentFiles.ts";
 import { TERMS_REQUEST } from "../../../agent/core/wire/joinRequest.ts";
 import { byAdmin } from "../../support/governedChain.ts";
-import "../../../agent/compat.ts";
+import "../../../agent/base/compat.ts";
 import { existsSync } from "node:fs";
 import { copyFile, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { foundingPath } from "../../../agent/app/founding/foundingFiles.ts";
+import {
+  invitationFileNames,
+  keepInvitation,
+  MAX_INVITATIONS,
+  readInvitations,
+} from "../../../agent/app/founding/invitations/invitationFiles.ts";
+import { runJoinRequest, submitJoinRequest } from "../../../agent/app/founding/invitations/joinRequest.ts";
+import { type JoinOptions, joinStreet } from "../../../agent/app/founding/invitations/joinStreet.ts";
+import { isInStreet } from "../../../agent/app/founding/ownGateway.ts";
 import { loadReach } from "../../../agent/config/settings/partialLoad.ts";
 import {
   encodeJoinAnswer,
@@ -16,16 +26,6 @@ import {
   readJoinAnswer,
   readJoinRequest,
 } from "../../../agent/core/wire/joinRequest.ts";
-import { foundingPath } from "../../../agent/founding/foundingFiles.ts";
-import {
-  invitationFileNames,
-  keepInvitation,
-  MAX_INVITATIONS,
-  readInvitations,
-} from "../../../agent/founding/invitations/invitationFiles.ts";
-import { runJoinRequest, submitJoinRequest } from "../../../agent/founding/invitations/joinRequest.ts";
-import { type JoinOptions, joinStreet } from "../../../agent/founding/invitations/joinStreet.ts";
-import { isInStreet } from "../../../agent/founding/ownGateway.ts";
 import type { InviterConnection } from "../../../agent/ports/invitations.ts";
 import { failsWith } from "../../support/failure.ts";
 import {

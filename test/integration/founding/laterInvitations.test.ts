@@ -1,7 +1,10 @@
 /** Tests invitations after a successor has taken over, and after a recovery. */
-import "../../../agent/compat.ts";
+import "../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { readInvitations } from "../../../agent/app/founding/invitations/invitationFiles.ts";
+import { joinStreet } from "../../../agent/app/founding/invitations/joinStreet.ts";
+import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { readStreets } from "../../../agent/cli/gateway/relayedStreets.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { recoverySignBytes } from "../../../agent/core/membership/epoch.ts";
@@ -12,9 +15,6 @@ import { readGenesis } from "../../../agent/core/membership/readGenesis.ts";
 import { NO_DELTA } from "../../../agent/core/membership/rosterDelta.ts";
 import { verifySignature } from "../../../agent/core/signature.ts";
 import { height } from "../../../agent/core/units.ts";
-import { readInvitations } from "../../../agent/founding/invitations/invitationFiles.ts";
-import { joinStreet } from "../../../agent/founding/invitations/joinStreet.ts";
-import { genesisPath } from "../../../agent/founding/ownGateway.ts";
 import { failsWith } from "../../support/failure.ts";
 import { signMessage } from "../../support/fixtureSignatures.ts";
 import { byAdmin, successionOf } from "../../support/governedChain.ts";

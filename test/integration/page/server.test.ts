@@ -12,7 +12,7 @@ import * as assert from "uvu/assert";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import { fromHex, toHex } from "../../../agent/core/bytes.ts";
 import { encryptPassphrase, passphraseKeyOf } from "../../../agent/core/membership/sealedPassphrase.ts";
-import { PageStore } from "../../../agent/page/pageStore.ts";
+import { PageStore } from "../../../agent/web/pageStore.ts";
 import { telegramFailure } from "../../../drivers/telegram/telegramAdvice.ts";
 import { failsWith } from "../../support/failure.ts";
 import { fakeBench, TWO_METERS } from "../../support/fakeBench.ts";

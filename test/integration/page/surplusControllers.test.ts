@@ -7,8 +7,8 @@ import { SurplusSensors } from "../../../agent/adapters/homeAssistant/surplusSen
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { SurplusView } from "../../../agent/api/surplus.ts";
 import { accept } from "../../../agent/core/verdict.ts";
-import { answerDevice } from "../../../agent/page/deviceKeyRoutes.ts";
-import { ratesOf } from "../../../agent/page/live/rates.ts";
+import { answerDevice } from "../../../agent/web/deviceKeyRoutes.ts";
+import { ratesOf } from "../../../agent/web/live/rates.ts";
 import { withServer } from "../../support/apiWorld.ts";
 import { edso, SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
 import { SURPLUS_OFF, TARIFF } from "../../support/fakeAgentView.ts";

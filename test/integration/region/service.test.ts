@@ -14,7 +14,7 @@ import { join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite, test } from "uvu";
 import * as assert from "uvu/assert";
-import type { StopSignal } from "../../../agent/cli/terminal/terminal.ts";
+import type { StopSignal } from "../../../agent/cli/shared/terminal/terminal.ts";
 import { readUploadAnswer } from "../../../agent/core/region/uploadAnswer.ts";
 import { regionExamples } from "../../../agent/region/cli/commands.ts";
 import type { Database } from "../../../agent/region/database/database.ts";

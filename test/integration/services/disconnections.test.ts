@@ -9,7 +9,7 @@ import * as assert from "uvu/assert";
 import {
   disconnectionEventLine,
   disconnectionEventView,
-} from "../../../agent/cli/ledger/disconnectionEventView.ts";
+} from "../../../agent/app/ledger/disconnectionEventView.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { isDisconnectionDue } from "../../../agent/core/ledger/settlement/disconnectionDue.ts";
 import type { LedgerState } from "../../../agent/core/ledger/state/state.ts";

@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { STATUS_METRICS } from "../../../agent/adapters/metrics/statusMetrics.ts";
-import { agentFindingsOf } from "../../../agent/cli/field/checks/street.ts";
+import { agentFindingsOf } from "../../../agent/app/doctor/checks/street.ts";
 import { statusText } from "../../../agent/cli/gateway/status.ts";
 import { MemoryStreet } from "../../support/memoryStreet.ts";
 import { wrappedTransport } from "../../support/wrappedTransport.ts";

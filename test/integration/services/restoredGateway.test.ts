@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { voteJournalAtStart } from "../../../agent/adapters/journal/voteJournalAtStart.ts";
-import type { CliDependencies } from "../../../agent/cli/dependencies.ts";
+import type { CliDependencies } from "../../../agent/cli/shared/dependencies.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import { hashBytes, hashOf } from "../../../agent/core/hash.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";

@@ -4,7 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isAgentError } from "../../../agent/core/errors.ts";
 import { height } from "../../../agent/core/units.ts";
-import { PASS_DELAY_MS, TotalsUpdater } from "../../../agent/totals/totalsUpdater.ts";
+import { PASS_DELAY_MS, TotalsUpdater } from "../../../agent/history/totals/totalsUpdater.ts";
 import { headStateOf } from "../../support/agedStreet.ts";
 import { eventLog } from "../../support/eventLog.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";

@@ -1,12 +1,12 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ForecastView } from "../../../agent/api/household/forecast.ts";
+import type { LedgerQueries } from "../../../agent/app/statements/ledgerQueries.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { encodeArchive, readArchive } from "../../../agent/core/ledger/reports/archive.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
-import type { LedgerQueries } from "../../../agent/page/ledger/ledgerQueries.ts";
+import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
-import { checkTotals } from "../../../agent/totals/checkTotals.ts";
 import { agedLedger, agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/agedStreet.ts";
 import { memberNamed } from "../../support/chainBuilder.ts";
 import { memoryStatements } from "../../support/memoryStatements.ts";

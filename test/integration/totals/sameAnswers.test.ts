@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { checkTotals } from "../../../agent/totals/checkTotals.ts";
-import { DAY_MS, nextBoundary, QUARTER_HOUR_MS } from "../../../agent/totals/nextBoundary.ts";
+import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
+import { DAY_MS, nextBoundary, QUARTER_HOUR_MS } from "../../../agent/history/totals/nextBoundary.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { propertySeed } from "../../support/propertySeed.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";

@@ -1,8 +1,8 @@
 /** The table of what administrators and households do. A new kind of transaction also needs a label in labels.ts. */
 import { dirname } from "node:path";
-import { paymentReference } from "../../../agent/billing/paymentReference.ts";
+import { paymentReference } from "../../../agent/app/billing/paymentReference.ts";
+import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
-import { genesisPath } from "../../../agent/founding/ownGateway.ts";
 import type { CliRun } from "../../support/cliWorld.ts";
 import type { Draw } from "./draw.ts";
 import type { AdminGateway } from "./gateway.ts";

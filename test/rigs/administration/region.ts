@@ -1,8 +1,9 @@
 /** Connects a street to the real regional service, at which its GridAdmin also changes prices. */
+
+import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { readGenesisLayers } from "../../../agent/config/stored/genesisFile.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { publicGenesisFile } from "../../../agent/core/region/upload.ts";
-import { genesisPath } from "../../../agent/founding/ownGateway.ts";
 import type { Database } from "../../../agent/region/database/database.ts";
 import { receiveUpload } from "../../../agent/region/ingest/receiveUpload.ts";
 import type { DeploymentDetail } from "../../../agent/region/steering/api.ts";

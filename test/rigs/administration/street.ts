@@ -2,8 +2,8 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
+import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
-import { genesisPath } from "../../../agent/founding/ownGateway.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import type { RegionAccess } from "../../../agent/ports/region.ts";
 import type { StoreDisk } from "../../support/memoryStore.ts";

@@ -1,12 +1,12 @@
 /** Runs a gateway's web UI, and sends the requests that the owner's browser sends. */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
-import type { BillsPreview } from "../../../agent/billing/accountingViews.ts";
+import type { BillsPreview } from "../../../agent/app/billing/accountingViews.ts";
+import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
-import { genesisPath } from "../../../agent/founding/ownGateway.ts";
-import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
-import { boundPassphrase } from "../../../agent/page/prices/boundPassphrase.ts";
-import type { TypedTariff } from "../../../agent/page/requestSchemas.ts";
+import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
+import { boundPassphrase } from "../../../agent/web/prices/boundPassphrase.ts";
+import type { TypedTariff } from "../../../agent/web/requestSchemas.ts";
 import type { MemoryStreet } from "../../support/memoryStreet.ts";
 import { householdIn, type PageWorld, withPage } from "../../support/pageWorld.ts";
 import type { AdminGateway } from "./gateway.ts";

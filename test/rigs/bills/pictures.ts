@@ -7,7 +7,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
-import { billHash } from "../../../agent/billing/bills/billFiles.ts";
+import { billHash } from "../../../agent/app/billing/bills/billFiles.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";

@@ -1,6 +1,6 @@
 /** The parts that all scenarios share: a watched street, the measurements during the run, and the final checks. */
 
-import { pause } from "../../../agent/cli/terminal/terminal.ts";
+import { pause } from "../../../agent/cli/shared/terminal/terminal.ts";
 import type { Roster } from "../../../agent/core/membership/roster.ts";
 import { streetAt } from "../../support/streetAt.ts";
 import { UNTIMED_LIMIT_MS } from "../rig.ts";

@@ -1,10 +1,10 @@
 /** A street of real processes with simulated meters. Its gateways can be killed and started at any time. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { gatewayConfig, layOutStreet, type Street } from "../../../agent/cli/demo/setup.ts";
-import { DEFAULT_STREET, timeLapseOf } from "../../../agent/cli/demo/street.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
+import { gatewayConfig, layOutStreet, type Street } from "../../../agent/demo/street/setup.ts";
+import { DEFAULT_STREET, timeLapseOf } from "../../../agent/demo/street/street.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { GatewayProcess, type UnaskedEnd } from "./gatewayProcess.ts";
 import { type History, writeHistory } from "./history.ts";

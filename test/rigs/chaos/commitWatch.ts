@@ -1,7 +1,7 @@
 /** Records which gateway committed which block and when, as reported by the local APIs across restarts. */
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
-import { pause } from "../../../agent/cli/terminal/terminal.ts";
+import { pause } from "../../../agent/cli/shared/terminal/terminal.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
 import { type Height, height as heightOf } from "../../../agent/core/units.ts";
 import type { GatewayProcess } from "./gatewayProcess.ts";

@@ -2,9 +2,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, fstatSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { GatewayPlace } from "../../../agent/cli/demo/setup.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
-import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
+import type { GatewayPlace } from "../../../agent/demo/street/setup.ts";
 import { PROGRAM } from "./program.ts";
 
 /** The name of the log file in a gateway's directory. */

@@ -3,8 +3,8 @@
  * directories, with the keys, meters and journals that the processes then continue to use.
  */
 
-import type { Street } from "../../../agent/cli/demo/setup.ts";
-import { timeLapseOf } from "../../../agent/cli/demo/street.ts";
+import type { Street } from "../../../agent/demo/street/setup.ts";
+import { timeLapseOf } from "../../../agent/demo/street/street.ts";
 import { streetAt } from "../../support/streetAt.ts";
 import { paperMeters } from "./paperMeters.ts";
 import { PaperStreet } from "./paperStreet.ts";

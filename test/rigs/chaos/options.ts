@@ -1,5 +1,5 @@
 /** The command-line options of `npm run rig -- chaos`. */
-import { allowedIntervalSeconds } from "../../../agent/cli/demo/street.ts";
+import { allowedIntervalSeconds } from "../../../agent/demo/street/street.ts";
 import { drawnSeed, IGNORE_TIMING, parseFlags, positive, UsageError, whole } from "../rig.ts";
 
 export type ChaosOptions = {

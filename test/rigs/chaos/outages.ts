@@ -2,7 +2,7 @@
  * Plans when each gateway is killed and restarted. The plan is drawn from the seed in advance, so that a run can be
  * repeated.
  */
-import { drawHash } from "../../../agent/cli/demo/street.ts";
+import { drawHash } from "../../../agent/demo/street/street.ts";
 import { between, type Random, seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 
 /** The time between two kills. */

@@ -3,9 +3,9 @@
  * the household's bus, but bypasses the bus.
  */
 
-import type { HouseholdPlan } from "../../../agent/cli/demo/street.ts";
-import { FIRST_HOUR } from "../../../agent/config/policy/timeLapse.ts";
 import type { UnixMs } from "../../../agent/core/units.ts";
+import type { HouseholdPlan } from "../../../agent/demo/street/street.ts";
+import { FIRST_HOUR } from "../../../agent/input/timeLapse.ts";
 import type { MeteredMeter } from "../../../agent/services/metering/meterReader.ts";
 import { type Device, deviceMeter } from "../../../drivers/reading/deviceMeter.ts";
 import type { RegisterRead } from "../../../drivers/reading/plan.ts";

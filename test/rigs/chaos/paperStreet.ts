@@ -3,7 +3,6 @@
  * vote for the DSO's block, and every running gateway commits it to its own disk.
  */
 
-import type { GatewayPlace } from "../../../agent/cli/demo/setup.ts";
 import { candidates, dsoOf } from "../../../agent/core/consensus/candidates.ts";
 import {
   buildPreparedCertificate,
@@ -17,6 +16,7 @@ import { type ValidatedBlock, validateBlock } from "../../../agent/core/ledger/b
 import { contextOfNext, seatingOf } from "../../../agent/core/ledger/state/context.ts";
 import { intervalEndMs } from "../../../agent/core/metering/interval.ts";
 import { height as heightOf, type Round, round as roundOf } from "../../../agent/core/units.ts";
+import type { GatewayPlace } from "../../../agent/demo/street/setup.ts";
 import { buildProposal, cutOffMs } from "../../../agent/services/consensus/buildProposal.ts";
 import { readingPool } from "../../../agent/services/pools/readingPool.ts";
 import { transactionPool } from "../../../agent/services/pools/transactionPool.ts";

@@ -11,11 +11,11 @@ import {
   recordsPublicKey,
 } from "../../../agent/adapters/signer/keyFiles.ts";
 import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
-import { type DemoDependencies, LINE_BAUD } from "../../../agent/cli/demo/setup.ts";
-import type { HouseholdPlan } from "../../../agent/cli/demo/street.ts";
-import { FIRST_HOUR } from "../../../agent/config/policy/timeLapse.ts";
 import { readerOf } from "../../../agent/core/membership/sealedDirectory.ts";
 import type { UnixMs } from "../../../agent/core/units.ts";
+import { type DemoDependencies, LINE_BAUD } from "../../../agent/demo/street/setup.ts";
+import type { HouseholdPlan } from "../../../agent/demo/street/street.ts";
+import { FIRST_HOUR } from "../../../agent/input/timeLapse.ts";
 import type { Identity } from "../../../agent/ports/signer.ts";
 import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";

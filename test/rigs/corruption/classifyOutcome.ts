@@ -5,7 +5,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { decodeJournal } from "../../../agent/adapters/journal/journalFormat.ts";
 import { decodeVoteRecord } from "../../../agent/adapters/journal/voteRecord.ts";
-import { explain } from "../../../agent/cli/failures/failures.ts";
+import { explain } from "../../../agent/app/failures/failures.ts";
 import type { Config } from "../../../agent/config/settings/schema.ts";
 import { equalBytes } from "../../../agent/core/bytes.ts";
 import { digestOf, type Message } from "../../../agent/core/consensus/message.ts";

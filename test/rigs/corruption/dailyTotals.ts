@@ -1,11 +1,11 @@
 /** Maintains a gateway's daily totals as the composition root does, and compares them with its blocks. */
 import { isAgentError } from "../../../agent/core/errors.ts";
+import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
+import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
+import { TotalsUpdater } from "../../../agent/history/totals/totalsUpdater.ts";
 import type { AgentModules } from "../../../agent/services/agentModules.ts";
 import { isLedgerDamage } from "../../../agent/services/ledger/ledgerOpening.ts";
 import type { StartedAgent } from "../../../agent/services/startAgent.ts";
-import { checkTotals } from "../../../agent/totals/checkTotals.ts";
-import { TotalsFiles } from "../../../agent/totals/totalsFiles.ts";
-import { TotalsUpdater } from "../../../agent/totals/totalsUpdater.ts";
 
 /** The totals of one run. */
 export type KeptTotals = {

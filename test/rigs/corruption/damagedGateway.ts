@@ -6,7 +6,7 @@ import { type GatewayKeys, loadKeys, recordsPublicKey } from "../../../agent/ada
 import { quarantineLedger } from "../../../agent/adapters/store/quarantine.ts";
 import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import type { Config } from "../../../agent/config/settings/schema.ts";
 import { readOwnStreet } from "../../../agent/config/stored/directoryFiles.ts";

@@ -1,7 +1,7 @@
 /** Makes up the market prices and the energy of four homes. The same arguments always give the same month. */
 
-import { laterDate } from "../../../agent/config/policy/calendar.ts";
-import { LocalTime } from "../../../agent/config/policy/localTime.ts";
+import { laterDate } from "../../../agent/input/calendar.ts";
+import { LocalTime } from "../../../agent/input/localTime.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 
 export type Month = {

@@ -5,9 +5,9 @@
 import { spawnSync } from "node:child_process";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { isDate } from "../../../agent/config/policy/calendar.ts";
 import { coinsText } from "../../../agent/core/market/coins.ts";
 import { SUPPLIER_PAYERS } from "../../../agent/core/membership/tariff.ts";
+import { isDate } from "../../../agent/input/calendar.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { leftOut, oneOf, parseFlags, runRig, type Totals, UsageError, valueFlag, whole } from "../rig.ts";
 import { lackingForSecond } from "../secondMarket/settleSecond.ts";

@@ -1,10 +1,10 @@
 /** Takes a month through the product: the options of `edso tariff dated`, the import, the publisher and the ledger. */
 import * as assert from "uvu/assert";
 import { queueRequest } from "../../../agent/api/priceQueue.ts";
-import { requestedTerms } from "../../../agent/cli/tariff/datedTerms.ts";
+import { requestedTerms } from "../../../agent/app/prices/datedTerms.ts";
+import { readPriceFile } from "../../../agent/app/prices/priceFile/readPriceFile.ts";
 import { queueRequestOf } from "../../../agent/cli/tariff/import.ts";
 import { planImport } from "../../../agent/cli/tariff/importPlan.ts";
-import { readPriceFile } from "../../../agent/cli/tariff/priceFile/readPriceFile.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import { memberIdBytes } from "../../../agent/core/membership/address.ts";

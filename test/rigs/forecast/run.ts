@@ -3,7 +3,7 @@
  * rig -- forecast [FILE]`. A forecast is made at the start of every hour, from the intervals before it alone.
  */
 import { readFileSync } from "node:fs";
-import { forecastOf } from "../../../agent/page/ledger/streetForecast.ts";
+import { forecastOf } from "../../../agent/app/statements/streetForecast.ts";
 import { madeUpBalancesWh } from "../../support/madeUpBalances.ts";
 import { parseFlags, runRig, type Totals, UsageError, valueFlag, whole } from "../rig.ts";
 

@@ -1,5 +1,5 @@
 /** `npm run rig -- fuzz` feeds every meter parser changed frames, and changes every byte of protected telegrams. */
-import { figureTable } from "../../../agent/cli/terminal/text.ts";
+import { figureTable } from "../../../agent/cli/shared/terminal/text.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import {
   drawnSeed,

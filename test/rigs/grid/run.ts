@@ -2,7 +2,7 @@
  * `npm run rig -- grid` checks a week of feed-in requests under a target mix, a shortage with a critical home, and
  * random intervals.
  */
-import { figureTable } from "../../../agent/cli/terminal/text.ts";
+import { figureTable } from "../../../agent/cli/shared/terminal/text.ts";
 import type { StreetReport } from "../../../agent/core/ledger/reports/streetReport.ts";
 import { coinsText } from "../../../agent/core/market/coins.ts";
 import { PROVENANCES } from "../../../agent/core/market/provenance.ts";

@@ -1,5 +1,5 @@
 /** The command-line options of `npm run rig -- homes`. */
-import { allowedIntervalSeconds } from "../../../agent/cli/demo/street.ts";
+import { allowedIntervalSeconds } from "../../../agent/demo/street/street.ts";
 import { IGNORE_TIMING, parseFlags, UsageError, whole } from "../rig.ts";
 
 /** These routers accept requests to open a port, and their owners have allowed the gateway to send them. */

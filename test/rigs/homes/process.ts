@@ -1,7 +1,7 @@
 /** Starts and stops one program inside a home, and writes its output to a file. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, openSync, readFileSync } from "node:fs";
-import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
+import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
 
 /** The time allowed for a clean stop. */
 const STOP_LIMIT_MS = 10_000;

@@ -1,6 +1,6 @@
 /** Formats the result of a run as text. */
 import type { StatusView } from "../../../agent/api/status.ts";
-import { textTable } from "../../../agent/cli/terminal/text.ts";
+import { textTable } from "../../../agent/cli/shared/terminal/text.ts";
 import type { Kind } from "./options.ts";
 
 /** The result of one home. */

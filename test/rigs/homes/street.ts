@@ -10,15 +10,15 @@ import { createKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { renderConfig } from "../../../agent/config/settings/template.ts";
 import {
   type GatewayPlace,
   gatewayConfig,
   layOutStreet,
   type Street,
-} from "../../../agent/cli/demo/setup.ts";
-import { DEFAULT_STREET, timeLapseOf } from "../../../agent/cli/demo/street.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
-import { renderConfig } from "../../../agent/config/settings/template.ts";
+} from "../../../agent/demo/street/setup.ts";
+import { DEFAULT_STREET, timeLapseOf } from "../../../agent/demo/street/street.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import type { Lab } from "./lab.ts";

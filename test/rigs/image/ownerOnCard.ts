@@ -1,6 +1,6 @@
 /** Tests the dashboard on the image, through the firewall, systemd's socket and the web UI's sandbox. */
 import * as assert from "uvu/assert";
-import { sealPassphrase } from "../../../agent/page/client/sealPassphrase.ts";
+import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import type { Home } from "./home.ts";
 import type { Lab } from "./lab.ts";
 

@@ -1,7 +1,7 @@
 /** Acts as the recipients and their bank: it reads the downloaded bills, and writes a CAMT.053 statement. */
 import { execFileSync } from "node:child_process";
 import { parse } from "csv-parse/sync";
-import { openZip } from "../../../agent/config/text/zipArchive.ts";
+import { openZip } from "../../../agent/input/zipArchive.ts";
 import { MONTH } from "./gateways.ts";
 
 /** `cents` is positive for money that the issuer receives. */

@@ -7,7 +7,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { pageAssets } from "../../../agent/page/assets.ts";
+import { pageAssets } from "../../../agent/web/shared/assets.ts";
 import { Chromium, type Tab } from "../../support/chromium.ts";
 import { buildProgram } from "../../support/demoProcess.ts";
 import {

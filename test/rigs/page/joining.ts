@@ -9,7 +9,7 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { GRID_ADMIN, type TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import { height } from "../../../agent/core/units.ts";
-import { storedBlocks } from "../../../agent/storedBlocks.ts";
+import { storedBlocks } from "../../../agent/history/storedBlocks.ts";
 import { Chromium } from "../../support/chromium.ts";
 import { buildProgram } from "../../support/demoProcess.ts";
 import { Board } from "../../support/foundingStreet.ts";

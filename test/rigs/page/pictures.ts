@@ -5,8 +5,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
-import { de } from "../../../agent/page/client/texts/de.ts";
-import { en } from "../../../agent/page/client/texts/en.ts";
+import { de } from "../../../agent/ui/texts/de.ts";
+import { en } from "../../../agent/ui/texts/en.ts";
 import { Chromium, type Tab } from "../../support/chromium.ts";
 import { type FakeBench, fakeBench } from "../../support/fakeBench.ts";
 import { fakeHome } from "../../support/fakeFounding.ts";

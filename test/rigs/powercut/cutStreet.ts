@@ -4,7 +4,7 @@
  */
 import { copyFile, mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { pause } from "../../../agent/cli/terminal/terminal.ts";
+import { pause } from "../../../agent/cli/shared/terminal/terminal.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { Acknowledged, type Told } from "./acknowledged.ts";
 import type { CheckOrder, CheckReport } from "./checker.ts";

@@ -3,8 +3,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/options/gatewayOption.ts";
-import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
 
 /** These variables would override the gateway's configuration file or change its log format. */
 const WITHHELD_VARIABLE = /^(EDSO_.*|JOURNAL_STREAM|NODE_OPTIONS)$/;

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { createTransport, type Libp2pTransport } from "../../../agent/adapters/transport/libp2pTransport.ts";
-import { pause } from "../../../agent/cli/terminal/terminal.ts";
+import { pause } from "../../../agent/cli/shared/terminal/terminal.ts";
 import { height as heightOf } from "../../../agent/core/units.ts";
 import { accept, ignore, type Verdict } from "../../../agent/core/verdict.ts";
 import { readWire, type WireMessage } from "../../../agent/core/wire/envelope.ts";

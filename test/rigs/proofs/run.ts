@@ -6,7 +6,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { LightNode } from "../../../agent/cli/proof/lightNode.ts";
+import { LightNode } from "../../../agent/app/proofs/lightNode.ts";
 import { encodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { blockHash } from "../../../agent/core/ledger/blocks/block.ts";
@@ -14,7 +14,7 @@ import { readHeader } from "../../../agent/core/ledger/blocks/header.ts";
 import { ledgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { cidOf } from "../../../agent/core/records/entry.ts";
 import { height, term } from "../../../agent/core/units.ts";
-import { assetText } from "../../../agent/page/assets.ts";
+import { assetText } from "../../../agent/web/shared/assets.ts";
 import {
   atDeskOf,
   changedBytes,

@@ -8,7 +8,7 @@ import { existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { profileRing } from "../../../agent/adapters/rings/profileRing.ts";
-import { EXIT_WITH_PARENT } from "../../../agent/cli/terminal/parentWatch.ts";
+import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
 import { edso, PROGRAM } from "../../support/demoProcess.ts";
 import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
 

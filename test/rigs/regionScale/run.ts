@@ -5,7 +5,7 @@
  * @source BENCHMARKS.md, "A region"
  */
 import { setTimeout as sleep } from "node:timers/promises";
-import { laterDate } from "../../../agent/config/policy/calendar.ts";
+import { laterDate } from "../../../agent/input/calendar.ts";
 import { openPostgres } from "../../../agent/region/database/postgres.ts";
 import type { Region, Role } from "../../../agent/region/region.ts";
 import { dayAt } from "../../../agent/region/reports/days.ts";

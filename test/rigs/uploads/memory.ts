@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { intervalAt, laterInterval } from "../../../agent/core/metering/interval.ts";
 import { unixMs } from "../../../agent/core/units.ts";
-import { createHouse, startHouseLines } from "../../../agent/siteDemo/createHouse.ts";
+import { createHouse, startHouseLines } from "../../../agent/demo/site/createHouse.ts";
 import { buildProgram } from "../../support/demoProcess.ts";
 import { REAL_DISK } from "../../support/realDisk.ts";
 import { cheapDirectory, parseFlags, runRig, valueFlag, whole } from "../rig.ts";

@@ -1,6 +1,6 @@
 /** `npm run rig -- week` measures what each kind of fault costs six homes, compared with perfect meters. */
 
-import { figureTable } from "../../../agent/cli/terminal/text.ts";
+import { figureTable } from "../../../agent/cli/shared/terminal/text.ts";
 import { coinsText } from "../../../agent/core/market/coins.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { oneOf, optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";

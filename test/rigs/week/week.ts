@@ -2,7 +2,7 @@
  * Simulates six homes in the week in which Vienna's clocks go forward, with perfect meters or with faults from the
  * field.
  */
-import { compilePolicy } from "../../../agent/cli/market/compilePolicy.ts";
+import { compilePolicy } from "../../../agent/app/prices/compilePolicy.ts";
 import { policyFileSchema } from "../../../agent/config/policy/policySchema.ts";
 import { contractsOf } from "../../../agent/core/membership/contracts.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";

@@ -1,5 +1,5 @@
 /** What the tests and the rig of the exchange between streets share. */
-import { LocalTime } from "../../../agent/config/policy/localTime.ts";
+
 import { quarterHoursOfMonth } from "../../../agent/config/policy/months.ts";
 import { NO_FIGURES, sumOfFigures } from "../../../agent/core/exchange/figures.ts";
 import { addInterval, closeFlows, openFlows } from "../../../agent/core/exchange/flows.ts";
@@ -8,6 +8,7 @@ import {
   type StatementCheck,
   type StatementFile,
 } from "../../../agent/core/exchange/statementFile.ts";
+import { LocalTime } from "../../../agent/input/localTime.ts";
 import type { AreaStatement, Figures, TermsRequest } from "../../../agent/region/exchange/exchangeApi.ts";
 import type { SimulatedStreet } from "../../../agent/region/simulation/simulatedStreet.ts";
 import { TEST_SETTINGS } from "./testRegion.ts";

@@ -1,5 +1,5 @@
 /** Runs `edso region` commands in this process. */
-import type { StopSignal, Terminal } from "../../../agent/cli/terminal/terminal.ts";
+import type { StopSignal, Terminal } from "../../../agent/cli/shared/terminal/terminal.ts";
 import type { RegionDependencies } from "../../../agent/region/cli/dependencies.ts";
 import { runRegionCommand } from "../../../agent/region/cli/program.ts";
 import { type Send, send } from "../../../agent/region/cli/send.ts";

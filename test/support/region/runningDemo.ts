@@ -1,5 +1,5 @@
 /** Runs `edso region demo` in this process. */
-import type { StopSignal } from "../../../agent/cli/terminal/terminal.ts";
+import type { StopSignal } from "../../../agent/cli/shared/terminal/terminal.ts";
 import { edsoRegion, type RegionRun } from "./regionCli.ts";
 
 /** Calls `use` with what the demo prints once it is ready, then presses Ctrl-C and returns how the demo ended. */

@@ -2,8 +2,9 @@
  * Runs gossipsub's heartbeat and score decay on the ticks of this process. Both still run once a second, but
  * without the two separate timers that the library starts.
  */
+
+import { onTick, type TickClock } from "../../../base/ticks.ts";
 import type { Cancel } from "../../../ports/clock.ts";
-import { onTick, type TickClock } from "../../../ticks.ts";
 import type { GossipUpkeep } from "./gossipRouter.ts";
 
 /** The library's default period for both, which its caches, back-offs and decay factors assume. */

@@ -8,9 +8,9 @@
 import { setMaxListeners } from "node:events";
 import type { Connection } from "@libp2p/interface";
 import type { Multiaddr } from "@multiformats/multiaddr";
+import { onTick } from "../../../base/ticks.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
-import { onTick } from "../../../ticks.ts";
 import { ringAfter } from "../ringAfter.ts";
 
 const CHECK_INTERVAL_MS = 250;

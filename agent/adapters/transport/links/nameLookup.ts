@@ -7,7 +7,7 @@
  */
 import { type LookupAddress, type LookupOptions, lookup } from "node:dns";
 import type { LookupFunction } from "node:net";
-import { Turns } from "../../../turns.ts";
+import { Turns } from "../../../base/turns.ts";
 
 /** The system's resolver, which returns all addresses of a name. */
 export type SystemLookup = (hostname: string, options: LookupOptions) => Promise<readonly LookupAddress[]>;

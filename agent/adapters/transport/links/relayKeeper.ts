@@ -5,10 +5,10 @@
  */
 
 import type { Multiaddr } from "@multiformats/multiaddr";
+import { onTick } from "../../../base/ticks.ts";
 import type { Cancel, Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
 import type { PeerLink, RelayStatus } from "../../../ports/transport.ts";
-import { onTick } from "../../../ticks.ts";
 
 /**
  * Number of routes into the street that each gateway keeps, because one may fail or may drop messages that it

@@ -1,12 +1,12 @@
 /** Requests about records over libp2p, from a gateway to its neighbours and from a reader to a gateway. */
 import type { Connection, Libp2p } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
+import { Turns } from "../../../base/turns.ts";
 import type { Hash } from "../../../core/hash.ts";
 import { MAX_RECORDS_MESSAGE_BYTES } from "../../../core/records/message.ts";
 import { RecordsError } from "../../../core/records/recordsError.ts";
 import type { Clock } from "../../../ports/clock.ts";
 import type { ReaderConnection, RecordChannel } from "../../../ports/records.ts";
-import { Turns } from "../../../turns.ts";
 import { refusalCounter } from "../refusals.ts";
 import { REQUEST_BURST, REQUESTS_PER_SECOND } from "../requests/requestGate.ts";
 import { RequestStreams } from "../requests/requestStreams.ts";

@@ -2,6 +2,8 @@
  * The peers that a relay serves: the members that it was started with, and any peer with a pass that a
  * street's GridAdmin has signed.
  */
+
+import { Turns } from "../../../base/turns.ts";
 import { decode, encode, list } from "../../../core/codec.ts";
 import { MAX_MEMBERS } from "../../../core/membership/genesis.ts";
 import {
@@ -17,7 +19,6 @@ import type { AddressStore } from "../../../ports/addressStore.ts";
 import type { Clock } from "../../../ports/clock.ts";
 import type { RelayedStreet } from "../../../ports/relay.ts";
 import type { PeerRequest } from "../../../ports/transport.ts";
-import { Turns } from "../../../turns.ts";
 import { peerIdOf } from "../peerId.ts";
 import { readersKey } from "../records/readersKey.ts";
 import { PASSES_AT_ONCE } from "../visits/visitors.ts";

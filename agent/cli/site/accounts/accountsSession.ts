@@ -8,13 +8,15 @@ import type { TransactionView } from "../../../api/governance.ts";
 import type { SiteStepsView } from "../../../api/printed/bills.ts";
 import { untilDecided } from "../../../app/admin/awaitOutcome.ts";
 import { readQueue } from "../../../app/admin/readQueue.ts";
-import { Bookkeeper, siteTariff } from "../../../billing/accounts/bookkeeper.ts";
-import { type OpenAccounts, openAccounts, submitSteps } from "../../../billing/accounts/openAccounts.ts";
-import { pointName, type SiteAccounts } from "../../../billing/accounts/siteAccounts.ts";
-import { BillingError } from "../../../billing/billingError.ts";
-import { centsOf } from "../../../billing/bills/figures.ts";
+import { Bookkeeper, siteTariff } from "../../../app/billing/accounts/bookkeeper.ts";
+import { type OpenAccounts, openAccounts, submitSteps } from "../../../app/billing/accounts/openAccounts.ts";
+import { pointName, type SiteAccounts } from "../../../app/billing/accounts/siteAccounts.ts";
+import { BillingError } from "../../../app/billing/billingError.ts";
+import { centsOf } from "../../../app/billing/bills/figures.ts";
+import { AppError } from "../../../app/failures/appError.ts";
+import { escapeControls } from "../../../app/failures/escapeControls.ts";
+import type { LedgerSource } from "../../../app/ledger/source.ts";
 import { BILL_FILE_NAME, type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
-import { LocalTime } from "../../../config/policy/localTime.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import { holderOf } from "../../../core/ledger/state/successions.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
@@ -22,18 +24,16 @@ import { lastSequence } from "../../../core/ledger/transactions/validateTransact
 import { currencyOf } from "../../../core/market/policy.ts";
 import { isSiteAccount } from "../../../core/market/siteAccount.ts";
 import { type AccountStep, accountStepText } from "../../../core/site/accountSteps.ts";
+import { LocalTime } from "../../../input/localTime.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { CliError } from "../../failures/cliError.ts";
-import { escapeControls } from "../../failures/escapeControls.ts";
 import { withLedger } from "../../ledger/ledger.ts";
-import type { LedgerSource } from "../../ledger/source.ts";
-import { agentOf, type GatewayFlags, placesOf, withGateway } from "../../options/gatewayOption.ts";
-import { print } from "../../terminal/print.ts";
-import { withProgress } from "../../terminal/progress.ts";
-import type { Terminal } from "../../terminal/terminal.ts";
-import { wrapped } from "../../terminal/text.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { agentOf, type GatewayFlags, placesOf, withGateway } from "../../shared/options/gatewayOption.ts";
+import { print } from "../../shared/terminal/print.ts";
+import { withProgress } from "../../shared/terminal/progress.ts";
+import type { Terminal } from "../../shared/terminal/terminal.ts";
+import { wrapped } from "../../shared/terminal/text.ts";
 import { loadSiteAdminKey } from "../stoppedGateway.ts";
 
 /** The options that {@link accountsSubcommand} adds. */
@@ -141,7 +141,7 @@ export function submittedText({ sequences }: SiteStepsView): string {
 /**
  * Asks for confirmation, signs the steps, and submits them to the agent. Returns the submitted transactions.
  *
- * @throws BillingError `BOOKS_UNCONFIRMED`, `BOOKS_BUSY`; CliError `ADMIN_KEYS_OTHER`
+ * @throws BillingError `BOOKS_UNCONFIRMED`, `BOOKS_BUSY`; AppError `ADMIN_KEYS_OTHER`
  */
 export async function signAndSubmit(
   session: AccountsSession,
@@ -208,7 +208,7 @@ export async function confirmedSigner({
       ? ["GridAdmin", holderOf(siteAccounts.genesis, siteAccounts.state, GRID_ADMIN)]
       : ["cashier", siteAccounts.state.accounts?.cashier?.key];
   if (key === undefined || !equalBytes(key, signer.publicKey))
-    throw new CliError("ADMIN_KEYS_OTHER", {
+    throw new AppError("ADMIN_KEYS_OTHER", {
       why: `the keys in ${place} are not the ${whose}'s, as of block ${siteAccounts.state.height}`,
     });
   await confirm({ flags, dependencies }, "Sign this?");

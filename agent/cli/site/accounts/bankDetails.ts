@@ -1,10 +1,9 @@
 /** `edso sepa details`: shows, changes and imports the bank details of the recipients of bills. */
 
 import { Command, Option } from "commander";
-import type { DateOrder } from "../../../billing/payments/valueParsers.ts";
-import { parseBankDetailsList } from "../../../billing/sepa/bankDetailsList.ts";
-import { dateAt } from "../../../config/policy/calendar.ts";
-import { LocalTime } from "../../../config/policy/localTime.ts";
+import { parseBankDetailsList } from "../../../app/billing/sepa/bankDetailsList.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { escapeControls } from "../../../app/failures/escapeControls.ts";
 import {
   type BankDetails,
   type BankDetailsByAccount,
@@ -13,15 +12,16 @@ import {
   NO_BANK_DETAILS,
   readBankDetails,
 } from "../../../config/stored/bankDetailsFile.ts";
-import { inGroupsOfFour } from "../../../config/text/bankIdentifiers.ts";
-import { readList } from "../../../config/text/listFile.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { usageError } from "../../failures/cliError.ts";
-import { escapeControls } from "../../failures/escapeControls.ts";
-import { type GatewayFlags, withGateway } from "../../options/gatewayOption.ts";
-import { printColumns } from "../../terminal/printColumns.ts";
-import { figureTable } from "../../terminal/text.ts";
+import { inGroupsOfFour } from "../../../input/bankIdentifiers.ts";
+import { dateAt } from "../../../input/calendar.ts";
+import { readList } from "../../../input/listFile.ts";
+import { LocalTime } from "../../../input/localTime.ts";
+import type { DateOrder } from "../../../input/valueParsers.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../../shared/options/gatewayOption.ts";
+import { printColumns } from "../../shared/terminal/printColumns.ts";
+import { figureTable } from "../../shared/terminal/text.ts";
 import { datesOption } from "./optionValues.ts";
 import { type Recipients, recipientAccount, withRecipients } from "./recipients.ts";
 

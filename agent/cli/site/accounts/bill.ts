@@ -7,27 +7,27 @@ import {
   eventsOf,
   pointName,
   type SiteAccounts,
-} from "../../../billing/accounts/siteAccounts.ts";
-import { knownAccount } from "../../../billing/accounts/typedValues.ts";
-import { BillingError } from "../../../billing/billingError.ts";
-import { itemsCsv } from "../../../billing/bills/billCsv.ts";
-import { billHash, nullIfLost, saveBill } from "../../../billing/bills/billFiles.ts";
-import { crossCheck } from "../../../billing/bills/invoice.ts";
-import { type BillPlan, type PlannedBill, planBills } from "../../../billing/bills/planBills.ts";
-import { loadBillDocument, siteDocumentOf } from "../../../billing/bills/siteDocuments.ts";
-import { type BillDocument, openCents } from "../../../billing/document/billDocument.ts";
-import { billFileName, type ExportFile, separatorOf } from "../../../billing/document/billExports.ts";
-import { replacedBills } from "../../../billing/document/bookkeepingCsv.ts";
+} from "../../../app/billing/accounts/siteAccounts.ts";
+import { knownAccount } from "../../../app/billing/accounts/typedValues.ts";
+import { BillingError } from "../../../app/billing/billingError.ts";
+import { itemsCsv } from "../../../app/billing/bills/billCsv.ts";
+import { billHash, nullIfLost, saveBill } from "../../../app/billing/bills/billFiles.ts";
+import { crossCheck } from "../../../app/billing/bills/invoice.ts";
+import { type BillPlan, type PlannedBill, planBills } from "../../../app/billing/bills/planBills.ts";
+import { loadBillDocument, siteDocumentOf } from "../../../app/billing/bills/siteDocuments.ts";
+import { type BillDocument, openCents } from "../../../app/billing/document/billDocument.ts";
+import { billFileName, type ExportFile, separatorOf } from "../../../app/billing/document/billExports.ts";
+import { replacedBills } from "../../../app/billing/document/bookkeepingCsv.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { escapeControls } from "../../../app/failures/escapeControls.ts";
 import { BILL_FILE_NAME, type BillSettings, missingSettings } from "../../../config/policy/billSettings.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { Gap } from "../../../core/metering/coverage.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { usageError } from "../../failures/cliError.ts";
-import { escapeControls } from "../../failures/escapeControls.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { print } from "../../shared/terminal/print.ts";
+import { figureTable } from "../../shared/terminal/text.ts";
 import { withStreetSession } from "../../street/streetSession.ts";
-import { print } from "../../terminal/print.ts";
-import { figureTable } from "../../terminal/text.ts";
 import {
   type AccountsFlags,
   type AccountsSession,

@@ -2,10 +2,11 @@
 
 import { Command } from "commander";
 import type { SiteStepsView } from "../../../api/printed/bills.ts";
-import { BillingError } from "../../../billing/billingError.ts";
-import { householdOf } from "../../../billing/street/streetAccounts.ts";
-import { paymentContents, streetImportTerms } from "../../../billing/street/streetImport.ts";
-import { assertCurrent, submitPlanned, untilApplied } from "../../../billing/street/submitPlanned.ts";
+import { BillingError } from "../../../app/billing/billingError.ts";
+import { householdOf } from "../../../app/billing/street/streetAccounts.ts";
+import { paymentContents, streetImportTerms } from "../../../app/billing/street/streetImport.ts";
+import { assertCurrent, submitPlanned, untilApplied } from "../../../app/billing/street/submitPlanned.ts";
+import { usageError } from "../../../app/failures/appError.ts";
 import { transactionText } from "../../../core/ledger/reports/transactionText.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { withAdminKey } from "../../admin/adminKey.ts";
@@ -13,11 +14,10 @@ import { isConfirmed, type SubmitFlags, withSubmitOptions } from "../../admin/co
 import { adminOf } from "../../admin/signing.ts";
 import { type ImportFlags, withImportOptions } from "../../bankImport/importOptions.ts";
 import { reviewImport } from "../../bankImport/reviewImport.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { usageError } from "../../failures/cliError.ts";
-import { withGateway } from "../../options/gatewayOption.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { withGateway } from "../../shared/options/gatewayOption.ts";
+import { print } from "../../shared/terminal/print.ts";
 import { householdText, type StreetSession, withStreetSession } from "../../street/streetSession.ts";
-import { print } from "../../terminal/print.ts";
 import { type AccountsFlags, submittedText, withAccountsSession } from "./accountsSession.ts";
 import { CASHIER_KEYS } from "./optionValues.ts";
 import { pay } from "./pay.ts";

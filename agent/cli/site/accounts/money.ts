@@ -6,24 +6,24 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { balancesBefore, moveBookings } from "../../../billing/accounts/balances.ts";
-import { ALL_TIME } from "../../../billing/accounts/siteAccounts.ts";
-import { knownAccount, parseTenantText } from "../../../billing/accounts/typedValues.ts";
-import { usageOf } from "../../../billing/accounts/usage.ts";
-import { bookingKey } from "../../../billing/bills/accountPayments.ts";
-import { invoiceBookings, supplierReceived } from "../../../billing/bills/invoice.ts";
-import { earliestPaymentDate, noonOf } from "../../../billing/payments/sitePayments.ts";
-import { dateReader } from "../../../billing/payments/valueParsers.ts";
-import { dateAt } from "../../../config/policy/calendar.ts";
+import { balancesBefore, moveBookings } from "../../../app/billing/accounts/balances.ts";
+import { ALL_TIME } from "../../../app/billing/accounts/siteAccounts.ts";
+import { knownAccount, parseTenantText } from "../../../app/billing/accounts/typedValues.ts";
+import { usageOf } from "../../../app/billing/accounts/usage.ts";
+import { bookingKey } from "../../../app/billing/bills/accountPayments.ts";
+import { invoiceBookings, supplierReceived } from "../../../app/billing/bills/invoice.ts";
+import { earliestPaymentDate, noonOf } from "../../../app/billing/payments/sitePayments.ts";
+import { usageError } from "../../../app/failures/appError.ts";
 import { changeBillTexts } from "../../../config/stored/billTextsFile.ts";
 import { isNamedAccount } from "../../../core/market/accounts.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { isTenant } from "../../../core/market/siteAccount.ts";
 import { type AccountStep, type Booking, CASH, type Party } from "../../../core/site/accountSteps.ts";
 import { microCoins } from "../../../core/units.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { usageError } from "../../failures/cliError.ts";
-import { figureTable } from "../../terminal/text.ts";
+import { dateAt } from "../../../input/calendar.ts";
+import { dateReader } from "../../../input/valueParsers.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { figureTable } from "../../shared/terminal/text.ts";
 import {
   type AccountsFlags,
   type AccountsSession,

@@ -6,18 +6,18 @@
 import { randomBytes } from "node:crypto";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { parseMoveList } from "../../../billing/moves/moveList.ts";
-import { previewMoves } from "../../../billing/moves/movePreview.ts";
-import { planMoves } from "../../../billing/moves/planMoves.ts";
-import { type Move, type MoveTexts, typedMove } from "../../../billing/moves/typedMove.ts";
-import { type DateOrder, dateReader } from "../../../billing/payments/valueParsers.ts";
+import { parseMoveList } from "../../../app/billing/moves/moveList.ts";
+import { previewMoves } from "../../../app/billing/moves/movePreview.ts";
+import { planMoves } from "../../../app/billing/moves/planMoves.ts";
+import { type Move, type MoveTexts, typedMove } from "../../../app/billing/moves/typedMove.ts";
+import { usageError } from "../../../app/failures/appError.ts";
 import { changeTenants } from "../../../config/stored/tenantsFile.ts";
-import { readList } from "../../../config/text/listFile.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { usageError } from "../../failures/cliError.ts";
-import { print } from "../../terminal/print.ts";
-import { printColumns } from "../../terminal/printColumns.ts";
-import { textTable } from "../../terminal/text.ts";
+import { readList } from "../../../input/listFile.ts";
+import { type DateOrder, dateReader } from "../../../input/valueParsers.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { print } from "../../shared/terminal/print.ts";
+import { printColumns } from "../../shared/terminal/printColumns.ts";
+import { textTable } from "../../shared/terminal/text.ts";
 import {
   type AccountsFlags,
   type AccountsSession,

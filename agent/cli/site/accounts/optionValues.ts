@@ -1,14 +1,14 @@
 /**
- * Parses the accounts, amounts and times that a site manager types. An invalid option throws CliError
+ * Parses the accounts, amounts and times that a site manager types. An invalid option throws AppError
  * `CLI_USAGE`.
  */
 
 import type { Command } from "commander";
 import { Option } from "commander";
-import { intervalOf, settledWhole } from "../../../billing/accounts/typedValues.ts";
-import { amountReader, DATE_ORDERS, type Parsed } from "../../../billing/payments/valueParsers.ts";
+import { intervalOf, settledWhole } from "../../../app/billing/accounts/typedValues.ts";
+import { usageError } from "../../../app/failures/appError.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
-import { usageError } from "../../failures/cliError.ts";
+import { amountReader, DATE_ORDERS, type Parsed } from "../../../input/valueParsers.ts";
 import type { AccountsSession } from "./accountsSession.ts";
 
 export const CASHIER_KEYS = [

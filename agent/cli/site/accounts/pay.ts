@@ -1,11 +1,11 @@
 /** `edso site pay`: imports tenants' payments from a bank file or a list. */
 
 import type { Command } from "commander";
-import { paymentSteps, siteImportTerms } from "../../../billing/payments/sitePayments.ts";
+import { paymentSteps, siteImportTerms } from "../../../app/billing/payments/sitePayments.ts";
 import { type ImportFlags, withImportOptions } from "../../bankImport/importOptions.ts";
 import { reviewImport } from "../../bankImport/reviewImport.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { print } from "../../terminal/print.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { print } from "../../shared/terminal/print.ts";
 import {
   type AccountsFlags,
   type AccountsSession,

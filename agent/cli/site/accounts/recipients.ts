@@ -1,15 +1,15 @@
 /** Opens the recipients of bills for the commands that handle their bank details and SEPA files. */
 
-import { accountsOf } from "../../../billing/accounts/siteAccounts.ts";
-import { BillingError } from "../../../billing/billingError.ts";
-import { siteClaims } from "../../../billing/bills/siteDocuments.ts";
-import type { SepaClaim } from "../../../billing/sepa/planSepa.ts";
-import { streetClaims } from "../../../billing/street/issuedBills.ts";
+import { accountsOf } from "../../../app/billing/accounts/siteAccounts.ts";
+import { BillingError } from "../../../app/billing/billingError.ts";
+import { siteClaims } from "../../../app/billing/bills/siteDocuments.ts";
+import type { SepaClaim } from "../../../app/billing/sepa/planSepa.ts";
+import { streetClaims } from "../../../app/billing/street/issuedBills.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import { isTenant, readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import type { GatewayFlags } from "../../options/gatewayOption.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import type { GatewayFlags } from "../../shared/options/gatewayOption.ts";
 import { type StreetSession, withStreetSession } from "../../street/streetSession.ts";
 import { withAccountsSession } from "./accountsSession.ts";
 

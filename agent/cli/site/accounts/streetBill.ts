@@ -1,23 +1,23 @@
 /** `edso bill` on a street: issues the households' bills, whose numbers this gateway keeps. */
 
 import type { BillsView } from "../../../api/printed/bills.ts";
-import { intervalOf } from "../../../billing/accounts/typedValues.ts";
-import { loadBill } from "../../../billing/bills/billFiles.ts";
-import { documentOf } from "../../../billing/bills/documentOf.ts";
-import { separatorOf } from "../../../billing/document/billExports.ts";
-import { replacedBills } from "../../../billing/document/bookkeepingCsv.ts";
-import { assertIssuable, issueStreetBills } from "../../../billing/street/issuedBills.ts";
-import { planStreetBills, type StreetBillPlan } from "../../../billing/street/planStreetBills.ts";
-import { billsPreview } from "../../../billing/street/streetAccounting.ts";
-import { householdOf, type StreetAccounts } from "../../../billing/street/streetAccounts.ts";
+import { intervalOf } from "../../../app/billing/accounts/typedValues.ts";
+import { loadBill } from "../../../app/billing/bills/billFiles.ts";
+import { documentOf } from "../../../app/billing/bills/documentOf.ts";
+import { separatorOf } from "../../../app/billing/document/billExports.ts";
+import { replacedBills } from "../../../app/billing/document/bookkeepingCsv.ts";
+import { assertIssuable, issueStreetBills } from "../../../app/billing/street/issuedBills.ts";
+import { planStreetBills, type StreetBillPlan } from "../../../app/billing/street/planStreetBills.ts";
+import { billsPreview } from "../../../app/billing/street/streetAccounting.ts";
+import { householdOf, type StreetAccounts } from "../../../app/billing/street/streetAccounts.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { escapeControls } from "../../../app/failures/escapeControls.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { AdminKeyFlags } from "../../admin/adminKey.ts";
-import { usageError } from "../../failures/cliError.ts";
-import { escapeControls } from "../../failures/escapeControls.ts";
+import { print } from "../../shared/terminal/print.ts";
+import { figureTable } from "../../shared/terminal/text.ts";
 import { centsText, householdText, type StreetSession } from "../../street/streetSession.ts";
-import { print } from "../../terminal/print.ts";
-import { figureTable } from "../../terminal/text.ts";
 import { confirm } from "./accountsSession.ts";
 import { optionOf } from "./optionValues.ts";
 import { writeBills, writePrivateFiles } from "./writeBills.ts";

@@ -5,18 +5,18 @@
 
 import { randomBytes } from "node:crypto";
 import { Command, Option } from "commander";
-import { knownAccount, parseTenantText } from "../../../billing/accounts/typedValues.ts";
-import { overviewOf } from "../../../billing/bills/overview.ts";
+import { knownAccount, parseTenantText } from "../../../app/billing/accounts/typedValues.ts";
+import { overviewOf } from "../../../app/billing/bills/overview.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { escapeControls } from "../../../app/failures/escapeControls.ts";
 import { changeBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf, showShortCode } from "../../../core/membership/shortCode.ts";
-import type { CliDependencies } from "../../dependencies.ts";
-import { usageError } from "../../failures/cliError.ts";
-import { escapeControls } from "../../failures/escapeControls.ts";
-import { type GatewayFlags, withGateway } from "../../options/gatewayOption.ts";
-import { print } from "../../terminal/print.ts";
-import { figureTable } from "../../terminal/text.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { type GatewayFlags, withGateway } from "../../shared/options/gatewayOption.ts";
+import { print } from "../../shared/terminal/print.ts";
+import { figureTable } from "../../shared/terminal/text.ts";
 import {
   type AccountsFlags,
   type AccountsSession,

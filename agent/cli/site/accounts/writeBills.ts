@@ -3,14 +3,14 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Bill } from "../../../api/printed/bills.ts";
-import { billsCsv } from "../../../billing/bills/billCsv.ts";
-import { billJson } from "../../../billing/bills/billFiles.ts";
-import { documentOf } from "../../../billing/bills/documentOf.ts";
-import type { BillDocument } from "../../../billing/document/billDocument.ts";
-import { billExports, billFileName, type ExportFile } from "../../../billing/document/billExports.ts";
+import { billsCsv } from "../../../app/billing/bills/billCsv.ts";
+import { billJson } from "../../../app/billing/bills/billFiles.ts";
+import { documentOf } from "../../../app/billing/bills/documentOf.ts";
+import type { BillDocument } from "../../../app/billing/document/billDocument.ts";
+import { billExports, billFileName, type ExportFile } from "../../../app/billing/document/billExports.ts";
+import { AppError } from "../../../app/failures/appError.ts";
 import type { BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
 import type { CsvSeparator } from "../../../core/ledger/reports/csv.ts";
-import { CliError } from "../../failures/cliError.ts";
 
 /** Only the owner may read the files, because they contain personal data. */
 const PRIVATE = { file: 0o600, directory: 0o700 } as const;
@@ -19,7 +19,7 @@ const PRIVATE = { file: 0o600, directory: 0o700 } as const;
  * Writes each bill as PDF, HTML and JSON, and the files that cover all of them. Returns warnings for the user.
  *
  * @param replaced the earlier bills that the bookkeeping export also lists
- * @throws CliError `CLI_FILE_UNWRITABLE`
+ * @throws AppError `CLI_FILE_UNWRITABLE`
  */
 export async function writeBills(
   directory: string,
@@ -47,7 +47,7 @@ export async function writeBills(
 /**
  * Creates the directory if it is missing, and writes the files into it.
  *
- * @throws CliError `CLI_FILE_UNWRITABLE`
+ * @throws AppError `CLI_FILE_UNWRITABLE`
  */
 export async function writePrivateFiles(directory: string, files: readonly ExportFile[]): Promise<void> {
   await writing(directory, (path) => mkdir(path, { recursive: true, mode: PRIVATE.directory }));
@@ -57,6 +57,6 @@ export async function writePrivateFiles(directory: string, files: readonly Expor
 
 async function writing(path: string, act: (path: string) => Promise<unknown>): Promise<void> {
   await act(path).catch((cause: NodeJS.ErrnoException) => {
-    throw new CliError("CLI_FILE_UNWRITABLE", { path, errno: cause.code ?? "" }, cause);
+    throw new AppError("CLI_FILE_UNWRITABLE", { path, errno: cause.code ?? "" }, cause);
   });
 }

@@ -6,7 +6,7 @@
  * @source docs/reference/region/reports.md, "Sums"
  */
 import { randomUUID } from "node:crypto";
-import { laterDate } from "../../../config/policy/calendar.ts";
+import { laterDate } from "../../../input/calendar.ts";
 import type { Database, Queries } from "../../database/database.ts";
 import type { Region } from "../../region.ts";
 import { dayAt, daysOf, type TimeRange } from "../days.ts";

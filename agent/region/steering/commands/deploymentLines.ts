@@ -1,7 +1,7 @@
 /** Describes deployments in the terminal. */
-import { escapeControls } from "../../../cli/failures/escapeControls.ts";
-import type { Terminal } from "../../../cli/terminal/terminal.ts";
-import { wrapped } from "../../../cli/terminal/text.ts";
+import { escapeControls } from "../../../app/failures/escapeControls.ts";
+import type { Terminal } from "../../../cli/shared/terminal/terminal.ts";
+import { wrapped } from "../../../cli/shared/terminal/text.ts";
 import { DEPLOYMENT_STATES, type Deployment, type DeploymentStreet, REASONS } from "../api.ts";
 import { groupedLines } from "../signing/session.ts";
 import type { LeftOut } from "../signingApi.ts";

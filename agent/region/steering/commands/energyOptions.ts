@@ -1,11 +1,11 @@
 /** The options that state the period, the energy and the prices of a deficit or a feed-in request. */
 import type { Command } from "commander";
-import { usageError } from "../../../cli/failures/cliError.ts";
-import { timeOf } from "../../../cli/options/period.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { timeOf } from "../../../cli/shared/options/period.ts";
 import { instantOfText } from "../../../config/policy/instructionTable.ts";
-import type { LocalTime } from "../../../config/policy/localTime.ts";
-import { readPrice } from "../../../config/policy/writtenAmount.ts";
 import { MAX_GRID_WH } from "../../../core/grid/periods.ts";
+import type { LocalTime } from "../../../input/localTime.ts";
+import { readPrice } from "../../../input/writtenAmount.ts";
 import type { RegionDependencies } from "../../cli/dependencies.ts";
 import type { RegionSettings } from "../../region.ts";
 import type { EnergyTerms } from "../api.ts";
@@ -34,7 +34,7 @@ export function withEnergyOptions(command: Command, what: string): Command {
 /**
  * Reads the period and the energy, and returns them with the time zone that was used.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function energyTermsOf(
   flags: EnergyFlags,
@@ -64,7 +64,7 @@ export function energyTermsOf(
 /**
  * Reads a price per kWh, in millionths.
  *
- * @throws CliError `CLI_USAGE`
+ * @throws AppError `CLI_USAGE`
  */
 export function priceOption(option: string, text: string, currency: string): bigint {
   const read = readPrice(text, currency);

@@ -1,12 +1,12 @@
 /** `edso region deployments|cancel|delivery`: show and cancel deployments, and report on a feed-in request. */
 import { Command, Option } from "commander";
-import { usageError } from "../../../cli/failures/cliError.ts";
-import { type CsvFlags, separatorOf, withCsv } from "../../../cli/options/csvOption.ts";
-import { wholeNumber } from "../../../cli/options/values.ts";
-import { print } from "../../../cli/terminal/print.ts";
-import { figureTable, textTable } from "../../../cli/terminal/text.ts";
-import { LocalTime } from "../../../config/policy/localTime.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { type CsvFlags, separatorOf, withCsv } from "../../../cli/shared/options/csvOption.ts";
+import { wholeNumber } from "../../../cli/shared/options/values.ts";
+import { print } from "../../../cli/shared/terminal/print.ts";
+import { figureTable, textTable } from "../../../cli/shared/terminal/text.ts";
 import { coinsText } from "../../../core/market/coins.ts";
+import { LocalTime } from "../../../input/localTime.ts";
 import {
   type ApiClient,
   type ApiFlags,

@@ -1,9 +1,9 @@
 /** `edso region prices|name-supplier|deficit|request-feed-in|deploy`: sign for many streets in one step. */
 import { Command } from "commander";
-import { usageError } from "../../../cli/failures/cliError.ts";
-import { publicKeyOption } from "../../../cli/options/authority.ts";
-import { hasPriceOptions, withPriceOptions } from "../../../cli/tariff/priceOptions.ts";
-import { print } from "../../../cli/terminal/print.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { publicKeyOption } from "../../../cli/shared/options/authority.ts";
+import { hasPriceOptions, withPriceOptions } from "../../../cli/shared/prices/priceOptions.ts";
+import { print } from "../../../cli/shared/terminal/print.ts";
 import type { RegionDependencies } from "../../cli/dependencies.ts";
 import { type Plan, submitPlan } from "../signing/plan.ts";
 import { planDeploying, submitDeploying } from "../signing/planDeploying.ts";

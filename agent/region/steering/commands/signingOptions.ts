@@ -4,13 +4,13 @@ import type * as z from "zod";
 import { openSigner } from "../../../adapters/signer/fileSigner.ts";
 import { loadKeys } from "../../../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../../../adapters/signer/nodeVerifier.ts";
+import { openAdminKey } from "../../../app/admin/sealedAdminKey.ts";
+import { MAX_SEALED_BYTES } from "../../../app/backup/sealedFile.ts";
+import { AppError, usageError } from "../../../app/failures/appError.ts";
 import { isConfirmed } from "../../../cli/admin/confirmAndSubmit.ts";
-import { givenPassphrase, PASSPHRASE_OPTION } from "../../../cli/backup/passphrase.ts";
-import { MAX_SEALED_BYTES } from "../../../cli/backup/sealedFile.ts";
-import { CliError, usageError } from "../../../cli/failures/cliError.ts";
-import { publicKeyOption } from "../../../cli/options/authority.ts";
-import { collect } from "../../../cli/options/values.ts";
-import { openAdminKey } from "../../../cli/street/sealedAdminKey.ts";
+import { publicKeyOption } from "../../../cli/shared/options/authority.ts";
+import { givenPassphrase, PASSPHRASE_OPTION } from "../../../cli/shared/options/passphrase.ts";
+import { collect } from "../../../cli/shared/options/values.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { type ApiClient, type ApiFlags, apiClient, withApiOptions } from "../../cli/apiClient.ts";
@@ -62,7 +62,7 @@ export function withRegulatorKey(command: Command, which: string): Command {
 /**
  * Connects to the service and loads the keys.
  *
- * @throws CliError `CLI_USAGE`, and the errors of the key files and of the service
+ * @throws AppError `CLI_USAGE`, and the errors of the key files and of the service
  */
 export async function sessionOf(
   flags: SigningFlags,
@@ -104,7 +104,7 @@ export async function sessionOf(
 /**
  * Shows a plan, and asks whether to sign it.
  *
- * @throws CliError `SIGNING_UNCONFIRMED`
+ * @throws AppError `SIGNING_UNCONFIRMED`
  */
 export async function confirmPlan(
   flags: SigningFlags,
@@ -116,7 +116,7 @@ export async function confirmPlan(
 ): Promise<void> {
   if (flags.json !== true) printLines(terminal, [...leftOutLines(plan), ...plan.shown]);
   if (plan.planned.length === 0 || (await isConfirmed(flags, terminal))) return;
-  throw new CliError("SIGNING_UNCONFIRMED", {
+  throw new AppError("SIGNING_UNCONFIRMED", {
     why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
   });
 }

@@ -1,9 +1,9 @@
 /** The GridAdmin's step: verifies what the Regulator and the supplier have signed, and signs its transactions. */
-import { termLines } from "../../../cli/tariff/tariffLines.ts";
-import { beginText, instructionLines } from "../../../cli/terminal/instructionLines.ts";
-import { LocalTime } from "../../../config/policy/localTime.ts";
+import { termLines } from "../../../cli/shared/prices/tariffLines.ts";
+import { beginText, instructionLines } from "../../../cli/shared/terminal/instructionLines.ts";
 import { currentWeek } from "../../../config/policy/weeklyPrices.ts";
 import { fromHex } from "../../../core/bytes.ts";
+import { LocalTime } from "../../../input/localTime.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { type Deployable, isSignedBy, readDeployable, spansOf, transactionOf } from "../deployable.ts";
 import { energyOf } from "../division.ts";

@@ -1,12 +1,12 @@
 /** Plans the grid instructions of a deployment. The service estimates each street, and the signer divides. */
-import { figureTable } from "../../../cli/terminal/text.ts";
-import { LocalTime } from "../../../config/policy/localTime.ts";
+import { figureTable } from "../../../cli/shared/terminal/text.ts";
 import { toHex } from "../../../core/bytes.ts";
 import type { InstructionContent } from "../../../core/grid/instruction.ts";
 import type { GridPeriod } from "../../../core/grid/periods.ts";
 import { ceilDivided } from "../../../core/integers.ts";
 import { coinsWithUnit } from "../../../core/market/coins.ts";
 import { pricePerKwh } from "../../../core/units.ts";
+import { LocalTime } from "../../../input/localTime.ts";
 import type { DeploymentTerms } from "../api.ts";
 import { divide, intervalsWithin, spread } from "../division.ts";
 import { earliestInterval } from "../leadTime.ts";

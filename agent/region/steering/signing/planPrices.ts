@@ -1,9 +1,14 @@
 /** Derives each street's next policy from its own policies and the user's options. */
-import { MAX_POLICY_BYTES, signedBytes } from "../../../cli/market/compilePolicy.ts";
-import { PRICE_FLAGS, type PriceFlags, plannedTariff, requestOf } from "../../../cli/tariff/priceOptions.ts";
-import { planLines } from "../../../cli/tariff/tariffLines.ts";
-import { optionOf } from "../../../cli/tariff/timedPrices.ts";
-import type { TariffPlan } from "../../../config/policy/planTariff.ts";
+import { MAX_POLICY_BYTES, signedBytes } from "../../../app/prices/compilePolicy.ts";
+import type { TariffPlan } from "../../../app/prices/planTariff.ts";
+import {
+  PRICE_FLAGS,
+  type PriceFlags,
+  plannedTariff,
+  requestOf,
+} from "../../../cli/shared/prices/priceOptions.ts";
+import { planLines } from "../../../cli/shared/prices/tariffLines.ts";
+import { optionOf } from "../../../cli/shared/prices/timedPrices.ts";
 import type { TariffRequest, TariffStreet } from "../../../config/policy/tariffRequest.ts";
 import { decode } from "../../../core/codec.ts";
 import { isAgentError } from "../../../core/errors.ts";
@@ -25,7 +30,7 @@ type Derived = { readonly content: Policy; readonly lines: readonly string[] };
 /**
  * Plans a policy for each street whose terms the options change.
  *
- * @throws CliError `TARIFF_REFUSED` if the times of a price cannot be read
+ * @throws AppError `TARIFF_REFUSED` if the times of a price cannot be read
  */
 export async function planPrices(session: Session, options: PriceOptions): Promise<Plan> {
   const request = { ...requestOf(options), from: options.from };

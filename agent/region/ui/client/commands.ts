@@ -1,6 +1,6 @@
 /** Shows the commands for the actions that need a signing key. Keys never reach the service, so the web UI cannot sign. */
-import { type Child, h } from "../../../page/client/dom.ts";
-import { quiet } from "../../../page/client/formControls.ts";
+import { type Child, h } from "../../../ui/shared/dom.ts";
+import { quiet } from "../../../ui/shared/formControls.ts";
 import type { SessionView } from "../../logins/sessionApi.ts";
 import { t } from "./messages.ts";
 import { daysLater } from "./periods.ts";

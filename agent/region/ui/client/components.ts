@@ -1,5 +1,5 @@
 /** Components that the screens share. */
-import { type Child, h } from "../../../page/client/dom.ts";
+import { type Child, h } from "../../../ui/shared/dom.ts";
 import { csvButton, type Download } from "./download.ts";
 import { icon } from "./icons.ts";
 import { t } from "./messages.ts";

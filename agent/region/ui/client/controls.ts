@@ -1,6 +1,6 @@
 /** The controls that choose an area, a period or a filter. Each keeps its choice in the URL. */
-import { type Child, h } from "../../../page/client/dom.ts";
-import { choice } from "../../../page/client/formControls.ts";
+import { type Child, h } from "../../../ui/shared/dom.ts";
+import { choice } from "../../../ui/shared/formControls.ts";
 import { icon } from "./icons.ts";
 import { t } from "./messages.ts";
 import { isDate, type Period, periodOf, type Unit } from "./periods.ts";

@@ -1,8 +1,8 @@
 /** Saves CSV files and other downloads. */
 import { type CsvCell, csvText } from "../../../core/ledger/reports/csv.ts";
-import { type Child, h } from "../../../page/client/dom.ts";
-import { faultText } from "../../../page/client/formControls.ts";
-import { number } from "../../../page/client/home/messages.ts";
+import { number } from "../../../ui/home/messages.ts";
+import { type Child, h } from "../../../ui/shared/dom.ts";
+import { faultText } from "../../../ui/shared/formControls.ts";
 import { askFile, valueOrThrow } from "./api.ts";
 import { icon } from "./icons.ts";
 import { t } from "./messages.ts";

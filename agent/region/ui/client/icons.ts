@@ -1,5 +1,5 @@
 /** Line icons in the style of the gateway's dashboard. */
-import { h, type MarkupElement } from "../../../page/client/dom.ts";
+import { h, type MarkupElement } from "../../../ui/shared/dom.ts";
 
 const ICONS = {
   streets: "M2.5 19v-8L7 7l4.5 4v8zM12.5 19v-8L17 7l4.5 4v8z",

@@ -1,5 +1,5 @@
 /** Paging, search and filters for lists that the service holds. The browser loads only the page that it shows. */
-import { type Child, h } from "../../../page/client/dom.ts";
+import { type Child, h } from "../../../ui/shared/dom.ts";
 import { ask, valueOrThrow } from "./api.ts";
 import { stepLink } from "./controls.ts";
 import { count } from "./measures.ts";

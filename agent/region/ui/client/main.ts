@@ -1,7 +1,7 @@
 /** The entry point of the region's web UI. It draws the frame and the screen that the URL names. */
-import { type Child, draw, h } from "../../../page/client/dom.ts";
-import { button, faultText } from "../../../page/client/formControls.ts";
-import { language } from "../../../page/client/locale.ts";
+import { type Child, draw, h } from "../../../ui/shared/dom.ts";
+import { button, faultText } from "../../../ui/shared/formControls.ts";
+import { language } from "../../../ui/shared/locale.ts";
 import type { SessionView } from "../../logins/sessionApi.ts";
 import { whenSessionEnds } from "./api.ts";
 import { head, notice, userText } from "./components.ts";

@@ -1,7 +1,7 @@
 /** The quantities that charts and tables show, each with its units on the screen and in a CSV file. */
 import type { CsvCell } from "../../../core/ledger/reports/csv.ts";
-import { currency, number, price } from "../../../page/client/home/messages.ts";
-import { locale } from "../../../page/client/locale.ts";
+import { currency, number, price } from "../../../ui/home/messages.ts";
+import { locale } from "../../../ui/shared/locale.ts";
 
 /** A no-break space, which keeps a unit on the same line as its number. */
 const SPACE = "\u00a0";

@@ -1,5 +1,5 @@
 /** The region's texts in the user's language. */
-import { language } from "../../../page/client/locale.ts";
+import { language } from "../../../ui/shared/locale.ts";
 import { de } from "./texts/de.ts";
 import { en, type Texts } from "./texts/en.ts";
 

@@ -1,6 +1,6 @@
 /** Loads what the current screen shows. Each part of a screen has one query, which follows the path that it asks for. */
-import { type Child, h } from "../../../page/client/dom.ts";
-import { button } from "../../../page/client/formControls.ts";
+import { type Child, h } from "../../../ui/shared/dom.ts";
+import { button } from "../../../ui/shared/formControls.ts";
 import { type Answer, ask, type Failure } from "./api.ts";
 import { t } from "./messages.ts";
 import { screenPath } from "./route.ts";

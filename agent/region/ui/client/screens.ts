@@ -1,5 +1,5 @@
 /** Lists the screens, and the ones that each role has. The service checks the role again for every request. */
-import type { Child } from "../../../page/client/dom.ts";
+import type { Child } from "../../../ui/shared/dom.ts";
 import type { SessionView } from "../../logins/sessionApi.ts";
 import type { Role } from "../../region.ts";
 import { accessLogScreen } from "./screens/accessLog.ts";

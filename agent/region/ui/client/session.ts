@@ -1,5 +1,5 @@
 /** Keeps the signed-in login and the region's settings. The current time comes from the service. */
-import { setCurrency } from "../../../page/client/home/messages.ts";
+import { setCurrency } from "../../../ui/home/messages.ts";
 import type { SessionView, SignIn } from "../../logins/sessionApi.ts";
 import { type Answer, ask, type Failure } from "./api.ts";
 import { change, perform, redraw } from "./state.ts";

@@ -1,7 +1,7 @@
 /** Tables whose columns say both how a cell looks and what it is in a CSV file. */
 import type { CsvCell } from "../../../core/ledger/reports/csv.ts";
-import { type Child, h } from "../../../page/client/dom.ts";
-import { amount, currency } from "../../../page/client/home/messages.ts";
+import { amount, currency } from "../../../ui/home/messages.ts";
+import { type Child, h } from "../../../ui/shared/dom.ts";
 import type { CsvRows } from "./download.ts";
 import { count, type Measure, UNKNOWN } from "./measures.ts";
 import { isoText, time } from "./times.ts";

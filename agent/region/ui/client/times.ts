@@ -1,6 +1,6 @@
 /** Formats times in the region's time zone, whatever the zone of the browser is. */
-import { LocalTime } from "../../../config/policy/localTime.ts";
-import { locale } from "../../../page/client/locale.ts";
+import { LocalTime } from "../../../input/localTime.ts";
+import { locale } from "../../../ui/shared/locale.ts";
 import type { Period } from "./periods.ts";
 
 const HOUR_MS = 3_600_000;

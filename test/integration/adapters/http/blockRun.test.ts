@@ -6,7 +6,7 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { STORED_BLOCK } from "../../../../agent/api/blocks.ts";
 import { type Height, height } from "../../../../agent/core/units.ts";
-import { blockRun, RUN_BYTES, storedBlocks } from "../../../../agent/storedBlocks.ts";
+import { blockRun, RUN_BYTES, storedBlocks } from "../../../../agent/history/storedBlocks.ts";
 import { fetchBare, withServer } from "../../../support/apiWorld.ts";
 import { FakeAgentView, hashAt } from "../../../support/fakeAgentView.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";

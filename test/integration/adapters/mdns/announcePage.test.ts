@@ -4,7 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { announcePage } from "../../../../agent/adapters/mdns/announcePage.ts";
 import { joinNetwork, leaveNetwork } from "../../../../agent/adapters/mdns/mdnsSocket.ts";
-import { isOwnHost } from "../../../../agent/page/hosts.ts";
+import { isOwnHost } from "../../../../agent/web/hosts.ts";
 
 const test = suite("the page by mDNS");
 

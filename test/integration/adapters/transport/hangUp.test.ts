@@ -1,5 +1,5 @@
 /** Connections that end at an awkward moment leave nothing behind. */
-import "../../../../agent/compat.ts";
+import "../../../../agent/base/compat.ts";
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

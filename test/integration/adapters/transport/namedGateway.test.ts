@@ -1,5 +1,5 @@
 /** A gateway whose address has changed is still reached by its name. */
-import "../../../../agent/compat.ts";
+import "../../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import { partyIn } from "../../../support/transportParty.ts";
 import { openLibp2pStreet } from "../../../support/transportStreet.ts";

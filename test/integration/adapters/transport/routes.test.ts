@@ -1,5 +1,5 @@
 /** Two gateways on loopback choose the best available route to each other. */
-import "../../../../agent/compat.ts";
+import "../../../../agent/base/compat.ts";
 import type { ConnectionGater } from "@libp2p/interface";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { generateKeys } from "../../../../agent/adapters/signer/keyFiles.ts";
 import { randomNonceSigner } from "../../../../agent/adapters/signer/randomNonceSigner.ts";
-import { sealAdminKey } from "../../../../agent/cli/street/sealedAdminKey.ts";
+import { sealAdminKey } from "../../../../agent/app/admin/sealedAdminKey.ts";
 import { toHex } from "../../../../agent/core/bytes.ts";
 import {
   GRID_ADMIN,

@@ -1,11 +1,11 @@
 /** Samples of the messages with which a gateway is paired with a street or invited to it. */
 
+import type { StreetRefusal } from "../../../../agent/app/founding/wire.ts";
 import type { CpaceMessage } from "../../../../agent/core/membership/cpace.ts";
 import type { Invitation } from "../../../../agent/core/membership/invitationCode.ts";
 import type { Founder, Hello, NoteKind, Party } from "../../../../agent/core/membership/pairing.ts";
 import type { Pass } from "../../../../agent/core/membership/pass.ts";
 import type { JoinAnswer, JoinRequest } from "../../../../agent/core/wire/joinRequest.ts";
-import type { StreetRefusal } from "../../../../agent/founding/wire.ts";
 import { DEED, ENROLMENT } from "./membership.ts";
 import { type ByKind, bytesFrom, keyFrom, type Samples, signatureFrom } from "./values.ts";
 

@@ -1,5 +1,6 @@
 /** Vectors of pairing and invitation messages. */
 
+import { encodeRefusal, readRefusal } from "../../../../agent/app/founding/wire.ts";
 import { encode } from "../../../../agent/core/codec.ts";
 import {
   invitationKeys,
@@ -32,7 +33,6 @@ import {
   readJoinAnswer,
   readJoinRequest,
 } from "../../../../agent/core/wire/joinRequest.ts";
-import { encodeRefusal, readRefusal } from "../../../../agent/founding/wire.ts";
 import {
   FOUNDER,
   HELLO,

@@ -1,5 +1,6 @@
 /** Vectors of the names that are encoded as text. A decoder must go on accepting each of them. */
 
+import { REFUSALS } from "../../../../agent/app/founding/wire.ts";
 import { encode, list, oneOf } from "../../../../agent/core/codec.ts";
 import { DELIVERY_RESULTS } from "../../../../agent/core/grid/delivery.ts";
 import { DEVICE_ACTIONS } from "../../../../agent/core/grid/deviceOffer.ts";
@@ -19,7 +20,6 @@ import { ACCESS_REFUSALS, ACCESS_RULES } from "../../../../agent/core/records/de
 import { BOOK_REASONS } from "../../../../agent/core/site/accountSteps.ts";
 import { CREDIT_STAGES } from "../../../../agent/core/site/disconnectionRecord.ts";
 import { JOIN_REFUSALS } from "../../../../agent/core/wire/joinRequest.ts";
-import { REFUSALS } from "../../../../agent/founding/wire.ts";
 import type { Samples } from "../samples/values.ts";
 import { decodingWith, type Vector, vectorsOf } from "../vector.ts";
 

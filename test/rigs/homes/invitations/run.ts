@@ -2,7 +2,7 @@
  * `npm run rig -- invitations` founds a street in one home. Three more join from behind their own routers with only an
  * invitation. docs/guides/installer/invitations.md has the figures. The exit code is 0 only if every check passed.
  */
-import "../../../../agent/compat.ts";
+import "../../../../agent/base/compat.ts";
 import { rm } from "node:fs/promises";
 import { buildProgram, removeProgram } from "../../chaos/program.ts";
 import { cheapDirectory, endOfRun, leftOut, oneOf, parseFlags, runRig, type Totals } from "../../rig.ts";

@@ -3,9 +3,9 @@
 import { deepEqual, equal, ok } from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { readdir, rm, writeFile } from "node:fs/promises";
+import { submitJoinRequest } from "../../../../agent/app/founding/invitations/joinRequest.ts";
+import { invitationOf } from "../../../../agent/app/founding/invitations/joinStreet.ts";
 import { showInvitation } from "../../../../agent/core/membership/invitationCode.ts";
-import { submitJoinRequest } from "../../../../agent/founding/invitations/joinRequest.ts";
-import { invitationOf } from "../../../../agent/founding/invitations/joinStreet.ts";
 import { liveClock } from "../../../support/liveClock.ts";
 import type { Ended, Site } from "./site.ts";
 import { takeOver } from "./takeOver.ts";

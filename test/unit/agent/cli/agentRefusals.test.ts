@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { QUARANTINE_FIX, StoreError } from "../../../../agent/adapters/store/storeError.ts";
-import { explain } from "../../../../agent/cli/failures/failures.ts";
+import { explain } from "../../../../agent/app/failures/failures.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";
 
 const test = suite("a refusal by the running agent");

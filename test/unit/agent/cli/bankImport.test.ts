@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { reviewImport } from "../../../../agent/cli/bankImport/reviewImport.ts";
-import type { Terminal } from "../../../../agent/cli/terminal/terminal.ts";
+import type { Terminal } from "../../../../agent/cli/shared/terminal/terminal.ts";
 import { csvOf, TERMS } from "../../../support/bankFiles.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 

@@ -1,8 +1,8 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { COMMANDS } from "../../../../agent/cli/commands.ts";
-import type { BaseDependencies } from "../../../../agent/cli/dependencies.ts";
 import { createProgram } from "../../../../agent/cli/program.ts";
+import type { BaseDependencies } from "../../../../agent/cli/shared/dependencies.ts";
 import { edso } from "../../../support/cliWorld.ts";
 
 const base = {

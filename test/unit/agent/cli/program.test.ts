@@ -2,7 +2,7 @@
 import type { Command } from "commander";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { MODE_RULES, pathOf } from "../../../../agent/cli/options/ignoredOptions.ts";
+import { MODE_RULES, pathOf } from "../../../../agent/cli/shared/options/ignoredOptions.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";
 import { edso, writeConfig } from "../../../support/cliWorld.ts";
 import { inertProgram } from "../../../support/commandLines.ts";

@@ -11,7 +11,7 @@ import {
 } from "../../../../agent/config/settings/environment.ts";
 import { loadConfig } from "../../../../agent/config/settings/load.ts";
 import { settingAt } from "../../../../agent/config/settings/schema.ts";
-import { ConfigError, faultText } from "../../../../agent/config/text/configError.ts";
+import { ConfigError, faultText } from "../../../../agent/input/configError.ts";
 import { parse, SOUND } from "../../../support/configText.ts";
 import { policyFileText } from "../../../support/policyText.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";

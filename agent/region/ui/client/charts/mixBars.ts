@@ -1,6 +1,6 @@
 /** Compares each fuel's share with its target. It is a table, so it needs no text alternative. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { FuelShare } from "../../../reports/reportsApi.ts";
 import { section } from "../components.ts";
 import { WHOLE_PERMILLE } from "../coverage.ts";

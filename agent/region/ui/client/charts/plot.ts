@@ -1,7 +1,8 @@
 /** Draws the plot of a chart over time. Horizontal positions are percentages, so that text keeps its size at any width. */
-import { type Child, h, type Props } from "../../../../page/client/dom.ts";
-import { number } from "../../../../page/client/home/messages.ts";
-import { tickStep } from "../../../../page/client/tickStep.ts";
+
+import { number } from "../../../../ui/home/messages.ts";
+import { type Child, h, type Props } from "../../../../ui/shared/dom.ts";
+import { tickStep } from "../../../../ui/shared/tickStep.ts";
 import { localTime, time } from "../times.ts";
 import { areaPath, type Column, type Extents, extentsOf, linePath, type TimeChart } from "./series.ts";
 

@@ -1,7 +1,7 @@
 /** A chart over time with its legend, its table and its CSV file. The legend shows the values of the selected column. */
 import type { CsvCell } from "../../../../core/ledger/reports/csv.ts";
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { sliderProps } from "../../../../page/client/slider.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { sliderProps } from "../../../../ui/shared/slider.ts";
 import { csvButton } from "../download.ts";
 import { share } from "../measures.ts";
 import { t } from "../messages.ts";

@@ -1,6 +1,6 @@
 /** The log of who has read the figures of a single street. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { Access, AccessLog } from "../../../reports/reportsApi.ts";
 import { empty, head, section, userText } from "../components.ts";

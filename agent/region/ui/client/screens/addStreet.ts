@@ -2,8 +2,8 @@
 import { MAX_GENESIS_FILE_BYTES, openGenesisFile } from "../../../../core/membership/genesisFile.ts";
 import { publicGenesisFile } from "../../../../core/region/upload.ts";
 import { verifySignature } from "../../../../core/signature.ts";
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { faultText, field, fileField, form, quiet } from "../../../../page/client/formControls.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { faultText, field, fileField, form, quiet } from "../../../../ui/shared/formControls.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { AddStreetsRequest, AddStreetsResult } from "../../../streets/streetsApi.ts";
 import { ask, valueOrThrow } from "../api.ts";

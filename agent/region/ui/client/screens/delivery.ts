@@ -1,7 +1,8 @@
 /** Shows the asked, promised and delivered energy of one feed-in request, by quarter hour, by area and by street. */
-import type { Child } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
-import { amount } from "../../../../page/client/home/messages.ts";
+
+import { amount } from "../../../../ui/home/messages.ts";
+import type { Child } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { DeliveryFigures, DeliveryPoint, DeliveryReport } from "../../../steering/api.ts";
 import type { Series } from "../charts/series.ts";
 import { timeChart } from "../charts/timeChart.ts";

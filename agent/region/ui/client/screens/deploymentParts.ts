@@ -1,5 +1,5 @@
 /** The parts that the screens of deployments, deficits and feed-in requests share. */
-import { type Child, h } from "../../../../page/client/dom.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
 import type { Deployment, DeploymentState, DeploymentStreet, EnergyTerms } from "../../../steering/api.ts";
 import { badge, facts, userText } from "../components.ts";
 import { count, ENERGY, PRICE } from "../measures.ts";

@@ -1,5 +1,5 @@
 /** Lists the deployments, and shows which streets have taken one. */
-import { type Child, h } from "../../../../page/client/dom.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type {
   Deployment,

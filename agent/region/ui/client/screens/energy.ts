@@ -1,5 +1,5 @@
 /** The Regulator's view of its areas: energy mix, prices, curtailment and CO₂. */
-import { type Child, h } from "../../../../page/client/dom.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { RegulatorReport } from "../../../reports/reportsApi.ts";
 import { head, section } from "../components.ts";

@@ -1,7 +1,7 @@
 /** Shows the Regulator's figures for a period. Areas and a single street have the same figures. */
 import { PROVENANCES } from "../../../../core/market/provenance.ts";
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { CoveredFigures, DayFigures, Figures, TradePrices } from "../../../reports/reportsApi.ts";
 import { mixBars } from "../charts/mixBars.ts";
 import type { Column, Series } from "../charts/series.ts";

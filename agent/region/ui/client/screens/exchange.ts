@@ -1,7 +1,8 @@
 /** Shows an area's monthly statement of the exchange between its streets. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
-import { amount } from "../../../../page/client/home/messages.ts";
+
+import { amount } from "../../../../ui/home/messages.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { AreaStatementPage, MonthList, StreetLines } from "../../../exchange/exchangeApi.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import { commandsFor } from "../commands.ts";

@@ -1,6 +1,6 @@
 /** The supplier's view: residual load and feed-in by quarter hour, with the forecast and its measured error. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { MeasuredError, QuarterHourLoad, SupplierReport } from "../../../reports/reportsApi.ts";
 import type { Column, Series } from "../charts/series.ts";

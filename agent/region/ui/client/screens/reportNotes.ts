@@ -1,6 +1,6 @@
 /** The notes that belong to every report of areas. */
-import type { Child } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
+import type { Child } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { AreasHead } from "../../../reports/reportsApi.ts";
 import { notice } from "../components.ts";
 import { t } from "../messages.ts";

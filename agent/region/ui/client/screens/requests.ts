@@ -1,5 +1,5 @@
 /** Lists the supplier's deficits and the Regulator's feed-in requests, with the energy that the streets delivered. */
-import type { Child } from "../../../../page/client/dom.ts";
+import type { Child } from "../../../../ui/shared/dom.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { DeploymentList } from "../../../steering/api.ts";
 import { answerOf, ask, valueOrThrow } from "../api.ts";

@@ -1,6 +1,6 @@
 /** The sign-in form. It also appears when a session has expired, and keeps the URL of the view. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { field, form, quiet } from "../../../../page/client/formControls.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { field, form, quiet } from "../../../../ui/shared/formControls.ts";
 import { t } from "../messages.ts";
 import { signIn } from "../session.ts";
 import { faultOf, state, type } from "../state.ts";

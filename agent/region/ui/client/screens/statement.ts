@@ -1,9 +1,9 @@
 /** Shows one street's exchange statement, and the parts that it shares with the statement of its area. */
 import type { StatementHeading } from "../../../../core/exchange/statement.ts";
 import { PROVENANCES, type Provenance } from "../../../../core/market/provenance.ts";
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
-import { amount } from "../../../../page/client/home/messages.ts";
+import { amount } from "../../../../ui/home/messages.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { StatementLine, StreetStatement } from "../../../exchange/exchangeApi.ts";
 import type { Role } from "../../../region.ts";
 import { backLink, facts, head, section, type Tile, tiles, userText } from "../components.ts";

@@ -1,7 +1,8 @@
 /** One street's condition and identifiers, and the evidence of its forks. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { quiet } from "../../../../page/client/formControls.ts";
-import { number } from "../../../../page/client/home/messages.ts";
+
+import { number } from "../../../../ui/home/messages.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { quiet } from "../../../../ui/shared/formControls.ts";
 import type { Fork, ForkEvidence, Street } from "../../../streets/streetsApi.ts";
 import { backLink, facts, head, section, tiles, userText } from "../components.ts";
 import { downloadButton } from "../download.ts";

@@ -1,6 +1,7 @@
 /** Says what is wrong with a street, and what its GridAdmin can do. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { age } from "../../../../page/client/home/messages.ts";
+
+import { age } from "../../../../ui/home/messages.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
 import type { Filter, Street } from "../../../streets/streetsApi.ts";
 import { badge } from "../components.ts";
 import { count } from "../measures.ts";

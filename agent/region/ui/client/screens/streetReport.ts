@@ -1,6 +1,6 @@
 /** Lets the Regulator choose one street and read its figures. The service logs each request with its reason. */
-import { type Child, h } from "../../../../page/client/dom.ts";
-import { field, form } from "../../../../page/client/formControls.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
+import { field, form } from "../../../../ui/shared/formControls.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { OneStreetReport, StreetReportRequest } from "../../../reports/reportsApi.ts";
 import type { StreetName, StreetNameList } from "../../../streets/streetsApi.ts";

@@ -1,5 +1,5 @@
 /** The GridAdmin's view: first the streets that need attention, and then all streets. */
-import { type Child, h } from "../../../../page/client/dom.ts";
+import { type Child, h } from "../../../../ui/shared/dom.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { Filter, Street, StreetCounts, StreetList } from "../../../streets/streetsApi.ts";
 import { answerOf, ask, valueOrThrow } from "../api.ts";

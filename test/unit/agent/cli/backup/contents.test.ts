@@ -1,7 +1,7 @@
 /** A restore writes only to a gateway's own files, no matter who made the backup. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { encodeContents, readContents, type StoredFile } from "../../../../../agent/cli/backup/contents.ts";
+import { encodeContents, readContents, type StoredFile } from "../../../../../agent/app/backup/contents.ts";
 import { failsWith } from "../../../../support/failure.ts";
 
 const test = suite("contents of a backup");

@@ -1,7 +1,7 @@
 /** Which passphrases are strong enough for a key file that anybody may copy. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { weaknessOf } from "../../../../../agent/cli/backup/passphrase.ts";
+import { weaknessOf } from "../../../../../agent/cli/shared/options/passphrase.ts";
 
 const test = suite("a passphrase");
 

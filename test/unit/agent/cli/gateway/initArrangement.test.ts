@@ -4,7 +4,7 @@ import { readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { gatherFiles } from "../../../../../agent/cli/backup/contents.ts";
+import { gatherFiles } from "../../../../../agent/app/backup/contents.ts";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";

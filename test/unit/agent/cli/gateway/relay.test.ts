@@ -3,7 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { RelayPlan } from "../../../../../agent/cli/dependencies.ts";
+import type { RelayPlan } from "../../../../../agent/cli/shared/dependencies.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import {

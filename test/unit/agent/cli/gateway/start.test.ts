@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { StopSignal } from "../../../../../agent/cli/terminal/terminal.ts";
+import type { StopSignal } from "../../../../../agent/cli/shared/terminal/terminal.ts";
 import type { Config } from "../../../../../agent/config/settings/schema.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
 import { edso, writeConfig } from "../../../../support/cliWorld.ts";

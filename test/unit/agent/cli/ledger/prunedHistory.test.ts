@@ -1,8 +1,8 @@
 /** The history before the first stored block. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { certifiedBase, readArchive } from "../../../../../agent/cli/ledger/prunedHistory.ts";
-import type { LedgerSource } from "../../../../../agent/cli/ledger/source.ts";
+import { certifiedBase, readArchive } from "../../../../../agent/app/ledger/prunedHistory.ts";
+import type { LedgerSource } from "../../../../../agent/app/ledger/source.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import { testContext } from "../../../../support/chainBuilder.ts";

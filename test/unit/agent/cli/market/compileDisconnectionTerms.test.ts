@@ -2,7 +2,7 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { compileDisconnectionTerms } from "../../../../../agent/cli/market/compileDisconnectionTerms.ts";
+import { compileDisconnectionTerms } from "../../../../../agent/app/prices/compileDisconnectionTerms.ts";
 import { disconnectionTermsSchema } from "../../../../../agent/config/policy/disconnectionTermsSchema.ts";
 import type { PolicyFile } from "../../../../../agent/config/policy/policySchema.ts";
 import {

@@ -1,15 +1,15 @@
 /** From local times and coins to intervals and micro-coins. @source docs/reference/policy-file.md */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { compilePolicy } from "../../../../../agent/cli/market/compilePolicy.ts";
+import { compilePolicy } from "../../../../../agent/app/prices/compilePolicy.ts";
 import { parsePolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
-import type { ConfigError } from "../../../../../agent/config/text/configError.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { MAX_TRANSACTION_BYTES } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { policiesOver } from "../../../../../agent/core/market/runOn.ts";
 import { cborSignedPolicy } from "../../../../../agent/core/membership/policy.ts";
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
+import type { ConfigError } from "../../../../../agent/input/configError.ts";
 import { failsWith } from "../../../../support/failure.ts";
 import { testMember } from "../../../../support/marketCases.ts";
 import { policyFileText } from "../../../../support/policyText.ts";

@@ -1,7 +1,11 @@
 /** `edso meter monitor` and `edso meter read --repeat`, which run until they are stopped. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { CliDependencies, LineTarget, OpenLineOptions } from "../../../../../agent/cli/dependencies.ts";
+import type {
+  CliDependencies,
+  LineTarget,
+  OpenLineOptions,
+} from "../../../../../agent/cli/shared/dependencies.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { WireFrame } from "../../../../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";

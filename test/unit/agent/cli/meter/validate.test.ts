@@ -3,7 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { MeterTarget } from "../../../../../agent/cli/dependencies.ts";
+import type { MeterTarget } from "../../../../../agent/cli/shared/dependencies.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
 import { edso, linesThatRead } from "../../../../support/cliWorld.ts";

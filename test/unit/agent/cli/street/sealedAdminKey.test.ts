@@ -2,7 +2,7 @@
 
 import { createHash } from "node:crypto";
 import { suite } from "uvu";
-import { openAdminKey } from "../../../../../agent/cli/street/sealedAdminKey.ts";
+import { openAdminKey } from "../../../../../agent/app/admin/sealedAdminKey.ts";
 import { failsWith } from "../../../../support/failure.ts";
 
 const test = suite("sealed admin key");

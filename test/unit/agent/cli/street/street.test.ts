@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { createKeys, loadKeys } from "../../../../../agent/adapters/signer/keyFiles.ts";
-import { openAdminKey, sealAdminKey } from "../../../../../agent/cli/street/sealedAdminKey.ts";
+import { openAdminKey, sealAdminKey } from "../../../../../agent/app/admin/sealedAdminKey.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
 import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
 import {

@@ -1,7 +1,7 @@
 /** A price option that cannot apply to a street is refused instead of being ignored. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { plannedTariff } from "../../../../../agent/cli/tariff/priceOptions.ts";
+import { plannedTariff } from "../../../../../agent/cli/shared/prices/priceOptions.ts";
 import { EURO_REQUEST, NEW_STREET } from "../../../../support/testTariff.ts";
 
 test("an islanded street refuses a choice of who pays the supplier", () => {

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readFeedInRequestTable } from "../../../../../agent/config/policy/instructionTable.ts";
-import { LocalTime } from "../../../../../agent/config/policy/localTime.ts";
-import type { ConfigError } from "../../../../../agent/config/text/configError.ts";
+import type { ConfigError } from "../../../../../agent/input/configError.ts";
+import { LocalTime } from "../../../../../agent/input/localTime.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 
 const test = suite("a table of feed-in requests");

@@ -1,9 +1,8 @@
 /** From a request to a policy: defaults, kept terms, refusals and warnings. @source docs/reference/tariff-settings.md */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { compilePolicy } from "../../../../../agent/cli/market/compilePolicy.ts";
-import { clockText } from "../../../../../agent/config/policy/localTime.ts";
-import { earliestStart, planTariff } from "../../../../../agent/config/policy/planTariff.ts";
+import { compilePolicy } from "../../../../../agent/app/prices/compilePolicy.ts";
+import { earliestStart, planTariff } from "../../../../../agent/app/prices/planTariff.ts";
 import { parsePolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
 import type { TariffRequest, TariffStreet } from "../../../../../agent/config/policy/tariffRequest.ts";
 import { AFTER_END_TEXTS, afterEndText } from "../../../../../agent/core/ledger/reports/policyWarning.ts";
@@ -11,6 +10,7 @@ import { minuteOfWeek } from "../../../../../agent/core/market/tariffSteps.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../agent/core/units.ts";
+import { clockText } from "../../../../../agent/input/localTime.ts";
 import { testMember } from "../../../../support/marketCases.ts";
 import { policyFileText } from "../../../../support/policyText.ts";
 import { EURO_REQUEST, euroPolicy, NEW_STREET } from "../../../../support/testTariff.ts";

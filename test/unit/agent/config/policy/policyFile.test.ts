@@ -7,7 +7,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { parsePolicyFile, readPolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
 import { policyJsonSchema } from "../../../../../agent/config/policy/policySchema.ts";
-import { ConfigError } from "../../../../../agent/config/text/configError.ts";
+import { ConfigError } from "../../../../../agent/input/configError.ts";
 import { failsWith } from "../../../../support/failure.ts";
 import { policyFileText } from "../../../../support/policyText.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";

@@ -1,10 +1,10 @@
 /** The clock changes that a tariff lists. The expected dates follow Directive 2000/84/EC and the tz database. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { LocalTime } from "../../../../../agent/config/policy/localTime.ts";
 import { utcOffsets } from "../../../../../agent/config/policy/utcOffsets.ts";
 import { MAX_UTC_OFFSETS } from "../../../../../agent/core/membership/tariff.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
+import { LocalTime } from "../../../../../agent/input/localTime.ts";
 
 function listed(zone: string, from: string, to: string, intervalMs = 900_000): readonly string[] {
   const at = (time: string) => intervalIndex(Date.parse(`${time}Z`) / intervalMs);

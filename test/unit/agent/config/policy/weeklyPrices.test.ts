@@ -1,13 +1,13 @@
 /** Weekly prices from a request, and from the price steps of an older policy. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { compilePolicy } from "../../../../../agent/cli/market/compilePolicy.ts";
-import { clockText, LocalTime } from "../../../../../agent/config/policy/localTime.ts";
+import { compilePolicy } from "../../../../../agent/app/prices/compilePolicy.ts";
 import { parsePolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
 import type { TariffRequest } from "../../../../../agent/config/policy/tariffRequest.ts";
 import { currentWeek, requestedWeek } from "../../../../../agent/config/policy/weeklyPrices.ts";
 import type { WeeklyPrices } from "../../../../../agent/core/membership/tariff.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
+import { clockText, LocalTime } from "../../../../../agent/input/localTime.ts";
 import { policyFileText } from "../../../../support/policyText.ts";
 
 const FLAT = { supplierSells: "0.32", supplierBuys: "0.08" };

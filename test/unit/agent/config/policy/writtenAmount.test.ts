@@ -1,7 +1,7 @@
 /** Prices and amounts as people type them. @source docs/reference/tariff-settings.md, "Accepted forms" */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { type ReadAmount, readAmount, readPrice } from "../../../../../agent/config/policy/writtenAmount.ts";
+import { type ReadAmount, readAmount, readPrice } from "../../../../../agent/input/writtenAmount.ts";
 
 const outcome = (read: ReadAmount) => (read.kind === "read" ? read.micro : read.fault);
 

@@ -6,7 +6,7 @@ import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { parseDefinition, readDefinitionFile } from "../../../../../agent/config/settings/definitionFile.ts";
-import { ConfigError } from "../../../../../agent/config/text/configError.ts";
+import { ConfigError } from "../../../../../agent/input/configError.ts";
 import { DEFINITION_GRAMMAR } from "../../../../../drivers/commissioning/definitionSummary.ts";
 import {
   defineMeter,

@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import { answerTimeoutMs } from "../../../../../agent/config/settings/lineSettings.ts";
 import { parseConfig } from "../../../../../agent/config/settings/load.ts";
 import { readMeterKey } from "../../../../../agent/config/settings/meterKeyFile.ts";
-import type { ConfigError } from "../../../../../agent/config/text/configError.ts";
+import type { ConfigError } from "../../../../../agent/input/configError.ts";
 import { failsWith } from "../../../../support/failure.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 

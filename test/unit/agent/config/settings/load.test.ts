@@ -6,7 +6,7 @@ import * as assert from "uvu/assert";
 import { ACTUATOR_KINDS } from "../../../../../agent/config/settings/actuatorSchema.ts";
 import { environmentSettings } from "../../../../../agent/config/settings/environment.ts";
 import { explainConfig, loadConfig } from "../../../../../agent/config/settings/load.ts";
-import { ConfigError, MAX_CONFIG_BYTES } from "../../../../../agent/config/text/configError.ts";
+import { ConfigError, MAX_CONFIG_BYTES } from "../../../../../agent/input/configError.ts";
 import { ACTUATOR_DEFINITIONS } from "../../../../../drivers/registry.ts";
 import { faultsOf, HEAD, LINES, linesWith, parse, place, SOUND } from "../../../../support/configText.ts";
 import { failsWith } from "../../../../support/failure.ts";

@@ -5,7 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { selfContainedConfig } from "../../../../../agent/config/settings/selfContainedConfig.ts";
-import { ConfigError } from "../../../../../agent/config/text/configError.ts";
+import { ConfigError } from "../../../../../agent/input/configError.ts";
 import { failsWith } from "../../../../support/failure.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
 

@@ -9,7 +9,7 @@ import {
   type SettingSchema,
 } from "../../../../../agent/config/settings/schema.ts";
 import { renderConfig } from "../../../../../agent/config/settings/template.ts";
-import { nearest } from "../../../../../agent/config/text/nearest.ts";
+import { nearest } from "../../../../../agent/input/nearest.ts";
 
 const INPUT: ConfigInput = {
   name: "dep1",

@@ -2,7 +2,6 @@
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { LocalTime } from "../../../../../agent/config/policy/localTime.ts";
 import { utcOffsets } from "../../../../../agent/config/policy/utcOffsets.ts";
 import { NO_BYLAWS } from "../../../../../agent/core/council/bylaws.ts";
 import { stepAt } from "../../../../../agent/core/market/policy.ts";
@@ -13,6 +12,7 @@ import { settleAtHousePrice } from "../../../../../agent/core/market/settleWithH
 import { weeklySteps } from "../../../../../agent/core/market/tariffSteps.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex as at, pricePerKwh } from "../../../../../agent/core/units.ts";
+import { LocalTime } from "../../../../../agent/input/localTime.ts";
 import { testMember } from "../../../../support/marketCases.ts";
 import { propertySeed } from "../../../../support/propertySeed.ts";
 import { signPolicy, testStep } from "../../../../support/testPolicy.ts";

@@ -1,6 +1,6 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { datedText } from "../../../../../agent/services/ledger/datedText.ts";
+import { datedText } from "../../../../../agent/history/datedText.ts";
 
 const genesis = { intervalMs: 900_000 } as never;
 const MIDNIGHT_IN_VIENNA = Date.parse("2027-01-31T23:00Z") / 900_000;

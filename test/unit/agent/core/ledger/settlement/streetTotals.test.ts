@@ -1,8 +1,8 @@
 /** The leaf with the street's totals. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { blockView } from "../../../../../../agent/app/ledger/blockView.ts";
 import { blockText } from "../../../../../../agent/cli/ledger/blockText.ts";
-import { blockView } from "../../../../../../agent/cli/ledger/blockView.ts";
 import { encodeBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
 import { bodyPaths, bodyRoot, isBound } from "../../../../../../agent/core/ledger/blocks/bodyTree.ts";
 import { validateBlock } from "../../../../../../agent/core/ledger/blocks/validateBlock.ts";

@@ -1,6 +1,8 @@
 /** Member voting: the households decide, and the GridAdmin cannot take away a vote alone. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { hasEffect } from "../../../../../../agent/app/founding/invitations/admissions.ts";
+import type { Admission } from "../../../../../../agent/app/founding/invitations/invitationFiles.ts";
 import { type Bylaws, NO_BYLAWS } from "../../../../../../agent/core/council/bylaws.ts";
 import { criticalOf, isStopped } from "../../../../../../agent/core/council/council.ts";
 import { type Motion, motionHash } from "../../../../../../agent/core/council/motion.ts";
@@ -26,8 +28,6 @@ import { encodeGenesis } from "../../../../../../agent/core/membership/genesis.t
 import { readGenesis } from "../../../../../../agent/core/membership/readGenesis.ts";
 import type { RosterChange } from "../../../../../../agent/core/membership/rosterDelta.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../../agent/core/units.ts";
-import { hasEffect } from "../../../../../../agent/founding/invitations/admissions.ts";
-import type { Admission } from "../../../../../../agent/founding/invitations/invitationFiles.ts";
 import { presenceDue } from "../../../../../../agent/services/duties/presence.ts";
 import { councilApi } from "../../../../../../agent/services/views/councilApi.ts";
 import { ownVoteOf } from "../../../../../../agent/services/views/councilOwnVote.ts";

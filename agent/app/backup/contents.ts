@@ -1,0 +1,136 @@
+/**
+ * The contents of a small backup: the files that define a gateway, without any data that it has sent or
+ * received since.
+ */
+
+import { readdir } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { CONFIG_FILE_NAME } from "../../cli/shared/options/gatewayOption.ts";
+import { BILL_FILE_NAME } from "../../config/policy/billSettings.ts";
+import type { Config } from "../../config/settings/schema.ts";
+import {
+  DEFINITIONS_DIRECTORY,
+  GENESIS_FILE_NAME,
+  selfContainedConfig,
+} from "../../config/settings/selfContainedConfig.ts";
+import { MAX_ACCOUNTS_JSON_BYTES } from "../../config/stored/accountsJsonFile.ts";
+import { BANK_DETAILS_FILE } from "../../config/stored/bankDetailsFile.ts";
+import { BANK_IMPORTS_FILE } from "../../config/stored/bankImportsFile.ts";
+import { BILL_TEXTS_FILE } from "../../config/stored/billTextsFile.ts";
+import { ENROLMENT_FILE_NAME } from "../../config/stored/ownEnrolment.ts";
+import { TENANTS_FILE } from "../../config/stored/tenantsFile.ts";
+import { bytes, decode, encode, list, text, tuple } from "../../core/codec.ts";
+import { MAX_ENROLMENT_BYTES } from "../../core/membership/enrolment.ts";
+import { MAX_GENESIS_FILE_BYTES } from "../../core/membership/genesisFile.ts";
+import { readInputFile } from "../../files/inputFile.ts";
+import { MAX_CONFIG_BYTES } from "../../input/configError.ts";
+import { MAX_SEALED_BYTES } from "./sealedFile.ts";
+import { damaged } from "./sealing.ts";
+
+/** The name of the key directory inside a data directory. */
+export const KEYS_DIRECTORY = "keys";
+/** Files of a site that cannot be rebuilt from the ledger. */
+const SITE_FILES = [BILL_FILE_NAME, TENANTS_FILE, BANK_DETAILS_FILE, BANK_IMPORTS_FILE, BILL_TEXTS_FILE];
+const KEY_FILE = /^[a-z]+(-\d+)?\.key$/;
+/** A key file has 64 hexadecimal digits. An installer may have written a meter's keys in groups. */
+const MAX_KEY_BYTES = 256;
+/** Enough for the fixed files, three keys and a definition for each of 32 meters. */
+const MAX_FILES = 64;
+const MAX_PATH_CHARACTERS = 300;
+const MAX_NAME_CHARACTERS = 64;
+/** The only paths that a backup may contain, so that a restore cannot write anywhere else. */
+const PATH = new RegExp(
+  `^((edso|bill)\\.yaml|accounts/(tenants|bank-details|bank-imports|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|${KEYS_DIRECTORY}/[a-z]+(-\\d+)?\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
+);
+
+/** One file, with its path relative to the data directory. */
+export type StoredFile = readonly [path: string, content: Uint8Array];
+
+/** The data that is encrypted in a backup. */
+export type BackupContents = {
+  /** Name of the gateway. */
+  readonly name: string;
+  /** Version of edso that created the backup. */
+  readonly version: string;
+  readonly files: readonly StoredFile[];
+};
+
+const contentsDecoder = tuple(
+  text(MAX_NAME_CHARACTERS),
+  text(MAX_NAME_CHARACTERS),
+  list(tuple(text(MAX_PATH_CHARACTERS, PATH), bytes(0, MAX_GENESIS_FILE_BYTES)), MAX_FILES),
+);
+
+/**
+ * Reads every file that is needed to rebuild the gateway on a new disk. The genesis and enrolment are
+ * included if they exist.
+ *
+ * @throws FileError, ConfigError
+ */
+export async function gatherFiles(configFile: string, config: Config): Promise<readonly StoredFile[]> {
+  const { dataDirectory, genesisFile } = config;
+  const { text: yaml, definitions } = await selfContainedConfig(configFile, config);
+  const keys = join(dataDirectory, KEYS_DIRECTORY);
+  const keyNames = (await readdir(keys)).filter((name) => KEY_FILE.test(name)).sort();
+  const wanted = [
+    ...keyNames.map((name) => [`${KEYS_DIRECTORY}/${name}`, join(keys, name), MAX_KEY_BYTES] as const),
+    [GENESIS_FILE_NAME, genesisFile, MAX_GENESIS_FILE_BYTES] as const,
+    [ENROLMENT_FILE_NAME, join(dataDirectory, ENROLMENT_FILE_NAME), MAX_ENROLMENT_BYTES] as const,
+    ...SITE_FILES.map((name) => [name, join(dataDirectory, name), MAX_ACCOUNTS_JSON_BYTES] as const),
+    ...[...definitions].map(([name, file]) => [name, file, MAX_CONFIG_BYTES] as const),
+  ];
+  const files: StoredFile[] = [[CONFIG_FILE_NAME, new TextEncoder().encode(yaml)]];
+  for (const [name, path, maxBytes] of wanted) {
+    const content = await readInputFile(path, maxBytes).catch((error) => absent(error, name));
+    if (content !== null) files.push([name, content]);
+  }
+  return files;
+}
+
+/** Returns the paths of the passwords and certificates for other services. No backup contains these files. */
+export function serviceFiles({
+  dataDirectory,
+  mqtt,
+  notify,
+  objectStore,
+  region,
+}: Config): readonly string[] {
+  const files = [
+    mqtt?.passwordFile,
+    mqtt?.caFile,
+    notify?.tokenFile,
+    objectStore?.secretFile,
+    region?.caFile,
+  ];
+  return files.flatMap((file) => (file === undefined ? [] : [resolve(dataDirectory, file)]));
+}
+
+export function encodeContents({ name, version, files }: BackupContents): Uint8Array {
+  return encode([name, version, files]);
+}
+
+/**
+ * Decodes the decrypted contents of a backup. `path` is used only in error messages.
+ *
+ * @throws AppError `BACKUP_DAMAGED` if the contents are not the files of a gateway
+ */
+export function readContents(encoded: Uint8Array, path: string): BackupContents {
+  const read = decode(encoded, contentsDecoder, MAX_SEALED_BYTES);
+  if (read.kind !== "accept") throw damaged(path, `it does not contain a gateway's files (${read.code})`);
+  const [name, version, files] = read.value;
+  const paths = new Set(files.map(([file]) => file));
+  const isWhole = paths.size === files.length && paths.has(CONFIG_FILE_NAME);
+  if (!isWhole || ![...paths].some((file) => dirname(file) === KEYS_DIRECTORY))
+    throw damaged(path, "it lacks the configuration or the keys, or contains a file twice");
+  return { name, version, files };
+}
+
+/**
+ * Returns null if an optional file is missing, and rethrows any other error. There is no genesis until the
+ * GridAdmin has signed one, and a gateway that is listed in the genesis needs no enrolment.
+ */
+function absent(error: unknown, name: string): null {
+  const mayBe = name === GENESIS_FILE_NAME || name === ENROLMENT_FILE_NAME || SITE_FILES.includes(name);
+  if (mayBe && error instanceof Error && "code" in error && error.code === "CLI_FILE_MISSING") return null;
+  throw error;
+}

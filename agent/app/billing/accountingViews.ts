@@ -1,0 +1,69 @@
+/**
+ * The data that the operations of `accounting.ts` give to the browser. Amounts are in the currency's smallest
+ * unit, and an amount that is owed is positive. Days have the form `2027-01-31`.
+ */
+
+import type { CrossCheck } from "../../api/printed/bills.ts";
+import type { ColumnReport } from "../../input/columnReport.ts";
+
+export type AccountsOverview = {
+  readonly kind: "site" | "street";
+  readonly name: string;
+  /** The first day of the accounts, and the first day that is not completely settled. */
+  readonly settled: { readonly from: string; readonly to: string };
+  /** Every account that has a recipient, so not a site's own account. */
+  readonly accounts: readonly {
+    readonly account: string;
+    /** The flats or the home that the account has held. `to` is null while the stay lasts. */
+    readonly stays: readonly { readonly point: string; readonly from: string; readonly to: string | null }[];
+    /** What the account owes now, including the time that is not billed yet. */
+    readonly dueCents: number;
+    /** The day after the last billed day. */
+    readonly billedTo: string | null;
+  }[];
+  /** A site's flats, each with its current account or null if it is vacant. Empty in a street. */
+  readonly flats: readonly { readonly name: string; readonly account: string | null }[];
+  /** The number of signed transactions that are waiting for a block. */
+  readonly waiting: number;
+  /** Descriptions of signed transactions that had no effect and must be entered again. */
+  readonly lost: readonly string[];
+};
+
+export type BillsPreview = {
+  readonly bills: readonly {
+    /** A `waiting` bill is signed, but no block contains it yet. */
+    readonly standing: "new" | "waiting" | "issued" | "outdated";
+    readonly number: number;
+    readonly corrects: number | null;
+    readonly account: string;
+    readonly name: string;
+    readonly wh: number;
+    readonly totalCents: number;
+    /** What the bill asks for, or pays out if it is negative. */
+    readonly openCents: number;
+  }[];
+  /** The total of all bills, what the ledger charged for the same time, and the rounding between the two. */
+  readonly check: Pick<CrossCheck, "billedCents" | "billRoundingCents" | "unbilledWh"> & {
+    readonly ledgerCents: number;
+  };
+  /** The metering points or homes whose readings for the period are incomplete. */
+  readonly unread: readonly string[];
+};
+
+export type MovesPreview = {
+  /** Null for a move that was typed. */
+  readonly report: ColumnReport | null;
+  readonly moves: readonly {
+    readonly flat: string;
+    readonly from: string;
+    readonly before: string;
+    readonly account: string;
+    readonly name: string;
+    readonly address: string;
+    readonly registerWh: number | null;
+  }[];
+  /** The names and addresses that change for tenants whose move is already recorded. */
+  readonly details: readonly Readonly<Record<"account" | "name" | "address", string>>[];
+  /** What accounts are charged because a move is backdated. A credit is negative. */
+  readonly backdated: readonly { readonly account: string; readonly cents: number }[];
+};

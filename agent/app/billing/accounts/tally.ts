@@ -1,0 +1,152 @@
+/**
+ * Adds up what each metering point used and paid. The browser uses the same code to check an interval's
+ * proof.
+ */
+
+import type { SettledInterval } from "../../../core/ledger/settlement/settledInterval.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
+import { MAIN_METERING_POINT } from "../../../core/membership/meteringPoints.ts";
+import { laterInterval } from "../../../core/metering/interval.ts";
+import type { Reading } from "../../../core/metering/reading.ts";
+import type { LatePeriod } from "../../../core/site/tenancy.ts";
+
+/** A bill shows at most this many prices for one kind of charge. That is enough for one change a month. */
+export const MAX_PRICES = 12;
+
+/**
+ * The categories under which energy and money are added up. `metered` and `gap` (the share of the metering
+ * difference) hold energy only. Together they are the energy that the other categories put a price on.
+ */
+export type TallyKind =
+  | "metered"
+  | "gap"
+  | "local"
+  | "supplier"
+  | "sold"
+  | "fed-in"
+  | "late"
+  | "standing"
+  | "other";
+
+/** A point's net import in Wh, and the change of its account in micro-coins. */
+export type Sum = { wh: bigint; amount: bigint };
+
+/** All registers of a metering point at both ends of `[from, to)`. */
+export type Run = Pick<LatePeriod, "from" | "to" | "start" | "end">;
+
+/**
+ * The parts of one category's sum. A key is a price in micro-coins per kWh, or names an amount on top of the
+ * price. Whatever the parts leave of the sum has no known price.
+ */
+export type PriceSums = Record<string, Sum>;
+
+export type Tally = {
+  readonly sums: Partial<Record<TallyKind, Sum>>;
+  readonly runs: Run[];
+  /** Missing in the summaries of earlier releases, as is `standingIntervals`. */
+  prices?: Partial<Record<TallyKind, PriceSums>>;
+  /** The number of intervals for which a standing charge was posted. */
+  standingIntervals?: number;
+};
+export type Tallies = Record<MemberId, Tally>;
+
+/** Adds a settled interval to `tallies` in place. Intervals must be added in order. */
+export function addToTallies(tallies: Tallies, settled: SettledInterval): void {
+  const { outcome, settlement, adjustments = [], charges = [], main } = settled;
+  const add = (point: MemberId, kind: TallyKind, wh: bigint, amount = 0n) =>
+    addSum(tallies, point, kind, { wh, amount });
+  for (const [place, { from, to, wh }] of outcome.trades.entries()) {
+    const { paid = 0n, fee = 0n, carbon = 0n, received = 0n } = settlement?.trades[place] ?? {};
+    add(to, "local", wh, -(paid + fee + carbon));
+    add(from, "sold", -wh, received);
+  }
+  for (const [place, { member, kind, wh }] of outcome.residuals.entries()) {
+    const { amount = 0n, carbon = 0n } = settlement?.residuals[place] ?? {};
+    if (kind === "fed-in") add(member, kind, -wh, amount);
+    else add(member, "supplier", wh, -(amount + carbon));
+  }
+  for (const { member, amount } of settled.grid?.rewards ?? []) add(member, "fed-in", 0n, amount);
+  for (const { member, against, consumed, generated, amount } of adjustments) {
+    add(member, "late", consumed - generated, amount);
+    if (against === "house") add(MAIN_METERING_POINT, "late", generated - consumed, -amount);
+  }
+  for (const { member, wh } of main?.shares ?? []) add(member, "gap", wh);
+  add(MAIN_METERING_POINT, "gap", main?.house ?? 0n);
+  for (const { point, standing } of charges) add(point, "standing", 0n, -standing);
+  for (const { reading } of settled.readings) addReading(tallies, reading);
+  addPrices(tallies, settled);
+}
+
+/** Adds energy and money to one category of a point's tally, in place. */
+export function addSum(tallies: Tallies, point: MemberId, kind: TallyKind, { wh, amount }: Sum): void {
+  if (wh === 0n && amount === 0n) return;
+  const { sums } = tallyOf(tallies, point);
+  sums[kind] ??= { wh: 0n, amount: 0n };
+  sums[kind].wh += wh;
+  sums[kind].amount += amount;
+}
+
+/** Adds up the energy and the money of several sums. */
+export function sumOf(sums: readonly Sum[]): Sum {
+  return { wh: totalOf(sums, ({ wh }) => wh), amount: totalOf(sums, ({ amount }) => amount) };
+}
+
+/** Adds up one bigint value of each item. */
+export function totalOf<Item>(items: readonly Item[], part: (item: Item) => bigint): bigint {
+  return items.reduce((sum, item) => sum + part(item), 0n);
+}
+
+function addPrices(tallies: Tallies, { outcome, settlement, grid, charges = [] }: SettledInterval): void {
+  const add = (point: MemberId, kind: TallyKind, key: bigint | string, wh: bigint, amount: bigint) => {
+    if (wh === 0n && amount === 0n) return;
+    const tally = tallyOf(tallies, point);
+    tally.prices ??= {};
+    tally.prices[kind] ??= {};
+    const [parts, name] = [tally.prices[kind], `${key}`];
+    // A bill shows only the average of so many prices, so a summary need not grow with day-ahead prices.
+    if (!(name in parts) && typeof key === "bigint" && Object.keys(parts).length > MAX_PRICES + 2) return;
+    parts[name] = { wh: (parts[name]?.wh ?? 0n) + wh, amount: (parts[name]?.amount ?? 0n) + amount };
+  };
+  for (const [place, { from, to, wh }] of outcome.trades.entries()) {
+    const entry = settlement?.trades[place];
+    if (entry === undefined) continue;
+    add(to, "local", entry.price, wh, -entry.paid);
+    add(to, "local", "fee", 0n, -entry.fee);
+    add(to, "local", "carbon", 0n, -entry.carbon);
+    add(from, "sold", entry.price, -wh, entry.received);
+  }
+  for (const [place, { member, kind, wh }] of outcome.residuals.entries()) {
+    const entry = settlement?.residuals[place];
+    if (entry === undefined) continue;
+    if (kind === "fed-in") add(member, kind, entry.price, -wh, entry.amount);
+    else add(member, "supplier", entry.price, wh, -entry.amount);
+    add(member, "supplier", "carbon", 0n, -entry.carbon);
+  }
+  for (const { member, amount } of grid?.rewards ?? []) add(member, "fed-in", "reward", 0n, amount);
+  for (const { point } of charges.filter(({ standing }) => standing !== 0n)) {
+    const tally = tallyOf(tallies, point);
+    tally.standingIntervals = (tally.standingIntervals ?? 0) + 1;
+  }
+}
+
+function addReading(tallies: Tallies, { member, interval: from, content }: Reading): void {
+  if (content.kind !== "measured") return;
+  if (member !== MAIN_METERING_POINT)
+    addSum(tallies, member, "metered", { wh: -content.position, amount: 0n });
+  const { runs } = tallyOf(tallies, member);
+  const start = content.meters.flatMap((meter) => meter.start);
+  const last = runs.at(-1);
+  const goesOn = last?.to === from && start.every((register, place) => register === last.end[place]);
+  runs.push({
+    from,
+    start,
+    ...(goesOn && runs.pop()),
+    to: laterInterval(from, 1),
+    end: content.meters.flatMap(({ end }) => end),
+  });
+}
+
+function tallyOf(tallies: Tallies, point: MemberId): Tally {
+  tallies[point] ??= { sums: {}, runs: [] };
+  return tallies[point];
+}

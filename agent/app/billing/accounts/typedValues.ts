@@ -1,0 +1,85 @@
+/** Parses the accounts, names and times that a site's manager types into a command or a form. */
+
+import { TENANT_TEXT } from "../../../config/stored/tenantsFile.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
+import type { IntervalIndex } from "../../../core/units.ts";
+import { dateAt, intervalFrom } from "../../../input/calendar.ts";
+import { dateReader, type Parsed } from "../../../input/valueParsers.ts";
+import { BillingError } from "../billingError.ts";
+import { ALL_TIME, accountsOf, localText, type SiteAccounts, settledPart } from "./siteAccounts.ts";
+
+/** The end of a lease may be known this many years ahead. A later date is treated as a typo in the year. */
+const MOST_YEARS_AHEAD = 3;
+const YEAR_MS = 366 * 86_400_000;
+
+/**
+ * Parses an account number and checks that the account exists.
+ *
+ * @throws BillingError `ACCOUNT_UNKNOWN`
+ */
+export function knownAccount(
+  { siteAccounts }: { readonly siteAccounts: SiteAccounts },
+  text: string,
+): SiteAccount {
+  const account = readSiteAccount(text);
+  if (account !== null && accountsOf(siteAccounts).includes(account)) return account;
+  throw new BillingError("ACCOUNT_UNKNOWN", { why: `account ${text} does not exist` });
+}
+
+/** Normalises a tenant's name or address to one line, and validates it. */
+export function parseTenantText(text: string): Parsed<string> {
+  const value = text
+    .trim()
+    .normalize()
+    .replace(/\s*\n\s*/g, ", ")
+    .replace(/\s+/g, " ");
+  return TENANT_TEXT.test(value)
+    ? { value }
+    : {
+        message: "is too long or contains control characters",
+        fix: "use one line of at most 160 characters",
+      };
+}
+
+/** Parses a day, or a day and a time in the site's time zone, and returns the interval that starts then. */
+export function intervalOf(
+  siteAccounts: Pick<SiteAccounts, "time" | "genesis" | "state">,
+  text: string,
+  readDate = dateReader([]),
+): Parsed<IntervalIndex> {
+  const { time, genesis, state } = siteAccounts;
+  const [, day = "", clock = "0:00"] =
+    /^(.*?)(?:[T ]+((?:[01]?\d|2[0-3]):[0-5]\d)(?::00)?)?$/s.exec(text) ?? [];
+  if (day.includes(":"))
+    return {
+      message: `${text} is not a valid local time`,
+      fix: "use a format like 2027-07-01 or 2027-07-01 14:15",
+    };
+  const date =
+    day === "today"
+      ? { value: dateAt(time, Date.now()) }
+      : readDate(/^\d{4}-\d\d$/.test(day) ? `${day}-01` : day);
+  if (!("value" in date)) return date;
+  const atMs = time.instantOf(`${date.value} ${clock.padStart("00:00".length, "0")}`);
+  if (atMs < 0 || atMs > state.nextInterval * genesis.intervalMs + MOST_YEARS_AHEAD * YEAR_MS)
+    return { message: `${text} is too far from today`, fix: "check the year" };
+  const value = intervalFrom(atMs, genesis.intervalMs);
+  return day === text || atMs % genesis.intervalMs === 0
+    ? { value }
+    : { message: `no interval starts at ${text}`, fix: `use ${localText(siteAccounts, value)}` };
+}
+
+/**
+ * Returns the period after checking that the ledger has settled it to its end.
+ *
+ * @throws BillingError `BILL_NOT_SETTLED`
+ */
+export function settledWhole(siteAccounts: SiteAccounts, period: Period): Period {
+  const settled = settledPart(siteAccounts, ALL_TIME);
+  if (period.to > settled.to || period.to <= settled.from)
+    throw new BillingError("BILL_NOT_SETTLED", {
+      why: `the ledger is settled only from ${localText(siteAccounts, settled.from)} to ${localText(siteAccounts, settled.to)}`,
+    });
+  return period;
+}

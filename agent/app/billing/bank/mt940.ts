@@ -1,0 +1,110 @@
+/**
+ * Reads SWIFT MT940 statements.
+ *
+ * @source SWIFT Standards MT, Category 9, MT940, fields 25, 60a, 61, 62a and 86
+ */
+
+import { microCoinsOf } from "../../../core/market/coins.ts";
+import { isDate } from "../../../input/calendar.ts";
+import { mt940Details } from "./mt940Details.ts";
+import { checkRowCount, invalidFile, type Section } from "./sections.ts";
+import { EMPTY_ROW, oneLine, type StatementRow } from "./statement.ts";
+
+const TAG = /^:(\d\d[A-Z]?|NS):/;
+/** Matches the line that ends a message, and the header blocks of the next one. */
+const ENVELOPE = /^(-\p{Cc}?$|-\}|-XXX|\p{Cc}?\{\d:)/u;
+const BALANCE = /^([CD])\d{6}([A-Z]{3})(\d{1,15}(?:,\d{0,6})?)$/;
+/** Matches the value date, the entry date, the mark, the funds code, the amount and the transaction type. */
+const ENTRY =
+  /^(\d\d)(\d\d)(\d\d)(?:(\d\d)(\d\d)| {4})?(R?[CD])[A-Z]?(\d{1,15}(?:,\d{0,6})?)[NFS](.{3})(.*)$/;
+/** The standard allows six lines in a field. Some banks write a few more. */
+const MAX_FIELD_LINES = 64;
+/** A statement has about five fields, and an entry has two. */
+const MAX_FIELDS_PER_ROW = 8;
+
+type Field = { readonly tag: string; readonly line: number; readonly lines: string[] };
+
+/**
+ * Reads the statements of a file.
+ *
+ * @param text the file, with a line feed at the end of each line
+ * @throws BillingError `BANK_FILE_INVALID`
+ */
+export function readMt940(name: string, text: string): readonly Section[] {
+  const messages: Field[][] = [];
+  let [current, line, count]: [Field | null, number, number] = [null, 0, 0];
+  for (const [, written = ""] of text.matchAll(/([^\n]*)\n?/g)) {
+    line += 1;
+    const [start, tag] = TAG.exec(written) ?? [];
+    // A time such as 12:30:15 can be broken so that a line of text begins like a tag.
+    if (
+      start !== undefined &&
+      tag !== undefined &&
+      (current?.tag !== "86" || /^(20|6[0-5]|86|NS)/.test(tag))
+    ) {
+      checkRowCount(name, ++count / MAX_FIELDS_PER_ROW);
+      current = { tag, line, lines: [written.slice(start.length)] };
+      if (tag === "20" || messages.length === 0) messages.push([]);
+      messages.at(-1)?.push(current);
+    } else if (ENVELOPE.test(written)) current = null;
+    else if (current !== null && current.lines.length < MAX_FIELD_LINES) current.lines.push(written);
+  }
+  return messages.map((fields) => sectionOf(name, fields));
+}
+
+function sectionOf(name: string, fields: readonly Field[]): Section {
+  const line = fields[0]?.line ?? 1;
+  const balance = (tag: string, which: string) => {
+    const field = fields.find((one) => one.tag.startsWith(tag));
+    const [, mark, currency = "", amount = ""] = BALANCE.exec(field?.lines[0]?.trim() ?? "") ?? [];
+    if (mark === undefined)
+      throw invalidFile(name, `has no valid ${which} balance (:${tag}F:) for the statement in line ${line}`);
+    return { currency, amount: amountOf(amount, mark === "D") };
+  };
+  const [opening, closing] = [balance("60", "opening"), balance("62", "closing")];
+  const rows = fields.flatMap((field, at) => {
+    if (field.tag !== "61") return [];
+    let end = at + 1;
+    while (fields[end]?.tag === "86") end += 1;
+    const information = fields.slice(at + 1, end).flatMap(({ lines }) => lines);
+    return [{ ...rowOf(name, field, information.slice(0, MAX_FIELD_LINES)), currency: opening.currency }];
+  });
+  return {
+    format: "mt940",
+    line,
+    ownAccount: oneLine(fields.find(({ tag }) => tag === "25")?.lines[0] ?? ""),
+    opening: opening.amount,
+    closing: closing.amount,
+    rows,
+  };
+}
+
+function rowOf(name: string, { line, lines }: Field, information: readonly string[]): StatementRow {
+  const [first = "", ...more] = lines;
+  const [all, year = "", month = "", day = "", entryMonth = month, entryDay = day, mark = "", ...rest] =
+    ENTRY.exec(first.padEnd(first.length + 3)) ?? [];
+  const [amount = "", type, references = ""] = rest;
+  if (all === undefined) throw invalidFile(name, `has an entry (:61:) that cannot be read in line ${line}`);
+  // The entry date has no year, and may lie on the other side of New Year from the value date.
+  const entryYear = 2000 + Number(year) + Math.round((Number(month) - Number(entryMonth)) / 12);
+  const date = `${entryYear}-${entryMonth}-${entryDay}`;
+  const described = mt940Details(information, more.join(""));
+  return {
+    ...EMPTY_ROW,
+    ...described,
+    line,
+    ...(isDate(date)
+      ? { date }
+      : {
+          fault: { column: "entry", message: `has the invalid date ${date}`, fix: "download the file again" },
+        }),
+    // RC reverses a credit, so the money goes out.
+    amount: amountOf(amount, mark === "D" || mark === "RC"),
+    details: oneLine(described.details, references, ...more),
+    isReturn: described.isReturn || mark.startsWith("R") || type === "RTI",
+  };
+}
+
+function amountOf(text: string, isNegative: boolean): bigint {
+  return microCoinsOf(`${isNegative ? "-" : ""}${text.replace(",", ".")}`);
+}

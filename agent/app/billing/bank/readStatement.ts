@@ -1,0 +1,117 @@
+/**
+ * Reads a bank file in any supported format, which is recognised by the content and not by the file's name.
+ * Load this file with `import()`, because it brings the XML parser.
+ *
+ * @source docs/reference/bank-files.md
+ */
+
+import { toHex } from "../../../core/bytes.ts";
+import { encodingOf } from "../../../files/textEncoding.ts";
+import { guessedEncoding, tableText } from "../../../input/tableFile.ts";
+import { onlySheet, readWorkbook, WORKBOOK_PART } from "../../../input/workbook.ts";
+import { isZip, openZip } from "../../../input/zipArchive.ts";
+import { BillingError } from "../billingError.ts";
+import { csvTable, headerIn, tableOf } from "./bankTable.ts";
+import { readCamt } from "./camt.ts";
+import { readMt940 } from "./mt940.ts";
+import { checkRowCount, invalidFile, joinSections, type Section } from "./sections.ts";
+import { MAX_STATEMENT_BYTES, type Statement, type StatementOptions } from "./statement.ts";
+import { tableStatement } from "./tableStatement.ts";
+
+/** The start of a file that is searched for its format. Banks put a few lines of their own above MT940. */
+const HEAD_BYTES = 4_096;
+
+const CAMT = /^\s*<.*?(BkToCstmr(Stmt|AcctRpt|DbtCdtNtfctn)|camt\.05[234])/s;
+const MT940 = /^:2[05]:.*^:(60[FM]|61):/ms;
+
+/** Formats that are not read, each with a pattern for the start of its text. The first match applies. */
+const OTHER_TEXTS: readonly (readonly [string, RegExp])[] = [
+  ["a PDF document", /^%PDF-/],
+  ["an OFX file", /^\s*(OFXHEADER|<.*<OFX>|<OFX>)/s],
+  ["a QIF file", /^\s*!(Type|Account)/i],
+  ["an interim report in MT942", /^:2[05]:.*^:34F:/ms],
+  ["a SEPA payment order, not a statement", /^\s*<.*pain\.00\d/s],
+  ["a web page or an Excel file in an HTML or XML format", /^\s*<.*(html|<table|<Workbook)/is],
+  ["an XML file other than CAMT", /^\s*<[?!A-Za-z][^;\t\n]*>\s*</],
+];
+/** Binary formats that are not read, by their first bytes. */
+const OTHER_BINARIES: readonly (readonly [string, string])[] = [
+  ["an Excel file in the old xls format, or one with a password", "d0cf11e0"],
+  ["a picture", "89504e47"],
+  ["a picture", "ffd8ff"],
+  ["a gzip archive", "1f8b"],
+];
+
+/**
+ * Reads a statement or a list of payments.
+ *
+ * @throws BillingError `BANK_FILE_FORMAT`, `BANK_FILE_INVALID`; ConfigError `TABLE_INVALID`, which is a
+ *   `ColumnsError` if a mapping can resolve it
+ */
+export function readStatement(bytes: Uint8Array, options: StatementOptions): Statement {
+  const { name, maxBytes = MAX_STATEMENT_BYTES } = options;
+  if (bytes.length > maxBytes)
+    throw invalidFile(name, `is larger than ${maxBytes} bytes`, "export a shorter period");
+  if (isZip(bytes)) return { ...readArchive(bytes, options), guessedEncoding: null };
+  const sections = sectionsOf(name, bytes);
+  const statement =
+    sections === null
+      ? tableStatement("csv", csvTable(name, bytes), options)
+      : withoutColumns(sections, options);
+  return { ...statement, guessedEncoding: guessedEncoding(bytes) };
+}
+
+/** Reads a workbook, or an archive of CAMT or MT940 files, which is how many banks deliver daily statements. */
+function readArchive(bytes: Uint8Array, options: StatementOptions): Omit<Statement, "guessedEncoding"> {
+  const { name, maxBytes = MAX_STATEMENT_BYTES } = options;
+  const files = openZip(bytes, maxBytes, (message) => invalidFile(name, message));
+  if (files.has(WORKBOOK_PART)) {
+    const sheets = readWorkbook(name, bytes, maxBytes);
+    const tables = sheets.filter(({ rows }) => headerIn(rows) !== null);
+    const { rows } = onlySheet(name, tables.length > 0 ? tables : sheets);
+    return tableStatement("xlsx", tableOf(name, rows), options);
+  }
+  if (files.has("content.xml")) throw otherFormat(name, "an OpenDocument file");
+  let count = 0;
+  const sections = [...files]
+    .filter(([path]) => !/\/$|^__MACOSX\//.test(path))
+    .sort(([one], [other]) => (one < other ? -1 : 1))
+    .flatMap(([path, unpack]) => {
+      const [inner, content] = [`${path.slice(0, 100)} in ${name}`, unpack()];
+      const found = isZip(content) ? null : sectionsOf(inner, content);
+      if (found === null) throw invalidFile(inner, "is neither CAMT nor MT940", "unpack the archive first");
+      for (const { rows } of found) count += rows.length;
+      checkRowCount(name, count);
+      return found;
+    });
+  return withoutColumns(sections, options);
+}
+
+/** Reads a CAMT or MT940 file. Returns null for a file that may be a table. */
+function sectionsOf(name: string, bytes: Uint8Array): readonly Section[] | null {
+  const start = toHex(bytes.subarray(0, 4));
+  const binary = OTHER_BINARIES.find(([, signature]) => start.startsWith(signature));
+  if (binary !== undefined) throw otherFormat(name, binary[0]);
+  const first = bytes.subarray(0, HEAD_BYTES);
+  const { encoding } = encodingOf(first);
+  const head = new TextDecoder(encoding === "windows-1252" ? "utf-8" : encoding).decode(first);
+  if (CAMT.test(head)) return readCamt(name, bytes);
+  const text = OTHER_TEXTS.find(([, pattern]) => pattern.test(head));
+  if (text !== undefined) throw otherFormat(name, text[0]);
+  // Older German banking programs end a line with two at signs.
+  const withLineFeeds = (written: string) =>
+    head.includes("@@:") ? written.replaceAll("@@", "\n") : written;
+  const lines = (written: string) => withLineFeeds(written).replace(/\{4:(?=:)/g, "$&\n");
+  return MT940.test(lines(head)) ? readMt940(name, lines(tableText(name, bytes))) : null;
+}
+
+function withoutColumns(sections: readonly Section[], { name, mapping }: StatementOptions) {
+  const statement = joinSections(name, sections);
+  if (Object.keys(mapping?.columns ?? {}).length > 0 || mapping?.debitValues || mapping?.finalValues)
+    throw invalidFile(name, `is ${statement.format}, which has no columns`, "leave out the column mapping");
+  return statement;
+}
+
+function otherFormat(name: string, format: string): BillingError {
+  return new BillingError("BANK_FILE_FORMAT", { why: `${name} is ${format}` });
+}

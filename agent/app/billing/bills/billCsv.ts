@@ -1,0 +1,91 @@
+/** Exports bills as CSV. Amounts that the account owes are positive, as on the printed bill. */
+
+import type { Bill } from "../../../api/printed/bills.ts";
+import { type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
+import { dateAt } from "../../../input/calendar.ts";
+import { pointName, type SiteAccounts } from "../accounts/siteAccounts.ts";
+import type { UsageItem } from "../accounts/usage.ts";
+import { openCents } from "../document/billDocument.ts";
+import { datesOf } from "../document/bookkeepingCsv.ts";
+import { documentOf } from "./documentOf.ts";
+
+/** Spreadsheets refer to columns by position, so new ones are added at the end. */
+const BILL_HEADINGS = [
+  "bill",
+  "corrects",
+  "account",
+  "name",
+  "points",
+  "metered (Wh)",
+  "gap (Wh)",
+  "total",
+  "tax in it",
+  "owed before",
+  "paid",
+  "due",
+  "date",
+  "from",
+  "until",
+  "net",
+  "tax rate",
+  "open",
+];
+
+/**
+ * Returns the items of one bill as CSV, day by day and unrounded, each with the blocks that it comes from.
+ */
+export function itemsCsv(
+  siteAccounts: SiteAccounts,
+  items: readonly UsageItem[],
+  separator: CsvSeparator,
+): string {
+  const rows = items
+    .toSorted((one, other) => one.at - other.at)
+    .map(({ at, point, kind, wh, amount, first, last }) => {
+      const isPriced = kind !== "metered" && kind !== "gap";
+      return [
+        dateAt(siteAccounts.time, at * siteAccounts.genesis.intervalMs),
+        point === null ? "" : pointName(siteAccounts, point),
+        kind,
+        ...(isPriced ? ["", wh, { coins: -amount }] : [wh, "", ""]),
+        first,
+        last,
+      ];
+    });
+  return csvText(
+    [
+      ["date", "point", "kind", "counted (Wh)", "priced (Wh)", "amount", "first block", "last block"],
+      ...rows,
+    ],
+    separator,
+  );
+}
+
+/**
+ * Returns a CSV with one row for each bill. It starts with a byte order mark so that Excel reads it as UTF-8.
+ */
+export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): string {
+  const rows = bills.map((bill) => {
+    const { number, corrects, account, letter, style, figures } = bill;
+    const document = documentOf(bill);
+    const { totalCents, openingCents, dueCents, taxes, stays } = figures;
+    const tax = taxes.reduce((sum, { taxCents }) => sum + taxCents, 0);
+    const paidCents = openingCents + totalCents + document.balanceRoundingCents - dueCents;
+    const sums = [totalCents, tax, openingCents, paidCents, dueCents];
+    return [
+      number ?? "",
+      corrects ?? "",
+      account,
+      letter.name,
+      stays.map(({ point }) => point).join(" "),
+      figures.meteredWh,
+      figures.gapWh,
+      ...sums.map((cents) => cents / 10 ** style.digits),
+      ...datesOf(document),
+      (totalCents - tax) / 10 ** style.digits,
+      taxes.length > 1 ? taxes.map(({ percent }) => percent).join(" ") : (taxes[0]?.percent ?? 0),
+      openCents(document) / 10 ** style.digits,
+    ];
+  });
+  return `\ufeff${csvText([BILL_HEADINGS, ...rows], separator)}`;
+}

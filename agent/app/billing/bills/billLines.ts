@@ -1,0 +1,56 @@
+/** Turns the figures of a bill into its lines, with one line for each price. */
+
+import type { Figures, PriceLine } from "../../../api/printed/bills.ts";
+import type { BillLine } from "../document/billDocument.ts";
+import type { BillMessages } from "./billMessages.ts";
+
+const DAY_MS = 86_400_000;
+
+/**
+ * Returns the lines of a bill. A kind of charge for which no prices are known becomes one line with its average
+ * price.
+ *
+ * @param centsOf rounds micro-coins to the currency's smallest unit
+ */
+export function billLinesOf(
+  figures: Figures,
+  w: BillMessages,
+  prices: readonly PriceLine[] = [],
+  centsOf: (microCoins: bigint) => number = Number,
+): readonly BillLine[] {
+  const heldDays = figures.stays.reduce((sum, { fromMs, toMs }) => sum + (toMs - fromMs) / DAY_MS, 0);
+  return figures.lines.flatMap(({ kind, wh, microCoins, cents, taxPercent }) => {
+    const own = prices.filter((price) => price.kind === kind);
+    const whole: PriceLine = {
+      kind,
+      wh,
+      microCoins,
+      priceMicroCoins: null,
+      days: kind === "standing" ? heldDays : 0,
+    };
+    const hasDates = new Set(own.flatMap(({ part, dates }) => (part || !dates ? [] : `${dates}`))).size > 1;
+    return (own.length === 0 ? [whole] : own).map((line, index) => ({
+      label: w.kinds[line.part ?? kind],
+      note: [hasDates && line.dates && w.dateRange(line.dates), index === 0 && w.why[kind]]
+        .filter(Boolean)
+        .join(". "),
+      ...quantityAndPrice(line),
+      cents: own.length > 1 ? centsOf(BigInt(line.microCoins)) : cents,
+      taxPercent,
+    }));
+  });
+}
+
+function quantityAndPrice({
+  wh,
+  days = 0,
+  microCoins,
+  priceMicroCoins,
+}: PriceLine): Pick<BillLine, "quantity" | "price"> {
+  const count = wh === 0 ? days : wh / 1_000;
+  if (count === 0) return { quantity: null, price: null };
+  return {
+    quantity: wh === 0 ? { days } : { wh },
+    price: { microCoins: priceMicroCoins ?? Number(microCoins) / count, isAverage: priceMicroCoins === null },
+  };
+}

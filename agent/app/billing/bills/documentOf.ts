@@ -1,0 +1,78 @@
+/** Presents a stored bill as a {@link BillDocument}. */
+
+import type { Bill } from "../../../api/printed/bills.ts";
+import { HOUSE } from "../../../core/market/siteAccount.ts";
+import { type BillDocument, centsIn } from "../document/billDocument.ts";
+import { paymentReference } from "../paymentReference.ts";
+import { billHash } from "./billFiles.ts";
+import { billLinesOf } from "./billLines.ts";
+import { billMessages } from "./billMessages.ts";
+import { centsOf } from "./figures.ts";
+import { streetMessages } from "./streetMessages.ts";
+
+/**
+ * Returns the document of a bill. It depends on nothing but the bill, so an issued bill always reads the same.
+ *
+ * @param corrected the bill that it corrects; only needed if the bill has no copy of it in `replaced`
+ */
+export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocument {
+  const { figures, style, account, labels = {} } = bill;
+  const { fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents } = figures;
+  const w = bill.isStreet ? streetMessages(billMessages(style), style) : billMessages(style);
+  const lines = billLinesOf(figures, w, bill.prices, (amount) => centsOf(amount, style));
+  const nameOf = (point: string) => (Object.hasOwn(labels, point) && labels[point]) || point;
+  const old = replacedOf(bill) ?? corrected;
+  return {
+    ...{ fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents, style, account, lines },
+    number: bill.number === null ? null : `${bill.number}`,
+    replaces:
+      bill.corrects === null ? null : { number: `${bill.corrects}`, document: old && documentOf(old) },
+    issuedMs: bill.issuedMs,
+    isInternal: account === HOUSE,
+    origin: bill.site,
+    reference: bill.terms?.reference ?? paymentReference(bill.ledger.chainId, account),
+    letter: bill.letter,
+    places: figures.stays.map(({ point, ...span }) => ({ name: nameOf(point), ...span })),
+    meters: figures.meters.map((meter) => ({ ...meter, point: nameOf(meter.point) })),
+    billedWh: figures.lines.reduce((sum, { wh }) => sum + wh, 0),
+    comparison: comparisonOf(bill),
+    months: figures.lines[0]?.kind === "energy" ? [] : figures.months,
+    roundingCents: totalCents - centsIn(lines),
+    balanceRoundingCents: figures.balanceRoundingCents ?? 0,
+    paymentsSince: bill.paymentsSince ?? [],
+    terms: bill.terms ?? null,
+    checkText: `${figures.meters.length > 0 ? `${w.checkHow} ` : ""}${w.keep}`,
+    marks: marksOf(bill, w.marks),
+  };
+}
+
+/** A negative figure is net generation, which must not be presented as use. */
+function comparisonOf({ figures: { meteredWh: wh }, lastYearWh }: Bill): BillDocument["comparison"] {
+  return lastYearWh === undefined || Math.min(wh, lastYearWh) < 0 ? null : { wh, lastYearWh };
+}
+
+/** Rebuilds enough of the replaced bill from a correction to compare the two and to reverse it. */
+function replacedOf({ replaced, prices: _, paymentsSince: __, ...bill }: Bill): Bill | null {
+  if (replaced === undefined) return null;
+  const { issuedMs, name, address, figures } = replaced;
+  return {
+    ...bill,
+    number: bill.corrects,
+    corrects: null,
+    issuedMs,
+    letter: { ...bill.letter, name, address },
+    figures,
+  };
+}
+
+function marksOf(
+  bill: Bill,
+  labels: Readonly<Record<"chain" | "block" | "bill", string>>,
+): BillDocument["marks"] {
+  const { chainId, height, blockHash } = bill.ledger;
+  return [
+    [labels.chain, chainId],
+    [`${labels.block} ${height}`, blockHash],
+    ...(bill.number === null ? [] : [[labels.bill, billHash(bill)] as const]),
+  ];
+}

@@ -1,0 +1,86 @@
+/** Makes the files that are sent, printed and booked from a run of bills. */
+
+import type { BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
+import { type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
+import { dateAt } from "../../../input/calendar.ts";
+import { LocalTime } from "../../../input/localTime.ts";
+import { type BillDocument, openCents } from "./billDocument.ts";
+import { billHtml } from "./billHtml.ts";
+import { bookkeepingCsv, centsCell } from "./bookkeepingCsv.ts";
+
+export type ExportFile = { readonly name: string; readonly content: string | Uint8Array };
+export type BillExports = { readonly files: readonly ExportFile[]; readonly warnings: readonly string[] };
+
+/** A warning names at most this many characters. */
+const MAX_NAMED_CHARACTERS = 8;
+
+/**
+ * Returns a PDF and an HTML page for each bill, one of each for all bills, and for issued bills the bookkeeping
+ * export and the list of recipients. Show the warnings to the user.
+ *
+ * @param replaced the result of `replacedBills`, which only the bookkeeping export lists
+ */
+export async function billExports(
+  bills: readonly BillDocument[],
+  bankDetails: BankDetailsByAccount,
+  separator: CsvSeparator = separatorOf(bills[0]?.style),
+  replaced: readonly BillDocument[] = [],
+): Promise<BillExports> {
+  const { billPdf } = await import("./billPdf.ts");
+  const [files, warnings]: [ExportFile[], string[]] = [[], []];
+  for (const bill of bills) {
+    const [name, { bytes, unprintable }] = [billFileName(bill), await billPdf([bill])];
+    files.push({ name: `${name}.pdf`, content: bytes }, { name: `${name}.html`, content: billHtml([bill]) });
+    if (unprintable.length > 0) warnings.push(unprintableWarning(name, unprintable));
+    if (bill.replaces?.document === null && bill.number !== null && !bill.isInternal)
+      warnings.push(
+        `the copy of bill ${bill.replaces.number} is lost, so its reversal in bookkeeping.csv has no amounts; take them from the earlier export`,
+      );
+  }
+  files.push(
+    { name: "all.pdf", content: (await billPdf(bills)).bytes },
+    { name: "all.html", content: billHtml(bills) },
+  );
+  const issued = bills.filter(({ number }) => number !== null);
+  if (issued.length > 0)
+    files.push(
+      { name: "bookkeeping.csv", content: bookkeepingCsv([...replaced, ...issued], separator) },
+      { name: "recipients.csv", content: recipientsCsv(issued, bankDetails, separator) },
+    );
+  return { files, warnings };
+}
+
+/** Returns the name of a bill's files without the extension, such as `0031-bill-17`. */
+export function billFileName({ account, number, fromMs, style }: BillDocument): string {
+  return `${account}-${number === null ? `draft-${dateAt(new LocalTime(style.timeZone), fromMs)}` : `bill-${number}`}`;
+}
+
+/** Returns the separator that spreadsheets expect in a bill's language. */
+export function separatorOf(style: Pick<BillDocument["style"], "language"> | undefined): CsvSeparator {
+  return style?.language === "de" ? ";" : ",";
+}
+
+function unprintableWarning(name: string, characters: readonly string[]): string {
+  const named = characters.slice(0, MAX_NAMED_CHARACTERS).map((character) => {
+    const code = `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
+    return /\p{C}/u.test(character) ? code : `${character} (${code})`;
+  });
+  const more = characters.length > named.length ? ` and ${characters.length - named.length} more` : "";
+  return `${name}.pdf shows a box for ${named.join(", ")}${more}, which its font lacks; print ${name}.html from a browser instead`;
+}
+
+/** Lists whom to send which file, for a mail merge. */
+function recipientsCsv(
+  bills: readonly BillDocument[],
+  bankDetails: BankDetailsByAccount,
+  separator: CsvSeparator,
+): string {
+  const rows = bills
+    .filter(({ isInternal }) => !isInternal)
+    .map((bill) => [
+      ...[bill.account, bill.letter.name, bill.letter.address, bankDetails[bill.account]?.email ?? ""],
+      ...[bill.number ?? "", centsCell(openCents(bill), bill.style), `${billFileName(bill)}.pdf`],
+    ]);
+  const headings = ["account", "name", "address", "e-mail", "number", "open", "file"];
+  return `\ufeff${csvText([headings, ...rows], separator)}`;
+}

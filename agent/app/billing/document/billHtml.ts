@@ -1,0 +1,90 @@
+/** Renders bills as printable HTML, with the amount due first and the details after it. */
+
+import { type Child, h, type MarkupElement, markupText } from "../../../base/markup.ts";
+import { billTable, sourceChart, titledSection } from "../bills/billParts.ts";
+import { BILL_STYLE } from "../bills/billStyle.ts";
+import { type BillContent, contentOf, type Fact, type PaymentAdvice } from "./billContent.ts";
+import type { BillDocument } from "./billDocument.ts";
+
+/**
+ * Returns one HTML document in which each bill starts on a new printed page.
+ *
+ * @param styleUrl the URL that serves {@link BILL_STYLE}; without it, the styles are inlined
+ */
+export function billHtml(bills: readonly BillDocument[], styleUrl?: string): string {
+  const contents = bills.map((bill) => [bill, contentOf(bill)] as const);
+  const [first, content] = contents[0] ?? [];
+  const title = content && `${bills.length === 1 ? content.name : content.w.title}, ${first?.origin}`;
+  return [
+    `<!doctype html><html lang="${markupText(first?.style.language ?? "en")}"><meta charset="utf-8">`,
+    '<meta name="viewport" content="width=device-width, initial-scale=1"><link rel="icon" href="data:,">',
+    markupText(h("title", {}, title ?? "")),
+    styleUrl === undefined ? `<style>${BILL_STYLE}</style>` : `<link rel="stylesheet" href="${styleUrl}">`,
+    markupText(
+      h(
+        "main",
+        {},
+        contents.map(([bill, its]) => articleOf(bill, its)),
+      ),
+    ),
+    "</html>\n",
+  ].join("\n");
+}
+
+function articleOf(bill: BillDocument, content: BillContent): MarkupElement {
+  const { w, address, payment, months, footer } = content;
+  return h(
+    "article",
+    { lang: bill.style.language },
+    h(
+      "div",
+      { class: "letter" },
+      h(
+        "div",
+        { class: "lines" },
+        h("small", {}, content.issuer.join("\n")),
+        h("b", {}, address[0] ?? ""),
+        h("p", {}, address.slice(1).join("\n")),
+      ),
+      factList(content.facts),
+    ),
+    h("h1", {}, content.title),
+    h("p", {}, content.subject),
+    h("section", { class: "box" }, billTable(content.due), payment && adviceOf(payment, w.scan)),
+    content.tables.map(({ title, table }) => titledSection(title, billTable(table))),
+    months.length > 0 && titledSection(w.months, sourceChart(months, w)),
+    titledSection(w.check, h("p", {}, bill.checkText), factList(bill.marks, "marks")),
+    footer !== "" && h("section", { class: "lines" }, h("small", {}, footer)),
+  );
+}
+
+function adviceOf({ text, facts, code, notes }: PaymentAdvice, scan: string): MarkupElement {
+  return h(
+    "div",
+    { class: "advice" },
+    h("div", {}, h("p", {}, text), facts.length > 0 && factList(facts), h("p", { class: "lines" }, notes)),
+    code &&
+      h(
+        "div",
+        { class: "scan" },
+        h(
+          "svg",
+          {
+            viewBox: `0 0 ${code.size} ${code.size}`,
+            "aria-hidden": "true",
+            "shape-rendering": "crispEdges",
+          },
+          h("path", { d: code.path }),
+        ),
+        h("small", {}, scan),
+      ),
+  );
+}
+
+function factList(facts: readonly Fact[], kind?: string): Child {
+  return h(
+    "dl",
+    { class: kind },
+    facts.map(([label, value]) => [h("dt", {}, label), h("dd", {}, value)]),
+  );
+}

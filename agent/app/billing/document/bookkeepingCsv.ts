@@ -1,0 +1,97 @@
+/**
+ * Exports issued bills as rows that can be booked one by one.
+ *
+ * @source docs/reference/bills.md, "Bookkeeping export"
+ */
+
+import { type CsvCell, type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
+import { dateAt } from "../../../input/calendar.ts";
+import { LocalTime } from "../../../input/localTime.ts";
+import { type BillDocument, isCreditNote } from "./billDocument.ts";
+
+const HEADINGS = [
+  ...["date", "from", "until", "number", "type", "replaces", "account", "name"],
+  ...["net", "tax rate", "tax", "gross", "currency", "due date", "reference"],
+];
+
+type Amounts = { readonly netCents: number; readonly percent: number | null; readonly taxCents: number };
+
+/**
+ * Returns one row for each tax rate of each bill, in the order of the numbers. A correction first reverses the
+ * rows of the bill that it replaces. Drafts are left out. The byte order mark makes Excel read UTF-8.
+ */
+export function bookkeepingCsv(bills: readonly BillDocument[], separator: CsvSeparator): string {
+  const rows = bills
+    .filter(({ number }) => number !== null)
+    .toSorted((one, other) => `${one.number}`.localeCompare(`${other.number}`, "en", { numeric: true }))
+    .flatMap(rowsOf);
+  return `\ufeff${csvText([HEADINGS, ...rows], separator)}`;
+}
+
+/**
+ * Returns the bills that corrections have replaced, back to the first of each. An export of a whole period needs
+ * them, because it would otherwise reverse amounts that it never books.
+ *
+ * @param issued returns the bill with a number, or null if its file is lost
+ */
+export async function replacedBills(
+  bills: readonly BillDocument[],
+  issued: (number: number) => Promise<BillDocument | null>,
+): Promise<readonly BillDocument[]> {
+  const replaced: BillDocument[] = [];
+  for (const newest of bills.filter(({ number }) => number !== null)) {
+    let bill: BillDocument | null = newest;
+    while (bill?.replaces) {
+      bill = await issued(Number(bill.replaces.number));
+      if (bill !== null) replaced.push(bill);
+    }
+  }
+  return replaced;
+}
+
+/** Returns a bill's date and the first and last day of its period, in its own time zone. */
+export function datesOf({ issuedMs, fromMs, toMs, style }: BillDocument): readonly string[] {
+  const time = new LocalTime(style.timeZone);
+  return [issuedMs, fromMs, toMs - 1].map((atMs) => dateAt(time, atMs));
+}
+
+/** Returns a CSV cell that shows an amount with all the decimal places of its currency. */
+export function centsCell(cents: number, { digits }: BillDocument["style"]): CsvCell {
+  return { figure: (cents / 10 ** digits || 0).toFixed(digits) };
+}
+
+function rowsOf(bill: BillDocument): readonly (readonly CsvCell[])[] {
+  const { replaces, terms } = bill;
+  const row = (type: string, of: BillDocument, amounts: readonly CsvCell[]) => [
+    ...datesOf(bill),
+    ...[bill.number ?? "", type, replaces?.number ?? "", bill.account, of.letter.name],
+    ...amounts,
+    of.style.currency ?? "",
+    type === "bill" ? (terms?.dueDate ?? "") : "",
+    bill.isInternal ? "" : bill.reference,
+  ];
+  const rows = (type: string, of: BillDocument, sign: number) => {
+    const cell = (cents: number) => centsCell(sign * cents, of.style);
+    const rounding = cell(of.balanceRoundingCents);
+    return [
+      ...amountsOf(of).map(({ netCents, percent, taxCents }) =>
+        row(type, of, [cell(netCents), percent ?? "", cell(taxCents), cell(netCents + taxCents)]),
+      ),
+      ...(of.balanceRoundingCents === 0 ? [] : [row("rounding", of, [rounding, "", cell(0), rounding])]),
+    ];
+  };
+  const unknown = ["", "", "", ""];
+  // The row shows an auditor that the series of numbers has no gap.
+  if (bill.isInternal) return [row("internal", bill, unknown)];
+  const reversal = replaces?.document
+    ? rows("reversal", replaces.document, -1)
+    : [row("reversal", bill, unknown)];
+  return [...(replaces ? reversal : []), ...rows(isCreditNote(bill) ? "credit note" : "bill", bill, 1)];
+}
+
+/** Splits a bill's total by tax rate. What rounding leaves over has no rate, so that the rows add up. */
+function amountsOf({ taxes, totalCents }: BillDocument): readonly Amounts[] {
+  if (taxes.length === 0) return [{ netCents: totalCents, percent: 0, taxCents: 0 }];
+  const left = taxes.reduce((rest, { netCents, taxCents }) => rest - netCents - taxCents, totalCents);
+  return [...taxes, ...(left === 0 ? [] : [{ netCents: left, percent: null, taxCents: 0 }])];
+}

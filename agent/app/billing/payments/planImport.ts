@@ -1,0 +1,166 @@
+/**
+ * Plans the import of a bank statement. A payment is identified by its account, date and amount, and by how
+ * often it occurs in one file. A statement that is exported again, with more days or in another format,
+ * therefore posts nothing twice.
+ *
+ * @source docs/reference/bank-files.md
+ */
+
+import { SKIP } from "../../../config/stored/bankImportsFile.ts";
+import { hashOf } from "../../../core/hash.ts";
+import type { Statement } from "../bank/statement.ts";
+import { BillingError } from "../billingError.ts";
+import { type Decision, type DecisionFacts, decideRow, MAX_FEE, statedOriginal } from "./decideRow.ts";
+import type { ImportPlan, ImportTerms, PlannedRow } from "./importPlan.ts";
+import { candidatesOf } from "./matchAccount.ts";
+import {
+  inPostingOrder,
+  reversiblePayments,
+  type UnclaimedPayments,
+  unclaimedPayments,
+} from "./paymentHistory.ts";
+import { type OpenRow, type SetAsideRow, screenRows } from "./screenRows.ts";
+
+const DIGEST_DIGITS = 16;
+
+/** The answers of this import and of earlier ones, by the id of the row. */
+type AllAnswers = Readonly<Record<"given" | "kept", ReadonlyMap<string, string>>>;
+
+/**
+ * Decides for every row whether it is booked, asked about, already booked or skipped.
+ *
+ * @throws BillingError `BANK_ANSWER`, and whatever `screenRows` throws
+ */
+export function planImport(statement: Statement, terms: ImportTerms): ImportPlan {
+  const screened = screenRows(statement, terms);
+  const open = screened.filter((row) => row.kind === "open");
+  const accounts = new Map(terms.accounts.map((account) => [account.id, account]));
+  const kept = Object.entries(terms.keptAnswers ?? {}).filter(([, to]) => to === SKIP || accounts.has(to));
+  const answers = { given: new Map(Object.entries(terms.answers ?? {})), kept: new Map(kept) };
+  const facts: DecisionFacts = {
+    accounts,
+    unclaimed: unclaimedPayments(terms.earlier),
+    reversible: reversiblePayments(terms.earlier),
+    answeredAccounts: new Set(answers.kept.values()),
+  };
+  const bookedTo = claimEarlier(open, answers, facts.unclaimed);
+  checkAnswers(screened, answers, bookedTo, facts);
+  const decisions = new Map<OpenRow, Decision>();
+  const bookings: ImportPlan["bookings"][number][] = [];
+  for (const row of open.toSorted(inPostingOrder)) {
+    const [account, answer] = [bookedTo.get(row), answers.given.get(row.id) ?? answers.kept.get(row.id)];
+    const decision: Decision =
+      account === undefined ? decideRow(row, answer, facts) : { kind: "already-booked", account };
+    decisions.set(row, decision);
+    if (decision.kind !== "book") continue;
+    bookings.push({ id: row.id, ...decision.booking });
+    facts.reversible.add({ id: row.id, ...decision.booking });
+  }
+  const rows = screened.map((row) => plannedRow(row, row.kind === "open" ? decisions.get(row) : undefined));
+  return { rows, bookings, digest: digestOf(bookings) };
+}
+
+/**
+ * Makes sure that a plan books exactly what an earlier plan showed.
+ *
+ * @throws BillingError `BANK_PLAN_CHANGED`
+ */
+export function checkDigest({ digest }: ImportPlan, shown: string): void {
+  if (digest !== shown)
+    throw new BillingError("BANK_PLAN_CHANGED", {
+      why: "the payments to record differ from those in the preview",
+    });
+}
+
+/**
+ * Finds the rows that are already booked, and returns their accounts. Each earlier payment accounts for one
+ * row, and the rows whose account is more certain choose first.
+ */
+function claimEarlier(
+  rows: readonly OpenRow[],
+  { given, kept }: AllAnswers,
+  unclaimed: UnclaimedPayments,
+): ReadonlyMap<OpenRow, string> {
+  const certain = ({ match }: OpenRow) => (match.kind === "certain" ? match.account : undefined);
+  const exact = (row: OpenRow) => [row.amount, -(statedOriginal(row) ?? -row.amount)];
+  // A return was booked without its fee, which this file may not state.
+  const withoutFee = ({ date, amount, match }: OpenRow, account: string) =>
+    amount > 0n || !match.purpose.isReturn
+      ? []
+      : unclaimed
+          .amountsOn(account, date)
+          .filter((one) => one < 0n && one > amount && one <= amount + MAX_FEE);
+  const possible = (row: OpenRow) =>
+    kept.get(row.id) === SKIP
+      ? [given.get(row.id)]
+      : [kept.get(row.id), given.get(row.id), ...candidatesOf(row.match)];
+  const passes = [
+    [(row: OpenRow) => [kept.get(row.id) ?? certain(row)], exact],
+    [(row: OpenRow) => [given.get(row.id)], exact],
+    [possible, exact],
+    [possible, withoutFee],
+  ] as const;
+  const bookedTo = new Map<OpenRow, string>();
+  for (const [accountsOf, amountsOf] of passes)
+    for (const row of rows.filter((one) => !bookedTo.has(one))) {
+      const claimed = accountsOf(row).find(
+        (account) =>
+          account !== undefined &&
+          amountsOf(row, account).some((amount) => unclaimed.claim({ account, date: row.date, amount })),
+      );
+      if (claimed !== undefined) bookedTo.set(row, claimed);
+    }
+  return bookedTo;
+}
+
+function checkAnswers(
+  rows: readonly (OpenRow | SetAsideRow)[],
+  { given }: AllAnswers,
+  bookedTo: ReadonlyMap<OpenRow, string>,
+  { accounts }: DecisionFacts,
+): void {
+  const byId = new Map(given.size === 0 ? [] : rows.map((row) => [row.id, row]));
+  const refused = (why: string) => new BillingError("BANK_ANSWER", { why });
+  for (const [id, answer] of given) {
+    const row = byId.get(id);
+    if (row === undefined) throw refused(`the file has no row with the id ${id}`);
+    if (answer !== SKIP && !accounts.has(answer)) throw refused(`account ${answer} does not exist`);
+    if (row.kind === "set-aside") {
+      if (answer !== SKIP)
+        throw refused(`line ${row.row.line} cannot be recorded: ${row.note || "its amount is zero"}`);
+    } else if (answer !== (bookedTo.get(row) ?? answer))
+      throw refused(`line ${row.row.line} is already recorded for account ${bookedTo.get(row)}`);
+  }
+}
+
+function plannedRow(screened: OpenRow | SetAsideRow, decision: Decision | undefined): PlannedRow {
+  const { line, date, amount, payer, reference, details } = screened.row;
+  const outcome: Decision =
+    screened.kind === "set-aside"
+      ? { kind: "skipped", reason: screened.reason, note: screened.note }
+      : (decision ?? { kind: "skipped", reason: "no-account" });
+  const isAnswerable = screened.kind === "open" && outcome.kind !== "already-booked";
+  return {
+    note: "",
+    ...outcome,
+    id: screened.id,
+    line,
+    date,
+    amount,
+    payer,
+    reference: reference || details,
+    isAnswerable,
+  };
+}
+
+function digestOf(bookings: ImportPlan["bookings"]): string {
+  const lines = bookings.map(({ id, kind, account, date, amount, fee }) => [
+    id,
+    kind,
+    account,
+    date,
+    amount,
+    fee,
+  ]);
+  return hashOf(new TextEncoder().encode(lines.join("\n"))).slice(0, DIGEST_DIGITS);
+}

@@ -1,0 +1,144 @@
+/**
+ * Checks a statement against the terms of the import, and sets aside the rows that can never be booked. An
+ * invalid row of a payer fails the whole file, so that no payment is left out unnoticed.
+ */
+
+import { hashOf } from "../../../core/hash.ts";
+import { shortCoins } from "../../../core/market/coins.ts";
+import { isIban } from "../../../input/bankIdentifiers.ts";
+import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
+import { tableFault } from "../../../input/tableFile.ts";
+import type { Statement, StatementRow } from "../bank/statement.ts";
+import { BillingError } from "../billingError.ts";
+import { microCoinsPerCent } from "../bills/figures.ts";
+import type { ImportTerms, SkipReason } from "./importPlan.ts";
+import { type AccountMatch, accountMatcher } from "./matchAccount.ts";
+
+/** With 48 bits, two rows of the largest file share an id less than once in 50,000 imports. */
+const ID_DIGITS = 12;
+/** A shorter run of digits could be part of any IBAN. */
+const MIN_ACCOUNT_DIGITS = 5;
+/** The length of the account number at the end of an IBAN in most countries. */
+const ACCOUNT_DIGITS = 10;
+
+type Screened = { readonly id: string; readonly row: StatementRow; readonly match: AccountMatch };
+
+/** A row that can be booked once its account is known. */
+export type OpenRow = Screened & { readonly kind: "open"; readonly date: string; readonly amount: bigint };
+export type SetAsideRow = Screened & {
+  readonly kind: "set-aside";
+  readonly reason: SkipReason;
+  readonly note: string;
+};
+
+type Obstacle = { readonly reason: SkipReason; readonly note: string; readonly fault: StatementRow["fault"] };
+
+/**
+ * Gives each row its id and its match.
+ *
+ * @throws BillingError `BANK_OTHER_ACCOUNT`, `BANK_OTHER_CURRENCY`; ConfigError `TABLE_INVALID`, which lists
+ *   every invalid row of a payer
+ */
+export function screenRows(statement: Statement, terms: ImportTerms): readonly (OpenRow | SetAsideRow)[] {
+  checkStatement(statement, terms);
+  const [matchOf, idOf] = [accountMatcher(terms.accounts), idMaker()];
+  const faults: ConfigFault[] = [];
+  const rows = statement.rows.map((row): OpenRow | SetAsideRow => {
+    const [id, match, { date, amount }] = [idOf(row), matchOf(row), row];
+    const obstacle = obstacleOf(row, match, terms);
+    if (obstacle === null && date !== null && amount !== null)
+      return { kind: "open", id, row, match, date, amount };
+    const { reason = "unreadable", note = "", fault = null } = obstacle ?? {};
+    // A footer can name the account holder, who may also be a payer.
+    const isPayers = match.kind === "weak" ? match.reason !== "name-only" : match.kind !== "none";
+    if (fault !== null && isPayers) faults.push(tableFault(row.line, fault.column, fault.message, fault.fix));
+    return { kind: "set-aside", id, row, match, reason, note };
+  });
+  if (faults.length > 0) throw new ConfigError("TABLE_INVALID", statement.name, faults);
+  return rows;
+}
+
+/** Tells whether a statement's account is the IBAN. Returns null if the account is written in an unknown form. */
+export function isSameAccount(written: string, iban: string): boolean | null {
+  const compact = written.replace(/[\s.]/g, "").toUpperCase();
+  if (compact.includes(iban)) return true;
+  const other = /(?:^|\/)([A-Z]{2}\d\d[A-Z\d]{11,})/.exec(compact)?.[1];
+  // An IBAN with wrong check digits is masked or a placeholder. MT940 may append the currency to it.
+  if (other !== undefined) return isIban(other) || isIban(other.slice(0, -3)) ? false : null;
+  // A national account number follows the bank's code, and may be followed by a currency or a sub-account.
+  const digits = /(?:^|\/)P?0*(\d+)(?:[A-Z]{3})?$/.exec(compact.replaceAll("-", ""))?.[1] ?? "";
+  if (digits.length < MIN_ACCOUNT_DIGITS) return null;
+  const own = iban.slice(-ACCOUNT_DIGITS).replace(/^0+/, "");
+  return iban.includes(digits) || (own.length >= MIN_ACCOUNT_DIGITS && digits.includes(own));
+}
+
+function checkStatement({ name, ownAccounts, currency, layout }: Statement, terms: ImportTerms): void {
+  const { ownIban } = terms;
+  const other =
+    ownIban === null ? undefined : ownAccounts.find((one) => isSameAccount(one, ownIban) === false);
+  if (other !== undefined)
+    throw new BillingError("BANK_OTHER_ACCOUNT", {
+      why: `${name} is a statement of the account ${other}, but the bills name ${ownIban}`,
+    });
+  if (currency === null || terms.currency === null || currency === terms.currency) return;
+  const why = `is in ${currency}, but the accounts are kept in ${terms.currency}`;
+  if (layout === null) throw new BillingError("BANK_OTHER_CURRENCY", { why: `${name} ${why}` });
+  throw new ConfigError("TABLE_INVALID", name, [
+    tableFault(1, "", why, "amounts are never converted, so import a file in that currency"),
+  ]);
+}
+
+function obstacleOf(row: StatementRow, match: AccountMatch, terms: ImportTerms): Obstacle | null {
+  const { date, amount, currency, status } = row;
+  const faulty = (reason: SkipReason, column: string, message: string, fix: string) => ({
+    reason,
+    note: `${column} ${message}`,
+    fault: { column, message, fix },
+  });
+  if (status.kind === "not-final") return { reason: "not-final", note: status.text, fault: null };
+  if (match.kind === "unknown-account")
+    return faulty(
+      "unreadable",
+      "account",
+      `${match.written} is not a tenant account`,
+      "check the number in the list of accounts",
+    );
+  if (row.fault !== null) return faulty("unreadable", row.fault.column, row.fault.message, row.fault.fix);
+  if (date === null || amount === null) return null;
+  if (amount === 0n) return { reason: "zero", note: "", fault: null };
+  if (currency !== null && terms.currency !== null && currency !== terms.currency)
+    return faulty("other-currency", "amount", `is in ${currency}`, `enter the amount in ${terms.currency}`);
+  if (amount % microCoinsPerCent(terms) !== 0n)
+    return faulty(
+      "unreadable",
+      "amount",
+      `${shortCoins(amount)} has more than ${terms.digits} decimal places`,
+      "enter the exact amount that was paid",
+    );
+  const [first, last] = terms.days;
+  if (date >= first && date <= last) return null;
+  const outside = faulty(
+    "outside-period",
+    "date",
+    `${date} is not between ${first} and today`,
+    "correct the date or remove the row",
+  );
+  // A bank's export may reach further back than the accounts. In a list, such a date is a typing error.
+  return match.kind === "certain" && match.reason === "account-column"
+    ? outside
+    : { ...outside, fault: null };
+}
+
+/** Returns a function that hashes a row's content, and counts equal rows to keep their ids apart. */
+function idMaker(): (row: StatementRow) => string {
+  const [counts, encoder] = [new Map<string, number>(), new TextEncoder()];
+  return ({ date, amount, payer, reference, account, status }) => {
+    const texts = [payer, reference, account].map((text) =>
+      text.normalize().replace(/\s/g, "").toLowerCase(),
+    );
+    const content = [date, amount, status.kind === "not-final", ...texts].join("\n");
+    const count = counts.get(content) ?? 0;
+    counts.set(content, count + 1);
+    return hashOf(encoder.encode(`${content}\n${count}`)).slice(0, ID_DIGITS);
+  };
+}

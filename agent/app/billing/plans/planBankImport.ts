@@ -1,0 +1,91 @@
+/** Plans the import of an uploaded bank file. It is loaded on demand, because it brings the XML parser. */
+
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { keepBankImport, readBankImports } from "../../../config/stored/bankImportsFile.ts";
+import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
+import {
+  type ImportPreview,
+  type ImportRow,
+  ROWS_PER_PAGE,
+  type RowGroup,
+} from "../../../web/accounts/accountsViews.ts";
+import type { Accounting } from "../accounting.ts";
+import { readStatement } from "../bank/readStatement.ts";
+import { centsOf } from "../bills/figures.ts";
+import type { PlannedRow } from "../payments/importPlan.ts";
+import { planImport } from "../payments/planImport.ts";
+import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
+
+/** An archive or a workbook may unpack to this size, which the memory of the web UI can hold. */
+const MAX_UNPACKED_BYTES = 24 * 1_048_576;
+
+export async function planBankImport(
+  accounting: Accounting,
+  { upload, mapping, answers, pages }: Extract<ChangeRequest, { kind: "import" }>,
+  sources: ChangeSources,
+): Promise<PlannedChange> {
+  const [{ name, bytes }, { settings }] = [sources.upload(upload), accounting];
+  const kept = await readBankImports(sources.dataDirectory);
+  const statement = readStatement(bytes, {
+    name,
+    currency: settings.currency,
+    mapping,
+    keptMappings: kept.mappings,
+    maxBytes: MAX_UNPACKED_BYTES,
+  });
+  const terms = { ...(await accounting.importTerms()), answers, keptAnswers: kept.answers };
+  const { rows, bookings, digest } = planImport(statement, terms);
+  const group = (wanted: RowGroup) => {
+    const all = rows.filter((row) => groupOf(row) === wanted);
+    const page = Math.max(0, Math.min(pages?.[wanted] ?? 0, Math.ceil(all.length / ROWS_PER_PAGE) - 1));
+    const shown = all.slice(page * ROWS_PER_PAGE, (page + 1) * ROWS_PER_PAGE);
+    return { count: all.length, page, rows: shown.map((row) => rowView(row, settings)) };
+  };
+  const total = (sign: bigint) =>
+    centsOf(
+      bookings.reduce((sum, { amount }) => (amount * sign > 0n ? sum + amount * sign : sum), 0n),
+      settings,
+    );
+  const { format, columns, isBalanceChecked, guessedEncoding, layout, mapping: applied } = statement;
+  const preview: ImportPreview = {
+    ...{ format, columns, isBalanceChecked, guessedEncoding, mapping: applied },
+    groups: {
+      questions: group("questions"),
+      book: group("book"),
+      recorded: group("recorded"),
+      skipped: group("skipped"),
+    },
+    bookings: bookings.length,
+    inCents: total(1n),
+    outCents: total(-1n),
+    unanswered: rows.filter(({ kind }) => kind === "question").length,
+  };
+  const commit: PlannedChange["commit"] = async (admin) => {
+    const signer = await admin();
+    await keepBankImport(sources.dataDirectory, { layout, mapping: applied }, answers);
+    await accounting.book(bookings, signer);
+  };
+  return { preview, digest, signs: true, needsPassword: false, commit };
+}
+
+function groupOf(row: PlannedRow): RowGroup {
+  if (row.kind === "already-booked") return "recorded";
+  return row.kind === "question" || row.reason === "answer" ? "questions" : row.kind;
+}
+
+function rowView(row: PlannedRow, settings: BillSettings): ImportRow {
+  const { id, line, date, payer, reference, note, kind, isAnswerable, amount } = row;
+  const booking = row.kind === "book" ? row.booking : null;
+  return {
+    ...{ id, line, date, payer, reference, note, kind, isAnswerable },
+    cents: amount === null ? null : centsOf(amount, settings),
+    reason: row.kind === "already-booked" ? null : row.reason,
+    account: row.kind === "already-booked" ? row.account : (booking?.account ?? null),
+    candidates: row.kind === "question" ? row.candidates : [],
+    booking: booking && {
+      kind: booking.kind,
+      cents: centsOf(booking.amount, settings),
+      feeCents: centsOf(booking.fee, settings),
+    },
+  };
+}

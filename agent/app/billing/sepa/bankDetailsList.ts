@@ -1,0 +1,69 @@
+/** Reads recipients' bank details from a CSV list. */
+
+import {
+  type BankDetails,
+  type BankDetailsByAccount,
+  checkBankDetails,
+} from "../../../config/stored/bankDetailsFile.ts";
+import { readSiteAccount } from "../../../core/market/siteAccount.ts";
+import type { ColumnReport } from "../../../input/columnReport.ts";
+import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
+import { parseTable, tableFault } from "../../../input/tableFile.ts";
+import { type DateOrder, dateReader } from "../../../input/valueParsers.ts";
+
+const HEADINGS = {
+  account: ["account number", "konto", "kundennummer"],
+  holder: ["account holder", "kontoinhaber", "inhaber"],
+  iban: [],
+  bic: ["swift"],
+  mandateId: ["mandate", "mandate reference", "mandat", "mandatsreferenz"],
+  mandateDate: ["signed", "date of signature", "mandatsdatum", "unterschrieben am"],
+  email: ["mail", "email address", "e-mail-adresse"],
+} as const;
+
+export type BankDetailsList = ColumnReport & { readonly details: ReadonlyMap<string, BankDetails> };
+
+/** What the rows are checked against. `today` is the local date. */
+export type KnownRecipients = {
+  readonly accounts: ReadonlySet<string>;
+  readonly before: BankDetailsByAccount;
+  readonly today: string;
+  readonly order?: DateOrder | undefined;
+};
+
+/**
+ * Returns each listed account's details after the change. An empty cell keeps the stored value.
+ *
+ * @param name the name of the file in messages
+ * @throws ConfigError `TABLE_INVALID` with the faults of all rows
+ */
+export function parseBankDetailsList(
+  name: string,
+  bytes: Uint8Array,
+  known: KnownRecipients,
+): BankDetailsList {
+  const { rows, ...report } = parseTable(name, bytes, HEADINGS, ["account"]);
+  const readDate = dateReader(rows.map(({ cells }) => cells.mandateDate).filter(Boolean), known.order);
+  const [details, faults] = [new Map<string, BankDetails>(), [] as ConfigFault[]];
+  for (const { line, cells, written } of rows) {
+    const fault = (column: string, message: string, fix: string) =>
+      faults.push(tableFault(line, column, message, fix));
+    const { account: number, ...typed } = { ...cells, holder: written.holder };
+    const account = readSiteAccount(number) ?? "";
+    const date = typed.mandateDate === "" ? { value: "" } : readDate(typed.mandateDate);
+    if (!known.accounts.has(account))
+      fault("account", "is not the account of a recipient", "enter an account number");
+    else if (details.has(account)) fault("account", "is listed twice", "list each account once");
+    else if (!("value" in date)) fault("mandateDate", date.message, date.fix);
+    else {
+      const change = Object.entries({ ...typed, mandateDate: date.value }).filter(
+        ([, value]) => value !== "",
+      );
+      const checked = checkBankDetails(known.before[account], Object.fromEntries(change), known.today);
+      if (checked.kind === "accept") details.set(account, checked.value);
+      else fault(checked.field, `is refused: ${checked.why}`, "correct the cell");
+    }
+  }
+  if (faults.length > 0) throw new ConfigError("TABLE_INVALID", name, faults);
+  return { ...report, details };
+}

@@ -1,0 +1,243 @@
+/**
+ * Determines the direct debits or payouts that issued bills call for.
+ *
+ * @source docs/reference/bills.md, "SEPA files"
+ */
+
+import type { SepaBatch, SepaOrder, SkippedOrder } from "../../../api/printed/sepa.ts";
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import {
+  type BankDetails,
+  type BankDetailsByAccount,
+  NO_BANK_DETAILS,
+} from "../../../config/stored/bankDetailsFile.ts";
+import { sepaAreaOf } from "../../../input/bankIdentifiers.ts";
+import { dateAt, laterDate } from "../../../input/calendar.ts";
+import { LocalTime } from "../../../input/localTime.ts";
+import { BillingError } from "../billingError.ts";
+import { billMessages } from "../bills/billMessages.ts";
+import {
+  type BillDocument,
+  type BillPayment,
+  centsIn,
+  isCreditNote,
+  openCents,
+} from "../document/billDocument.ts";
+import { accountHolderOf } from "../document/paymentTerms.ts";
+import { sepaText } from "./sepaText.ts";
+
+/** An account's newest issued bill, and the account's present state. */
+export type SepaClaim = {
+  readonly bill: BillDocument;
+  /** All of the account's payments. */
+  readonly payments: readonly BillPayment[];
+  /** The balance at the end of the bill's period as it is known now, if that can differ by more than payments. */
+  readonly dueCents?: number;
+};
+
+export type SepaRequest = {
+  readonly kind: SepaBatch["kind"];
+  readonly claims: readonly SepaClaim[];
+  readonly settings: BillSettings;
+  readonly bankDetails: BankDetailsByAccount;
+  /** All earlier batches. */
+  readonly batches: readonly SepaBatch[];
+  readonly nowMs: number;
+  /** The earliest day of execution. A direct debit is never collected before its bill is due. */
+  readonly date?: string | undefined;
+  /** Whether to repeat an order that was booked and then returned. */
+  readonly retry?: boolean | undefined;
+};
+
+export type SepaPlan = {
+  readonly batch: SepaBatch | null;
+  /** The accounts that have an amount open but get no order. Show them to the user, and the warnings too. */
+  readonly skipped: readonly SkippedOrder[];
+  readonly warnings: readonly string[];
+};
+
+type Planning = SepaRequest & { readonly time: LocalTime; readonly today: string };
+type Obstacle = Pick<SkippedOrder, "reason" | "why">;
+type Outcome =
+  | { readonly order: SepaOrder; readonly warnings: readonly string[] }
+  | { readonly skipped: SkippedOrder };
+
+/** The limits of the SEPA schemes. @source EPC130-08, EPC132-08 */
+const MAX = { name: 70, text: 140, cents: 99_999_999_999 } as const;
+
+/**
+ * Plans a batch without recording it.
+ *
+ * @throws BillingError `SEPA_NOT_SET_UP`
+ */
+export function planSepa(request: SepaRequest): SepaPlan {
+  const { kind, claims, settings, batches, nowMs } = request;
+  const issuer = issuerOf(request);
+  const time = new LocalTime(settings.timeZone);
+  const planning = { ...request, time, today: dateAt(time, nowMs) };
+  const outcomes = claims
+    .filter(({ bill }) => !bill.isInternal)
+    .flatMap((claim) => outcomeOf(claim, planning) ?? []);
+  const planned = outcomes.filter((outcome) => "order" in outcome);
+  const number = batches.length + 1;
+  // Banks refuse a message id that they have seen, and several ledgers can share one bank account.
+  const stamp = new Date(nowMs).toISOString().slice(0, 19).replace(/[-:]/g, "").replace("T", "-");
+  const batch: SepaBatch = {
+    number,
+    id: `${kind.toUpperCase()}S-${number}-${stamp}`,
+    kind,
+    createdMs: nowMs,
+    createdOn: planning.today,
+    issuer,
+    creditorId: settings.creditorId ?? null,
+    orders: planned.map(({ order }) => order),
+  };
+  return {
+    batch: planned.length === 0 ? null : batch,
+    skipped: outcomes.flatMap((outcome) => ("skipped" in outcome ? outcome.skipped : [])),
+    warnings: planned.flatMap(({ warnings }) => warnings),
+  };
+}
+
+function issuerOf({ kind, settings }: SepaRequest): SepaBatch["issuer"] {
+  const { currency, iban = "", bic = null, creditorId } = settings;
+  const [area, name] = [sepaAreaOf(iban), sepaText(accountHolderOf(settings), MAX.name)];
+  const why = [
+    currency !== "EUR" && `SEPA payments are in euros, but the bills are in ${currency ?? "no currency"}`,
+    iban === "" && "bill.yaml has no `iban`",
+    area === null && "the `iban` in bill.yaml is not in a SEPA country",
+    !name.isWhole &&
+      "the issuer's name does not fit a SEPA file; spell it in Latin letters as `accountHolder` in bill.yaml",
+    kind === "debit" && creditorId === undefined && "bill.yaml has no `creditorId`, which direct debits need",
+    kind === "debit" && area !== "eea" && "edso creates direct debits only within the European Economic Area",
+    area === "sepa" &&
+      bic === null &&
+      "bill.yaml has no `bic`, which is needed outside the European Economic Area",
+  ].find(Boolean);
+  if (why) throw new BillingError("SEPA_NOT_SET_UP", { why });
+  return { name: name.text, iban, bic };
+}
+
+function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
+  const { kind, batches, bankDetails, retry } = planning;
+  const { account, letter, number } = claim.bill;
+  const open = openAmount(claim, kind);
+  if (open <= 0) return null;
+  const earlier = batches
+    .filter((batch) => batch.kind === kind)
+    .flatMap((batch) =>
+      batch.orders.filter((order) => order.account === account).map((order) => ({ ...order, batch })),
+    );
+  const live = earlier.filter(({ isCancelled }) => !isCancelled);
+  const waiting = notYetBooked(live, claim, planning);
+  const cents = open - centsIn(waiting);
+  const isRepeat = live.some((order) => order.bill === number && !waiting.includes(order));
+  const details = bankDetails[account] ?? NO_BANK_DETAILS;
+  const files = waiting.map(({ batch }) => batch.number).join(", ");
+  const obstacle: Obstacle | null =
+    cents <= 0
+      ? { reason: "waiting", why: `SEPA file ${files} has this amount, and the payment is not imported yet` }
+      : isRepeat && !retry
+        ? { reason: "returned", why: `the order for bill ${number} was booked, but the amount is open again` }
+        : obstacleOf(claim.bill, details, kind, cents);
+  if (obstacle !== null) return { skipped: { account, name: letter.name, cents: open, ...obstacle } };
+  const attempt = earlier.filter((order) => order.bill === number).length + 1;
+  const order = orderOf(claim.bill, details, { cents, attempt }, planning);
+  const warnings = [
+    waiting.length > 0 && `the amount is reduced by SEPA file ${files}, whose payment is not imported yet`,
+    !sepaText(details.holder || letter.name, MAX.name).isWhole &&
+      `the bank receives the name as "${order.party.name}"`,
+    kind === "debit" &&
+      !claim.bill.terms?.directDebit &&
+      `bill ${number} asked for a transfer, so announce the direct debit first`,
+  ];
+  return { order, warnings: warnings.flatMap((text) => (text ? `account ${account}: ${text}` : [])) };
+}
+
+/**
+ * Returns what is open now in the direction of the batch. It is never more than the bill stated, because the
+ * recipient has not been told about anything else.
+ */
+export function openAmount({ bill, payments, dueCents }: SepaClaim, kind: SepaBatch["kind"]): number {
+  const within = payments.filter(({ atMs }) => atMs >= bill.fromMs && atMs < bill.toMs);
+  const now = openCents({
+    dueCents: dueCents ?? bill.dueCents + centsIn(within) - centsIn(bill.payments),
+    paymentsSince: payments.filter(({ atMs }) => atMs >= bill.toMs),
+  });
+  const sign = kind === "debit" ? 1 : -1;
+  return Math.min(sign * now, sign * openCents(bill));
+}
+
+/** Returns the orders for which the account has no payment of the same amount from the day of the file on. */
+function notYetBooked<Order extends SepaOrder & { readonly batch: SepaBatch }>(
+  orders: readonly Order[],
+  { payments }: SepaClaim,
+  { kind, time }: Planning,
+): readonly Order[] {
+  const unmatched = new Set(
+    payments.filter((payment) => payment.kind === (kind === "debit" ? "payment" : "refund")),
+  );
+  // On a street, a payout that came back is a refund with the opposite sign, which must not match.
+  const sign = kind === "debit" ? -1 : 1;
+  // The newest order is matched first, so that an order which was never executed cannot claim its payment.
+  const waiting = orders.toReversed().filter(({ cents, batch }) => {
+    const payment = [...unmatched].findLast(
+      (one) => one.cents === sign * cents && dateAt(time, one.atMs) >= batch.createdOn,
+    );
+    return payment === undefined || !unmatched.delete(payment);
+  });
+  return waiting.reverse();
+}
+
+function obstacleOf(
+  bill: BillDocument,
+  details: BankDetails,
+  kind: SepaBatch["kind"],
+  cents: number,
+): Obstacle | null {
+  const area = sepaAreaOf(details.iban);
+  const name = sepaText(details.holder || bill.letter.name, MAX.name).text;
+  const obstacles: readonly (readonly [applies: boolean, Obstacle["reason"], why: string])[] = [
+    [kind === "debit" && details.mandateId === "", "no-mandate", "there is no mandate"],
+    [details.iban === "", "no-iban", "there is no IBAN"],
+    [
+      !/[a-z]/i.test(name),
+      "no-name",
+      "the account holder's name is missing or cannot be spelt in Latin letters",
+    ],
+    [bill.style.currency !== "EUR", "unsupported", `bill ${bill.number} is not in euros`],
+    [area === null, "unsupported", "the IBAN is not in a SEPA country"],
+    [kind === "debit" && area !== "eea", "unsupported", "the IBAN is outside the European Economic Area"],
+    [
+      area !== "eea" && details.bic === "",
+      "unsupported",
+      "an IBAN outside the European Economic Area needs a BIC",
+    ],
+    [cents > MAX.cents, "unsupported", "the amount is too large for SEPA"],
+  ];
+  const [, reason, why] = obstacles.find(([applies]) => applies) ?? [];
+  return reason && why ? { reason, why } : null;
+}
+
+function orderOf(
+  bill: BillDocument,
+  { holder, iban, bic, mandateId, mandateDate }: BankDetails,
+  { cents, attempt }: { readonly cents: number; readonly attempt: number },
+  { kind, today, date = today }: Planning,
+): SepaOrder {
+  const [w, isDebit] = [billMessages(bill.style), kind === "debit"];
+  const title = `${isCreditNote(bill) ? w.creditTitle : w.title} ${bill.number}`;
+  // A bank needs a direct debit one business day ahead, and moves a day on which it is closed to the next.
+  const earliest = isDebit ? [laterDate(today, 1), bill.terms?.dueDate ?? today] : [today];
+  return {
+    endToEndId: `${bill.reference}-${isDebit ? "D" : "P"}${bill.number}-${attempt}`,
+    account: bill.account,
+    bill: `${bill.number}`,
+    cents,
+    date: [date, ...earliest].sort().at(-1) ?? date,
+    party: { name: sepaText(holder || bill.letter.name, MAX.name).text, iban, bic: bic || null },
+    mandate: isDebit ? { id: mandateId, date: mandateDate } : null,
+    text: sepaText(`${bill.reference}${isDebit ? "" : " PAYOUT"} ${title}, ${bill.origin}`, MAX.text).text,
+    isCancelled: false,
+  };
+}

@@ -1,0 +1,101 @@
+/**
+ * Lists the households that a street has ever had, and gives each an account number. The numbers follow the
+ * membership history, which is kept permanently, so every gateway computes the same ones.
+ *
+ * @source docs/reference/street-bills.md, "Accounts"
+ */
+
+import { readRosterHistoryEntry } from "../../../core/ledger/chain/rosterHistoryEntry.ts";
+import {
+  openStreetHistory,
+  withRosterChange,
+  withState,
+} from "../../../core/ledger/reports/streetHistory.ts";
+import {
+  genesisState,
+  type LedgerContext,
+  rosterWithPendingChange,
+} from "../../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../../core/ledger/state/state.ts";
+import { ACTIVE_AFTER } from "../../../core/ledger/transactions/applyRosterChange.ts";
+import { accountNumbered, type SiteAccount } from "../../../core/market/siteAccount.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
+import { enrolledMember } from "../../../core/membership/enrolment.ts";
+import type { RosterChange } from "../../../core/membership/rosterDelta.ts";
+import { height } from "../../../core/units.ts";
+import type { SiteLedger } from "../accounts/bookkeeper.ts";
+import { BillingError } from "../billingError.ts";
+
+/** A present or former member of a street. A new key does not make a new household, but a new admission does. */
+export type Household = {
+  readonly account: SiteAccount;
+  /** The name of its home in the roster. A successor may have the same name. */
+  readonly name: string;
+  /** All keys that it has had. */
+  readonly keys: ReadonlySet<MemberId>;
+  /** The key to which a payment is posted. */
+  readonly member: MemberId;
+  /** The interval from which it is a member, if each block settled one interval while it joined. */
+  readonly from: number;
+  /** Like `from`, but for the end. It is null for a member, and for a household that a recovery removed. */
+  readonly to: number | null;
+  readonly hasLeft: boolean;
+};
+
+type Membership = { readonly keys: MemberId[]; readonly from: number; to: number | null };
+
+/**
+ * Returns the households as of a state, in the order of their account numbers.
+ *
+ * @throws BillingError `BOOKS_UNREADABLE` if the membership history is damaged or incomplete
+ */
+export async function readHouseholds(
+  { history }: Pick<SiteLedger, "history">,
+  context: LedgerContext,
+  state: LedgerState,
+): Promise<readonly Household[]> {
+  const { genesis } = context;
+  let names = openStreetHistory(genesis, genesisState(context));
+  const memberships = genesis.members.map(
+    ({ body }): Membership => ({ keys: [enrolledMember(body)], from: genesis.firstInterval, to: null }),
+  );
+  let stored = await history.changeAbove(height(0));
+  for (
+    ;
+    stored !== null && stored.height <= state.height;
+    stored = await history.changeAbove(stored.height)
+  ) {
+    const read = readRosterHistoryEntry(stored.entry);
+    if (read.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: stored.height });
+    names = read.value.changes.reduce(withRosterChange, names);
+    for (const change of read.value.changes)
+      applyChange(memberships, change, read.value.header.to + ACTIVE_AFTER);
+  }
+  const known = new Set(memberships.flatMap(({ keys }) => keys));
+  if ([...state.members.keys()].some((member) => !known.has(member)))
+    throw new BillingError("BOOKS_UNREADABLE", { why: "the membership history does not list every member" });
+  const { households } = withState(names, state);
+  const removed = new Set(rosterWithPendingChange(state).removed);
+  return memberships.map(({ keys, from, to }, index) => {
+    const member = (keys.findLast((key) => state.members.has(key)) ?? keys.at(-1)) as MemberId;
+    return {
+      account: accountNumbered(index + 1),
+      name: households.get(member)?.name ?? member,
+      keys: new Set(keys),
+      member,
+      from,
+      to,
+      hasLeft: keys.every((key) => removed.has(key)),
+    };
+  });
+}
+
+function applyChange(memberships: Membership[], change: RosterChange, activeFrom: number): void {
+  if (change.kind === "admit")
+    memberships.push({ keys: [enrolledMember(change.enrolment.body)], from: activeFrom, to: null });
+  if (change.kind !== "rekey" && change.kind !== "revoke") return;
+  const changed = memberships.find(({ keys }) => keys.includes(change.member));
+  if (changed === undefined) return;
+  if (change.kind === "rekey") changed.keys.push(enrolledMember(change.enrolment.body));
+  else changed.to = activeFrom;
+}

@@ -1,0 +1,81 @@
+/**
+ * Reads the payments of a street's households, and defines how a payment's bank date is kept on the ledger.
+ *
+ * @source docs/reference/street-bills.md, "Payments"
+ */
+
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { bookedPostings } from "../../../core/ledger/reports/coinLines.ts";
+import { payableCoins } from "../../../core/market/coins.ts";
+import type { SiteAccount } from "../../../core/market/siteAccount.ts";
+import { isDate } from "../../../input/calendar.ts";
+import type { PostedTransaction } from "../../ledger/streetLedger.ts";
+import { microCoinsPerCent } from "../bills/figures.ts";
+import type { BillPayment } from "../document/billDocument.ts";
+import type { StreetAccounts } from "./streetAccounts.ts";
+
+/** A payment or a credit that is on the ledger or is waiting for a block. */
+export type StreetPayment = {
+  readonly kind: "payment" | "bounced" | "refund" | "credit";
+  /** The number of the GridAdmin's transaction. */
+  readonly sequence: number;
+  readonly account: SiteAccount;
+  /** The interval to which it is posted. For a waiting payment, this is the first that is not settled. */
+  readonly interval: number;
+  /** In micro-coins. It is positive if the household paid. */
+  readonly amount: bigint;
+  readonly reason: string;
+  /** The day on which the money moved, or null if the reason does not say. */
+  readonly date: string | null;
+};
+
+const RETURNED = "returned";
+const DATED_REASON = /^(\d{4}-\d\d-\d\d)(?:, (.*))?$/;
+
+/** Returns the reason of an imported payment. Every member can read it, so it has nothing but the date. */
+export function datedReason(date: string, isReturned: boolean): string {
+  return isReturned ? `${date}, ${RETURNED}` : date;
+}
+
+/** Returns the households' payments that were posted from an interval on, oldest first. */
+export async function paymentsFrom(street: StreetAccounts, from: number): Promise<readonly StreetPayment[]> {
+  const { ledger, state, waiting, households } = street;
+  const accounts = new Map<string, SiteAccount>(
+    households.flatMap(({ keys, account }) => [...keys].map((key) => [key, account] as const)),
+  );
+  const posted: readonly PostedTransaction[] = [
+    ...(await ledger.adminTransactionsAfter(await ledger.stateBefore(from))),
+    ...waiting.map((transaction) => ({ transaction, interval: state.nextInterval, refusal: null })),
+  ];
+  return posted
+    .filter(({ refusal, interval }) => refusal === null && interval >= from)
+    .flatMap(({ transaction: { sequence, content }, interval }) =>
+      bookedPostings(content).flatMap(({ account: key, amount, payment }): StreetPayment[] => {
+        const [account, reason] = [accounts.get(key), payment?.reason ?? ""];
+        if (account === undefined) return [];
+        const [, date = "", rest] = DATED_REASON.exec(reason) ?? [];
+        const kind = payment ? kindOf(amount, payment.booksBack !== null || rest === RETURNED) : "credit";
+        return [{ kind, sequence, account, interval, amount, reason, date: isDate(date) ? date : null }];
+      }),
+    );
+}
+
+/** Converts a balance, or a change of it, to the whole cents that the household owes. */
+export function owedCents(amount: bigint, settings: Pick<BillSettings, "digits">): number {
+  return Number(-payableCoins(amount, settings.digits) / microCoinsPerCent(settings));
+}
+
+/** Converts a payment to its row on a bill. */
+export function billPaymentOf(
+  { genesis, settings }: Pick<StreetAccounts, "genesis" | "settings">,
+  { kind, interval, amount, reason }: StreetPayment,
+): BillPayment {
+  const row = { kind, atMs: interval * genesis.intervalMs, cents: owedCents(amount, settings) };
+  return reason === "" ? row : { ...row, text: reason.replace(new RegExp(`, ${RETURNED}$`), "") };
+}
+
+/** A payout that came back is a refund with the opposite sign, so that the household's credit is open again. */
+function kindOf(amount: bigint, isReversal: boolean): StreetPayment["kind"] {
+  if (amount > 0n) return isReversal ? "refund" : "payment";
+  return isReversal ? "bounced" : "refund";
+}

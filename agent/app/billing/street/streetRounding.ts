@@ -1,0 +1,56 @@
+/**
+ * Divides a period's rounding among a street's households. It always looks at all of them, so a household gets the
+ * same bill alone as in a run of all.
+ *
+ * @source docs/reference/bills.md, "Rounding"
+ */
+
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { totalOf } from "../accounts/tally.ts";
+import { loadBill } from "../bills/billFiles.ts";
+import { microCoinsPerCent } from "../bills/figures.ts";
+import { type RoundedTotal, roundingShareOf, roundingShares } from "../bills/runRounding.ts";
+import { currentBillsOf } from "./issuedBills.ts";
+import type { PartSums } from "./periodCharges.ts";
+import type { StreetAccounts } from "./streetAccounts.ts";
+import { streetFigures } from "./streetFigures.ts";
+import type { StreetPayment } from "./streetPayments.ts";
+
+/** What the ledger has posted in a period. `sums` has one entry for each household, which covers all of it. */
+export type StreetPeriod = Period & {
+  readonly sums: readonly PartSums[];
+  readonly posted: readonly StreetPayment[];
+  readonly ledgerCents: number;
+};
+
+/** Returns the cents that each account's next bill for the period adds to its total. */
+export async function streetRoundingShares(
+  street: StreetAccounts,
+  period: StreetPeriod,
+): Promise<ReadonlyMap<string, number>> {
+  const totals: RoundedTotal[] = [];
+  for (const sums of period.sums) totals.push(await roundedTotalOf(street, period, sums));
+  const shares = roundingShares(totals, period.ledgerCents);
+  return new Map(period.sums.map(({ part }, at) => [part.household.account, shares[at] ?? 0]));
+}
+
+/** Issued bills keep their shares, and the total is open only if some of the household's charges are on no bill. */
+async function roundedTotalOf(
+  street: StreetAccounts,
+  { from, to, posted }: StreetPeriod,
+  sums: PartSums,
+): Promise<RoundedTotal> {
+  const { household } = sums.part;
+  const { totalCents, lines } = streetFigures(street, sums, posted).figures;
+  const exact = totalOf(lines, ({ microCoins }) => BigInt(microCoins));
+  let [cents, billed] = [totalCents, 0n];
+  for (const entry of currentBillsOf(street, household.account)) {
+    const isWithin = entry.from >= from && entry.to <= to;
+    const bill = isWithin ? await loadBill(street.modules.dataDirectory, entry) : null;
+    if (bill === null) continue;
+    cents += roundingShareOf(bill.figures);
+    billed += totalOf(bill.figures.lines, ({ microCoins }) => BigInt(microCoins));
+  }
+  const remainder = exact - BigInt(cents) * microCoinsPerCent(street.settings);
+  return { cents, remainder, isOpen: billed !== exact };
+}

@@ -1,0 +1,238 @@
+/**
+ * Recognises the tables of meter data by their headings.
+ *
+ * @source docs/reference/meter-data.md
+ */
+
+import { plainHeading } from "../../../input/tableFile.ts";
+import type { DateOrder } from "../../../input/valueParsers.ts";
+import { type Unit, unitInHeading, unitNamed } from "./energyValues.ts";
+import type { Flow } from "./series.ts";
+
+/** The columns that the user named, by their headings or a unique part of them. */
+export type NamedColumns = {
+  readonly marks: "start" | "end";
+  /** One column with date and time, or a date column and a time column. */
+  readonly time: readonly string[];
+  readonly energy: readonly { readonly heading: string; readonly flow: Flow | "net" }[];
+};
+
+/** What the values of a column or a register measure. `net` is import, with export as negative values. */
+export type Quantity = {
+  readonly heading: string;
+  readonly flow: Flow | "net";
+  /** Undefined if the file does not name the unit. */
+  readonly unit: Unit | undefined;
+  /** Set if the file names the home. */
+  readonly home?: string;
+};
+
+/** How a table holds its values: in a column for each quantity, or in a row for each register and time. */
+export type Values =
+  | {
+      readonly kind: "columns";
+      readonly columns: readonly (Quantity & { readonly at: number; readonly substituteAt?: number })[];
+    }
+  | {
+      readonly kind: "registers";
+      readonly at: number;
+      readonly meterAt: number;
+      /** The columns that together name the register and its unit. */
+      readonly registerAt: readonly number[];
+      /** Returns null for a register that does not count, and undefined for an unknown one. */
+      readonly quantityOf: (register: readonly string[]) => Quantity | null | undefined;
+    };
+
+/** A recognised table. Columns are counted from 0, and -1 is a column that the table lacks. */
+export type Layout = {
+  readonly format: "plain" | "named" | "netz-noe" | "fluvius" | "esb" | "pge";
+  readonly timeAt: readonly number[];
+  readonly marks: "start" | "end";
+  readonly values: Values;
+  readonly timeZone?: string;
+  readonly dateOrder?: DateOrder;
+  /** A column that tells whether the utility estimated a value, or whether an empty value means zero. */
+  readonly statusAt?: number;
+  /** A column that tells whether a row is for electricity or for gas. */
+  readonly serviceAt?: number;
+};
+
+const PLAIN_COLUMN = /^(.+?)[\s_-]+(used|made)(?:[\s_]*[([]?((?:k ?)?wh?)[)\]]?)?$/i;
+
+/** Returns the layout that has these headings, or undefined. The columns that the user named come first. */
+export function layoutOf(headings: readonly string[], named: NamedColumns | null): Layout | undefined {
+  const plain = headings.map(plainHeading);
+  const find = (pattern: RegExp) => plain.findIndex((heading) => pattern.test(heading));
+  const layouts = [
+    named && namedLayout(headings, named),
+    plainLayout(headings, find),
+    netzNoe(headings, find),
+    fluvius(find),
+    esb(find),
+    pge(headings, find),
+  ];
+  return layouts.find((layout): layout is Layout => layout !== null && isComplete(layout));
+}
+
+/** Returns the columns whose heading is `name`, or else those whose heading contains it. */
+export function columnsNamed(headings: readonly string[], name: string): readonly number[] {
+  const folded = (text: string) =>
+    text
+      .normalize("NFKC")
+      .toLowerCase()
+      .replace(/[^\p{L}\p{N}+-]/gu, "");
+  const where = (test: (heading: string) => boolean) =>
+    headings.flatMap((heading, at) => (test(folded(heading)) ? [at] : []));
+  const equal = where((heading) => heading === folded(name));
+  return equal.length > 0 ? equal : where((heading) => heading.includes(folded(name)));
+}
+
+type Find = (pattern: RegExp) => number;
+
+function isComplete({ timeAt, values }: Layout): boolean {
+  if (timeAt.includes(-1)) return false;
+  return values.kind === "columns"
+    ? values.columns.length > 0
+    : ![values.at, ...values.registerAt].includes(-1);
+}
+
+function columnsOf(
+  headings: readonly string[],
+  wanted: readonly { readonly at: number; readonly flow: Flow | "net"; readonly substituteAt?: number }[],
+): Values {
+  const columns = wanted
+    .filter(({ at }) => at >= 0)
+    .map((column) => ({
+      ...column,
+      heading: headings[column.at] ?? "",
+      unit: unitInHeading(headings[column.at] ?? ""),
+    }));
+  return { kind: "columns", columns };
+}
+
+function namedLayout(headings: readonly string[], { marks, time, energy }: NamedColumns): Layout {
+  const at = (name: string) => columnsNamed(headings, name)[0] ?? -1;
+  const timeAt = time.map(at);
+  const wanted = energy.map(({ heading, flow }) => ({ at: at(heading), flow }));
+  // With the wrong separator, the whole line is one cell that contains every name.
+  return {
+    format: "named",
+    timeAt,
+    marks,
+    values: columnsOf(
+      headings,
+      wanted.filter((one) => !timeAt.includes(one.at)),
+    ),
+  };
+}
+
+function plainLayout(headings: readonly string[], find: Find): Layout {
+  const columns = headings.flatMap((heading, at) => {
+    const [, home, flow = "", unit = ""] = PLAIN_COLUMN.exec(heading) ?? [];
+    return home === undefined
+      ? []
+      : [{ at, heading, home, flow: flow.toLowerCase() as Flow, unit: unitNamed(unit) }];
+  });
+  const marks = find(/^start$/) < 0 ? "end" : "start";
+  return {
+    format: "plain",
+    timeAt: [find(new RegExp(`^${marks}$`))],
+    marks,
+    values: { kind: "columns", columns },
+  };
+}
+
+function netzNoe(headings: readonly string[], find: Find): Layout {
+  const substituteAt = find(/^ersatzwert/);
+  return {
+    format: "netz-noe",
+    timeAt: [find(/^messzeitpunkt$/)],
+    marks: "end",
+    timeZone: "Europe/Vienna",
+    dateOrder: "dmy",
+    values: columnsOf(headings, [
+      { at: find(/^(gemessener)?verbrauchk?wh?$/), flow: "used", substituteAt },
+      { at: find(/^(gemessene)?einspeisungk?wh?$/), flow: "made", substituteAt },
+    ]),
+  };
+}
+
+function fluvius(find: Find): Layout {
+  const quantityOf = ([heading = "", unitText = ""]: readonly string[]) => {
+    const flow = /^(afname|offtake)/i.test(heading) ? "used" : /^injecti/i.test(heading) ? "made" : undefined;
+    const unit = unitNamed(unitText);
+    if (/^k?varh?$/i.test(unitText)) return null;
+    return flow && unit && ({ heading, flow, unit } as const);
+  };
+  return {
+    format: "fluvius",
+    timeAt: [find(/^(vandatum|fromdate)$/), find(/^(vantijdstip|fromtime)$/)],
+    marks: "start",
+    timeZone: "Europe/Brussels",
+    dateOrder: "dmy",
+    statusAt: find(/^(validatiestatus|validationstatus)$/),
+    values: {
+      kind: "registers",
+      at: find(/^volume$/),
+      meterAt: find(/^ean(code)?$/),
+      registerAt: [find(/^register$/), find(/^(eenheid|unit)$/)],
+      quantityOf,
+    },
+  };
+}
+
+function esb(find: Find): Layout {
+  const quantityOf = ([heading = ""]: readonly string[]) => {
+    const [, direction, unit = ""] =
+      /^active(import|export)interval(kwh?)$/.exec(plainHeading(heading)) ?? [];
+    if (direction === undefined) return undefined;
+    return { heading, flow: direction === "import" ? "used" : "made", unit: unitNamed(unit) } as const;
+  };
+  return {
+    format: "esb",
+    timeAt: [find(/^readdateandendtime$/)],
+    marks: "end",
+    timeZone: "Europe/Dublin",
+    dateOrder: "dmy",
+    values: {
+      kind: "registers",
+      at: find(/^readvalue$/),
+      meterAt: find(/^mprn$/),
+      registerAt: [find(/^readtype$/)],
+      quantityOf,
+    },
+  };
+}
+
+function pge(headings: readonly string[], find: Find): Layout {
+  const [importAt, unitAt] = [find(/^importkwh$/), find(/^units$/)];
+  // Older downloads have the unit in a column of its own.
+  const withUnitColumn: Values = {
+    kind: "registers",
+    at: find(/^usage$/),
+    meterAt: -1,
+    registerAt: [unitAt],
+    quantityOf: ([unit = ""]) => ({ heading: "USAGE", flow: "net", unit: unitNamed(unit) }),
+  };
+  return {
+    format: "pge",
+    timeAt: [find(/^date$/), find(/^starttime$/)],
+    marks: "start",
+    timeZone: "America/Los_Angeles",
+    dateOrder: "mdy",
+    statusAt: find(/^notes$/),
+    serviceAt: find(/^type$/),
+    values:
+      unitAt >= 0 && withUnitColumn.at >= 0
+        ? withUnitColumn
+        : columnsOf(
+            headings,
+            importAt < 0
+              ? [{ at: find(/^usagekwh$/), flow: "net" }]
+              : [
+                  { at: importAt, flow: "used" },
+                  { at: find(/^exportkwh$/), flow: "made" },
+                ],
+          ),
+  };
+}

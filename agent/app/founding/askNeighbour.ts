@@ -1,0 +1,109 @@
+/**
+ * The HTTP client for requests to neighbours. It limits the size of the response and does not follow
+ * redirects.
+ */
+import { request } from "node:http";
+import { CODES } from "../../codes/codes.ts";
+import { FoundingError } from "./foundingError.ts";
+import {
+  CONTENT_TYPE,
+  MAX_STREET_ANSWER_BYTES,
+  REFUSED_STATUS,
+  readRefusal,
+  STREET_PATH,
+  type StreetRefusal,
+} from "./wire.ts";
+
+/** The address of a neighbour's web server. */
+export type NeighbourAddress = { readonly host: string; readonly port: number };
+
+/** A neighbour's response body, or its reason for refusing the request. */
+export type Answer =
+  | { readonly kind: "answered"; readonly body: Uint8Array }
+  | { readonly kind: "refused"; readonly refusal: StreetRefusal; readonly seconds: number };
+
+/**
+ * Long enough for the neighbour to check a setup code, which takes less than a second, and to write to a slow
+ * SD card.
+ */
+const TIMEOUT_MS = 15_000;
+
+/**
+ * Sends one request to a neighbour and returns its response.
+ *
+ * @param name the last segment of the request path
+ * @throws FoundingError `FOUNDING_UNREACHABLE`, `FOUNDING_MALFORMED`
+ */
+export async function askNeighbour(
+  address: NeighbourAddress,
+  name: string,
+  body: Uint8Array,
+): Promise<Answer> {
+  const answer = await askIfSupported(address, name, body);
+  if (answer === null) throw malformed(address, "it responded with HTTP status 404");
+  return answer;
+}
+
+/** Like {@link askNeighbour}, but returns null if the neighbour's release does not know the request. */
+export async function askIfSupported(
+  address: NeighbourAddress,
+  name: string,
+  body: Uint8Array,
+): Promise<Answer | null> {
+  const { status, answer } = await post(address, `${STREET_PATH}${name}`, body);
+  if (status === 404) return null;
+  if (status === 200) return { kind: "answered", body: answer };
+  const decoded = status === REFUSED_STATUS ? readRefusal(answer) : null;
+  if (decoded === null) throw malformed(address, `it responded with HTTP status ${status}`);
+  return { kind: "refused", ...decoded };
+}
+
+/**
+ * Creates the error for an invalid response from a neighbour.
+ *
+ * @param why what is wrong with the response
+ */
+export function malformed({ host, port }: NeighbourAddress, why: string): FoundingError {
+  return new FoundingError(
+    "FOUNDING_MALFORMED",
+    `${host}:${port} does not respond like an edso gateway: ${why}`,
+    CODES.FOUNDING_MALFORMED.next,
+  );
+}
+
+function post(
+  { host, port }: NeighbourAddress,
+  path: string,
+  body: Uint8Array,
+): Promise<{ readonly status: number; readonly answer: Uint8Array }> {
+  const headers = { "content-type": CONTENT_TYPE, "content-length": body.length };
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  return new Promise((resolve, reject) => {
+    const fail = (cause: unknown) => reject(unreachable({ host, port }, cause));
+    const asked = request({ host, port, path, method: "POST", headers, signal, agent: false }, (response) => {
+      const chunks: Buffer[] = [];
+      let length = 0;
+      response.on("data", (chunk: Buffer) => {
+        length += chunk.length;
+        if (length > MAX_STREET_ANSWER_BYTES)
+          response.destroy(new Error(`its response is larger than ${MAX_STREET_ANSWER_BYTES} bytes`));
+        else chunks.push(chunk);
+      });
+      response.once("error", fail);
+      response.once("end", () =>
+        resolve({ status: response.statusCode ?? 0, answer: Uint8Array.from(Buffer.concat(chunks)) }),
+      );
+    });
+    asked.once("error", fail);
+    asked.end(body);
+  });
+}
+
+function unreachable({ host, port }: NeighbourAddress, cause: unknown): FoundingError {
+  return new FoundingError(
+    "FOUNDING_UNREACHABLE",
+    `no response from ${host}:${port}`,
+    CODES.FOUNDING_UNREACHABLE.next,
+    cause,
+  );
+}

@@ -1,0 +1,133 @@
+/**
+ * Gives commands access to blocks, either from the store on disk or through the running agent that has locked
+ * it.
+ */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import type { BlockRange } from "../../api/blocks.ts";
+import type { LedgerHistory } from "../../api/history.ts";
+import type { CliDependencies, LedgerReader } from "../../cli/shared/dependencies.ts";
+import type { GatewayPaths } from "../../config/settings/partialLoad.ts";
+import { isAgentError } from "../../core/errors.ts";
+import type { Hash } from "../../core/hash.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { type Height, height } from "../../core/units.ts";
+import type { FrameSet } from "../../ports/frameStore.ts";
+import type { StoredBlock } from "../../ports/ledgerStore.ts";
+import { AppError } from "../failures/appError.ts";
+import { whileStarting } from "../failures/whileStarting.ts";
+
+/** The newest and the oldest block of a source, or null if no block has been committed yet. */
+export type SourceHead = {
+  readonly height: Height;
+  readonly blockHash: Hash;
+  /** The height that the chain starts at, which is 0 for the genesis. */
+  readonly base: number;
+} | null;
+
+/** Read access to a ledger. */
+export type LedgerSource = {
+  readonly kind: "store" | "agent";
+  /** Direct access to the state and the outbox on disk, or null if the source is a running agent. */
+  readonly reader: LedgerReader | null;
+  readonly history: LedgerHistory;
+  head(): Promise<SourceHead>;
+  block(at: Height): Promise<StoredBlock | null>;
+  /**
+   * Returns the first blocks of a range. A source provides this only if it is cheaper than reading them one
+   * by one.
+   */
+  blocks?(range: BlockRange): Promise<readonly StoredBlock[]>;
+  frames(framesHash: Hash): Promise<FrameSet | null>;
+  close(): Promise<void>;
+};
+
+/** A source with the context of the street that its blocks belong to. */
+export type OpenLedger = { readonly source: LedgerSource; readonly context: LedgerContext };
+
+/**
+ * Whether the store or the agent is tried first. An agent cannot start while a command has the store open.
+ */
+export type SourceOrder = "store-first" | "agent-first";
+
+/**
+ * Opens a gateway's ledger through its store or its agent. The caller must close it.
+ *
+ * @throws AppError `LEDGER_ABSENT`; StoreError `STORE_LOCKED` if the agent that has locked the store does not
+ *   respond
+ */
+export async function openLedgerSource(
+  places: GatewayPaths,
+  order: SourceOrder,
+  dependencies: CliDependencies,
+): Promise<LedgerSource> {
+  return firstThatOpens(places, order, dependencies).catch(async (error: unknown) =>
+    rethrow((await whileStarting(error, places.api.socket)) ?? error),
+  );
+}
+
+async function firstThatOpens(
+  places: GatewayPaths,
+  order: SourceOrder,
+  dependencies: CliDependencies,
+): Promise<LedgerSource> {
+  if (order === "agent-first") {
+    const source = agentSource(places, dependencies);
+    const isReachable = await source.head().then(
+      () => true,
+      (error) => (hasCode(error, "API_UNREACHABLE") ? false : rethrow(error)),
+    );
+    return isReachable ? source : storeSource(places, dependencies);
+  }
+  return storeSource(places, dependencies).catch(async (locked) => {
+    if (!hasCode(locked, "STORE_LOCKED")) throw locked;
+    const source = agentSource(places, dependencies);
+    await source.head().catch((error) => rethrow(hasCode(error, "API_UNREACHABLE") ? locked : error));
+    return source;
+  });
+}
+
+async function storeSource(places: GatewayPaths, dependencies: CliDependencies): Promise<LedgerSource> {
+  const { dataDirectory } = places;
+  if (!existsSync(join(dataDirectory, "ledger"))) throw new AppError("LEDGER_ABSENT", { dataDirectory });
+  const reader = await dependencies.openLedger(dataDirectory);
+  return {
+    kind: "store",
+    reader,
+    history: reader.history,
+    head: async () => {
+      const head = await reader.head();
+      return head === null ? null : { ...head, base: reader.base };
+    },
+    block: (at) => reader.block(at),
+    ...(reader.blockRun && { blocks: reader.blockRun }),
+    frames: (framesHash) => reader.frames(framesHash),
+    close: () => reader.close(),
+  };
+}
+
+function agentSource(places: GatewayPaths, dependencies: CliDependencies): LedgerSource {
+  const client = dependencies.agentClient(places.api.socket);
+  return {
+    kind: "agent",
+    reader: null,
+    history: client,
+    head: async () => {
+      const { ledger } = await client.status();
+      if (ledger.height === 0) return null;
+      return { height: height(ledger.height), blockHash: ledger.head, base: ledger.base };
+    },
+    block: (at) => client.block(at),
+    blocks: (range) => client.blocks(range),
+    frames: (framesHash) => client.frames(framesHash),
+    close: async () => {},
+  };
+}
+
+function hasCode(error: unknown, code: string): boolean {
+  return isAgentError(error) && error.code === code;
+}
+
+function rethrow(error: unknown): never {
+  throw error;
+}

@@ -1,0 +1,202 @@
+/**
+ * Turns a request for prices into the policy that the Regulator signs. Setup, `edso tariff set` and the web UI
+ * all use it, so they have the same defaults and refuse the same input.
+ */
+
+import { defaultCreditLimit, priceBounds } from "../../config/policy/tariffLimits.ts";
+import {
+  type TariffRefusal,
+  TariffRefused,
+  type TariffRequest,
+  type TariffStreet,
+  typedCharge,
+} from "../../config/policy/tariffRequest.ts";
+import { TARIFF_PERIOD_MS, tariffOffsets } from "../../config/policy/utcOffsets.ts";
+import { currentWeek, requestedWeek } from "../../config/policy/weeklyPrices.ts";
+import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
+import { shortCoins } from "../../core/market/coins.ts";
+import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
+import type { Policy } from "../../core/membership/policy.ts";
+import type { PolicyTariff, SupplierPayer } from "../../core/membership/tariff.ts";
+import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
+import { intervalFrom, isDate } from "../../input/calendar.ts";
+import { canonicalTimeZone, isNamedTimeZone, LocalTime, timeZoneFix } from "../../input/localTime.ts";
+import { isCurrency, isUsualPrice } from "../../input/writtenAmount.ts";
+import { policyBefore, type TariffChange, type TariffWarning, tariffWarnings } from "./tariffWarnings.ts";
+
+/** An unsigned policy, and what its signer should know about it. */
+export type TariffPlan = Pick<TariffChange, "policy" | "before" | "weekBefore"> & {
+  readonly kind: "planned";
+  readonly warnings: readonly TariffWarning[];
+};
+
+/** The time that an administrator has for confirming and signing, at most. */
+const SIGNING_MS = 300_000;
+const SIGNING_INTERVALS = 6;
+const LOCAL_START = /^(\d{4}-\d\d-\d\d)(?:[ T]((?:[01]\d|2[0-3]):[0-5]\d))?$/;
+
+/** The terms of a street's first policy that a request cannot set. */
+const FIRST_TERMS = {
+  pricing: "schedule",
+  feedInLimit: null,
+  creditLimits: [],
+  supplierFuel: "grid-mix",
+  mixTarget: [],
+  carbon: { grams: [], rate: pricePerKwh(0n) },
+  connectionRatings: [],
+} as const;
+
+/** Bills need complete blocks, so a site keeps them for a billing year and the year in which it is billed. */
+const SITE_KEEP_DAYS = 800;
+
+/** Plans the policy for a request. Every term that the request does not mention is kept. */
+export function planTariff(request: TariffRequest, street: TariffStreet): TariffPlan | TariffRefusal {
+  try {
+    const change = changeFor(request, street);
+    refuseUnusualKept(change);
+    const { policy, before, weekBefore } = change;
+    return { kind: "planned", policy, before, weekBefore, warnings: tariffWarnings(change) };
+  } catch (error) {
+    if (error instanceof TariffRefused) return error.refusal;
+    throw error;
+  }
+}
+
+/** Returns the first interval in which prices that are signed in the next few minutes can start. */
+export function earliestStart(nextInterval: number, nowMs: number, intervalMs: number): IntervalIndex {
+  const signedAtMs = nowMs + Math.min(SIGNING_MS, SIGNING_INTERVALS * intervalMs);
+  const settling = Math.max(nextInterval, Math.floor(signedAtMs / intervalMs));
+  return intervalIndex(settling + 1 + POLICY_LEAD_INTERVALS);
+}
+
+function changeFor(request: TariffRequest, street: TariffStreet): TariffChange {
+  const newest = newestTariff(street.deployed);
+  const currency = currencyOf(request.currency ?? newest?.currency);
+  const time = timeOf(request.timeZone ?? newest?.timeZone);
+  const from = startOf(request, street, time);
+  const before = policyBefore(street, from);
+  const termsEnd = before?.cutOff === undefined ? 0 : disconnectionTermsEnd(before, street);
+  const keepsCutOff = termsEnd > from;
+  const usualEnd = from + Math.ceil(TARIFF_PERIOD_MS / street.intervalMs);
+  const to = intervalIndex(keepsCutOff ? termsEnd : usualEnd);
+  const offsets = tariffOffsets(time, { from, to }, street.intervalMs);
+  const weekBefore = before === undefined ? [] : currentWeek(before, from, time, street.intervalMs);
+  const tariff: PolicyTariff = {
+    currency,
+    supplierPaidBy: payerOf(request, street, before),
+    timeZone: time.zone,
+    offsets,
+    week: requestedWeek(request, weekBefore, { currency, mode: street.mode }),
+    mix: request.mix ?? before?.tariff?.mix ?? [],
+    dated: request.dated === undefined ? (before?.tariff?.dated ?? null) : request.dated,
+  };
+  const { cutOff, ...terms } = termsOf(request, tariff, before);
+  if (!street.isSite && request.standingCharge !== undefined && (terms.standingCharge ?? 0n) > 0n)
+    throw new TariffRefused("standingCharge", "unknown", "only the flats of a site pay a standing charge");
+  const version = 1 + Math.max(0, ...street.deployed.map((policy) => policy.version));
+  const identity = { microgridId: street.microgridId, version, from, to };
+  const forBills = street.isSite && before === undefined && { keepDays: SITE_KEEP_DAYS };
+  const policy = {
+    ...terms,
+    ...forBills,
+    ...(keepsCutOff && cutOff && { cutOff }),
+    ...identity,
+    prices: [],
+    tariff,
+  };
+  return { request, street, policy, before, weekBefore };
+}
+
+/**
+ * Returns the interval until which a policy's disconnection terms may apply. They list holidays only for their
+ * own period, so they must not be extended. A long policy file compiles to several policies with equal terms.
+ */
+function disconnectionTermsEnd({ cutOff }: Policy, { deployed }: TariffStreet): number {
+  const inOrder = sortedByStart(deployed.map((policy) => ({ policy })));
+  const same = inOrder.filter((policy) => JSON.stringify(policy.cutOff) === JSON.stringify(cutOff));
+  return Math.max(...same.map(({ to }) => to));
+}
+
+/** Refuses to give a currency to kept prices that were evidently meant in another unit, such as cents. */
+function refuseUnusualKept({ request, policy, before }: TariffChange): void {
+  const { currency, week } = policy.tariff;
+  if (before === undefined || before.tariff?.currency === currency) return;
+  const periods = [request, ...(request.periods ?? []), ...(request.weekendPeriods ?? [])];
+  const kept = [
+    ...(["supplierSells", "supplierBuys", "trade"] as const)
+      .filter((name) => periods.every((typed) => typed[name] === undefined))
+      .flatMap((name) => week.map((entry) => [name, entry[name]] as const)),
+    ...(request.fee === undefined ? [["fee", policy.fee] as const] : []),
+  ];
+  const [name, price = 0n] = kept.find(([, one]) => !isUsualPrice(one, currency)) ?? [];
+  if (name === undefined) return;
+  const says = `the current price would become ${shortCoins(price)} ${currency} per kWh; give it in ${currency}`;
+  throw new TariffRefused(name, "too-high", says);
+}
+
+function termsOf(
+  request: TariffRequest,
+  tariff: PolicyTariff,
+  before: Policy | undefined,
+): Omit<Policy, "microgridId" | "version" | "from" | "to" | "prices"> {
+  const { currency } = tariff;
+  // The new prices apply until they are replaced, whatever the old policy said about its end.
+  const { afterEnd: _, ...kept } = { afterEnd: undefined, ...FIRST_TERMS, ...before };
+  const standingCharge = typedCharge(request, "standingCharge", currency);
+  const creditLimit = typedCharge(request, "creditLimit", currency) ?? before?.creditLimit;
+  return {
+    ...kept,
+    ...priceBounds(request, tariff, before),
+    fee: pricePerKwh(typedCharge(request, "fee", currency) ?? before?.fee ?? 0n),
+    creditLimit: microCoins(creditLimit ?? defaultCreditLimit(tariff)),
+    ...(standingCharge !== undefined && { standingCharge: microCoins(standingCharge) }),
+  };
+}
+
+function currencyOf(typed: string | undefined): string {
+  if (typed === undefined) throw new TariffRefused("currency", "missing", "the street has no currency yet");
+  const code = typed.trim().toUpperCase();
+  if (isCurrency(code)) return code;
+  throw new TariffRefused("currency", "unknown", `"${typed}" is not an ISO 4217 currency code such as EUR`);
+}
+
+function timeOf(zone: string | undefined): LocalTime {
+  if (zone === undefined) throw new TariffRefused("timeZone", "missing", "the street has no time zone yet");
+  if (isNamedTimeZone(zone.trim())) return new LocalTime(canonicalTimeZone(zone.trim()));
+  throw new TariffRefused("timeZone", "unknown", `"${zone}" is not a time zone; ${timeZoneFix(zone)}`);
+}
+
+function startOf(
+  { from }: TariffRequest,
+  { earliest, intervalMs }: TariffStreet,
+  time: LocalTime,
+): IntervalIndex {
+  if (from === undefined || from.trim() === "now") return earliest;
+  const [, date = "", clock = "00:00"] = LOCAL_START.exec(from.trim()) ?? [];
+  if (!isDate(date))
+    throw new TariffRefused(
+      "from",
+      "unknown",
+      `"${from}" is not a date such as 2027-01-01 or 2027-01-01 06:00`,
+    );
+  const start = intervalFrom(time.instantOf(`${date} ${clock}`), intervalMs);
+  if (start >= earliest) return start;
+  const soonest = time.textOf(earliest * intervalMs).replace(/:00$/, "");
+  throw new TariffRefused("from", "past", `prices never change backwards; the earliest start is ${soonest}`);
+}
+
+/** A street that had prices keeps its choice. Without a tariff, its balances included the supplier's energy. */
+function payerOf(
+  { supplierPaidBy }: TariffRequest,
+  street: TariffStreet,
+  before: Policy | undefined,
+): SupplierPayer {
+  if (street.isSite && supplierPaidBy === "homes")
+    throw new TariffRefused(
+      "supplierPaidBy",
+      "site-pays-jointly",
+      "the flats of a site share one connection, so the site pays the supplier",
+    );
+  if (street.isSite) return "street";
+  return supplierPaidBy ?? (before === undefined ? "homes" : (before.tariff?.supplierPaidBy ?? "street"));
+}

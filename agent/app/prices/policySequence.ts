@@ -1,0 +1,66 @@
+/** Checks how the policies of a file follow those of a running street, before anything is signed. */
+
+import type { Signing } from "../../cli/shared/options/authority.ts";
+import type { PolicyFile } from "../../config/policy/policySchema.ts";
+import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
+import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
+import { SINCE } from "../../core/membership/contracts.ts";
+import { KEEP_DAYS, type Policy } from "../../core/membership/policy.ts";
+import { AppError } from "../failures/appError.ts";
+import { refuseOldProtocol, tariffStreetAt } from "./runningStreet.ts";
+import { followerWarnings, moneyWarnings, policyBefore } from "./tariffWarnings.ts";
+
+/**
+ * Refuses a policy file that cannot follow the street's policies, and names the line to change.
+ *
+ * @throws AppError `POLICY_REFUSED`, `TARIFF_NEEDS_UPGRADE`
+ */
+export async function refuseOutOfSequence(path: string, file: PolicyFile, signing: Signing): Promise<void> {
+  const { gateway } = signing;
+  if (gateway === null) return;
+  if (file.currency !== undefined) refuseOldProtocol(gateway);
+  const deployed = (await replaceable(signing))?.deployed;
+  if (deployed === undefined) return;
+  const current = newestTariff(deployed);
+  const next = 1 + Math.max(0, ...deployed.map(({ version }) => version));
+  const refused = (why: string, fix: string) =>
+    new AppError("POLICY_REFUSED", { path, why: `${path} ${why}`, fix });
+  if (file.version !== next)
+    throw refused(`has version ${file.version} (POLICY_VERSION)`, `set version: ${next}`);
+  if (current !== null && file.currency === undefined)
+    throw refused(
+      `has no currency, but the street uses ${current.currency} (POLICY_NO_CURRENCY)`,
+      `add currency: ${current.currency} and supplierPaidBy: ${current.supplierPaidBy}`,
+    );
+}
+
+/** Returns what the signer should know about the street's policies that these replace. */
+export async function replacementLines(
+  compiled: readonly Policy[],
+  signing: Signing,
+): Promise<readonly string[]> {
+  const street = await replaceable(signing);
+  const [first, last] = [compiled[0], compiled.at(-1)];
+  if (street === null || first === undefined || last === undefined) return [];
+  const overlapped = sortedByStart(street.deployed.map((policy) => ({ policy }))).filter(
+    ({ from, to }) => from < last.to && first.from < to,
+  );
+  const endsDated = overlapped.some(({ tariff }) => tariff?.dated) && !first.tariff?.dated;
+  const keepDays = first.keepDays ?? KEEP_DAYS.usual;
+  const keptBefore = policyBefore(street, first.from)?.keepDays ?? KEEP_DAYS.usual;
+  return [
+    ...overlapped.map(({ version }) => `This replaces policy ${version}, which does not resume afterwards.`),
+    ...[...moneyWarnings(first, street), ...followerWarnings(last, street)].map(({ says }) => says),
+    ...(keepDays < keptBefore
+      ? [`Complete blocks will be kept for ${keepDays} days instead of ${keptBefore}; see keepDays.`]
+      : []),
+    ...(endsDated ? ["The new policy has no terms for dated prices, so they end."] : []),
+  ];
+}
+
+/** Returns the street if a gateway is at hand and a newer policy can replace older ones there. */
+async function replaceable(signing: Signing): Promise<TariffStreet | null> {
+  const { gateway } = signing;
+  if (gateway === null || gateway.streetInfo.rules.inForce.edition < SINCE.policiesReplace) return null;
+  return tariffStreetAt(signing, gateway);
+}

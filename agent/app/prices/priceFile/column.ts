@@ -1,0 +1,176 @@
+/** Chooses the column of market prices in a table, finds its unit, and reads its numbers. */
+
+import { MAX_PRICE } from "../../../core/codec.ts";
+import { floorDivided } from "../../../core/integers.ts";
+import { type PricePerKwh, pricePerKwh } from "../../../core/units.ts";
+import { plainHeading } from "../../../input/tableFile.ts";
+import { isCurrency } from "../../../input/writtenAmount.ts";
+import { fileFault, NO_PRICE, NUMERIC, type PriceRow, type PriceTable, quotedCell } from "./table.ts";
+
+/** The units of a market price: the currency per MWh or per kWh, or its hundredth per kWh. */
+export const PRICE_UNITS = ["MWh", "kWh", "ct"] as const;
+export type PriceUnit = (typeof PRICE_UNITS)[number];
+
+/** One of each unit, in millionths of the currency per kWh. */
+const MICRO_PER_KWH: Readonly<Record<PriceUnit, bigint>> = { MWh: 1_000n, kWh: 1_000_000n, ct: 10_000n };
+const PRICE_WORD = /price|preis|prix|prijs|pris|prezzo|precio|cena/i;
+const CENTS = /¢|(^|[^\p{L}])(c|ct|cts|(euro)?cents?|p|pence|rp|öre|øre)([^\p{L}]|$)/iu;
+const SIGNS: Readonly<Record<string, string>> = { "€": "EUR", "£": "GBP" };
+const NUMBER = {
+  ".": /^(\d{0,12}|[1-9]\d{0,2}(?:,\d{3})+)(?:\.(\d{1,20}))?(?:e([-+]?\d{1,2}))?$/i,
+  ",": /^(\d{0,12}|[1-9]\d{0,2}(?:\.\d{3})+)(?:,(\d{1,20}))?(?:e([-+]?\d{1,2}))?$/i,
+} as const;
+type Mark = keyof typeof NUMBER;
+const MARKS: readonly Mark[] = [".", ","];
+
+/**
+ * Returns the index of the column with the market prices.
+ *
+ * @param wanted a part of its heading, or its number from 1
+ * @throws ConfigError `TABLE_INVALID` if no single column fits
+ */
+export function priceColumn(table: PriceTable, wanted: string | undefined): number {
+  const { path, headings, timeAt, rows } = table;
+  const isNumber = (cell: string) =>
+    MARKS.some((mark) => NUMBER[mark].test(digitsOf(cell))) && NUMERIC.test(cell);
+  const numeric = headings.flatMap((_, at) =>
+    !timeAt.includes(at) && rows.some(({ cells }) => isNumber(cells[at] ?? "")) ? at : [],
+  );
+  const found = wanted === undefined ? likeliest(numeric, headings) : named(numeric, headings, wanted);
+  if (found[0] !== undefined && found.length === 1) return found[0];
+  const line = Math.max(1, (rows[0]?.line ?? 1) - 1);
+  if (numeric.length === 0)
+    throw fileFault(path, line, "has no column of prices", "write each price as a number, such as 106.45");
+  const listed = (found.length > 0 ? found : numeric).map(
+    (at) => `${at + 1} ${quotedCell(headings[at] ?? "")}`,
+  );
+  throw fileFault(
+    path,
+    line,
+    found.length > 0 ? "has several columns of prices" : `has no prices under ${quotedCell(wanted ?? "")}`,
+    `add --column with the number or the heading of one: ${listed.join(", ")}`,
+  );
+}
+
+/** Returns the unit that a heading names, or null. A heading such as `Wind [MWh]` names no price. */
+export function unitIn(heading: string): PriceUnit | null {
+  const isMoney = /(\/|per|pro)[\s_]*[km]wh|\p{Sc}/iu.test(heading) || PRICE_WORD.test(heading);
+  const energies = ["mwh", "kwh"].filter((unit) =>
+    heading
+      .toLowerCase()
+      .replace(/(?<=\b[km]) wh/, "wh")
+      .includes(unit),
+  );
+  const isCents = CENTS.test(heading);
+  if (energies.length !== 1 || !(isMoney || isCents || currenciesIn(heading).length > 0)) return null;
+  if (energies[0] === "mwh") return "MWh";
+  return isCents ? "ct" : "kWh";
+}
+
+/**
+ * Refuses a column whose heading or rows name another currency.
+ *
+ * @throws ConfigError `TABLE_INVALID`
+ */
+export function checkCurrency({ path, headings, rows }: PriceTable, at: number, currency: string): void {
+  const currencyAt = headings.findIndex((heading) => /^(currency|wahrung)$/.test(plainHeading(heading)));
+  const texts = new Set([
+    headings[at] ?? "",
+    ...rows.flatMap(({ cells }) => [cells[currencyAt] ?? "", (cells[at] ?? "").replace(/[-\d.,\s]/g, "")]),
+  ]);
+  const other = [...texts].flatMap(currenciesIn).find((named) => named !== currency);
+  if (other !== undefined)
+    throw fileFault(
+      path,
+      rows[0]?.line ?? 1,
+      `has prices in ${other}, but the street's currency is ${currency}`,
+      `convert the prices to ${currency}, and change the heading`,
+    );
+}
+
+/**
+ * Returns a function that reads a row's price, rounded to a millionth of the currency per kWh. It returns null
+ * for a row without a price. The whole column decides whether a point or a comma marks the decimals.
+ *
+ * @throws ConfigError `TABLE_INVALID`
+ */
+export function priceReader(
+  table: PriceTable,
+  at: number,
+  unit: PriceUnit,
+): (row: PriceRow) => PricePerKwh | null {
+  const mark = decimalMark(table, at);
+  return ({ line, cells }) => {
+    const cell = cells[at] ?? "";
+    if (NO_PRICE.test(cell)) return null;
+    const [, whole = "", part = "", exponent = "0"] = NUMBER[mark].exec(digitsOf(cell)) ?? [];
+    const fault = (what: string, fix: string) =>
+      fileFault(table.path, line, `has the ${what} ${quotedCell(cell)}`, fix);
+    if (whole + part === "")
+      throw fault("invalid price", `write it like the other prices, such as 106${mark}45`);
+    const shift = Number(exponent) - part.length;
+    const scaled =
+      BigInt(whole.replace(/[.,]/g, "") + part) * MICRO_PER_KWH[unit] * 10n ** BigInt(Math.max(0, shift));
+    const divisor = 10n ** BigInt(Math.max(0, -shift));
+    const size = floorDivided(2n * scaled + divisor, 2n * divisor);
+    if (size > MAX_PRICE) throw fault("impossibly high price", "correct it");
+    return pricePerKwh(/^[^\d]*[-\u2212\u2013(]|-$/.test(cell) ? -size : size);
+  };
+}
+
+function likeliest(numeric: readonly number[], headings: readonly string[]): readonly number[] {
+  const tests = [
+    (heading: string) => unitIn(heading) !== null || PRICE_WORD.test(heading),
+    (heading: string) => plainHeading(heading).includes("dayahead"),
+  ];
+  return tests.reduce((left, test) => {
+    const passing = left.filter((at) => test(headings[at] ?? ""));
+    return passing.length > 0 ? passing : left;
+  }, numeric);
+}
+
+function named(numeric: readonly number[], headings: readonly string[], wanted: string): readonly number[] {
+  if (/^\d+$/.test(wanted)) return numeric.filter((at) => at + 1 === Number(wanted));
+  const [part, plain] = [plainHeading(wanted), headings.map(plainHeading)];
+  const matches = [
+    numeric.filter((at) => plain[at] === part),
+    numeric.filter((at) => plain[at]?.startsWith(part)),
+    numeric.filter((at) => plain[at]?.includes(part)),
+  ];
+  return matches.find((found) => found.length > 0) ?? [];
+}
+
+function currenciesIn(text: string): readonly string[] {
+  const codes = text.match(
+    /[€£]|^[A-Z]{3}$|(?<![A-Za-z])[A-Za-z]{3}(?=[\s_]*(\/|per|_)[\s_]*[kKmM][wW][hH])/g,
+  );
+  return (codes ?? []).map((code) => SIGNS[code] ?? code.toUpperCase()).filter(isCurrency);
+}
+
+/** Removes the sign, the currency and the spaces that group digits. */
+function digitsOf(cell: string): string {
+  return cell
+    .replace(/\p{Sc}|\b[A-Z]{3}\b/gu, "")
+    .trim()
+    .replace(/^\((.*)\)$|^[-+\u2212\u2013]\s*(.*)$|^(.*)-$/, "$1$2$3")
+    .replace(/(?<=\d)[ '’](?=\d{3}(\D|$))/g, "")
+    .trim();
+}
+
+function decimalMark({ path, rows }: PriceTable, at: number): Mark {
+  const priced = rows.filter(({ cells }) => !NO_PRICE.test(cells[at] ?? ""));
+  const marked = priced.filter(({ cells }) => /[.,]/.test(cells[at] ?? ""));
+  const [point = 0, comma = 0] = MARKS.map(
+    (mark) => marked.filter(({ cells }) => NUMBER[mark].test(digitsOf(cells[at] ?? ""))).length,
+  );
+  if (point !== comma || marked[0] === undefined) return point >= comma ? "." : ",";
+  // Prices in cents always have three decimals, but a market price is rarely in the thousands all day.
+  const first = marked[0].cells[at] ?? "";
+  if (marked.length === priced.length) return first.includes(",") ? "," : ".";
+  throw fileFault(
+    path,
+    marked[0].line,
+    `has the price ${quotedCell(first)}, in which the mark could separate decimals or thousands`,
+    "write it with two or four decimal places",
+  );
+}

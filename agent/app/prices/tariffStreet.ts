@@ -1,0 +1,78 @@
+/** Reads what planning needs from a gateway's answers about its tariff and its waiting transactions. */
+
+import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
+import { fromHex } from "../../core/bytes.ts";
+import { decode } from "../../core/codec.ts";
+import { MAX_KEPT_STATE_BYTES } from "../../core/ledger/state/state.ts";
+import {
+  MAX_TRANSACTION_BYTES,
+  signedTransaction,
+  type Transaction,
+} from "../../core/ledger/state/transaction.ts";
+import { SINCE } from "../../core/membership/contracts.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { signedPolicy } from "../../core/membership/policy.ts";
+import { intervalIndex } from "../../core/units.ts";
+import { earliestStart } from "./planTariff.ts";
+
+/** The fields of the gateway's answer that describe the street. */
+export type TariffFacts = Pick<TariffStreet, "mode" | "isSite" | "intervalMs"> & {
+  readonly street: string;
+  readonly nextInterval: number;
+  readonly policies: readonly string[];
+};
+
+/** The fields of the street info that describe the GridAdmin's waiting transactions. */
+export type WaitingFacts = {
+  readonly waitingAdminTransactions?: readonly string[] | undefined;
+  readonly blocksBeforeAdminTransaction?: number | undefined;
+};
+
+/**
+ * Returns the street for `planTariff`.
+ *
+ * @throws RangeError if a policy cannot be decoded, which means that the gateway runs a newer release
+ */
+export function tariffStreetOf(facts: TariffFacts, nowMs: number): TariffStreet {
+  const { mode, isSite, intervalMs } = facts;
+  const deployed = facts.policies.map((hex) => {
+    const read = decode(fromHex(hex), signedPolicy, MAX_KEPT_STATE_BYTES);
+    if (read.kind !== "accept") throw new RangeError(`this release cannot read a policy: ${read.code}`);
+    return read.value.policy;
+  });
+  const earliest = earliestStart(facts.nextInterval, nowMs, intervalMs);
+  return { microgridId: facts.street, mode, isSite, intervalMs, earliest, deployed };
+}
+
+/** Decodes the GridAdmin's transactions that are waiting for a block. */
+export function waitingTransactions(info: WaitingFacts): readonly Transaction[] {
+  return (info.waitingAdminTransactions ?? []).flatMap((hex) => {
+    const read = decode(fromHex(hex), signedTransaction, MAX_TRANSACTION_BYTES);
+    return read.kind === "accept" ? [read.value.transaction] : [];
+  });
+}
+
+/** Returns the street as it will be once the waiting transactions are in their blocks. */
+export function expectedStreet(street: TariffStreet, genesis: GenesisBody, info: WaitingFacts): TariffStreet {
+  const deployed = [...street.deployed];
+  for (const { content } of waitingTransactions(info)) {
+    const next = 1 + Math.max(0, ...deployed.map(({ version }) => version));
+    if (content.kind === "policy" && content.signed.policy.version === next)
+      deployed.push(content.signed.policy);
+  }
+  // A new site has no metering points yet, but its first gateway has no meters of its own.
+  const isNewSite = genesis.members.every(({ body }) => body.meters.length === 0);
+  const earliest = intervalIndex(street.earliest + (info.blocksBeforeAdminTransaction ?? 0));
+  return { ...street, isSite: street.isSite || isNewSite, earliest, deployed };
+}
+
+/** Returns true if an upgrade to a protocol version with tariffs is scheduled or waiting for a block. */
+export function isUpgradeSigned(
+  coming: { readonly edition: number } | null,
+  waiting: readonly Transaction[],
+): boolean {
+  return (
+    (coming?.edition ?? 0) >= SINCE.tariffs ||
+    waiting.some(({ content }) => content.kind === "rules" && content.edition >= SINCE.tariffs)
+  );
+}

@@ -1,0 +1,197 @@
+/** Lists the consequences of new prices that the administrator should see before signing them. */
+
+import { defaultCreditLimit } from "../../config/policy/tariffLimits.ts";
+import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
+import { constantPrices } from "../../config/policy/weeklyPrices.ts";
+import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
+import { zoneFault } from "../../core/market/biddingZones.ts";
+import { shortCoins } from "../../core/market/coins.ts";
+import { sortedByStart } from "../../core/market/policy.ts";
+import type { Policy } from "../../core/membership/policy.ts";
+import {
+  type PolicyTariff,
+  PRICE_NAMES,
+  type PriceName,
+  type WeeklyPrices,
+} from "../../core/membership/tariff.ts";
+
+/** One consequence. The web UI has a text for each kind. */
+export type TariffWarning = {
+  readonly kind:
+    | "buyers-lose"
+    | "sellers-lose"
+    | "low-credit"
+    | "other-currency"
+    | "other-payer"
+    | "replaces-scheduled"
+    | "scheduled-follows"
+    | "scheduled-precedes"
+    | "ends-time-of-use"
+    | "dated-applies"
+    | "auction-applies"
+    | "not-fetched"
+    | "bylaw"
+    | "disconnection-terms";
+  readonly says: string;
+};
+
+/** A planned policy, and what it was planned from. */
+export type TariffChange = {
+  readonly request: TariffRequest;
+  readonly street: TariffStreet;
+  readonly policy: Policy & { readonly tariff: PolicyTariff };
+  /** The policy whose terms are kept, or undefined if the street has no prices. */
+  readonly before: Policy | undefined;
+  readonly weekBefore: readonly WeeklyPrices[];
+};
+
+type VotedTerms = { readonly [Name in "pricing" | "price" | "fee" | "credit"]?: unknown };
+
+/** A credit limit below this part of the default lasts a large household less than a month. */
+const LOW_CREDIT_DIVISOR = 4n;
+
+/** Returns the warnings about a planned policy. */
+export function tariffWarnings(change: TariffChange): readonly TariffWarning[] {
+  const warnings = [...priceWarnings(change), ...changeWarnings(change), ...overrideWarnings(change)];
+  return warnings.filter((warning) => warning !== false);
+}
+
+/** Warns if the homes have voted on a term of the tariff. A street without member voting refuses the request. */
+export async function bylawWarnings(agent: {
+  votes(): Promise<{ readonly bylaws: readonly { readonly bylaws: VotedTerms }[] }>;
+}): Promise<readonly TariffWarning[]> {
+  const { bylaws } = await agent.votes().catch(() => ({ bylaws: [] }));
+  const overrides = bylaws.some(({ bylaws: { pricing, price, fee, credit } }) =>
+    [pricing, price, fee, credit].some((value) => value !== undefined && value !== null),
+  );
+  const says = "The homes have voted on a price, a fee or a credit limit. Their decision still applies.";
+  return overrides ? [{ kind: "bylaw", says }] : [];
+}
+
+/** Warns of a scheduled policy that starts after a new one ends, and is therefore not replaced. */
+export function followerWarnings({ to }: Policy, { deployed }: TariffStreet): readonly TariffWarning[] {
+  const next = sortedByStart(deployed.map((policy) => ({ policy }))).find(({ from }) => from >= to);
+  if (next === undefined) return [];
+  const says = `Policy ${next.version} stays scheduled. Its prices replace these when it starts.`;
+  return [{ kind: "scheduled-follows", says }];
+}
+
+/** Returns the warnings about a policy that changes what a street's balances mean. */
+export function moneyWarnings({ tariff, from }: Policy, street: TariffStreet): readonly TariffWarning[] {
+  const before = policyBefore(street, from);
+  if (tariff === undefined || before === undefined) return [];
+  const { currency, supplierPaidBy } = tariff;
+  const hasChoice = street.mode === "grid-tied" && !street.isSite;
+  const warnings: readonly (TariffWarning | false)[] = [
+    before.tariff?.currency !== currency && {
+      kind: "other-currency",
+      says: `Existing balances keep their numbers and count as ${currency}. They are not converted.`,
+    },
+    hasChoice &&
+      (before.tariff?.supplierPaidBy ?? "street") !== supplierPaidBy && {
+        kind: "other-payer",
+        says: `Energy from and to the supplier ${supplierPaidBy === "homes" ? "no longer counts" : "now counts"} in the balances. Existing balances stay as they are.`,
+      },
+  ];
+  return warnings.filter((warning) => warning !== false);
+}
+
+/** Returns the policy that applies in an interval, or else the first scheduled one. */
+export function policyBefore({ deployed }: TariffStreet, at: number): Policy | undefined {
+  const inOrder = sortedByStart(deployed.map((policy) => ({ policy })));
+  return inOrder.findLast(({ from }) => from <= at) ?? inOrder[0];
+}
+
+function priceWarnings({ street, policy }: TariffChange): readonly (TariffWarning | false)[] {
+  const { week, currency } = policy.tariff;
+  const isCompared = street.mode === "grid-tied" && policy.pricing === "schedule";
+  const usualCredit = defaultCreditLimit(policy.tariff);
+  return [
+    isCompared &&
+      week.some(({ trade, supplierSells }) => trade + policy.fee > supplierSells) && {
+        kind: "buyers-lose",
+        says: "Energy from neighbours, with the fee, costs more than energy from the supplier.",
+      },
+    isCompared &&
+      week.some(({ trade, supplierBuys }) => trade < supplierBuys) && {
+        kind: "sellers-lose",
+        says: "Selling to neighbours earns less than exporting to the supplier.",
+      },
+    !street.isSite &&
+      policy.creditLimit < usualCredit / LOW_CREDIT_DIVISOR && {
+        kind: "low-credit",
+        says: `A home can reach the credit limit of ${shortCoins(policy.creditLimit)} ${currency} within a month, and then cannot buy from neighbours. If homes pay once a month, use ${shortCoins(usualCredit)} ${currency}.`,
+      },
+  ];
+}
+
+function changeWarnings({
+  street,
+  policy,
+  before,
+  weekBefore,
+}: TariffChange): readonly (TariffWarning | false)[] {
+  if (before === undefined) return [];
+  const scheduled = sortedByStart(street.deployed.map((one) => ({ policy: one })))
+    .filter(({ from }) => from > policy.from && from < policy.to)
+    .map(({ version }) => version);
+  const [constant, constantNow] = [constantPrices(weekBefore), constantPrices(policy.tariff.week)];
+  return [
+    ...moneyWarnings(policy, street),
+    scheduled.length > 0 && {
+      kind: "replaces-scheduled",
+      says: `These prices also replace those that were scheduled for later (policy ${scheduled.join(", ")}).`,
+    },
+    ...followerWarnings(policy, street),
+    startsTooSoonToReplace(before, policy, street) && {
+      kind: "scheduled-precedes",
+      says: `Policy ${before.version} starts too soon to be replaced. Its prices apply until these start.`,
+    },
+    weekBefore.length > 0 &&
+      PRICE_NAMES.some((name) => constant[name] === undefined && constantNow[name] !== undefined) && {
+        kind: "ends-time-of-use",
+        says: "A price that depended on the time of day will be the same at all hours.",
+      },
+    policy.cutOff !== undefined && {
+      kind: "disconnection-terms",
+      says: "The disconnection terms keep their end date, because they list the holidays only until then. Renew them with a policy file.",
+    },
+  ];
+}
+
+/**
+ * Returns true if `before` has not started yet, but starts before even the earliest new policy. This happens
+ * when the administrator corrects a mistake in a later interval than the one in which it was signed.
+ */
+function startsTooSoonToReplace(before: Policy, { from }: Policy, { earliest }: TariffStreet): boolean {
+  return from === earliest && before.from < earliest && before.from >= earliest - POLICY_LEAD_INTERVALS;
+}
+
+/** Warns of a new price that something else overrides, and of market prices that can no longer be fetched. */
+function overrideWarnings({ request, policy, weekBefore }: TariffChange): readonly (TariffWarning | false)[] {
+  const { week, dated, currency } = policy.tariff;
+  const priceAt = (entries: readonly WeeklyPrices[], name: PriceName, at: number) =>
+    entries.findLast(({ minute }) => minute <= at)?.[name];
+  const isChanged = (name: PriceName) =>
+    weekBefore.length > 0 &&
+    [...week, ...weekBefore].some(
+      ({ minute }) => priceAt(week, name, minute) !== priceAt(weekBefore, name, minute),
+    );
+  const typed = [request, ...(request.periods ?? []), ...(request.weekendPeriods ?? [])];
+  const unfetched = dated?.zone ? zoneFault(dated.zone, currency) : null;
+  return [
+    PRICE_NAMES.some((name) => dated?.[name] && isChanged(name)) && {
+      kind: "dated-applies",
+      says: "A changed price follows the market, so its new value applies only when a market price is missing. `edso tariff dated` changes its formula.",
+    },
+    policy.pricing === "auction" &&
+      typed.some(({ trade }) => trade !== undefined) && {
+        kind: "auction-applies",
+        says: "An auction sets the price between neighbours, so the given one does not apply.",
+      },
+    unfetched !== null && {
+      kind: "not-fetched",
+      says: `Market prices cannot be fetched, because ${unfetched}.`,
+    },
+  ];
+}

@@ -1,0 +1,145 @@
+/**
+ * Answers the dashboard's queries about the past. Queries run one at a time in short time slices, so the
+ * agent sees a single reader however many clients there are. Sums come from the agent's daily totals, or from
+ * blocks where there are no totals.
+ */
+import type { LinesView, PeriodSums, ProofView, StreetView, SumsView } from "../../api/household/accounts.ts";
+import type { IntervalRange } from "../../api/household/endpoints.ts";
+import type { ForecastView } from "../../api/household/forecast.ts";
+import { LruCache } from "../../base/lruCache.ts";
+import { Turns } from "../../base/turns.ts";
+import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { HouseholdSums } from "../../history/totals/householdTotals.ts";
+import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
+import { HouseholdError } from "../../web/householdError.ts";
+import { type LedgerApi, type LedgerHead, OwnLedger } from "../ledger/ownLedger.ts";
+import { OwnTotals } from "../ledger/ownTotals.ts";
+import { ownLines, ownProof } from "./ownLines.ts";
+import { advanceBalances, type Balances, forecastOf } from "./streetForecast.ts";
+import {
+  addStreetTrades,
+  advance,
+  advanceSums,
+  type StreetTrades,
+  streetTradesView,
+  type Tally,
+} from "./tallies.ts";
+
+/** The time slice of one query, after which the next query runs. */
+const TURN_MS = 500;
+/** Allows two queued queries for each client that can hold an event stream. */
+const MAX_WAITING = 400;
+/** Enough for the days of ten years and some hourly sums. This takes about 5 MB. */
+const MAX_SUMS = 5_000;
+/** Enough for today and the most recent intervals. */
+const MAX_EXCHANGES = 6;
+
+export type LedgerQueriesModules = {
+  readonly agent: LedgerApi;
+  readonly totals: TotalsFiles;
+  /**
+   * Returns the ledger's context and head.
+   *
+   * @throws AgentError if the agent or the genesis is unavailable
+   */
+  standing(): Promise<{ readonly context: LedgerContext; readonly head: LedgerHead }>;
+};
+
+/**
+ * Queues history queries and caches their partial sums. Each query may throw `ApiError`, or `HouseholdError`
+ * with `PAGE_BUSY` or `PAGE_BOOKS_UNREADABLE`.
+ */
+export class LedgerQueries {
+  readonly #modules: LedgerQueriesModules;
+  readonly #turns = new Turns();
+  #waiting = 0;
+  #ledger: OwnLedger | null = null;
+  /** The chain id and household name that the cached sums belong to. */
+  #of = "";
+  #sums = new LruCache<string, Tally<HouseholdSums>>(MAX_SUMS);
+  #exchanges = new LruCache<string, Tally<StreetTrades>>(MAX_EXCHANGES);
+  #balances: Balances = { from: 0, wh: [] };
+
+  constructor(modules: LedgerQueriesModules) {
+    this.#modules = modules;
+  }
+
+  sums(boundaries: readonly number[]): Promise<SumsView> {
+    return this.#inTurn(async (ledger, atMs) => {
+      const periods: PeriodSums[] = [];
+      const totals = new OwnTotals(this.#modules.totals, ledger);
+      let isComplete = true;
+      for (const [at, to] of boundaries.slice(1).entries()) {
+        const from = boundaries[at] ?? to;
+        const tally = this.#sums.get(`${from}-${to}`) ?? { upTo: from, value: new HouseholdSums() };
+        if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
+        this.#sums.set(`${from}-${to}`, tally);
+        periods.push(tally.value.view());
+      }
+      return { schema: "edso.household-sums/1", periods, isComplete };
+    });
+  }
+
+  street({ from, to }: IntervalRange): Promise<StreetView> {
+    return this.#inTurn(async (ledger, atMs) => {
+      const tally = this.#exchanges.get(`${from}-${to}`) ?? {
+        upTo: from,
+        value: { given: new Map(), heard: new Map() },
+      };
+      this.#exchanges.set(`${from}-${to}`, tally);
+      const isComplete = await advance(ledger, tally, { to, atMs }, addStreetTrades);
+      return {
+        schema: "edso.household-street/1",
+        ...streetTradesView(tally.value, ledger.head.name),
+        isComplete,
+      };
+    });
+  }
+
+  /** Returns the forecast for the 24 hours from `nowMs`, which is a time of the gateway's clock. */
+  forecast(nowMs: number): Promise<ForecastView> {
+    return this.#inTurn(async (ledger, atMs) => {
+      const isComplete = await advanceBalances(ledger, this.#modules.totals, this.#balances, atMs);
+      const forecast = forecastOf(this.#balances, ledger.context.genesis, nowMs);
+      return { schema: "edso.household-forecast/1", ...forecast, isComplete };
+    });
+  }
+
+  lines(period: IntervalRange): Promise<LinesView> {
+    return this.#inTurn((ledger, atMs) => ownLines(ledger, period, atMs));
+  }
+
+  proof(ref: LineRef): Promise<ProofView | null> {
+    return this.#inTurn((ledger) => ownProof(ledger, this.#modules.agent, ref));
+  }
+
+  async #inTurn<Answer>(read: (ledger: OwnLedger, untilMs: number) => Promise<Answer>): Promise<Answer> {
+    if (this.#waiting >= MAX_WAITING) throw new HouseholdError("PAGE_BUSY");
+    this.#waiting += 1;
+    try {
+      return await this.#turns.take(async () => read(await this.#followed(), performance.now() + TURN_MS));
+    } finally {
+      this.#waiting -= 1;
+    }
+  }
+
+  /**
+   * Returns the ledger reader, updated to the current head. The caches are cleared after a recovery, and when
+   * the ledger was downloaded again or now reaches further back.
+   */
+  async #followed(): Promise<OwnLedger> {
+    const { standing, agent } = this.#modules;
+    const { context, head } = await standing();
+    const of = `${context.voters.chainId} ${head.name}`;
+    if (this.#ledger === null || of !== this.#of || head.base < this.#ledger.head.base) {
+      this.#ledger = new OwnLedger(context, agent);
+      this.#of = of;
+      this.#exchanges = new LruCache(MAX_EXCHANGES);
+      this.#sums = new LruCache(MAX_SUMS);
+      this.#balances = { from: 0, wh: [] };
+    }
+    await this.#ledger.follow(head);
+    return this.#ledger;
+  }
+}

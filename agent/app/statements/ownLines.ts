@@ -1,0 +1,67 @@
+/** Lists the household's statement lines and builds the proof of a line. */
+import type { LinesView, LineView, ProofView } from "../../api/household/accounts.ts";
+import type { IntervalRange } from "../../api/household/endpoints.ts";
+import { toHex } from "../../core/bytes.ts";
+import { filteredBlockLines } from "../../core/ledger/reports/filteredBlock.ts";
+import { encodeInclusionProof } from "../../core/ledger/reports/inclusionProof.ts";
+import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
+import type { StatementLine } from "../../core/ledger/reports/statementLine.ts";
+import type { LedgerApi, OwnLedger } from "../ledger/ownLedger.ts";
+import { lineFacts, lineFigures, metersOf } from "./lineFacts.ts";
+
+/** A response ends with the block that reaches this many lines, which is more than fit on a screen. */
+const ENOUGH_LINES = 24;
+
+/**
+ * Returns one page of the household's statement lines in a period, newest first.
+ *
+ * @param untilMs the `performance.now()` time after which no further block is read
+ */
+export async function ownLines(
+  ledger: OwnLedger,
+  period: IntervalRange,
+  untilMs: number,
+): Promise<LinesView> {
+  const from = Math.max(period.from, ledger.context.genesis.firstInterval);
+  const lines: LineView[] = [];
+  let to = Math.min(period.to, ledger.end);
+  while (to > from && lines.length < ENOUGH_LINES && performance.now() < untilMs) {
+    const { filtered } = await ledger.entryFrom(to - 1);
+    const found = filteredBlockLines(filtered, ledger.keys, ledger.streetHistory).filter(
+      ({ booked }) => from <= booked && booked < to,
+    );
+    lines.push(...found.reverse().map((line) => lineView(line, ledger)));
+    to = Math.min(to - 1, filtered.block.header.from);
+  }
+  return { schema: "edso.household-lines/1", lines, before: to > from ? to : null };
+}
+
+/**
+ * Collects everything that a browser needs to verify one statement line. Returns null if there is no such
+ * line.
+ */
+export async function ownProof(ledger: OwnLedger, agent: LedgerApi, ref: LineRef): Promise<ProofView | null> {
+  const proven = await ledger.proven(ref.height);
+  const facts = proven && lineFacts(proven.filtered, ledger.keys, ref);
+  if (proven === null || facts === null) return null;
+  const { households } = ledger.streetHistory;
+  const reading = facts.signed?.reading;
+  const kept = reading?.content.kind === "measured" ? await agent.frames(reading.content.framesHash) : null;
+  const keyOf = ({ publicKey }: { readonly publicKey: Uint8Array }) => toHex(publicKey);
+  return {
+    schema: "edso.household-proof/1",
+    line: lineView(facts.line, ledger),
+    excerpt: toHex(encodeInclusionProof(proven.filtered)),
+    publicKeys: [...ledger.keys].flatMap((key) => households.get(key) ?? []).map(keyOf),
+    meters: reading === undefined ? [] : metersOf(reading, households.get(reading.member)?.meters ?? []),
+    frames: kept?.frames.map(({ response }) => toHex(response)) ?? null,
+    votes: proven.certificate && {
+      certificate: toHex(proven.certificate),
+      voters: (await ledger.voters(ref.height)).map(keyOf),
+    },
+  };
+}
+
+function lineView(line: StatementLine, ledger: OwnLedger): LineView {
+  return { ...lineFigures(line), counterparty: line.counterparty && ledger.nameOf(line.counterparty) };
+}

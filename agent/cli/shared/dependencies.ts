@@ -1,0 +1,318 @@
+/**
+ * The services that the composition root provides to commands: the agent, keys, the stored ledger, meters and
+ * the local API.
+ */
+
+import type { BlockRange } from "../../api/blocks.ts";
+import type { LocalApi } from "../../api/endpoints.ts";
+import type { LedgerHistory } from "../../api/history.ts";
+import type { Environment } from "../../config/settings/environment.ts";
+import type { Config, LineConfig, MeterConfig } from "../../config/settings/schema.ts";
+import type { Hash } from "../../core/hash.ts";
+import type { SignedReport } from "../../core/ledger/chain/recoveryReport.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { Verify } from "../../core/signature.ts";
+import type { Height, UnixMs } from "../../core/units.ts";
+import type {
+  DefinitionSummary,
+  LineTestOptions,
+  LineTestReport,
+  MeterDefinitionInfo,
+  MeterKey,
+  ScanOptions,
+  ScanReport,
+  WireFrame,
+} from "../../ports/commissioning.ts";
+import type { Founding } from "../../ports/founding.ts";
+import type { FrameSet } from "../../ports/frameStore.ts";
+import type { Invitations } from "../../ports/invitations.ts";
+import type { LedgerStore, StoredBlock, StoredHead } from "../../ports/ledgerStore.ts";
+import type { Machine } from "../../ports/machine.ts";
+import type { DeviceCounters, Meter, MeterReadOut } from "../../ports/meter.ts";
+import type { Release } from "../../ports/outbox.ts";
+import type { ReaderTools } from "../../ports/records.ts";
+import type { Relay, RelayedStreet } from "../../ports/relay.ts";
+import type { Rewind } from "../../ports/rewind.ts";
+import type { OpenedPort } from "../../ports/router.ts";
+import type { Identity } from "../../ports/signer.ts";
+import type { PlannedLine } from "../../ports/simulatedLine.ts";
+import type { Abstention } from "../../ports/voteJournal.ts";
+import type { Terminal } from "./terminal/terminal.ts";
+
+export type RunningAgent = {
+  /** Resolves when the agent has stopped. Rejects with the failure that stopped it, if any. */
+  readonly done: Promise<void>;
+  stop(): Promise<void>;
+};
+
+/** Read-only access to the ledger and the outbox of one data directory. Opening it changes neither. */
+export interface LedgerReader {
+  /** Height of the oldest stored block, or 0 if the chain is stored from the genesis on. */
+  readonly base: Height;
+  head(): Promise<StoredHead | null>;
+  block(height: Height): Promise<StoredBlock | null>;
+  /** Reads the first blocks of a range in one pass, which is cheaper than reading them one by one. */
+  readonly blockRun?: (range: BlockRange) => Promise<readonly StoredBlock[]>;
+  readonly history: LedgerHistory;
+  /**
+   * Returns the raw frames that one of this gateway's readings was decoded from, or null if they are no
+   * longer kept.
+   */
+  frames(framesHash: Hash): Promise<FrameSet | null>;
+  /** Returns the outbox's newest release, or null if there is none. */
+  lastRelease(): Promise<Release | null>;
+  close(): Promise<void>;
+}
+
+/** The settings needed to open one bus. */
+export type LineTarget = Omit<
+  LineConfig,
+  "meters" | "actuators" | "switches" | "batteries" | "generators" | "boostRelays"
+>;
+
+/** The settings needed to read one meter on one bus. */
+export type MeterTarget = LineTarget & Pick<MeterConfig, "definition" | "unitId" | "invert" | "timeoutMs">;
+
+/** Options for a bus that a command uses. */
+export type OpenLineOptions = {
+  /** Called for each frame that is sent or received. */
+  readonly onFrame?: (frame: WireFrame) => void;
+  /** The keys for encrypted telegrams, in place of the bus's key file. */
+  readonly key?: MeterKey | undefined;
+};
+
+/** Every value that a meter reports, and how long one sample takes at an interval boundary. */
+export type PacedReadOut = MeterReadOut & Partial<Pick<Meter, "sampleDurationMs">>;
+
+/** A bus that a command has opened. */
+export interface OpenLine {
+  /**
+   * Reads every quantity of one meter.
+   *
+   * @throws DriverError
+   */
+  readOut(target: MeterTarget): Promise<PacedReadOut>;
+  counters(target: MeterTarget): DeviceCounters;
+  close(): Promise<void>;
+}
+
+/** A bus on which the running agent has paused polling, so that a command can use it. */
+export type BorrowedLine = { giveBack(): Promise<void> };
+
+/** A running bus with simulated meters. */
+export type SimulatedLine = {
+  /** Path of the tty that a gateway opens. */
+  readonly path: string;
+  stop(): Promise<void>;
+};
+
+/** Describes a simulated building. Its events are reported through a callback. */
+export type DemoSitePlan = {
+  readonly dataDirectory: string;
+  readonly flats: number;
+  readonly days: number;
+  readonly intervalMs: number;
+  readonly timeZone: string;
+  readonly report: (line: string) => void;
+};
+
+/** A simulated building whose ledger covers the days from `from` up to, but not including, `to`. */
+export type DemoSite = {
+  readonly from: string;
+  readonly to: string;
+  startLines(): Promise<readonly SimulatedLine[]>;
+};
+
+/** Settings for serving the gateway's web UI. */
+export type PageRun = {
+  readonly port: number;
+  /** The address to listen on, or null for all addresses. */
+  readonly address: string | null;
+  readonly dataDirectory: string;
+  /** Ports to search for meters, in addition to the serial adapters that are found automatically. */
+  readonly lines: readonly string[];
+  /** The configuration file, or null to use the one that names the data directory. */
+  readonly configFile: string | null;
+};
+
+export type RunningPage = RunningAgent & {
+  /** The port and the setup code. Null if systemd or the agent started the web UI, because nobody watches it then. */
+  readonly welcome: { readonly port: number; readonly code: string } | null;
+};
+
+/** Settings for a web UI that starts when a browser first connects. */
+export type PageOffer = {
+  readonly configFile: string;
+  readonly port: number;
+  /** Whether only this computer may connect. */
+  readonly isLoopback: boolean;
+  /** The log level, or null if the web UI must not log because the command needs stdout. */
+  readonly logLevel: Config["log"]["level"] | null;
+};
+
+/** A web UI that waits for a browser. `url` is null if no port was free. */
+export type OfferedPage = { readonly url: string | null; stop(): Promise<void> };
+
+/**
+ * A signed recovery report. `abstention` is the reason that the report does not count, or null if it counts.
+ */
+export type RenouncedEpoch = {
+  readonly signed: SignedReport;
+  readonly abstention: Abstention | null;
+  /** Describes the GridAdmin's transactions that are waiting for a block. */
+  readonly waiting?: readonly string[];
+  /** The member directory, enclosed for the GridAdmin. */
+  readonly enclosure?: Uint8Array | null;
+};
+
+/** Settings for running a relay. */
+export type RelayPlan = {
+  readonly dataDirectory: string;
+  readonly listen: readonly string[];
+  readonly streets: readonly RelayedStreet[];
+  /** PeerIds that the relay refuses, even if they have a valid admission. */
+  readonly revoked: readonly string[];
+  /** The daily traffic limit for all members of one street together. */
+  readonly bytesADay: number;
+};
+/** The service that creates a street from this gateway. It runs while a command needs it. */
+export type OpenFounding = { readonly founding: Founding; stop(): Promise<void> };
+
+/** A gateway's invitations. `joinForPage` joins with the invitation that was entered in the web UI. */
+export type OpenInvitations = Invitations & { joinForPage(): Promise<void> };
+
+/** The meter definitions: those that ship with edso, and an installer's own files. */
+export interface MeterCatalog {
+  meterDefinitions(): readonly MeterDefinitionInfo[];
+  /**
+   * Reads a meter definition from a YAML file.
+   *
+   * @throws ConfigError `DEFINITION_…`
+   */
+  readDefinition(path: string, use?: "validate"): DefinitionSummary;
+  definitionJsonSchema(): object;
+}
+
+/** The dependencies of a command that verifies signatures. */
+export type CliDependencies = BaseDependencies & { readonly verify: Verify };
+
+/**
+ * The dependencies of a command that also needs the meter definitions, as every check of a whole
+ * configuration does.
+ */
+export type MeterDependencies = CliDependencies & MeterCatalog;
+
+/** What every command gets. Each function loads its code on the first call, so an unused one costs nothing. */
+export interface BaseDependencies {
+  readonly version: string;
+  readonly env: Environment;
+  readonly terminal: Terminal;
+  readonly machine: Machine;
+  loadVerify(): Promise<Verify>;
+  loadMeterCatalog(): Promise<MeterCatalog>;
+  /** Checks the keys and the genesis, and throws the same errors that starting the agent would. */
+  verifyKeys(config: Config): Promise<void>;
+  /**
+   * Starts the agent.
+   *
+   * @throws the abort reason of `stopping` if it is aborted before the agent runs
+   */
+  startAgent(config: Config, stopping: AbortSignal): Promise<RunningAgent>;
+  /** Asks the local router to forward a port. Returns the mapping, or null if the router opened nothing. */
+  openPort(port: number): Promise<OpenedPort | null>;
+  /** Marks the gateway's clock as correct until the next boot. */
+  rememberClockSet(dataDirectory: string): Promise<void>;
+  /**
+   * Plans the rollback of a ledger that is ahead of `nowMs`.
+   *
+   * @throws StoreError `STORE_LOCKED` while the agent runs
+   */
+  openRewind(dataDirectory: string, context: LedgerContext, nowMs: UnixMs): Promise<Rewind>;
+  startRelay(plan: RelayPlan): Promise<Relay>;
+  openInvitations(dataDirectory: string): Promise<OpenInvitations>;
+  /**
+   * Starts the web UI, which stops when it is idle.
+   *
+   * @throws PageError
+   */
+  startPage(run: PageRun): Promise<RunningPage>;
+  offerPage(offer: PageOffer): Promise<OfferedPage>;
+  /** Returns the web page that verifies proofs, as one self-contained file. */
+  verifierPage(): Promise<string>;
+  /**
+   * Makes the gateway stop voting in this epoch, and returns its recovery report.
+   *
+   * @throws StoreError `STORE_LOCKED` while the agent runs, and the errors of starting the agent
+   */
+  renounceEpoch(config: Config): Promise<RenouncedEpoch>;
+  /** Generates a gateway's keys in `directory`, which is usually `<dataDirectory>/keys`. */
+  createKeys(directory: string): Promise<unknown>;
+  /**
+   * Creates the vote journal for a key that was just generated or restored. The agent treats a key without a
+   * journal as having lost it.
+   *
+   * @param key defaults to "new". A restored key does not vote until the street allows it.
+   */
+  createVoteJournal(dataDirectory: string, key?: "new" | "restored"): Promise<void>;
+  /** Loads the keys that `createKeys` wrote to `directory`. */
+  loadIdentity(directory: string): Promise<Identity>;
+  /**
+   * Opens the ledger for reading.
+   *
+   * @throws StoreError `STORE_LOCKED` while the agent runs, `STORE_DAMAGED`
+   */
+  openLedger(dataDirectory: string): Promise<LedgerReader>;
+  /**
+   * Opens the ledger for writing, and creates it if there is none.
+   *
+   * @throws StoreError as {@link openLedger} does
+   */
+  openStore(dataDirectory: string): Promise<LedgerStore>;
+  /**
+   * Opens a bus. If `line` includes a meter, its definition selects the protocol. Otherwise the protocol is
+   * Modbus.
+   *
+   * @throws DriverError `DRIVER_PORT_OPEN`
+   */
+  openLine(line: LineTarget & Partial<MeterTarget>, options: OpenLineOptions): Promise<OpenLine>;
+  scanLine(options: ScanOptions): Promise<ScanReport>;
+  testLine(options: LineTestOptions): Promise<LineTestReport>;
+  /**
+   * Asks the agent to pause polling on a port. Returns null if no agent is running or the agent does not use
+   * that port.
+   *
+   * @throws ApiError `API_LINE_LENT`
+   */
+  borrowLine(socketPath: string, port: string): Promise<BorrowedLine | null>;
+  /** Returns the JSON Schema of every --json output, by schema name. */
+  outputJsonSchemas(): Promise<ReadonlyMap<string, object>>;
+  readerTools(): Promise<ReaderTools>;
+  createDemoSite(plan: DemoSitePlan): Promise<DemoSite>;
+  startSimulatedLine(plan: PlannedLine): Promise<SimulatedLine>;
+  agentClient(socketPath: string, options?: { readonly timeoutMs: number }): LocalApi;
+  openFounding(dataDirectory: string, isReadOnly?: boolean): Promise<OpenFounding>;
+  /**
+   * Decrypts the GridAdmin's key file into a new directory of the form that `--admin-keys` takes.
+   *
+   * @throws AppError `ADMIN_KEY_…`, SignerError
+   */
+  unsealAdminKeys(sealed: Uint8Array, passphrase: string, directory: string): Promise<void>;
+  /**
+   * Decrypts the GridAdmin's key file in memory only.
+   *
+   * @throws AppError `ADMIN_KEY_…`
+   */
+  openAdminKey(sealed: Uint8Array, passphrase: string): Promise<Identity>;
+  /** Encrypts the keys in `directory` with a passphrase, and returns them as one file. */
+  sealAdminKeys(directory: string, passphrase: string): Promise<Uint8Array>;
+}
+
+/** Adds the signature verifier. It is synchronous, so its code must be loaded before the command runs. */
+export async function withVerify(base: BaseDependencies): Promise<CliDependencies> {
+  return { ...base, verify: await base.loadVerify() };
+}
+
+/** Adds the meter definitions, which are also read synchronously. */
+export async function withMeters(base: BaseDependencies): Promise<MeterDependencies> {
+  return { ...(await withVerify(base)), ...(await base.loadMeterCatalog()) };
+}

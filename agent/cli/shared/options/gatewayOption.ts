@@ -1,0 +1,28 @@
+/** The options that select a gateway, with synchronous lookups in its configuration. */
+import type { LocalApi } from "../../../api/endpoints.ts";
+import { type GatewayPaths, loadGatewayPaths, loadName } from "../../../config/settings/partialLoad.ts";
+import type { BaseDependencies } from "../dependencies.ts";
+import { type AgentFlags, configPath, type GatewayFlags } from "./gatewayFlags.ts";
+
+export {
+  type AgentFlags,
+  CONFIG_FILE_NAME,
+  configHiddenBy,
+  configPath,
+  type GatewayFlags,
+  withAgentOptions,
+  withGateway,
+} from "./gatewayFlags.ts";
+
+export function agentOf(flags: AgentFlags, dependencies: BaseDependencies): LocalApi {
+  return dependencies.agentClient(flags.socket ?? placesOf(flags, dependencies).api.socket);
+}
+
+/** Returns the paths of the gateway's files, without reading the rest of its configuration. */
+export function placesOf(flags: GatewayFlags, { env }: BaseDependencies): GatewayPaths {
+  return loadGatewayPaths(configPath(flags, env), env);
+}
+
+export function nameOf(flags: GatewayFlags, { env }: BaseDependencies): string {
+  return loadName(configPath(flags, env), env);
+}

@@ -1,0 +1,34 @@
+/** Opens the owner's files of the gateway that a command refers to. */
+import { randomBytes } from "node:crypto";
+import { statSync } from "node:fs";
+import { usageError } from "../../../app/failures/appError.ts";
+import { OwnerFiles } from "../../../config/stored/ownerFiles.ts";
+import { DEVICE_NAME, DEVICE_NAME_FORM } from "../../../core/surplus/deviceNames.ts";
+import type { BaseDependencies } from "../dependencies.ts";
+import { type GatewayFlags, placesOf } from "./gatewayOption.ts";
+
+/**
+ * Returns the files with the owner's password and API keys.
+ *
+ * @param command the words after `edso`, for the message if another user must run it
+ */
+export function ownerFilesOf(
+  flags: GatewayFlags,
+  dependencies: BaseDependencies,
+  command: string,
+): OwnerFiles {
+  const { dataDirectory } = placesOf(flags, dependencies);
+  const uid = statSync(dataDirectory, { throwIfNoEntry: false })?.uid;
+  if (uid !== undefined && uid !== process.getuid?.())
+    throw usageError(
+      `${dataDirectory} belongs to another user, whose web UI could not read the files that this command writes`,
+      `run the command as that user: sudo -u edso edso ${command} …`,
+    );
+  return new OwnerFiles(dataDirectory, randomBytes);
+}
+
+/** Checks the value of `--device`, and returns it unchanged. */
+export function deviceOption(text: string): string {
+  if (DEVICE_NAME.test(text)) return text;
+  throw usageError(`invalid --device ${JSON.stringify(text)}`, `use ${DEVICE_NAME_FORM}`);
+}

@@ -1,0 +1,51 @@
+/**
+ * Reads a list that a user keeps in a spreadsheet, from a CSV file or an xlsx workbook.
+ *
+ * @source docs/reference/lists.md
+ */
+
+import { readInputFile } from "../files/inputFile.ts";
+import { ConfigError } from "./configError.ts";
+import { type Headings, parseTable, type Table, tableFault } from "./tableFile.ts";
+import { isZip } from "./zipArchive.ts";
+
+/** A list of flats or tenants has a few hundred rows, and this allows several thousand. */
+const MAX_LIST_BYTES = 1_048_576;
+/** A sheet's XML is about ten times as large as its cells. */
+const MAX_UNPACKED_BYTES = 16 * MAX_LIST_BYTES;
+
+/**
+ * Reads a table from a file.
+ *
+ * @throws as {@link readList} and `parseTable`
+ */
+export async function readTable<Column extends string>(
+  path: string,
+  headings: Headings<Column>,
+  required: readonly NoInfer<Column>[],
+): Promise<Table<Column>> {
+  return parseTable(path, await readList(path), headings, required);
+}
+
+/**
+ * Reads a file as CSV.
+ *
+ * @throws FileError as `readInputFile`; otherwise as {@link listAsCsv}
+ */
+export async function readList(path: string): Promise<Uint8Array> {
+  return listAsCsv(path, await readInputFile(path, MAX_LIST_BYTES));
+}
+
+/**
+ * Converts a workbook to CSV, and returns any other file as it is.
+ *
+ * @throws ConfigError `TABLE_INVALID`
+ */
+export async function listAsCsv(name: string, bytes: Uint8Array): Promise<Uint8Array> {
+  const csv = isZip(bytes)
+    ? (await import("./workbook.ts")).workbookAsCsv(name, bytes, MAX_UNPACKED_BYTES)
+    : bytes;
+  if (csv.length <= MAX_LIST_BYTES) return csv;
+  const fault = tableFault(1, "", `has more than ${MAX_LIST_BYTES} bytes of cells`, "divide the list");
+  throw new ConfigError("TABLE_INVALID", name, [fault]);
+}

@@ -1,0 +1,85 @@
+/** Starts jobs on the gateway and follows them to their end. */
+import type { Progress } from "../../app/billing/accounting.ts";
+import { type JobRefusal, type JobView, MAX_UPLOAD_BYTES } from "../../web/accounts/accountsViews.ts";
+import { type Answer, askHousehold, post, postFile } from "../gateway.ts";
+
+export const ACCOUNTS_API = "/page/v1/accounts";
+
+/** The code that the screens use when the gateway does not respond. */
+export const LOST = "LOST";
+
+/** A refused or failed request. */
+export class Refused extends Error {
+  readonly refusal: JobRefusal;
+
+  constructor(code: string, detail: JobRefusal["detail"] = {}) {
+    super(code);
+    this.refusal = { code, detail };
+  }
+}
+
+export type Finished<Result> = { readonly id: string; readonly result: Result };
+
+const uploads = new WeakMap<File, string>();
+
+/**
+ * Starts a job and waits for its result. The gateway holds each request for a moment, so the loop needs no
+ * pause.
+ *
+ * @param id the job's id, if the browser has chosen it; the job is then found even if the first answer is lost
+ * @throws Refused
+ */
+export async function runJob<Result>(
+  action: string,
+  asked: object,
+  onProgress: (progress: Progress) => void,
+  id?: string,
+): Promise<Finished<Result>> {
+  const poll = (job: string) => askHousehold<JobView<Result>>(`${ACCOUNTS_API}/jobs/${job}`);
+  const first = await post<JobView<Result>>(`${ACCOUNTS_API}/${action}`, asked);
+  let job = resultOf(first.kind === "lost" && id !== undefined ? await poll(id) : first);
+  while (job.kind === "running") {
+    onProgress(job.progress);
+    job = resultOf(await poll(job.id));
+  }
+  if (job.kind === "failed") throw new Refused(job.refusal.code, job.refusal.detail);
+  return job;
+}
+
+/**
+ * Calls `act` with the id of an uploaded file. The gateway keeps only the latest upload, and forgets it when
+ * the web UI stops, so the file is sent again if necessary.
+ *
+ * @throws Refused
+ */
+export async function withUpload<Result>(
+  file: File,
+  act: (upload: string) => Promise<Result>,
+): Promise<Result> {
+  const known = uploads.get(file);
+  try {
+    if (known !== undefined) return await act(known);
+  } catch (error) {
+    if (!(error instanceof Refused) || error.refusal.code !== "PAGE_UPLOAD_GONE") throw error;
+  }
+  if (file.size > MAX_UPLOAD_BYTES) throw new Refused("PAGE_TOO_LONG");
+  const path = `${ACCOUNTS_API}/upload?${new URLSearchParams({ name: file.name })}`;
+  const { id } = resultOf(await postFile<{ readonly id: string }>(path, file));
+  uploads.set(file, id);
+  return act(id);
+}
+
+/**
+ * Returns the value of an answer.
+ *
+ * @throws Refused
+ */
+export function resultOf<Value>(answer: Answer<Value>): Value {
+  if (answer.kind === "done") return answer.value;
+  throw answer.kind === "lost" ? new Refused(LOST) : new Refused(answer.refusal.code, answer.refusal.detail);
+}
+
+/** Returns the refusal for anything that an action has thrown. Code that is loaded on demand fails offline. */
+export function refusalOf(error: unknown): JobRefusal {
+  return error instanceof Refused ? error.refusal : { code: LOST, detail: {} };
+}

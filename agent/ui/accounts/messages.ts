@@ -1,0 +1,79 @@
+/** Loads the texts of the accounts screens in the user's language, and formats values for the user's locale. */
+import type { AccountState } from "../../web/accounts/accountsViews.ts";
+import { language, locale } from "../shared/locale.ts";
+import { state } from "./state.ts";
+import type { Texts } from "./texts/en.ts";
+
+const DAY_MS = 86_400_000;
+const days = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeZone: "UTC" });
+const months = new Intl.DateTimeFormat(locale, { month: "long", year: "numeric", timeZone: "UTC" });
+const instants = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short" });
+const moneyFormats = new Map<string, Intl.NumberFormat>();
+
+export let t: Texts;
+
+export async function loadTexts(): Promise<void> {
+  t = language === "de" ? (await import("./texts/de.ts")).de : (await import("./texts/en.ts")).en;
+}
+
+/** Formats an amount that is given in the currency's smallest unit. */
+export function money(cents: number): string {
+  const { currency = null, digits = 2 } = state.accounts ?? {};
+  const format =
+    moneyFormats.get(`${currency}`) ??
+    new Intl.NumberFormat(locale, {
+      ...(currency !== null && { style: "currency", currency }),
+      minimumFractionDigits: digits,
+      maximumFractionDigits: digits,
+    });
+  moneyFormats.set(`${currency}`, format);
+  return format.format(cents === 0 ? 0 : cents / 10 ** digits).replace("-", "−");
+}
+
+export function kwh(wh: number, digits = 1): string {
+  const options = { minimumFractionDigits: digits, maximumFractionDigits: digits };
+  return `${(wh / 1_000).toLocaleString(locale, options).replace("-", "−")}\u00a0kWh`;
+}
+
+/** Formats a local time such as `2027-01-31` or `2027-01-31 14:15`. */
+export function dayText(local: string): string {
+  const [day = "", time] = local.split(" ");
+  return `${days.format(Date.parse(day))}${time === undefined ? "" : `, ${time}`}`;
+}
+
+/** Formats the end of a period. One that ends at midnight is shown with its last day. */
+export function lastDayText(local: string): string {
+  return dayText(local.includes(" ") ? local : dayAfter(local, -1));
+}
+
+export function monthText(firstDay: string): string {
+  return months.format(Date.parse(firstDay));
+}
+
+export function instantText(rfc3339: string): string {
+  return instants.format(Date.parse(rfc3339));
+}
+
+export function dayAfter(day: string, count = 1): string {
+  return new Date(Date.parse(day) + count * DAY_MS).toISOString().slice(0, day.length);
+}
+
+/** Names an account by its number and its recipient, or else by its flat or home. */
+export function accountText(account: string): string {
+  if (account === "house") return t.houseAccount;
+  const own = state.accounts?.accounts.find((one) => one.account === account);
+  return [account, own && nameOf(own)].filter(Boolean).join(" · ");
+}
+
+export function nameOf({ recipient, stays }: AccountState): string {
+  return recipient.name || (stays.at(-1)?.point ?? "");
+}
+
+/** Describes where an account lives, or has lived. */
+export function staysText({ stays }: AccountState): string {
+  return stays
+    .map(({ point, from, to }) =>
+      to === null ? t.since(point, dayText(from)) : t.until(point, lastDayText(to)),
+    )
+    .join(", ");
+}

@@ -1,0 +1,12 @@
+/** One horizontal bar that is divided by source. */
+import { type Child, h } from "../../shared/dom.ts";
+import { type Share, total } from "../sums.ts";
+
+export function split(shares: readonly Share[]): Child {
+  const percent = (some: readonly Share[]) =>
+    `${(100 * total(some.map(([, wh]) => wh))) / total(shares.map(([, wh]) => wh))}%`;
+  const parts = shares.map((share, at) =>
+    h("rect", { class: share[0], x: percent(shares.slice(0, at)), width: percent([share]), height: "100%" }),
+  );
+  return h("svg", { class: "split", "aria-hidden": "true" }, parts);
+}

@@ -1,0 +1,69 @@
+/** Downloads the statement lines of a period as a CSV file. */
+import type { LinesView, LineView } from "../../api/household/accounts.ts";
+import type { IntervalRange } from "../../api/household/endpoints.ts";
+import { csvText } from "../../core/ledger/reports/csv.ts";
+import { askHousehold } from "../gateway.ts";
+import { type Street, startOf } from "./calendar.ts";
+import { laterTexts } from "./laterTexts.ts";
+import { currency, number, t } from "./messages.ts";
+import { change, view } from "./view.ts";
+
+/** How long the file's URL stays valid, so that the browser has time to download it. */
+const OFFERED_MS = 60_000;
+
+export async function downloadCsv(street: Street, range: IntervalRange): Promise<void> {
+  if (view.isBusy) return;
+  change({ isBusy: true, fault: null });
+  const lines = await allLines(range);
+  change({ isBusy: false, fault: lines === null ? t.notNow : null });
+  if (lines === null) return;
+  const rows = lines.map((line) => [
+    ...[
+      line.reference,
+      localText(startOf(street, line.interval)),
+      line.kind,
+      line.counterparty ?? line.reason ?? "",
+      line.receivedWh,
+      line.givenWh,
+    ],
+    ...[line.price, line.amount, line.fee, line.carbon, line.change].map(cellOf),
+    ...(currency === null ? [] : [line.direct, line.saved].map(cellOf)),
+  ]);
+  const headings = [
+    ...laterTexts.money.csvHead(currency),
+    ...(currency === null ? [] : laterTexts.money.csvMore),
+  ];
+  const text = csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
+  const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));
+  const download = `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`;
+  Object.assign(document.createElement("a"), { href, download }).click();
+  setTimeout(() => URL.revokeObjectURL(href), OFFERED_MS);
+}
+
+/**
+ * Fetches all lines of a period, oldest first. Returns null if any request fails, so that no partial file is
+ * saved.
+ */
+async function allLines({ from, to }: IntervalRange): Promise<readonly LineView[] | null> {
+  const lines: LineView[] = [];
+  for (let before: number | null = to; before !== null; ) {
+    const endpoint: string = `lines?from=${from}&to=${before}`;
+    const answer = await askHousehold<LinesView>(endpoint);
+    if (answer.kind !== "done") return null;
+    lines.push(...answer.value.lines);
+    before = answer.value.before;
+  }
+  return lines.reverse();
+}
+
+function cellOf(coins: string | null = null) {
+  return coins === null ? "" : { coins };
+}
+
+/** Formats a local time as `2027-01-05 14:15`, which spreadsheets in every language recognise. */
+function localText(ms: number): string {
+  return new Date(ms - new Date(ms).getTimezoneOffset() * 60_000)
+    .toISOString()
+    .slice(0, 16)
+    .replace("T", " ");
+}

@@ -1,0 +1,109 @@
+/**
+ * Fetches and caches the dashboard's ledger queries. Each query is repeated after every block, and the
+ * previous result stays visible until the new one arrives.
+ */
+import type { PeriodSums, StreetView, SumsView } from "../../api/household/accounts.ts";
+import type { IntervalRange } from "../../api/household/endpoints.ts";
+import { LruCache } from "../../base/lruCache.ts";
+import { askHousehold } from "../gateway.ts";
+import { beginOf, boundariesOf, intervalFrom, type Unit } from "./calendar.ts";
+import { isLost, type Live } from "./live.ts";
+import { mergeSums } from "./sums.ts";
+import { redraw } from "./view.ts";
+
+/** More than any screen needs. It limits memory use when a page stays open for days. */
+const MAX_ANSWERS = 64;
+const RETRY_MS = 5_000;
+
+/**
+ * A query's state. `value` is null until a result arrives, and `code` is the error code of the last attempt.
+ */
+export type QueryState<Value> = {
+  readonly value: Value | null;
+  readonly code: string | null;
+  /** The last settled interval at the time of the request, which shows how current the value is. */
+  readonly lastInterval: number | null;
+};
+export type Bucket = { readonly fromMs: number; readonly toMs: number; readonly sums: PeriodSums };
+
+type Slot = {
+  value: unknown;
+  code: string | null;
+  lastInterval: number | null;
+  asked: string;
+  notBeforeMs: number;
+};
+const slots = new LruCache<string, Slot>(MAX_ANSWERS);
+
+/**
+ * Returns the cached result of a query, and requests a new one if it is out of date.
+ *
+ * @param name the cache key, for a query whose URL changes over time
+ * @param about extra fields to store with the result
+ */
+export function ask<Value>(
+  live: Live,
+  endpoint: string,
+  name = endpoint,
+  about: object = {},
+): QueryState<Value> {
+  const slot = slots.get(name) ?? { value: null, code: null, lastInterval: null, asked: "", notBeforeMs: 0 };
+  slots.set(name, slot);
+  const asked = `${endpoint} ${live.home.height}`;
+  if (slot.asked !== asked && performance.now() >= slot.notBeforeMs && isAnswering(live)) {
+    slot.notBeforeMs = Number.POSITIVE_INFINITY;
+    void askHousehold<{ isComplete?: boolean }>(endpoint).then((answer) => {
+      slot.code = answer.kind === "refused" ? answer.refusal.code : null;
+      slot.notBeforeMs = answer.kind === "done" ? 0 : performance.now() + RETRY_MS;
+      // An incomplete sum would be a wrong figure, so it is not shown.
+      if (answer.kind === "done" && answer.value.isComplete !== false)
+        Object.assign(slot, {
+          value: { ...answer.value, ...about },
+          asked,
+          lastInterval: live.home.lastInterval,
+        });
+      redraw();
+    });
+  }
+  return slot as QueryState<Value>;
+}
+
+/** Returns true if both the gateway and its agent are responding. */
+export function isAnswering({ health }: Pick<Live, "health">): boolean {
+  return !isLost && health[0]?.part !== "agent";
+}
+
+/** Queries the sums for each hour of a day, each day of a week or month, or each month of a year. */
+export function askBuckets(live: Live, unit: Unit, back = 0): QueryState<readonly Bucket[]> {
+  const boundaries = boundariesOf(unit, live.todayMs, back);
+  const { value, ...rest } = ask<SumsView>(
+    live,
+    `sums?edges=${boundaries.map((ms) => intervalFrom(live.street, ms))}`,
+  );
+  const buckets = value?.periods.map((sums, at) => ({
+    fromMs: boundaries[at] ?? 0,
+    toMs: boundaries[at + 1] ?? 0,
+    sums,
+  }));
+  return { ...rest, value: buckets === undefined ? null : unit === "year" ? byMonth(buckets) : buckets };
+}
+
+/** Queries the trades between homes, for the last settled interval or for today. */
+export function askStreet(live: Live, period: "last" | "today"): QueryState<StreetView & IntervalRange> {
+  const last = live.home.lastInterval ?? 0;
+  const range = period === "last" ? { from: last, to: last + 1 } : rangeOf(live, "day");
+  return ask(live, `street?from=${range.from}&to=${range.to}`, `street ${period}`, range);
+}
+
+export function rangeOf({ street, todayMs }: Live, unit: Unit, back = 0): IntervalRange {
+  const boundary = (before: number) => intervalFrom(street, beginOf(unit, todayMs, before));
+  return { from: boundary(back), to: boundary(back - 1) };
+}
+
+function byMonth(days: readonly Bucket[]): readonly Bucket[] {
+  return [...new Set(days.map(({ fromMs }) => beginOf("month", fromMs)))].map((fromMs) => {
+    const toMs = beginOf("month", fromMs, -1);
+    const within = days.filter((one) => fromMs <= one.fromMs && one.fromMs < toMs);
+    return { fromMs, toMs, sums: mergeSums(within.map(({ sums }) => sums)) };
+  });
+}

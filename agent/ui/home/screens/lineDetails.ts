@@ -1,0 +1,127 @@
+/** The details of one statement line: its calculation, the meter readings behind it and its verification. */
+import type { LineView, ProofView } from "../../../api/household/accounts.ts";
+import { type Child, h } from "../../shared/dom.ts";
+import { button, faultText, quiet } from "../../shared/formControls.ts";
+import { startOf } from "../calendar.ts";
+import type { Checked, Checks } from "../check.ts";
+import {
+  columns,
+  figure,
+  icon,
+  intervalText,
+  row,
+  section,
+  table,
+  title,
+  whenLoaded,
+} from "../components.ts";
+import { laterTexts } from "../laterTexts.ts";
+import type { Live } from "../live.ts";
+import { amount, day, kwh, price, signedAmount, t, unitWord } from "../messages.ts";
+import { ask } from "../queries.ts";
+import { change, view } from "../view.ts";
+import { lineAmount, lineTitle } from "./money.ts";
+
+export function why(live: Live, [reference = ""]: readonly string[]): Child {
+  const asked = ask<ProofView>(live, `proofs/${encodeURIComponent(reference)}`);
+  return [
+    h("a", { class: "back", href: "#/money" }, icon("back"), t.screens.money),
+    h("div", { class: "head" }, title(asked.value === null ? t.screens.money : lineTitle(asked.value.line))),
+    whenLoaded(live, asked, (proof) => {
+      const { line, meters } = proof;
+      const counted =
+        meters.length > 0 &&
+        section(laterTexts.why.meters, meters.map(counters), quiet(laterTexts.why.compare));
+      return [
+        figure(lineAmount(line), unitWord()),
+        quiet(`${day(startOf(live.street, line.interval))}, ${intervalText(live, line.interval)}`),
+        line.direct !== undefined && quiet(laterTexts.money.estimateText),
+        columns([section(laterTexts.why.sum, sum(line)), counted], check(proof)),
+      ];
+    }),
+  ];
+}
+
+function sum(line: LineView): Child {
+  const what =
+    line.price === null
+      ? lineTitle(line)
+      : laterTexts.why.times(kwh(line.receivedWh + line.givenWh), price(line.price));
+  const charges = (["fee", "carbon"] as const).map(
+    (kind) =>
+      line[kind] !== "0" && row(laterTexts.money.kinds[kind] ?? kind, signedAmount(-Number(line[kind]), 6)),
+  );
+  const isTrade = line.kind === "bought" || line.kind === "sold";
+  return [
+    table(
+      [],
+      [row(what, signedAmount(line.direct ?? line.amount, 6)), charges],
+      row(
+        line.direct === undefined ? laterTexts.money.total : laterTexts.money.estimate,
+        signedAmount(line.direct ?? line.change, 6),
+      ),
+    ),
+    isTrade && line.saved !== undefined && table([], row(laterTexts.money.savedTitle, amount(line.saved, 6))),
+  ];
+}
+
+function counters({ role, startWh, endWh }: ProofView["meters"][number]): Child {
+  return endWh.map((end, register) => {
+    const start = startWh[register] ?? 0;
+    const name = laterTexts.counters[register === 0 ? role : "export"] ?? role;
+    return table(
+      [],
+      [row(laterTexts.why.end, kwh(end)), row(laterTexts.why.start, kwh(start))],
+      row(name, kwh(end - start)),
+    );
+  });
+}
+
+function check(proof: ProofView): Child {
+  const run = (isTampered: boolean) => () =>
+    void import("../check.ts")
+      .then(({ checkLine }) =>
+        change({ checked: { checks: checkLine(proof, isTampered), isTampered }, fault: null }),
+      )
+      .catch(() => change({ checked: null, fault: laterTexts.why.failed }));
+  const mayTamper = view.checked !== null && proof.meters.length > 0;
+  return section(
+    laterTexts.why.proof,
+    h("p", {}, laterTexts.why.proofText),
+    h(
+      "div",
+      { class: "buttons" },
+      button(laterTexts.why.check, run(false), "main"),
+      mayTamper && button(laterTexts.why.tamper, run(true)),
+    ),
+    h("div", { role: "status" }, view.checked !== null && results(view.checked)),
+    view.fault !== null && faultText(view.fault),
+    h(
+      "details",
+      {},
+      h("summary", {}, laterTexts.why.exact),
+      h("code", {}, `edso explain ${proof.line.reference}`),
+      quiet(laterTexts.why.key),
+      proof.publicKeys.map((key) => h("code", {}, key)),
+    ),
+  );
+}
+
+function results({ checks, isTampered }: Checked): Child {
+  const items = Object.entries(checks).map(([name, fits]) => {
+    const result = fits === null ? "none" : fits ? "well" : "warn";
+    return h(
+      "li",
+      { class: result },
+      icon(result),
+      laterTexts.why.checks[name as keyof Checks],
+      h("b", {}, laterTexts.why.results[result]),
+    );
+  });
+  const verdict = !Object.values(checks).includes(false)
+    ? laterTexts.why.right
+    : isTampered
+      ? laterTexts.why.tampered
+      : laterTexts.why.wrong;
+  return [h("ul", { class: "checks" }, items), h("p", { class: "verdict" }, verdict)];
+}

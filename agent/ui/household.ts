@@ -1,0 +1,128 @@
+/** Combines the installer's meter settings with the wizard's suggestions, and validates the result. */
+
+import { displayNameOf } from "../core/membership/displayName.ts";
+import { labelOf } from "../core/membership/label.ts";
+import { arrangementFaults, TELEGRAM_KINDS } from "../core/membership/meterArrangement.ts";
+import { FUELS, isRoleSet, METER_ROLES, type MeterRole } from "../core/membership/meterRoles.ts";
+import type { FoundMeter } from "../web/pageState.ts";
+import { checkDirection, type DirectionCheck } from "./directionCheck.ts";
+import { t } from "./messages.ts";
+import type { Draft, Ui } from "./ui.ts";
+
+/** One meter with the settings it would be enrolled with. */
+export type MeterChoice = {
+  readonly meter: FoundMeter;
+  /** Null if the meter is not used. */
+  readonly role: MeterRole | null;
+  readonly fuel: (typeof FUELS)[number] | null;
+  readonly kind: string;
+  readonly serial: string;
+  readonly invert: boolean;
+  /**
+   * Whether the generator feeds in behind this meter. It is set only for a utility meter that is used as the
+   * consumption meter in a home with generation.
+   */
+  readonly generationBehind: boolean | undefined;
+  /** The result of the direction check, or null until the meter has been read. */
+  readonly advice: DirectionCheck | null;
+};
+
+/** A meter counts as bidirectional if its smaller register exceeds this fraction of the larger one. */
+const BIDIRECTIONAL_RATIO = 0.02;
+
+/** Returns the settings of every meter found, using suggestions wherever the installer has chosen nothing. */
+export function choicesOf(ui: Ui): readonly MeterChoice[] {
+  const meters = ui.state?.meters ?? [];
+  const roles = meters.map((meter) =>
+    roleOf(ui.draft.meters[meter.id]?.role ?? suggestedRole(meter, meters)),
+  );
+  return meters.map((meter, place) => {
+    const draft = ui.draft.meters[meter.id] ?? {};
+    const role = roles[place] ?? null;
+    const kind = draft.kind ?? (needsLabel(meter) ? "" : (meter.kinds[0]?.id ?? ""));
+    const mayBeBehind =
+      role === "consumption" && roles.includes("generation") && TELEGRAM_KINDS.includes(kind);
+    const seen = ui.watched[meter.id];
+    return {
+      meter,
+      role,
+      fuel: role === "generation" ? (FUELS.find((fuel) => fuel === draft.fuel) ?? "solar") : null,
+      kind,
+      generationBehind: mayBeBehind ? draft.feedIn !== "separate" : undefined,
+      serial: meter.serial ?? draft.serial?.trim() ?? "",
+      invert: draft.invert ?? false,
+      advice: role === null || seen === undefined ? null : checkDirection(role, seen),
+    };
+  });
+}
+
+/** Returns true if only the meter's label says which definition is right, so that none is suggested. */
+export function needsLabel({ mbusMedium, kinds }: FoundMeter): boolean {
+  return mbusMedium !== undefined && kinds.length > 1;
+}
+
+/** Returns a message about the first problem that prevents saving the household, or null if there is none. */
+export function firstProblem(ui: Ui, choices: readonly MeterChoice[]): string | null {
+  const chosen = choices.filter(({ role }) => role !== null);
+  if (chosen.length === 0) return t.meters.set.empty;
+  if (chosen.some(({ meter }) => (meter.key ?? "accepted") !== "accepted")) return t.meters.set.key;
+  if (!isRoleSet(chosen.flatMap(({ role }) => role ?? []))) return t.meters.set.wrong;
+  const [fault] = arrangementFaults(
+    choices.flatMap(({ meter: { importWh, exportWh }, role, fuel, generationBehind }) =>
+      role === null
+        ? []
+        : [{ role, fuel, generationBehind, countsExport: importWh === null || exportWh !== null }],
+    ),
+  );
+  if (fault !== undefined)
+    return fault === "METER_BATTERY_UNMETERED" ? t.meters.set.battery : t.meters.set.importOnly;
+  if (chosen.some(({ kind }) => kind === "")) return t.meters.tariffs;
+  if (chosen.some(({ serial }) => serial === "")) return t.meters.set.serial;
+  if (chosen.some(({ advice }) => advice?.kind === "reversed")) return t.meters.set.reversed;
+  if (!displayNameOf(ui.draft.home)) return t.meters.set.name;
+  return memberNameOf(ui.draft) === "" ? t.meters.set.shortName : null;
+}
+
+/** Returns the member name that the home would get. It is empty if no usable character was typed. */
+export function memberNameOf({ home, shortName }: Draft): string {
+  return labelOf(shortName ?? home);
+}
+
+/** Builds the request body that saves the household. */
+export function householdOf(ui: Ui, choices: readonly MeterChoice[]): object {
+  const [name, displayName] = [memberNameOf(ui.draft), displayNameOf(ui.draft.home)];
+  return {
+    name,
+    displayName: displayName === name ? "" : displayName,
+    connectionW: ui.draft.connectionW,
+    openPort: ui.draft.openPort,
+    meters: choices.flatMap(({ meter, role, fuel, kind, serial, invert, generationBehind }) =>
+      role === null ? [] : [{ id: meter.id, role, fuel, kind, serial, invert, generationBehind }],
+    ),
+  };
+}
+
+function roleOf(text: string): MeterRole | null {
+  return METER_ROLES.find((role) => role === text) ?? null;
+}
+
+/** Suggests a role from the registers: a generator exports, a load imports, and a grid meter does both. */
+function suggestedRole(meter: FoundMeter, meters: readonly FoundMeter[]): string {
+  const { kinds, importWh, exportWh } = meter;
+  if (kinds.length === 0) return "none";
+  // Several devices at one address are an inverter and the grid meter that is attached to it.
+  const together = meters.filter(({ port, unitId }) => port === meter.port && unitId === meter.unitId);
+  if (together.length > 1) return ["generation", "grid"][together.indexOf(meter)] ?? "none";
+  // Some devices respond at every unit id.
+  const twin = meters.find(
+    (one) => one.port === meter.port && one.serial === meter.serial && one.kinds[0]?.id === kinds[0]?.id,
+  );
+  if (meter.serial !== null && twin !== meter) return "none";
+  const [taken, given] = [importWh ?? 0, exportWh ?? 0];
+  const isBoth = Math.min(taken, given) > BIDIRECTIONAL_RATIO * Math.max(taken, given);
+  const isUtility = TELEGRAM_KINDS.includes(kinds[0]?.id ?? "");
+  // A meter that sends its registers once an hour has not shown them yet. The role grid suits any home.
+  if (isUtility && importWh === null && exportWh === null) return "grid";
+  if (isBoth && (meters.length === 1 || isUtility)) return "grid";
+  return given > taken ? "generation" : "consumption";
+}

@@ -1,0 +1,49 @@
+/**
+ * The web UI's entry point. It loads the setup wizard for an installer or a gateway that has no street yet,
+ * the form for changing prices at `#/prices`, the list of changes at `#/changes`, the page about this gateway at
+ * `#/gateway`, and the dashboard otherwise.
+ */
+import type { OwnerState } from "../web/owner/ownerState.ts";
+import { askOwnerState } from "./gateway.ts";
+import { loadStyle } from "./shared/dom.ts";
+import { language } from "./shared/locale.ts";
+
+type Part = "wizard" | "accounts" | "prices" | "changes" | "gateway" | "dashboard";
+
+const RETRY_MS = 2_000;
+
+document.documentElement.lang = language;
+void open();
+
+async function open(): Promise<void> {
+  const answer = await askOwnerState();
+  if (answer.kind !== "done") return void setTimeout(open, RETRY_MS);
+  if (answer.value.isSite && location.hash === "") history.replaceState(null, "", "#/accounts");
+  const part = partOf(answer.value);
+  addEventListener("hashchange", () => {
+    if ((location.hash !== "" || ["prices", "changes", "gateway"].includes(part)) && linkedPart() !== part)
+      location.reload();
+  });
+  if (part !== "dashboard" && part !== "accounts") await loadStyle("/setup.css");
+  if (part === "wizard") await import("./setupWizard.ts");
+  else if (part === "prices") (await import("./prices/changePrices.ts")).openPrices(answer.value);
+  else if (part === "changes") (await import("./changes/changesPage.ts")).openChanges(answer.value);
+  else if (part === "gateway") (await import("./ownGateway/gatewayPage.ts")).openGateway();
+  else if (part === "accounts") await (await import("./accounts/accountsPage.ts")).openAccounts(answer.value);
+  else await (await import("./home/dashboard.ts")).openDashboard(answer.value);
+}
+
+function partOf({ isInStreet, isInstaller, right }: OwnerState): Part {
+  if (!isInStreet) return "wizard";
+  if (location.hash !== "") return linkedPart();
+  return isInstaller && right !== "change" ? "wizard" : "dashboard";
+}
+
+/** Returns the part that the URL fragment names. A fragment that is not a route is a setup code. */
+function linkedPart(): Part {
+  if (location.hash === "#/prices") return "prices";
+  if (location.hash === "#/changes") return "changes";
+  if (/^#\/accounts(\/|$)/.test(location.hash)) return "accounts";
+  if (location.hash === "#/gateway") return "gateway";
+  return location.hash.startsWith("#/") ? "dashboard" : "wizard";
+}

@@ -1,0 +1,108 @@
+/** Computes what the price fields show, and the request that they stand for. */
+
+import { floorDivided } from "../../core/integers.ts";
+import { shortCoins } from "../../core/market/coins.ts";
+import type { GridMode } from "../../core/membership/genesis.ts";
+import { PRICE_NAMES, type PriceName } from "../../core/membership/tariff.ts";
+import { readPrice } from "../../input/writtenAmount.ts";
+import type { PriceSummary } from "../../web/prices/priceViews.ts";
+import type { TypedTariff } from "../../web/requestSchemas.ts";
+import { suggestedCurrency } from "./currencies.ts";
+
+export type PriceField = keyof TypedTariff;
+/** The text of each field. */
+export type PriceTexts = { readonly [Field in PriceField]?: string | undefined };
+
+/** A form for prices. */
+export type PriceInput = {
+  readonly mode: GridMode;
+  readonly isSite: boolean;
+  /** The prices that are being changed, or null for a street's first prices. */
+  readonly before: PriceSummary | null;
+  /** The values of the fields that the user has not touched. */
+  readonly initial: PriceTexts;
+  readonly typed: PriceTexts;
+  /** The language in which amounts are written. */
+  readonly locale: string;
+};
+
+/** The browser's settings, from which a street's first currency and time zone are suggested. */
+export type BrowserSettings = {
+  readonly timeZone: string;
+  readonly language: string;
+  readonly locale: string;
+};
+
+/** Returns the values with which a form opens. A price that depends on the time of day is left empty. */
+export function initialTexts(before: PriceSummary | null, browser: BrowserSettings): PriceTexts {
+  const { timeZone, language, locale } = browser;
+  const currency = before?.currency ?? suggestedCurrency(timeZone, language);
+  if (before === null) return { currency, timeZone, supplierPaidBy: "homes" };
+  const constant = before.week
+    .slice(0, 1)
+    .flatMap((entry) => PRICE_NAMES.map((name) => [name, amountText(entry[name], locale)] as const))
+    .filter(([name]) => !isTimeOfUse(before, name));
+  return {
+    ...Object.fromEntries(constant),
+    currency,
+    timeZone: before.timeZone,
+    supplierPaidBy: before.supplierPaidBy,
+    fee: amountText(before.fee, locale),
+    creditLimit: amountText(before.creditLimit, locale),
+  };
+}
+
+/** Returns true if a price changes during the week. */
+export function isTimeOfUse({ week }: PriceSummary, name: PriceName): boolean {
+  return week.some((entry) => entry[name] !== week[0]?.[name]);
+}
+
+/** Returns the prices that a street has. An off-grid street has no supplier, and an auction sets its own price. */
+export function priceNames({ mode, before }: Pick<PriceInput, "mode" | "before">): readonly PriceName[] {
+  const trade = before?.isAuction === true ? [] : (["trade"] as const);
+  return mode === "islanded" ? trade : ["supplierSells", "supplierBuys", ...trade];
+}
+
+/** Returns true if the street can choose who pays the supplier. */
+export function hasPayerChoice({ mode, isSite }: Pick<PriceInput, "mode" | "isSite">): boolean {
+  return mode === "grid-tied" && !isSite;
+}
+
+/** Returns the text of a field. The first price between neighbours follows the suggestion until it is edited. */
+export function fieldText(input: PriceInput, field: PriceField): string {
+  const text = input.typed[field] ?? input.initial[field];
+  return text ?? (field === "trade" && input.before === null ? (halfwayText(input) ?? "") : "");
+}
+
+/** Returns the price halfway between the supplier's two, or null unless both can be read. */
+export function halfwayText(input: PriceInput): string | null {
+  if (input.mode === "islanded") return null;
+  const read = (name: PriceName) => readPrice(fieldText(input, name), fieldText(input, "currency"));
+  const [sells, buys] = [read("supplierSells"), read("supplierBuys")];
+  if (sells.kind !== "read" || buys.kind !== "read") return null;
+  return amountText(floorDivided(sells.micro + buys.micro, 2n), input.locale);
+}
+
+/** Returns the request for a form. An empty field is left out, so its value is kept or takes its default. */
+export function requestOf(input: PriceInput): TypedTariff {
+  const perKwh = [...priceNames(input), "fee"] as const;
+  const payer = hasPayerChoice(input) ? (["supplierPaidBy"] as const) : [];
+  const fields = ["currency", "timeZone", "creditLimit", "from", ...payer, ...perKwh] as const;
+  const keepsCurrency = fieldText(input, "currency") === input.before?.currency;
+  const entries = fields.flatMap((field) => {
+    // The suggested price between neighbours is the gateway's default, so it is not sent.
+    const text = (input.typed[field] ?? input.initial[field] ?? "").trim();
+    if (text === "") return [];
+    // A price that the form filled in is known to be per kWh, however high it is, but only in its own currency.
+    const isKnown =
+      keepsCurrency && input.typed[field] === undefined && perKwh.some((name) => name === field);
+    return [[field, isKnown && !/wh$/i.test(text) ? `${text}/kWh` : text]];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** Writes micro-units as a user of that language would type them. */
+export function amountText(micro: string | bigint, locale: string): string {
+  const mark = (0.5).toLocaleString(locale).includes(",") ? "," : ".";
+  return shortCoins(micro).replace(".", mark);
+}

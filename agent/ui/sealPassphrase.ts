@@ -1,0 +1,17 @@
+/**
+ * Encrypts a passphrase for the gateway. It is loaded on demand, because it is larger than the rest of the
+ * page.
+ */
+import { fromHex } from "../core/bytes.ts";
+import { encryptPassphrase, PASSPHRASE_SECRET_BYTES } from "../core/membership/sealedPassphrase.ts";
+import { base64Of } from "./base64.ts";
+
+/**
+ * Returns the encrypted passphrase in base64.
+ *
+ * @param passphraseKey the public key from the gateway's state
+ */
+export function sealPassphrase(passphrase: string, passphraseKey: string): string {
+  const drawn = crypto.getRandomValues(new Uint8Array(PASSPHRASE_SECRET_BYTES));
+  return base64Of(encryptPassphrase(passphrase, fromHex(passphraseKey), drawn));
+}

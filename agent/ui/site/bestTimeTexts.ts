@@ -1,0 +1,16 @@
+/** The texts of "Best time today" for a tenant, who lives in a building instead of a street. */
+import { deBestTime } from "../bestTime/texts/de.ts";
+import { enBestTime } from "../bestTime/texts/en.ts";
+import { language } from "../shared/locale.ts";
+
+const EN = {
+  ...enBestTime("building"),
+  credit: (source: string) => `These prices are derived from day-ahead prices. Source: ${source}`,
+};
+
+const DE: typeof EN = {
+  ...deBestTime("Hausgemeinschaft"),
+  credit: (source) => `Diese Preise sind aus Day-Ahead-Preisen abgeleitet. Quelle: ${source}`,
+};
+
+export const bestTimeTexts = language === "de" ? DE : EN;

@@ -1,0 +1,58 @@
+import { readQueue } from "../../app/admin/readQueue.ts";
+import type { Accounting, OpenAccounting } from "../../app/billing/accounting.ts";
+import type { Bookkeeper } from "../../app/billing/accounts/bookkeeper.ts";
+import { openAccounts } from "../../app/billing/accounts/openAccounts.ts";
+import { siteAccounting } from "../../app/billing/accounts/siteAccounting.ts";
+import { isAgentError } from "../../core/errors.ts";
+import type { PageModules } from "../pageModules.ts";
+import type { SiteQueries } from "../site/siteQueries.ts";
+import type { Report } from "./jobs.ts";
+
+export class AccountingTurns {
+  readonly #modules: PageModules;
+  readonly #queries: SiteQueries;
+  #street: { readonly keeper: Bookkeeper; readonly open: OpenAccounting } | null = null;
+  #logged: ReadonlySet<string> = new Set();
+
+  constructor(modules: PageModules, queries: SiteQueries) {
+    this.#modules = modules;
+    this.#queries = queries;
+  }
+
+  /** Runs `act` with the accounts at the ledger's head, after all earlier jobs and requests of tenants. */
+  take<Result>(report: Report, act: (accounting: Accounting) => Promise<Result>): Promise<Result> {
+    const { dataDirectory, accounts, logger } = this.#modules;
+    return this.#queries.inTurn(async (keeper, settings) => {
+      const agent = accounts.agent();
+      const queue = await readQueue(agent, dataDirectory);
+      const read = await keeper
+        .read((at, head) => report({ stage: "reading", percent: Math.floor((100 * at) / head) }))
+        .catch((error) =>
+          isAgentError(error) && error.code === "BOOKS_NO_SITE" ? null : Promise.reject(error),
+        );
+      if (read === null) return act(await (await this.#streetOf(keeper))());
+      for (const { id, sequence } of queue.refused)
+        if (!this.#logged.has(id)) logger.warn("page.accounts.lost", { sequence });
+      this.#logged = new Set(queue.refused.map(({ id }) => id));
+      return act(siteAccounting(await openAccounts(read, queue, { keeper, agent, settings })));
+    });
+  }
+
+  /** The keeper is replaced whenever the ledger's context changes, and the street's reader with it. */
+  async #streetOf(keeper: Bookkeeper): Promise<OpenAccounting> {
+    if (this.#street?.keeper !== keeper) {
+      const { streetAccounting } = await import("../../app/billing/street/streetAccounting.ts");
+      const { context, dataDirectory } = keeper.place;
+      const agent = this.#modules.accounts.agent();
+      const open = streetAccounting({
+        ledger: keeper.ledger,
+        agent,
+        context,
+        dataDirectory,
+        env: process.env,
+      });
+      this.#street = { keeper, open };
+    }
+    return this.#street.open;
+  }
+}

@@ -1,0 +1,130 @@
+/**
+ * The routes of the accounts screens. All of them need the owner's session.
+ *
+ * @source docs/reference/web-ui.md, "Accounts"
+ */
+import { type Context, Hono } from "hono";
+import * as z from "zod";
+import type { NamedFile } from "../../app/billing/accounting.ts";
+import { planChange } from "../../app/billing/plans/planChange.ts";
+import type { ChangeSources } from "../../app/billing/plans/plannedChange.ts";
+import { cancelBatch } from "../../app/billing/sepa/batchFiles.ts";
+import { hashOf } from "../../core/hash.ts";
+import { isFromOwnPage, remoteClient } from "../clients.ts";
+import { limitBody, ownPageOnly, refuse, withValidBody } from "../guards.ts";
+import { ownerSession } from "../owner/ownerRoutes.ts";
+import type { PageParts } from "../pageParts.ts";
+import type { SiteQueries } from "../site/siteQueries.ts";
+import { AccountingTurns } from "./accountingTurns.ts";
+import { AccountsError } from "./accountsError.ts";
+import {
+  accountRequest,
+  batchRequest,
+  changeRequest,
+  commitRequest,
+  downloadRequest,
+} from "./accountsRequests.ts";
+import { accountsState, replaceTenantCode } from "./accountsState.ts";
+import { type AccountsState, type Download, MAX_UPLOAD_BYTES, type Review } from "./accountsViews.ts";
+import { Changes } from "./changes.ts";
+import { prepareDownload } from "./downloads.ts";
+import { Jobs, type Report } from "./jobs.ts";
+
+/** Enough for the answers to a few thousand questions about a bank file. */
+const MAX_REQUEST_BYTES = 262_144;
+const MAX_NAME_CHARACTERS = 100;
+
+type JobParts = { readonly jobs: Jobs; readonly turns: AccountingTurns; readonly sources: ChangeSources };
+
+export function accountsRoutes(parts: PageParts, queries: SiteQueries, base: string): Hono {
+  const [app, jobs] = [new Hono().basePath(base), new Jobs(parts.modules.logger)];
+  // This comes first, so that nobody else can make the server read a large body.
+  app.use(async (context, next) =>
+    (await parts.owner.visitor(ownerSession(context), undefined))?.as === "owner"
+      ? next()
+      : refuse(context, 401, "PAGE_NOT_SIGNED_IN"),
+  );
+  const sources = {
+    dataDirectory: parts.modules.dataDirectory,
+    site: parts.modules.site,
+    upload: serveUpload(app),
+  };
+  app.use(ownPageOnly(), limitBody(MAX_REQUEST_BYTES));
+  app.get("/jobs/:id", async (context) => context.json(await jobs.view(context.req.param("id"))));
+  app.get("/files/:id", (context) => attachment(context, jobs.files.get(context.req.param("id"))));
+  serveJobs(app, parts, { jobs, turns: new AccountingTurns(parts.modules, queries), sources });
+  app.notFound((context) => refuse(context, 404, "PAGE_NO_SUCH_ROUTE"));
+  return app.onError((error) => Promise.reject(error));
+}
+
+/** Registers the route for uploads, and returns the function that finds one. Only the latest is kept, in memory. */
+function serveUpload(app: Hono): ChangeSources["upload"] {
+  let latest: (NamedFile & { readonly id: string }) | null = null;
+  app.post("/upload", limitBody(MAX_UPLOAD_BYTES), async (context) => {
+    if (!isFromOwnPage(context)) return refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
+    const bytes = new Uint8Array(await context.req.arrayBuffer());
+    latest = {
+      id: hashOf(bytes),
+      bytes,
+      name: (context.req.query("name") ?? "").slice(0, MAX_NAME_CHARACTERS),
+    };
+    return context.json({ id: latest.id });
+  });
+  return (id) => {
+    if (latest?.id !== id) throw new AccountsError("PAGE_UPLOAD_GONE");
+    return latest;
+  };
+}
+
+function serveJobs(app: Hono, parts: PageParts, { jobs, turns, sources }: JobParts): void {
+  const [{ modules }, { dataDirectory }, changes] = [parts, sources, new Changes(parts, turns, sources)];
+  const serve = <Asked>(
+    name: string,
+    schema: z.ZodType<Asked>,
+    work: (asked: Asked, report: Report, id: string) => Promise<unknown>,
+  ) =>
+    app.post(
+      name,
+      withValidBody(schema, async (context, asked) =>
+        context.json(await jobs.start((report, id) => work(asked, report, id))),
+      ),
+    );
+  serve("/state", z.object({}), async (_, report): Promise<AccountsState> => {
+    const changing = changes.progress;
+    return { ...(await turns.take(report, (open) => accountsState(open, modules))), changing };
+  });
+  serve("/review", changeRequest, async (change, report): Promise<Review> => {
+    const { commit: _, ...review } = await turns.take(report, (open) => planChange(open, change, sources));
+    return review;
+  });
+  serve("/download", downloadRequest, async (asked, report, id): Promise<Download> => {
+    const write = await turns.take(report, (open) => prepareDownload(open, asked, dataDirectory));
+    report({ stage: "writing", percent: null });
+    const { name, bytes, warnings } = await write();
+    jobs.files.set(id, { name, bytes }, bytes.length);
+    return { name, warnings };
+  });
+  serve("/tenant-code", accountRequest, ({ account }, report) =>
+    turns.take(report, (open) => replaceTenantCode(open, dataDirectory, account)),
+  );
+  serve("/sepa-cancel", batchRequest, async ({ id }) => void (await cancelBatch(dataDirectory, id)));
+  serveCommit(app, jobs, changes);
+}
+
+function serveCommit(app: Hono, jobs: Jobs, changes: Changes): void {
+  app.post(
+    "/commit",
+    withValidBody(commitRequest, async (context, asked) =>
+      context.json(
+        await jobs.start((report) => changes.commit(asked, remoteClient(context), report), asked.attempt),
+      ),
+    ),
+  );
+}
+
+function attachment(context: Context, file: NamedFile | undefined): Response {
+  if (file === undefined) throw new AccountsError("PAGE_JOB_GONE");
+  context.header("content-type", "application/octet-stream");
+  context.header("content-disposition", `attachment; filename="${file.name.replace(/[^\w.-]/g, "_")}"`);
+  return context.body(Uint8Array.from(file.bytes));
+}

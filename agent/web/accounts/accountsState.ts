@@ -1,0 +1,111 @@
+/** Builds the state that the accounts screens show, and replaces tenant codes. */
+import { randomBytes } from "node:crypto";
+import type { SepaBatch } from "../../api/printed/sepa.ts";
+import type { Accounting } from "../../app/billing/accounting.ts";
+import { siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
+import { centsIn } from "../../app/billing/document/billDocument.ts";
+import { EntryError } from "../../app/billing/entryError.ts";
+import { readBatches } from "../../app/billing/sepa/batchFiles.ts";
+import { openAmount, type SepaClaim } from "../../app/billing/sepa/planSepa.ts";
+import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
+import { missingSettings } from "../../config/policy/billSettings.ts";
+import { NO_BANK_DETAILS, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
+import { hasStoredAdminKeys } from "../../config/stored/siteFiles.ts";
+import { changeTenants, readTenants } from "../../config/stored/tenantsFile.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import { SHORT_CODE_BYTES, shortCodeOf, showShortCode } from "../../core/membership/shortCode.ts";
+import { dateAt } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import type { PageModules } from "../pageModules.ts";
+import { refusalOf } from "./accountsError.ts";
+import type { AccountState, AccountsState } from "./accountsViews.ts";
+
+/** Two years of monthly direct debits and payouts. */
+const MAX_BATCHES = 48;
+
+export async function accountsState(
+  accounting: Accounting,
+  { dataDirectory, site }: PageModules,
+): Promise<Omit<AccountsState, "changing">> {
+  const [{ settings }, overview] = [accounting, await accounting.overview()];
+  const [tenants, banks] = [await readTenants(dataDirectory), await readBankDetails(dataDirectory)];
+  // A damaged file must not hide the screens on which the manager can repair its effects.
+  const damage: unknown[] = [];
+  const orNone = (error: unknown): readonly never[] => {
+    damage.push(error);
+    return [];
+  };
+  const [claims, batches] = [
+    await accounting.claims().catch(orNone),
+    await readBatches(dataDirectory).catch(orNone),
+  ];
+  const accounts = overview.accounts.map((one): AccountState => {
+    const { name = "", address = "", code } = tenants[one.account as SiteAccount] ?? {};
+    const claim = claims.find(({ bill }) => bill.account === one.account);
+    return {
+      ...one,
+      recipient: { name, address, ...(banks[one.account] ?? NO_BANK_DETAILS) },
+      code: overview.kind === "site" && code !== undefined ? showShortCode(code) : null,
+      bill: claim === undefined ? null : billState(claim),
+    };
+  });
+  return {
+    ...overview,
+    accounts,
+    damage: damage.map(refusalOf),
+    currency: settings.currency,
+    digits: settings.digits,
+    today: todayOf(accounting),
+    signer: hasStoredAdminKeys(dataDirectory) ? "password" : "key-file",
+    details: billingDetailsOf(settings),
+    hasPricedCurrency: (await siteTariff(site.ledger, await site.street())) !== null,
+    canIssue: missingSettings(settings).length === 0,
+    batches: batches.toReversed().slice(0, MAX_BATCHES).map(batchState),
+  };
+}
+
+export function todayOf({ settings }: Accounting): string {
+  return dateAt(new LocalTime(settings.timeZone), Date.now());
+}
+
+/**
+ * Checks that an account exists.
+ *
+ * @throws EntryError `ENTRY_INVALID`
+ */
+export async function existingAccount(accounting: Accounting, account: string): Promise<SiteAccount> {
+  if ((await accounting.overview()).accounts.some((one) => one.account === account))
+    return account as SiteAccount;
+  throw new EntryError("ENTRY_INVALID", { field: "account" });
+}
+
+export async function replaceTenantCode(
+  accounting: Accounting,
+  dataDirectory: string,
+  typed: string,
+): Promise<void> {
+  const code = shortCodeOf(randomBytes(SHORT_CODE_BYTES));
+  await changeTenants(
+    dataDirectory,
+    new Map([[await existingAccount(accounting, typed), { code }]]),
+    randomBytes,
+  );
+}
+
+function billState(claim: SepaClaim): AccountState["bill"] {
+  const openCents = Math.max(0, openAmount(claim, "debit")) - Math.max(0, openAmount(claim, "payout"));
+  return { number: claim.bill.number ?? "", openCents, dueDate: claim.bill.terms?.dueDate ?? null };
+}
+
+function batchState({ id, kind, orders, createdOn }: SepaBatch): AccountsState["batches"][number] {
+  const live = orders.filter(({ isCancelled }) => !isCancelled);
+  const date = orders[0]?.date ?? createdOn;
+  return {
+    id,
+    order: kind,
+    date,
+    count: live.length,
+    cents: centsIn(live),
+    isCancelled: live.length === 0,
+  };
+}

@@ -1,0 +1,137 @@
+/** The data that the accounts screens receive. Amounts are in the currency's smallest unit. */
+import type { SepaOrder } from "../../api/printed/sepa.ts";
+import type { Progress } from "../../app/billing/accounting.ts";
+import type { AccountsOverview, BillsPreview, MovesPreview } from "../../app/billing/accountingViews.ts";
+import type { Statement } from "../../app/billing/bank/statement.ts";
+import type { PaymentBooking, PlannedRow } from "../../app/billing/payments/importPlan.ts";
+import type { SepaPlan } from "../../app/billing/sepa/planSepa.ts";
+import type { BillingDetails } from "../../config/policy/billingDetails.ts";
+import type { Recipient } from "./accountsRequests.ts";
+
+/**
+ * The largest file that can be uploaded. It holds about 30,000 rows of a bank's CSV file, and reading it stays
+ * within the memory limit of systemd/edso-page.service.
+ */
+export const MAX_UPLOAD_BYTES = 8 * 1_048_576;
+
+/** The rows of a bank file are sent in pages, so that a long file does not overload a phone. */
+export const ROWS_PER_PAGE = 100;
+
+/** Why a job has failed. `detail` holds English explanations, and for a file its faults or columns. */
+export type JobRefusal = { readonly code: string; readonly detail: Readonly<Record<string, unknown>> };
+
+export type JobView<Result = unknown> = { readonly id: string } & (
+  | { readonly kind: "running"; readonly progress: Progress }
+  | { readonly kind: "done"; readonly result: Result }
+  | { readonly kind: "failed"; readonly refusal: JobRefusal }
+);
+
+export type AccountState = AccountsOverview["accounts"][number] & {
+  readonly recipient: Recipient;
+  /** The tenant code, or null in a street. */
+  readonly code: string | null;
+  /** The newest bill, and what is still open of it. A credit that is not paid out yet is negative. */
+  readonly bill: {
+    readonly number: string;
+    readonly openCents: number;
+    readonly dueDate: string | null;
+  } | null;
+};
+
+export type AccountsState = Omit<AccountsOverview, "accounts"> & {
+  readonly accounts: readonly AccountState[];
+  /** Why the issued bills or the records of SEPA files cannot be read. */
+  readonly damage: readonly JobRefusal[];
+  readonly currency: string | null;
+  readonly digits: number;
+  readonly today: string;
+  /** What confirms a signature: the owner's password if the gateway stores the key, or else the key file. */
+  readonly signer: "password" | "key-file";
+  readonly details: BillingDetails;
+  /** True if the prices name the currency, so that the billing details cannot. */
+  readonly hasPricedCurrency: boolean;
+  /** True if the billing details have everything that issuing a bill needs. */
+  readonly canIssue: boolean;
+  /** The newest SEPA files. */
+  readonly batches: readonly {
+    readonly id: string;
+    readonly order: "debit" | "payout";
+    readonly date: string;
+    readonly count: number;
+    readonly cents: number;
+    readonly isCancelled: boolean;
+  }[];
+  /** The progress of a change that is still being submitted. */
+  readonly changing: Progress | null;
+};
+
+/** Answered questions stay among the questions, so that rows do not move while the user works. */
+export type RowGroup = "questions" | "book" | "recorded" | "skipped";
+
+export type ImportRow = Pick<
+  PlannedRow,
+  "id" | "line" | "date" | "payer" | "reference" | "note" | "kind" | "isAnswerable"
+> & {
+  /** Positive for money that was received. */
+  readonly cents: number | null;
+  readonly reason: Extract<PlannedRow, { reason: string }>["reason"] | null;
+  readonly account: string | null;
+  readonly candidates: readonly string[];
+  readonly booking: {
+    readonly kind: PaymentBooking["kind"];
+    readonly cents: number;
+    readonly feeCents: number;
+  } | null;
+};
+
+export type ImportPreview = Pick<
+  Statement,
+  "format" | "columns" | "mapping" | "isBalanceChecked" | "guessedEncoding"
+> & {
+  readonly groups: Readonly<
+    Record<RowGroup, { readonly count: number; readonly page: number; readonly rows: readonly ImportRow[] }>
+  >;
+  readonly bookings: number;
+  readonly inCents: number;
+  readonly outCents: number;
+  readonly unanswered: number;
+};
+
+export type PaymentPreview = {
+  readonly account: string;
+  readonly date: string;
+  /** Positive for money that was received. */
+  readonly cents: number;
+  /** How many payments of this amount the account already has on this day. */
+  readonly repeats: number;
+};
+
+export type SepaPreview = Pick<SepaPlan, "skipped" | "warnings"> & {
+  readonly items: readonly (Pick<SepaOrder, "account" | "cents" | "date"> & { readonly iban: string })[];
+};
+
+/** The preview of each kind of change. */
+export type Previews = {
+  readonly bills: BillsPreview;
+  readonly import: ImportPreview;
+  readonly payment: PaymentPreview;
+  readonly move: MovesPreview;
+  readonly moves: MovesPreview;
+  readonly "move-out": { readonly account: string };
+  readonly sepa: SepaPreview;
+  readonly recipient: null;
+  readonly details: null;
+};
+
+export type Review<Preview = unknown> = {
+  readonly preview: Preview;
+  /** The change is made only if planning it again gives this digest. */
+  readonly digest: string;
+  /** True if the change needs the GridAdmin's signature. */
+  readonly signs: boolean;
+  /** True if the change signs nothing but can redirect money, so that it needs the owner's password. */
+  readonly needsPassword: boolean;
+};
+
+/** A file that is ready at `files/` followed by the id of its job. */
+export type Download = { readonly name: string; readonly warnings: readonly string[] };

@@ -1,0 +1,71 @@
+/** Writes the files that the accounts screens offer. The PDF library is loaded on first use. */
+import type { Accounting, NamedFile } from "../../app/billing/accounting.ts";
+import { nullIfLost } from "../../app/billing/bills/billFiles.ts";
+import type { BillDocument } from "../../app/billing/document/billDocument.ts";
+import { billExports, billFileName, separatorOf } from "../../app/billing/document/billExports.ts";
+import { bookkeepingCsv, replacedBills } from "../../app/billing/document/bookkeepingCsv.ts";
+import { zipFile } from "../../app/billing/document/zipFile.ts";
+import { batchNamed, readBatches } from "../../app/billing/sepa/batchFiles.ts";
+import { sepaXml } from "../../app/billing/sepa/sepaXml.ts";
+import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
+import { laterDate } from "../../input/calendar.ts";
+import { AccountsError } from "./accountsError.ts";
+import type { DownloadRequest } from "./accountsRequests.ts";
+import { todayOf } from "./accountsState.ts";
+
+export type WrittenFile = NamedFile & { readonly warnings: readonly string[] };
+
+/**
+ * Reads what a file needs, and returns the function that writes it. Writing takes longer than reading, and does
+ * not need the accounts.
+ *
+ * @throws AccountsError `PAGE_NO_BILLS`; BillingError
+ */
+export async function prepareDownload(
+  accounting: Accounting,
+  asked: DownloadRequest,
+  dataDirectory: string,
+): Promise<() => Promise<WrittenFile>> {
+  if (asked.kind === "sepa") {
+    const batch = batchNamed(await readBatches(dataDirectory), asked.id);
+    return async () => ({ name: `${batch.id}.xml`, bytes: Buffer.from(sepaXml(batch)), warnings: [] });
+  }
+  const bills = await billsOf(accounting, asked);
+  const [first] = bills;
+  if (first === undefined) throw new AccountsError("PAGE_NO_BILLS");
+  if (asked.kind === "bill" || asked.kind === "drafts") return () => pdfOf(billFileName(first), bills);
+  const span = `${asked.days.from}-to-${laterDate(asked.days.to, -1)}`;
+  if (asked.kind === "pdf") return () => pdfOf(`bills-${span}`, bills);
+  const replaced = await replacedBills(bills, (number) => accounting.bill(number).catch(nullIfLost));
+  const separator = separatorOf(first.style);
+  if (asked.kind === "bookkeeping") {
+    const bytes = Buffer.from(bookkeepingCsv([...replaced, ...bills], separator));
+    return async () => ({ name: `bookkeeping-${span}.csv`, bytes, warnings: [] });
+  }
+  return async () => {
+    const { files, warnings } = await billExports(
+      bills,
+      await readBankDetails(dataDirectory),
+      separator,
+      replaced,
+    );
+    return { name: `bills-${span}.zip`, bytes: zipFile(files, todayOf(accounting)), warnings };
+  };
+}
+
+async function billsOf(
+  accounting: Accounting,
+  asked: Exclude<DownloadRequest, { kind: "sepa" }>,
+): Promise<readonly BillDocument[]> {
+  if (asked.kind === "bill") return [(await accounting.bill(asked.number)) ?? []].flat();
+  if (asked.kind !== "drafts") return accounting.bills(asked.days, "issued", false);
+  return (await accounting.bills(asked.days, "draft", asked.corrects)).filter(
+    ({ account }) => account === asked.account,
+  );
+}
+
+async function pdfOf(name: string, bills: readonly BillDocument[]): Promise<WrittenFile> {
+  const { bytes, unprintable } = await (await import("../../app/billing/document/billPdf.ts")).billPdf(bills);
+  const warning = `The PDF shows a box for ${unprintable.length} characters that its font lacks. The ZIP file has each bill as a web page, which shows them.`;
+  return { name: `${name}.pdf`, bytes, warnings: unprintable.length === 0 ? [] : [warning] };
+}

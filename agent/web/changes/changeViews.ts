@@ -1,0 +1,107 @@
+/** Describes signed changes as data, so that the browser can show them in its own language. */
+import type { ChangeView } from "../../api/changes.ts";
+import { summaryOf } from "../../app/prices/planPrices.ts";
+import { currentWeek } from "../../config/policy/weeklyPrices.ts";
+import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
+import { knownPlainName } from "../../core/membership/aliases.ts";
+import type { GenesisBody, GridMode } from "../../core/membership/genesis.ts";
+import { type AccountStep, CASH } from "../../core/site/accountSteps.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import type { PriceSummary } from "../prices/priceViews.ts";
+
+/** One effect of a change. `subject` names a home, an account or a proposal, and `micro` is an amount of money. */
+export type ChangeLine = {
+  readonly kind:
+    | "received"
+    | "paid"
+    | "reversed"
+    | "moved"
+    | "admit"
+    | "revoke"
+    | "tenancy"
+    | "bill"
+    | "yes"
+    | "no";
+  readonly subject: string;
+  readonly micro?: string;
+};
+
+/** What a change does. A change that has neither `lines` nor `prices` is shown by its English description. */
+export type ChangeContent = {
+  readonly kind: TransactionContent["kind"];
+  readonly what: string;
+  /** The reason of a payment, which usually has its date. */
+  readonly reason?: string;
+  readonly lines?: readonly ChangeLine[];
+  readonly prices?: PriceSummary;
+};
+
+export type ListedChange = Omit<ChangeView, "signed" | "kind"> & ChangeContent;
+
+/** The changes that a browser may see, oldest first. */
+export type ChangeList = {
+  readonly mode: GridMode;
+  readonly currency: string | null;
+  readonly changes: readonly ListedChange[];
+};
+
+/** What will be signed again. The request to sign it repeats the ids and the hash. */
+export type SigningReview = {
+  readonly ids: readonly string[];
+  readonly hash: string;
+  readonly contents: readonly ChangeContent[];
+};
+
+/** A street with the names of its members and metering points, by their addresses. */
+export type NamedStreet = { readonly genesis: GenesisBody; readonly names: ReadonlyMap<string, string> };
+
+export function contentOf(content: TransactionContent, what: string, street: NamedStreet): ChangeContent {
+  const { kind } = content;
+  if (kind === "policy") {
+    const [{ policy }, { intervalMs }] = [content.signed, street.genesis];
+    const time = new LocalTime(policy.tariff?.timeZone ?? "UTC");
+    const week = currentWeek(policy, policy.from, time, intervalMs);
+    return { kind, what, prices: summaryOf(policy, week, time.zone, intervalMs) };
+  }
+  const lines =
+    kind === "accounts" ? content.steps.map((step) => stepLine(step, street)) : [lineOf(content, street)];
+  return lines.every((line) => line !== null)
+    ? { kind, what, lines, ...(kind === "payment" && { reason: content.reason }) }
+    : { kind, what };
+}
+
+function lineOf(content: TransactionContent, { genesis, names }: NamedStreet): ChangeLine | null {
+  if (content.kind === "payment") {
+    const { account, amount, booksBack } = content;
+    const kind = booksBack !== null ? "reversed" : amount > 0n ? "received" : "paid";
+    return named(kind, names.get(account), kind === "paid" ? -amount : amount);
+  }
+  if (content.kind === "council" && content.act.kind === "vote")
+    return named(content.act.isYes ? "yes" : "no", `${content.act.number}`);
+  if (content.kind !== "roster") return null;
+  const { change } = content;
+  if (change.kind === "admit" && change.isVoter)
+    return named("admit", knownPlainName(genesis, change.enrolment.body.name));
+  return change.kind === "revoke" ? named("revoke", names.get(change.member)) : null;
+}
+
+function stepLine(step: AccountStep, { names }: NamedStreet): ChangeLine | null {
+  switch (step.kind) {
+    case "book":
+      if (step.from === CASH) return named("received", step.to, step.amount);
+      if (step.to === CASH) return named("paid", step.from, step.amount);
+      return named("moved", `${step.from} → ${step.to}`, step.amount);
+    case "tenancy":
+      return names.has(step.point) ? named("tenancy", `${names.get(step.point)} → ${step.account}`) : null;
+    case "bill":
+      return named("bill", `${step.number} (${step.account})`);
+    case "cashier":
+      return null;
+    default:
+      return step satisfies never;
+  }
+}
+
+function named(kind: ChangeLine["kind"], subject?: string | null, amount?: bigint): ChangeLine | null {
+  return subject ? { kind, subject, ...(amount !== undefined && { micro: `${amount}` }) } : null;
+}

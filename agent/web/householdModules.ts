@@ -1,0 +1,58 @@
+/** Assembles the dashboard's back end: live status, ledger queries and the owner's files. */
+import type { HouseholdApi } from "../api/household/endpoints.ts";
+import type { LedgerApi } from "../app/ledger/ownLedger.ts";
+import { LedgerQueries } from "../app/statements/ledgerQueries.ts";
+import type { OwnerFiles } from "../config/stored/ownerFiles.ts";
+import type { TotalsFiles } from "../history/totals/totalsFiles.ts";
+import { flatsCheck } from "./flatsCheck.ts";
+import { LiveStatus, type LiveStatusModules } from "./live/liveStatus.ts";
+import { ratesOf } from "./live/rates.ts";
+
+/** An obsolete cache of the History screen that earlier releases wrote. It is deleted on shutdown. */
+const FORMER_SUMS_FILE = "sums.json";
+
+export type HouseholdModules = Pick<HouseholdApi, "now" | "prices" | "forecast"> & {
+  readonly files: OwnerFiles;
+  isInStreet(): boolean;
+  hasFlats(): Promise<boolean>;
+  /** Handles an API request that has passed access control. */
+  api(request: Request): Promise<Response>;
+  close(): Promise<void>;
+};
+
+export type HouseholdDependencies = LiveStatusModules &
+  Pick<HouseholdModules, "files" | "isInStreet"> & {
+    readonly agent: LedgerApi;
+    readonly totals: TotalsFiles;
+    serve(household: HouseholdApi): HouseholdModules["api"];
+  };
+
+export function householdModules(dependencies: HouseholdDependencies): HouseholdModules {
+  const { files, isInStreet, serve } = dependencies;
+  const liveStatus = new LiveStatus(dependencies);
+  const queries = new LedgerQueries({ ...dependencies, standing: () => liveStatus.standing() });
+  const now = () => liveStatus.now();
+  const prices = () => liveStatus.prices();
+  const forecast = async () => queries.forecast((await now()).nowMs);
+  const api = serve({
+    now,
+    prices,
+    forecast,
+    rates: async () => ratesOf(await now(), await prices(), (await forecast()).hours),
+    sums: (boundaries) => queries.sums(boundaries),
+    street: (period) => queries.street(period),
+    lines: (period) => queries.lines(period),
+    proof: (ref) => queries.proof(ref),
+  });
+  const hasFlats = flatsCheck(dependencies.agent);
+  return {
+    files,
+    isInStreet,
+    hasFlats,
+    now,
+    prices,
+    forecast,
+    api,
+    close: () => files.remove(FORMER_SUMS_FILE).catch(() => {}),
+  };
+}

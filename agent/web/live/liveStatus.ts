@@ -1,0 +1,160 @@
+/**
+ * Polls the agent's status once for all clients, and keeps the last status in case the agent stops
+ * responding.
+ */
+import type { LocalApi } from "../../api/endpoints.ts";
+import type { DayPricesView, HomeView, NowView, PowerView } from "../../api/household/now.ts";
+import type { StatusView } from "../../api/status.ts";
+import type { LedgerHead } from "../../app/ledger/ownLedger.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { codeOf } from "../pageError.ts";
+import { finding, healthOf } from "./health.ts";
+import { powerOf } from "./power.ts";
+import { type Money, termsOf } from "./terms.ts";
+
+/** How long a status is reused before the agent is polled again. */
+const FRESH_MS = 500;
+
+export type LiveStatusModules = {
+  readonly agent: Pick<LocalApi, "status" | "policies" | "tariff" | "accounts">;
+  /**
+   * Loads the street's ledger context.
+   *
+   * @throws AgentError if there is no genesis, or no configuration that names one
+   */
+  street(): Promise<LedgerContext>;
+};
+
+/** The agent's last response. `atMs` is a `performance.now()` time. */
+type AgentSnapshot = { readonly status: StatusView; readonly money: Money; readonly atMs: number };
+
+/** Caches the agent's status and builds the dashboard's live view from it. */
+export class LiveStatus {
+  readonly #modules: LiveStatusModules;
+  #context: LedgerContext | null = null;
+  #heard: AgentSnapshot | null = null;
+  #power: (Omit<PowerView, "isCurrent"> & { readonly atMs: number }) | null = null;
+  #failure: unknown = null;
+  #asking: Promise<void> = Promise.resolve();
+  #freshUntilMs = 0;
+
+  constructor(modules: LiveStatusModules) {
+    this.#modules = modules;
+  }
+
+  async now(): Promise<NowView> {
+    await this.#refresh();
+    const [heard, genesis] = [this.#heard, this.#context?.genesis];
+    const silence = () => finding("agent", "bad", [codeOf(this.#failure)], heard?.status.now);
+    const home = heard && homeOf(heard);
+    return {
+      schema: "edso.household-now/1",
+      nowMs:
+        heard === null
+          ? Date.now()
+          : Math.round(Date.parse(heard.status.now) + performance.now() - heard.atMs),
+      street: genesis === undefined ? null : streetOf(genesis),
+      home,
+      power: this.#agedPower(),
+      health: heard === null || this.#failure !== null ? [silence()] : healthOf(heard.status),
+    };
+  }
+
+  /**
+   * Returns the last known prices of today and tomorrow.
+   *
+   * @throws AgentError if the agent has never responded
+   */
+  async prices(): Promise<DayPricesView> {
+    await this.#refresh();
+    if (this.#heard === null) throw this.#failure;
+    const { currency, steps, publishedUntil, credit } = this.#heard.money.tariff;
+    return {
+      schema: "edso.household-prices/1",
+      currency,
+      steps,
+      ...(publishedUntil !== undefined && { publishedUntil }),
+      ...(credit !== undefined && { credit }),
+    };
+  }
+
+  /**
+   * Returns the last known ledger context and head.
+   *
+   * @throws AgentError if the agent has never responded
+   */
+  async standing(): Promise<{ readonly context: LedgerContext; readonly head: LedgerHead }> {
+    await this.#refresh();
+    if (this.#heard === null || this.#context === null) throw this.#failure;
+    const { name, ledger } = this.#heard.status;
+    return { context: this.#context, head: { name, ...ledger } };
+  }
+
+  #agedPower(): PowerView | null {
+    if (this.#power === null) return null;
+    const { atMs, ageSeconds, ...watts } = this.#power;
+    const isCurrent = this.#failure === null && atMs === this.#heard?.atMs;
+    return { ...watts, ageSeconds: ageSeconds + secondsSince(atMs), isCurrent };
+  }
+
+  #refresh(): Promise<void> {
+    if (performance.now() < this.#freshUntilMs) return this.#asking;
+    this.#freshUntilMs = Number.POSITIVE_INFINITY;
+    const end = (failure: unknown) => {
+      this.#failure = failure;
+      this.#freshUntilMs = performance.now() + FRESH_MS;
+    };
+    this.#asking = this.#ask().then(() => end(null), end);
+    return this.#asking;
+  }
+
+  async #ask(): Promise<void> {
+    const { agent, street } = this.#modules;
+    this.#context ??= await street();
+    const [status, atMs, before] = [await agent.status(), performance.now(), this.#heard];
+    // An agent that was offline may have restarted with a new genesis after a recovery.
+    if (this.#failure !== null || (before !== null && before.status.epoch.chainId !== status.epoch.chainId))
+      this.#context = await street();
+    const isSame = before?.status.ledger.head === status.ledger.head;
+    const money = isSame
+      ? before.money
+      : { policies: await agent.policies(), tariff: await agent.tariff(), accounts: await agent.accounts() };
+    this.#heard = { status, money, atMs };
+    const power = powerOf(status.meters);
+    if (power !== null) this.#power = { ...power, atMs };
+  }
+}
+
+function streetOf({ microgridId, mode, intervalMs, firstInterval, timeLapse }: LedgerContext["genesis"]) {
+  return { id: microgridId, mode, intervalMs, firstInterval, timeLapse };
+}
+
+function homeOf({ status, money, atMs }: AgentSnapshot): HomeView {
+  const { name, version, ledger, office, voters, room: freeSpace, curtailment } = status;
+  return {
+    name,
+    version,
+    ageSeconds: secondsSince(atMs),
+    height: ledger.height,
+    keepsRecords: status.keepsRecords === true,
+    lastInterval: ledger.lastInterval,
+    dso: office?.dsoName ?? null,
+    voters: { total: voters.total, connected: voters.connected },
+    counters: status.meters.map(({ role, importWh, exportWh }) => ({
+      role,
+      wh: (role === "generation" ? exportWh : importWh) ?? null,
+    })),
+    freeBytes: freeSpace?.freeBytes ?? null,
+    ...(status.displayNames && { displayNames: status.displayNames }),
+    ...(status.admission && { admission: status.admission }),
+    ...(status.ownVote && { ownVote: status.ownVote }),
+    orders: curtailment.orders,
+    ...(status.surplus && { surplus: status.surplus }),
+    ...(status.boostRelay && { boostRelay: status.boostRelay }),
+    ...termsOf(status, money),
+  };
+}
+
+function secondsSince(atMs: number): number {
+  return Math.floor((performance.now() - atMs) / 1_000);
+}

@@ -1,0 +1,48 @@
+/** The dependencies that the composition root passes to the web server. */
+
+import type { PriceModules } from "../app/prices/streetPrices.ts";
+import type { LoadOptions } from "../config/settings/load.ts";
+import type { GatewayTools } from "../config/stored/newGateway.ts";
+import type { ShortCode } from "../core/membership/shortCode.ts";
+import type { Founding } from "../ports/founding.ts";
+import type { Invitations } from "../ports/invitations.ts";
+import type { Logger } from "../ports/logger.ts";
+import type { SettableClock } from "../ports/settableClock.ts";
+import type { AccountsModules } from "./accounts/accountsModules.ts";
+import type { HttpsProxy } from "./clients.ts";
+import type { HouseholdModules } from "./householdModules.ts";
+import type { ScannerTools } from "./meterScanner.ts";
+import type { AgentState } from "./pageState.ts";
+import type { SiteModules } from "./site/siteQueries.ts";
+
+export type PageModules = {
+  readonly household: HouseholdModules;
+  readonly site: SiteModules;
+  readonly prices: PriceModules;
+  readonly accounts: AccountsModules;
+  readonly dataDirectory: string;
+  readonly hostname: string;
+  readonly proxy: HttpsProxy | null;
+  /** Returns this computer's IPv4 addresses on the local network. */
+  addresses(): readonly string[];
+  readonly clock: SettableClock;
+  /** The `openPort` setting of a gateway that has a configuration. */
+  readonly openPort: { get(): boolean; set(isAllowed: boolean): Promise<void> };
+  readonly bench: ScannerTools;
+  /** Creates a household's keys and validates its configuration. */
+  readonly gateway: GatewayTools;
+  readonly definitions: LoadOptions;
+  readonly founding: Founding;
+  readonly invitations: Pick<Invitations, "invite"> & {
+    join(code: string, addresses: readonly string[]): Promise<unknown>;
+  };
+  /** Handles requests from other gateways under `/street/v1/`, and enforces its own limit on their size. */
+  street(request: Request, remoteAddress: string): Promise<Response>;
+  /** Returns the number of homes that have not received the genesis yet. */
+  outstanding(): Promise<number>;
+  /** Returns the gateway's current setup code, which changes once it has been used to join a street. */
+  claimCode(): Promise<ShortCode>;
+  /** Returns the agent's state, or null if the agent is not responding. */
+  agentState(): Promise<AgentState | null>;
+  readonly logger: Logger;
+};

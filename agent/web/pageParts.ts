@@ -1,0 +1,21 @@
+/** The objects that the web server's routes share. */
+
+import type { AccessLog } from "./owner/accessLog.ts";
+import type { Owner } from "./owner/owner.ts";
+import type { PageModules } from "./pageModules.ts";
+import type { PageStore } from "./pageStore.ts";
+import type { SetupActions } from "./setupActions.ts";
+import type { Asset } from "./shared/assets.ts";
+
+export type PageParts = {
+  readonly modules: PageModules;
+  readonly memory: PageStore;
+  readonly installer: SetupActions;
+  readonly owner: Owner;
+  readonly accessLog: AccessLog;
+  readonly assets: readonly Asset[];
+  /** The client address of each open event stream. */
+  readonly eventClients: string[];
+  /** The work that outlasts its request. The server does not become idle while there is any. */
+  readonly work: Set<object>;
+};

@@ -1,0 +1,172 @@
+/**
+ * The web server. It runs until it is stopped or becomes idle. Socket activation starts it again on the next
+ * connection.
+ */
+
+import type { Server } from "node:http";
+import { Socket } from "node:net";
+import { createAdaptorServer } from "@hono/node-server";
+import { isLanAddress } from "./hosts.ts";
+import { AccessLog } from "./owner/accessLog.ts";
+import { Owner } from "./owner/owner.ts";
+import { PageError } from "./pageError.ts";
+import type { PageModules } from "./pageModules.ts";
+import { READY_FOR_PORT } from "./pageOnDemand.ts";
+import type { PageParts } from "./pageParts.ts";
+import { PageStore } from "./pageStore.ts";
+import { pageRoutes } from "./routes.ts";
+import { SetupActions } from "./setupActions.ts";
+import { pageAssets } from "./shared/assets.ts";
+
+/**
+ * Where to listen: on a socket handed over by the parent process, on one passed by systemd, or on a port of
+ * its own.
+ */
+export type ListenTarget =
+  | { readonly kind: "handed" }
+  | { readonly kind: "passed"; readonly fileDescriptor: number }
+  | { readonly kind: "own"; readonly port: number; readonly address: string | null };
+
+export type PageOptions = {
+  readonly place: ListenTarget;
+  /**
+   * Once the gateway is in a street, the server becomes idle after this long without a request. Null disables
+   * this.
+   */
+  readonly idleMs: number | null;
+};
+
+/** Allows one event stream and three requests for each client that can hold a stream. */
+const MAX_CONNECTIONS = 800;
+/** A connection without traffic for this long is assumed to belong to a device that has left. */
+const SOCKET_IDLE_TIMEOUT_MS = 120_000;
+const HEADERS_TIMEOUT_MS = 10_000;
+const REQUEST_TIMEOUT_MS = 30_000;
+/** How long responses in progress may take to finish when the server stops. */
+const STOP_LIMIT_MS = 500;
+
+/** Runs the HTTP server and detects when it is idle. */
+export class PageServer {
+  /** Resolves when the server is no longer needed. */
+  readonly idle: Promise<void>;
+  readonly #server: Server;
+  readonly #parts: PageParts;
+  readonly #options: PageOptions;
+  #lastRequestMs = performance.now();
+  #idleTimer: NodeJS.Timeout | undefined;
+  #becomeIdle: () => void = () => {};
+
+  private constructor(options: PageOptions, parts: PageParts, server: Server) {
+    this.#options = options;
+    this.#parts = parts;
+    this.#server = server;
+    this.idle = new Promise((resolve) => {
+      this.#becomeIdle = resolve;
+    });
+  }
+
+  /**
+   * Loads the persistent state and starts listening.
+   *
+   * @throws PageError `PAGE_PORT_TAKEN`, `PAGE_PORT_FORBIDDEN`, `PAGE_MEMORY_UNWRITABLE`
+   */
+  static async start(options: PageOptions, modules: PageModules): Promise<PageServer> {
+    const memory = await PageStore.open(modules.dataDirectory);
+    const installer = new SetupActions(modules, memory);
+    const { files } = modules.household;
+    const [owner, accessLog] = [new Owner(files, memory.sessionKey), await AccessLog.open(files)];
+    const parts = {
+      modules,
+      memory,
+      installer,
+      owner,
+      accessLog,
+      assets: pageAssets(),
+      eventClients: [],
+      work: new Set<object>(),
+    };
+    const routes = pageRoutes(parts);
+    // The adaptor can create three kinds of server. Without server options it creates a plain HTTP server.
+    const server = createAdaptorServer({ fetch: routes.fetch, overrideGlobalObjects: false }) as Server;
+    server.maxConnections = MAX_CONNECTIONS;
+    server.headersTimeout = HEADERS_TIMEOUT_MS;
+    server.requestTimeout = REQUEST_TIMEOUT_MS;
+    server.keepAliveTimeout = REQUEST_TIMEOUT_MS;
+    server.timeout = SOCKET_IDLE_TIMEOUT_MS;
+    const page = new PageServer(options, parts, server);
+    await listen(server, options.place);
+    page.#watchIdleness();
+    return page;
+  }
+
+  /** The port on which the server is listening. */
+  get port(): number {
+    const address = this.#server.address();
+    return typeof address === "object" && address !== null ? address.port : 0;
+  }
+
+  async stop(): Promise<void> {
+    clearInterval(this.#idleTimer);
+    const closed = new Promise<void>((resolve) => this.#server.close(() => resolve()));
+    this.#server.closeIdleConnections();
+    const limit = setTimeout(() => this.#server.closeAllConnections(), STOP_LIMIT_MS);
+    const { installer, accessLog, modules } = this.#parts;
+    await Promise.all([closed, installer.close(), accessLog.write(), modules.household.close()]);
+    // Closing the server does not wait for connections that were handed over, so close them explicitly.
+    this.#server.closeAllConnections();
+    clearTimeout(limit);
+  }
+
+  #watchIdleness(): void {
+    const { idleMs } = this.#options;
+    if (idleMs === null) return;
+    this.#server.on("request", () => {
+      this.#lastRequestMs = performance.now();
+    });
+    this.#idleTimer = setInterval(async () => {
+      if (performance.now() - this.#lastRequestMs < idleMs) return;
+      const { eventClients, work, owner, installer } = this.#parts;
+      if (eventClients.length > 0 || work.size > 0 || owner.hasRecentFailure) return;
+      // A process that hands over a port runs an agent, so setup is complete and no neighbour needs this
+      // server.
+      if (this.#options.place.kind === "handed" || !(await installer.isNeeded().catch(() => true)))
+        this.#becomeIdle();
+    }, idleMs / 4);
+  }
+}
+
+function listen(server: Server, place: ListenTarget): Promise<void> {
+  return new Promise((resolve, reject) => {
+    server.once("error", (error: NodeJS.ErrnoException) => reject(refusedBy(place, error)));
+    if (place.kind === "passed") server.listen({ fd: place.fileDescriptor }, resolve);
+    else if (place.kind === "handed") takeOver(server, resolve);
+    else
+      server.listen(
+        { port: place.port, ...(place.address === null ? {} : { host: place.address }) },
+        resolve,
+      );
+  });
+}
+
+/**
+ * Receives the listening socket from the parent process, followed by the connections that were waiting. This
+ * server starts without the user asking for it, so it accepts only local network addresses.
+ */
+function takeOver(server: Server, onListening: () => void): void {
+  server.on("connection", (socket) => {
+    if (!isLanAddress(socket.remoteAddress ?? "")) socket.destroy();
+  });
+  process.on("message", (message, handle) => {
+    if (message === "port") server.listen(handle, onListening);
+    else if (handle instanceof Socket) server.emit("connection", handle);
+  });
+  process.channel?.ref();
+  server.once("listening", () => process.channel?.unref());
+  process.send?.(READY_FOR_PORT);
+}
+
+function refusedBy(place: ListenTarget, error: NodeJS.ErrnoException): Error {
+  const port = place.kind === "own" ? place.port : null;
+  if (error.code === "EADDRINUSE") return new PageError("PAGE_PORT_TAKEN", { port }, error);
+  return error.code === "EACCES" ? new PageError("PAGE_PORT_FORBIDDEN", { port }, error) : error;
+}

@@ -1,0 +1,334 @@
+/**
+ * The server side of the setup wizard. Each action checks the gateway's current state first, so requests can
+ * arrive in any order and from several devices.
+ */
+
+import { randomBytes } from "node:crypto";
+import { isDeepStrictEqual } from "node:util";
+import { planFirstPrices, previewFirstPrices } from "../app/prices/planPrices.ts";
+import { Turns } from "../base/turns.ts";
+import {
+  keepOwnDisplayName,
+  readDisplayNames,
+  readOwnDisplayName,
+} from "../config/stored/displayNameFiles.ts";
+import { keepRecordConsent } from "../config/stored/recordConsentFiles.ts";
+import { fromHex, toHex } from "../core/bytes.ts";
+import type { DisplayNames } from "../core/membership/displayName.ts";
+import { INVITATION_DAYS } from "../core/membership/invitationCode.ts";
+import type { RecordConsent } from "../core/membership/recordOffer.ts";
+import {
+  decryptPassphrase,
+  encryptPassphrase,
+  PASSPHRASE_SECRET_BYTES,
+  passphraseKeyOf,
+} from "../core/membership/sealedPassphrase.ts";
+import type { NewStreet } from "../ports/founding.ts";
+import { chosenRecordTerms } from "./chosenRecordTerms.ts";
+import { makeHousehold } from "./household.ts";
+import { typedMeterKey } from "./meterKeys.ts";
+import { MeterScanner } from "./meterScanner.ts";
+import { PageError } from "./pageError.ts";
+import type { PageModules } from "./pageModules.ts";
+import type { PageState, SealedInvitation, Sweep } from "./pageState.ts";
+import type { PageStore } from "./pageStore.ts";
+import type { PricePreview } from "./prices/priceViews.ts";
+import type {
+  CreateStreetRequest,
+  DetailsRequest,
+  HouseholdRequest,
+  InviteRequest,
+  TermsRequest,
+} from "./requestSchemas.ts";
+
+const VALID_SECONDS = INVITATION_DAYS.usual * 86_400;
+
+/**
+ * Runs the setup actions. It holds only the meter scan in memory; all other state is stored on the gateway.
+ */
+export class SetupActions {
+  readonly #modules: PageModules;
+  readonly #memory: PageStore;
+  readonly #bench: MeterScanner;
+  readonly #passphraseSecret = randomBytes(PASSPHRASE_SECRET_BYTES);
+  /** The public key for which browsers encrypt passphrases, in hexadecimal. */
+  readonly passphraseKey = toHex(passphraseKeyOf(this.#passphraseSecret));
+  /** Runs state-changing actions one at a time. */
+  readonly #turns = new Turns();
+  /** Phones ask for the state every second, and planning prices is too slow for that on a small board. */
+  readonly #previews = new WeakMap<TermsRequest, PricePreview | null>();
+
+  constructor(modules: PageModules, memory: PageStore) {
+    this.#modules = modules;
+    this.#memory = memory;
+    this.#bench = new MeterScanner(modules.bench, modules.logger);
+  }
+
+  async state(): Promise<PageState> {
+    const { founding, hostname, bench, agentState, household, clock, openPort } = this.#modules;
+    const place = await founding.own();
+    const isMember = place.kind === "member";
+    return {
+      hostname,
+      place,
+      clock: { nowMs: clock.nowMs(), isSet: await clock.isSet() },
+      displayNames: this.#displayNames(place),
+      mayOpenPort: place.kind === "waiting" && openPort.get(),
+      ports: isMember ? [] : await bench.ports(),
+      scan: this.#bench.scan,
+      meters: isMember || this.#bench.scan.kind === "idle" ? [] : this.#bench.watch(),
+      terms: this.#memory.terms,
+      firstPrices: isMember ? null : this.#previewOf(this.#memory.terms),
+      neighbours: place.kind === "new" ? [] : await founding.neighbours(),
+      hasUnsavedKey: isMember && (await this.#memory.sealedKey()) !== null,
+      agent: isMember ? await agentState() : null,
+      ownerCode: isMember ? await household.files.firstCode().catch(() => null) : null,
+      wordKey: this.passphraseKey,
+    };
+  }
+
+  /**
+   * Starts a scan for meters.
+   *
+   * @param port a port that is not listed, such as the address of a network meter; all serial ports are
+   *   scanned without it
+   */
+  search(sweep: Sweep, port: string | undefined): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("new", "waiting");
+      if (port === undefined) this.#bench.search(await this.#modules.bench.ports(), sweep);
+      else this.#bench.searchAt(port, sweep);
+    });
+  }
+
+  /** Tries the keys of a meter that the scan has found. They are stored when the household is saved. */
+  tryMeterKey(id: string, sealed: Uint8Array): Promise<void> {
+    return this.withSecret(sealed, async (keys) => {
+      await this.#expect("new", "waiting");
+      this.#bench.tryKey(id, typedMeterKey(keys));
+    });
+  }
+
+  stopSearch(): Promise<void> {
+    return this.#bench.stop();
+  }
+
+  /**
+   * Saves the household. It can be replaced until it joins a street, in case the installer mixed up the
+   * meters.
+   */
+  make(asked: HouseholdRequest): Promise<void> {
+    return this.#turns.take(async () => {
+      const { kind } = await this.#expect("new", "waiting");
+      await makeHousehold(asked, this.#bench, this.#modules, kind === "new" ? "finish" : "replace");
+      if (asked.displayName !== undefined) await this.#keepDisplayName(asked.displayName);
+      // The meters stay listed after a failure, so that the installer can read the error and correct it.
+      await this.#bench.forget();
+      this.#modules.logger.info("page.household.made", { meters: asked.meters.length });
+    });
+  }
+
+  /** Saves the display name and the installer's contact details of a home in a street. */
+  describe({ displayName, contact }: DetailsRequest): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("member");
+      await this.#keepDisplayName(displayName);
+      await this.#memory.keepContact(contact);
+    });
+  }
+
+  /** Changes whether the gateway may open a port. The agent reads the setting when it first starts. */
+  allowPort(isAllowed: boolean): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("waiting");
+      await this.#modules.openPort.set(isAllowed);
+    });
+  }
+
+  /** Stops waiting for the gateway that has added this home, so that the home can join another way. */
+  leave(): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("confirmed");
+      await this.#modules.founding.forget();
+    });
+  }
+
+  /** Accepts the terms for records that the screen showed. A street with wider terms has to ask again. */
+  acceptTerms(shown: RecordConsent): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("waiting", "confirmed");
+      await keepRecordConsent(this.#modules.dataDirectory, shown);
+    });
+  }
+
+  /**
+   * Saves or clears the new street's settings. Homes are added for a particular street name, so changing the
+   * name removes them.
+   *
+   * @throws PageError `PAGE_PRICES_INVALID`, `PAGE_REGULATOR_INVALID`, before anything is changed
+   */
+  decide(terms: TermsRequest | null): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("waiting");
+      if (terms !== null) chosenRecordTerms(terms);
+      this.#previewOf(terms);
+      const { terms: before } = this.#memory;
+      if (before !== null && before.microgridId !== terms?.microgridId) await this.#modules.founding.forget();
+      await this.#memory.decide(terms);
+    });
+  }
+
+  confirm(name: string, code: string): Promise<void> {
+    return this.#turns.take(async () => {
+      const { microgridId } = await this.#terms();
+      await this.#modules.founding.confirm(name, code, microgridId);
+    });
+  }
+
+  /**
+   * Creates the street and its admin key.
+   *
+   * @param sealed the encrypted passphrase for the new key
+   * @param shown what the browser's summary showed; nothing is signed if another device has changed it
+   */
+  begin(sealed: Uint8Array, mayBeAlone: boolean, shown: CreateStreetRequest["shown"]): Promise<void> {
+    return this.withSecret(sealed, async (passphrase) => {
+      const { founding } = this.#modules;
+      const terms = await this.#terms();
+      const homes = (await founding.neighbours()).filter((home) => home.isConfirmed).map(({ name }) => name);
+      if (shown !== undefined && !isDeepStrictEqual(shown, { terms, homes }))
+        throw new PageError("PAGE_NOT_NOW", { place: "changed" });
+      const { tariff, records: _, ...street } = terms;
+      const firstPolicy = tariff && ((planned: NewStreet) => planFirstPrices(tariff, planned).policy);
+      const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
+      await founding.createStreet(
+        { ...street, ...chosenRecordTerms(terms), mayBeAlone, firstPolicy },
+        passphrase,
+        keep,
+      );
+    });
+  }
+
+  /**
+   * Adds a home to the existing street.
+   *
+   * @param sealedKey the admin key file
+   * @param sealed its encrypted passphrase
+   */
+  admit(name: string, code: string, sealedKey: Uint8Array, sealed: Uint8Array): Promise<void> {
+    return this.withSecret(sealed, async (passphrase) => {
+      await this.#expect("member");
+      await this.#modules.founding.admit(name, code, sealedKey, passphrase, true);
+    });
+  }
+
+  /**
+   * Creates an invitation. The code is returned encrypted, because an eavesdropper could combine it with this
+   * gateway's SD card to recover the admin key.
+   */
+  invite(
+    { name, addresses, phoneKey }: InviteRequest,
+    sealedKey: Uint8Array,
+    sealed: Uint8Array,
+  ): Promise<SealedInvitation> {
+    return this.withSecret(sealed, async (passphrase) => {
+      await this.#expect("member");
+      const order = { name, addresses, validSeconds: VALID_SECONDS };
+      const { code, validUntil } = await this.#modules.invitations.invite(order, sealedKey, passphrase);
+      const sealedCode = toHex(
+        encryptPassphrase(code, fromHex(phoneKey), randomBytes(PASSPHRASE_SECRET_BYTES)),
+      );
+      return { name, validUntil, sealedCode };
+    });
+  }
+
+  /**
+   * Joins a street by invitation.
+   *
+   * @param sealed the encrypted invitation code
+   * @param addresses addresses to connect to instead of those in the invitation
+   */
+  join(sealed: Uint8Array, addresses: readonly string[]): Promise<void> {
+    return this.withSecret(sealed, async (code) => {
+      if (!(await this.#modules.agentState())?.admission) await this.#expect("waiting");
+      await this.#modules.invitations.join(code, addresses);
+    });
+  }
+
+  sealedKey(): Promise<Uint8Array | null> {
+    return this.#memory.sealedKey();
+  }
+
+  forgetSealedKey(): Promise<void> {
+    return this.#memory.forgetSealedKey();
+  }
+
+  /**
+   * Returns true while other gateways depend on this web server, either to discover this gateway or to
+   * receive the genesis.
+   */
+  async isNeeded(): Promise<boolean> {
+    const { founding, outstanding } = this.#modules;
+    return (await founding.own()).kind !== "member" || (await outstanding()) > 0;
+  }
+
+  async close(): Promise<void> {
+    await this.#bench.stop();
+    await this.#turns.ended();
+  }
+
+  /**
+   * Decrypts a secret that a browser has encrypted for `wordKey`.
+   *
+   * @throws PageError `PAGE_STARTED_ANEW` if the key has changed; the browser fetches the new key
+   *   automatically
+   */
+  decrypt(sealed: Uint8Array): string {
+    const plaintext = decryptPassphrase(sealed, this.#passphraseSecret);
+    if (plaintext === null) throw new PageError("PAGE_STARTED_ANEW");
+    return plaintext;
+  }
+
+  /**
+   * Runs an action with a decrypted secret, after all earlier actions. Only one key file is therefore decrypted
+   * at a time, and no two of the GridAdmin's transactions get the same sequence number.
+   */
+  withSecret<Result>(sealed: Uint8Array, act: (secret: string) => Promise<Result>): Promise<Result> {
+    return this.#turns.take(async () => act(this.decrypt(sealed)));
+  }
+
+  #displayNames(place: PageState["place"]): DisplayNames {
+    const { dataDirectory } = this.#modules;
+    const own = readOwnDisplayName(dataDirectory);
+    return {
+      ...readDisplayNames(dataDirectory),
+      ...(place.kind !== "new" && own !== null && { [place.name]: own }),
+    };
+  }
+
+  async #keepDisplayName(displayName: string): Promise<void> {
+    const { dataDirectory } = this.#modules;
+    await keepOwnDisplayName(dataDirectory, displayName).catch((cause: unknown) => {
+      throw new PageError("PAGE_MEMORY_UNWRITABLE", { path: dataDirectory }, cause);
+    });
+  }
+
+  #previewOf(terms: TermsRequest | null): PricePreview | null {
+    if (terms === null) return null;
+    if (!this.#previews.has(terms)) this.#previews.set(terms, previewFirstPrices(terms));
+    return this.#previews.get(terms) ?? null;
+  }
+
+  async #terms(): Promise<TermsRequest> {
+    await this.#expect("waiting");
+    const { terms } = this.#memory;
+    if (terms === null) throw new PageError("PAGE_NOT_NOW", { place: "undecided" });
+    return terms;
+  }
+
+  async #expect(...kinds: readonly PageState["place"]["kind"][]): Promise<PageState["place"]> {
+    const place = await this.#modules.founding.own();
+    if (kinds.includes(place.kind)) return place;
+    throw new PageError("PAGE_NOT_NOW", { place: place.kind });
+  }
+}

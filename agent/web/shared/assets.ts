@@ -1,0 +1,69 @@
+/**
+ * The web UI's static files. They are embedded in the bundle. When edso runs from source, `build.js` builds
+ * them on first use.
+ */
+import { execFileSync } from "node:child_process";
+import { createHash } from "node:crypto";
+import { extname } from "node:path";
+import { fileURLToPath } from "node:url";
+import { gunzipSync } from "node:zlib";
+import type { Context } from "hono";
+
+/** A JSON object that maps each path to the gzipped file in base64. `build.js` injects it. */
+declare const EDSO_PAGE: string | undefined;
+
+/** A static file. Only the gzipped form is kept in memory, because every browser accepts it. */
+export type Asset = {
+  readonly path: string;
+  readonly type: string;
+  readonly gzipped: Uint8Array<ArrayBuffer>;
+  readonly etag: string;
+};
+
+const TYPES: Readonly<Record<string, string>> = { ".css": "text/css", ".js": "text/javascript" };
+
+let built: string | undefined;
+
+export function pageAssets(): readonly Asset[] {
+  built ??= typeof EDSO_PAGE === "undefined" ? buildNow("--page") : EDSO_PAGE;
+  return assetsOf(built);
+}
+
+/** Reads the JSON in which `build.js` gives the files of a web UI. */
+export function assetsOf(json: string): readonly Asset[] {
+  const files: Readonly<Record<string, string>> = JSON.parse(json);
+  return Object.entries(files).map(([path, base64]) => assetOf(path, base64));
+}
+
+/** Returns the text of a static file, or an empty string if there is no such file. */
+export function assetText(path: string): string {
+  const asset = pageAssets().find((one) => one.path === path);
+  return asset === undefined ? "" : gunzipSync(asset.gzipped).toString("utf8");
+}
+
+/**
+ * Serves a static file. The browser revalidates it on every use and receives the body only if it has changed.
+ */
+export function serveAsset(context: Context, { type, gzipped, etag }: Asset): Response {
+  context.header("etag", etag);
+  context.header("cache-control", "no-cache");
+  context.header("vary", "accept-encoding");
+  if (context.req.header("if-none-match") === etag) return context.body(null, 304);
+  context.header("content-type", type);
+  const takesGzip = /\bgzip\b/.test(context.req.header("accept-encoding") ?? "");
+  if (takesGzip) context.header("content-encoding", "gzip");
+  return context.body(takesGzip ? gzipped : new Uint8Array(gunzipSync(gzipped)));
+}
+
+/** Builds the files of a web UI from the sources, and returns their JSON. */
+export function buildNow(flag: "--page" | "--region-ui"): string {
+  const program = fileURLToPath(new URL("../../../build.js", import.meta.url));
+  return execFileSync(process.execPath, [program, flag], { encoding: "utf8", maxBuffer: 16_777_216 });
+}
+
+function assetOf(path: string, base64: string): Asset {
+  const gzipped = Buffer.from(base64, "base64");
+  const hash = createHash("sha256").update(gzipped).digest("base64url").slice(0, 22);
+  const type = `${TYPES[extname(path)] ?? "text/html"}; charset=utf-8`;
+  return { path, type, gzipped, etag: `"${hash}"` };
+}

@@ -1,0 +1,236 @@
+/**
+ * Builds the views of the site's web UI from the accounts. Requests run one at a time, each with a time
+ * limit.
+ */
+
+import type { DisconnectionView } from "../../api/disconnections.ts";
+import { Bookkeeper, type SiteLedger, siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
+import {
+  ALL_TIME,
+  accountsOf,
+  eventsOf,
+  type SiteAccounts,
+  settledPart,
+  staysIn,
+} from "../../app/billing/accounts/siteAccounts.ts";
+import { usageOf } from "../../app/billing/accounts/usage.ts";
+import { energyByPeriod, figuresOf } from "../../app/billing/bills/figures.ts";
+import { crossCheck } from "../../app/billing/bills/invoice.ts";
+import { overviewOf } from "../../app/billing/bills/overview.ts";
+import { currentBills, styleOf } from "../../app/billing/bills/planBills.ts";
+import { Turns } from "../../base/turns.ts";
+import { type BillSettings, readBillSettings } from "../../config/policy/billSettings.ts";
+import { readDirectory } from "../../config/stored/directoryFiles.ts";
+import { readTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import { intervalIndex } from "../../core/units.ts";
+import { dateAt, firstOfDate, laterDate, periodsBy } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import { intervalRowsIn } from "./intervalRows.ts";
+import type {
+  AccountPageView,
+  DayView,
+  HousePageView,
+  PeriodFrame,
+  ReadProgress,
+  TotalsView,
+} from "./siteViews.ts";
+
+/** The dependencies of the site's web UI. */
+export type SiteModules = {
+  readonly ledger: SiteLedger;
+  disconnections(): Promise<readonly DisconnectionView[]>;
+  street(): Promise<LedgerContext>;
+  genesisFile(): Promise<Uint8Array>;
+};
+
+/**
+ * The accounts up to the ledger's head, with the settings, disconnections and tenant details that the views
+ * need.
+ */
+export type OpenAccounts = {
+  readonly keeper: Bookkeeper;
+  readonly siteAccounts: SiteAccounts;
+  readonly settings: BillSettings;
+  readonly disconnections: readonly DisconnectionView[];
+  readonly tenants: Tenants;
+};
+
+/** After this long, a request returns the progress of reading the blocks, and the client asks again. */
+const READ_TIME_LIMIT_MS = 2_000;
+const [YEAR_LENGTH, MONTHS] = ["2027".length, 12];
+
+/** Gives requests access to the site's accounts, one at a time. */
+export class SiteQueries {
+  readonly #modules: SiteModules;
+  readonly #dataDirectory: string;
+  readonly #turns = new Turns();
+  #keeper: Bookkeeper | null = null;
+
+  constructor(modules: SiteModules, dataDirectory: string) {
+    this.#modules = modules;
+    this.#dataDirectory = dataDirectory;
+  }
+
+  with<View>(look: (open: OpenAccounts) => Promise<View>): Promise<View | ReadProgress> {
+    return this.inTurn(async (keeper, settings) => {
+      const siteAccounts = await readForAWhile(keeper);
+      if ("readPercent" in siteAccounts) return siteAccounts;
+      const disconnections = await this.#modules.disconnections();
+      return look({
+        keeper,
+        siteAccounts,
+        settings,
+        disconnections,
+        tenants: await readTenants(this.#dataDirectory),
+      });
+    });
+  }
+
+  /** Gives `act` the sole use of the keeper, with the current settings. */
+  inTurn<Result>(act: (keeper: Bookkeeper, settings: BillSettings) => Promise<Result>): Promise<Result> {
+    const dataDirectory = this.#dataDirectory;
+    return this.#turns.take(async () => {
+      const { ledger, street } = this.#modules;
+      const context = await street();
+      const settings = readBillSettings(dataDirectory, process.env, await siteTariff(ledger, context));
+      const place = this.#keeper?.place;
+      const isSame =
+        place?.time.zone === settings.timeZone && place.context.epochs.length === context.epochs.length;
+      const keeper =
+        (isSame && this.#keeper) ||
+        new Bookkeeper(ledger, { context, dataDirectory, time: new LocalTime(settings.timeZone) });
+      this.#keeper = keeper;
+      await readDirectory(dataDirectory, keeper.place.context.genesis);
+      return act(keeper, settings);
+    });
+  }
+}
+
+/**
+ * Builds the view of one account. Returns null if the account has never existed.
+ *
+ * @param period a year or a month; the default is the latest year
+ */
+export async function accountPageView(
+  open: OpenAccounts,
+  account: SiteAccount,
+  period?: string,
+): Promise<AccountPageView | null> {
+  const { siteAccounts, settings, tenants } = open;
+  const own = overviewOf(siteAccounts, tenants, settings).accounts.find((one) => one.account === account);
+  if (own === undefined) return null;
+  const stays = staysIn(siteAccounts, ALL_TIME).filter((stay) => stay.account === account);
+  const from = intervalIndex(stays.length === 0 ? 0 : Math.min(...stays.map((stay) => stay.from)));
+  const { usage, frame } = await framed(open, { ...ALL_TIME, from }, [account], period);
+  const [standing, { intervalMs }] = [currentBills(siteAccounts, account), siteAccounts.genesis];
+  const bills = eventsOf(siteAccounts, "bill")
+    .filter((bill) => bill.account === account)
+    .map((bill) => ({
+      number: bill.number,
+      fromMs: bill.from * intervalMs,
+      toMs: bill.to * intervalMs,
+      isReplaced: !standing.includes(bill),
+    }));
+  return {
+    ...frame,
+    own,
+    figures: figuresOf(usage, account, { ...settings, basis: "intervals" }),
+    bills: bills.reverse(),
+  };
+}
+
+/** Builds the manager's view of all accounts for a year or a month. */
+export async function housePageView(open: OpenAccounts, period?: string): Promise<HousePageView> {
+  const { siteAccounts, settings, tenants } = open;
+  const [all, { members, nextInterval }] = [accountsOf(siteAccounts), siteAccounts.state];
+  const { usage, frame } = await framed(open, ALL_TIME, all, period);
+  const { accounts, vacant } = overviewOf(siteAccounts, tenants, settings);
+  const figures = all.map((account) => figuresOf(usage, account, { ...settings, basis: "intervals" }));
+  const silent = [...siteAccounts.points].filter(
+    ([point]) => members.get(point)?.coverage.gaps.at(-1)?.to === nextInterval - 1,
+  );
+  return {
+    ...frame,
+    accounts: accounts.map((own, index) => {
+      const { meteredWh = 0, gapWh = 0, totalCents = 0 } = figures[index] ?? {};
+      return { ...own, wh: meteredWh + gapWh, totalCents };
+    }),
+    vacant,
+    silent: silent.map(([, { name }]) => name),
+    gapWh: figures.reduce((sum, { gapWh }) => sum + gapWh, 0),
+    check: crossCheck(usage, figures, settings),
+  };
+}
+
+/** Builds the view that visitors without a password may see. Its fields are listed, so that none slips in. */
+export async function totalsView(open: OpenAccounts, wanted?: string): Promise<TotalsView> {
+  const { site, style, period, months, parts, settledMs, check } = await housePageView(open, wanted);
+  const { importedWh, exportedWh } = check;
+  return { site, style, period, months, parts, settledMs, importedWh, exportedWh };
+}
+
+/** Builds the view of an account's intervals on one day. */
+export async function dayView(open: OpenAccounts, account: SiteAccount, date: string): Promise<DayView> {
+  const { siteAccounts, period } = await splitToPeriod(open, date, laterDate(date, 1));
+  return {
+    style: styleOf(open.settings),
+    intervalMs: siteAccounts.genesis.intervalMs,
+    quarters: await intervalRowsIn(open.keeper, siteAccounts, account, period),
+  };
+}
+
+async function framed(
+  open: OpenAccounts,
+  known: Period,
+  accounts: readonly SiteAccount[],
+  wanted: string | undefined,
+) {
+  const { time, genesis, state } = open.siteAccounts;
+  const settledMs = state.nextInterval * genesis.intervalMs;
+  const named = wanted ?? dateAt(time, settledMs - 1).slice(0, YEAR_LENGTH);
+  const isYear = named.length === YEAR_LENGTH;
+  const first = isYear ? `${named}-01` : named;
+  const { siteAccounts, period } = await splitToPeriod(open, first, laterDate(first, isYear ? MONTHS : 1));
+  const usage = usageOf(siteAccounts, period);
+  const frame: PeriodFrame = {
+    site: genesis.microgridId,
+    style: styleOf(open.settings),
+    period: named,
+    months: periodsBy("month", time, settledPart(siteAccounts, known), genesis.intervalMs).map(
+      ({ date }) => date,
+    ),
+    parts: energyByPeriod(
+      isYear ? "month" : "day",
+      siteAccounts,
+      accounts.flatMap((account) => usage.of(account).items),
+    ),
+    settledMs,
+    cuts: open.disconnections.filter(
+      ({ stage, account }) => stage !== "sound" && accounts.some((one) => one === account),
+    ),
+  };
+  return { usage, frame };
+}
+
+async function splitToPeriod({ keeper, siteAccounts }: OpenAccounts, first: string, next: string) {
+  const boundary = (date: string) =>
+    intervalIndex(
+      Math.max(siteAccounts.since, firstOfDate(siteAccounts.time, date, siteAccounts.genesis.intervalMs)),
+    );
+  const period = { from: boundary(first), to: boundary(next) };
+  return { period, siteAccounts: await keeper.splitAt(siteAccounts, [period.from, period.to]) };
+}
+
+function readForAWhile(keeper: Bookkeeper): Promise<SiteAccounts | ReadProgress> {
+  const patience = AbortSignal.timeout(READ_TIME_LIMIT_MS);
+  let readPercent = 0;
+  return keeper
+    .read((at, head) => {
+      readPercent = Math.floor((100 * at) / head);
+      patience.throwIfAborted();
+    })
+    .catch((error) => (error === patience.reason ? { readPercent } : Promise.reject(error)));
+}

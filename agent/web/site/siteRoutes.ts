@@ -1,0 +1,201 @@
+/**
+ * The read-only routes of the site's web UI. A tenant code gives access to one account, and the owner's
+ * password to all.
+ */
+
+import { type Context, Hono } from "hono";
+import * as z from "zod";
+import { eventsOf } from "../../app/billing/accounts/siteAccounts.ts";
+import { billLostError, loadBill } from "../../app/billing/bills/billFiles.ts";
+import { BILL_STYLE } from "../../app/billing/bills/billStyle.ts";
+import { documentOf } from "../../app/billing/bills/documentOf.ts";
+import { loadBillDocument } from "../../app/billing/bills/siteDocuments.ts";
+import { billFileName } from "../../app/billing/document/billExports.ts";
+import { billHtml } from "../../app/billing/document/billHtml.ts";
+import { readTenants } from "../../config/stored/tenantsFile.ts";
+import { toHex } from "../../core/bytes.ts";
+import { isAgentError } from "../../core/errors.ts";
+import { HOUSE, readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
+import { isMemberId, type MemberId } from "../../core/membership/address.ts";
+import { intervalIndex } from "../../core/units.ts";
+import { remoteClient } from "../clients.ts";
+import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
+import { Lockout } from "../lockout.ts";
+import { OWNER_SESSION_SECONDS } from "../owner/owner.ts";
+import { ownerSession, unlessAnonymousRemote } from "../owner/ownerRoutes.ts";
+import type { PageParts } from "../pageParts.ts";
+import { signInRequest } from "../requestSchemas.ts";
+import { deleteSessionCookie, isSession, newSession, sessionCookie, setSessionCookie } from "../session.ts";
+import { bestTimeView } from "./bestTime.ts";
+import { proofOfRow } from "./intervalRows.ts";
+import {
+  accountPageView,
+  dayView,
+  housePageView,
+  type OpenAccounts,
+  type SiteQueries,
+  totalsView,
+} from "./siteQueries.ts";
+import type { SiteVisitor } from "./siteViews.ts";
+
+const STYLE_PATH = "/page/v1/site/bill.css";
+
+const tenantSignInRequest = signInRequest.extend({ account: z.string().max(16) });
+const periodQuery = z.object({
+  period: z
+    .string()
+    .regex(/^2\d{3}(-(0[1-9]|1[0-2]))?$/)
+    .optional(),
+});
+const dayQuery = z.object({ date: z.iso.date().startsWith("2") });
+const whole = z.coerce.number().int().min(0);
+const intervalQuery = z.object({
+  point: z.custom<MemberId>((text) => isMemberId(String(text))),
+  height: whole,
+  from: whole.transform(intervalIndex),
+});
+
+export function siteRoutes(parts: PageParts, queries: SiteQueries, base: string): Hono {
+  const { site, household } = parts.modules;
+  const app = new Hono().basePath(base);
+  const serve = <Asked>(
+    path: string,
+    schema: z.ZodType<Asked>,
+    look: (open: OpenAccounts, account: SiteAccount, asked: Asked) => Promise<object | string | null>,
+  ) =>
+    app.get(path, async (context) => {
+      const [visitor, asked] = [await visitorOf(context, parts), schema.safeParse(context.req.query())];
+      const account = readSiteAccount(context.req.param("account") ?? HOUSE);
+      if (visitor === null) return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
+      if (account === null || !asked.success) return refuse(context, 400, "PAGE_BAD_REQUEST");
+      const view =
+        (visitor.account ?? account) === account
+          ? await queries.with((open) => look(open, account, asked.data))
+          : null;
+      if (view === null) return refuse(context, 403, "ACCOUNT_NOT_YOURS");
+      if (view instanceof Response) return view;
+      return typeof view === "string" ? context.html(view) : context.json(view);
+    });
+  serveSignIn(app, parts);
+  serveTotals(app, parts, queries);
+  app.get("/bill.css", (context) => context.body(BILL_STYLE, 200, { "content-type": "text/css" }));
+  serve("/accounts", periodQuery, (open, _, { period }) => housePageView(open, period));
+  serve("/accounts/:account", periodQuery, (open, account, { period }) =>
+    accountPageView(open, account, period),
+  );
+  serve("/accounts/:account/day", dayQuery, (open, account, { date }) => dayView(open, account, date));
+  serve("/accounts/:account/best-time", z.object({}), (open, account) =>
+    bestTimeView(household, open, account),
+  );
+  serve("/accounts/:account/bill", z.object({ number: whole }), issuedPage);
+  serve("/accounts/:account/bill.pdf", z.object({ number: whole }), issuedPdf);
+  serve("/accounts/:account/proof", intervalQuery, async (open, account, asked) => {
+    const proven = await proofOfRow(open.keeper, open.siteAccounts, account, asked);
+    return proven && { ...proven, genesis: toHex(await site.genesisFile()) };
+  });
+  app.notFound((context) => refuse(context, 404, "PAGE_NO_SUCH_ROUTE"));
+  // Error details can contain paths and other accounts' balances, so only the error code is sent.
+  return app.onError((error, context) =>
+    isAgentError(error) ? refuse(context, 409, error.code) : Promise.reject(error),
+  );
+}
+
+/** Registers the only route that the owner can open to visitors without a password. */
+function serveTotals(app: Hono, { owner }: PageParts, queries: SiteQueries): void {
+  app.get("/totals", async (context) => {
+    const visitor = unlessAnonymousRemote(context, await owner.visitor(ownerSession(context), undefined));
+    const asked = periodQuery.safeParse(context.req.query());
+    if (visitor === null) return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
+    if (!asked.success) return refuse(context, 400, "PAGE_BAD_REQUEST");
+    return context.json(await queries.with((open) => totalsView(open, asked.data.period)));
+  });
+}
+
+/**
+ * Registers the tenant sign-in routes. Each account has its own lockout, so that one tenant's failed attempts
+ * do not lock out the others.
+ */
+function serveSignIn(app: Hono, parts: PageParts): void {
+  const { modules, installer } = parts;
+  const lockouts = new Map<SiteAccount | undefined, Lockout>();
+  app.get("/visitor", async (context) => context.json(await visitorOf(context, parts)));
+  app.post(
+    "/sign-in",
+    withValidBody(tenantSignInRequest, async (context, asked) => {
+      const tenant = await tenantOf(parts, asked.account.trim());
+      const lockout = lockouts.get(tenant?.account) ?? new Lockout(() => performance.now());
+      lockouts.set(tenant?.account, lockout);
+      const remote = remoteClient(context);
+      const verdict = tenant
+        ? lockout.checkCode(installer.decrypt(Buffer.from(asked.password, "base64")), tenant.code, remote)
+        : (lockout.activeLockout(remote) ?? lockout.recordAttempt(false, remote));
+      if (verdict.kind !== "open") return rejectSignIn(context, verdict, "PAGE_CODE_WRONG", modules.logger);
+      if (tenant)
+        setSessionCookie(
+          context,
+          cookieOf(context),
+          `${tenant.account}~${newSession(tenant.key, Date.now())}`,
+          OWNER_SESSION_SECONDS,
+        );
+      return context.json(null);
+    }),
+  );
+  app.post("/sign-out", (context) => {
+    deleteSessionCookie(context, cookieOf(context));
+    return context.json(null);
+  });
+}
+
+async function issuedPage(
+  { siteAccounts: queries, keeper }: OpenAccounts,
+  account: SiteAccount,
+  { number }: { readonly number: number },
+) {
+  const entry = eventsOf(queries, "bill").find((one) => one.number === number && one.account === account);
+  if (entry === undefined) return null;
+  const bill = await loadBill(keeper.place.dataDirectory, entry);
+  if (bill === null) throw billLostError(entry);
+  return billHtml([documentOf(bill)], STYLE_PATH);
+}
+
+async function issuedPdf(
+  { siteAccounts, keeper }: OpenAccounts,
+  account: SiteAccount,
+  { number }: { readonly number: number },
+): Promise<Response | null> {
+  const entry = eventsOf(siteAccounts, "bill").find(
+    (one) => one.number === number && one.account === account,
+  );
+  if (entry === undefined) return null;
+  const bill = await loadBillDocument(keeper.place.dataDirectory, siteAccounts, entry);
+  const { bytes } = await (await import("../../app/billing/document/billPdf.ts")).billPdf([bill]);
+  const disposition = `attachment; filename="${billFileName(bill)}.pdf"`;
+  return new Response(Uint8Array.from(bytes), {
+    headers: { "content-type": "application/pdf", "content-disposition": disposition },
+  });
+}
+
+async function visitorOf(context: Context, parts: PageParts): Promise<SiteVisitor | null> {
+  if ((await parts.owner.visitor(ownerSession(context), undefined))?.as === "owner") return { account: null };
+  const [number = "", session = ""] = (sessionCookie(context, cookieOf(context)) ?? "").split("~");
+  const tenant = await tenantOf(parts, number);
+  return tenant && isSession(session, tenant.key, Date.now(), OWNER_SESSION_SECONDS)
+    ? { account: tenant.account }
+    : null;
+}
+
+/**
+ * Looks up a tenant's code and session key. The key includes the code, so a new code ends the tenant's
+ * sessions.
+ */
+async function tenantOf({ modules, memory }: PageParts, number: string) {
+  const account = readSiteAccount(number);
+  const code = account && (await readTenants(modules.dataDirectory))[account]?.code;
+  return account && code
+    ? { account, code, key: Buffer.concat([memory.sessionKey, Buffer.from(`tenant ${account} ${code}`)]) }
+    : null;
+}
+
+function cookieOf(context: Context): string {
+  return `edso_tenant${new URL(context.req.url).port}`;
+}

@@ -1,0 +1,139 @@
+/**
+ * The data that the site's web UI receives. The browser recomputes an interval with {@link intervalRowOf} to
+ * verify it.
+ */
+
+import type { DisconnectionView } from "../../api/disconnections.ts";
+import type { ForecastView } from "../../api/household/forecast.ts";
+import type { DayPricesView, NowView } from "../../api/household/now.ts";
+import type { Bill, CrossCheck, Figures, SiteAccountsView } from "../../api/printed/bills.ts";
+import { addToTallies, sumOf, type Tallies, type TallyKind } from "../../app/billing/accounts/tally.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import type { MemberId } from "../../core/membership/address.ts";
+import type { LatePeriod } from "../../core/site/tenancy.ts";
+
+/** Sent instead of a view while the blocks are still being added up. */
+export type ReadProgress = { readonly readPercent: number };
+
+/** The signed-in user. `account` is null for the manager. */
+export type SiteVisitor = { readonly account: SiteAccount | null };
+
+/** The data that all views of a year (`2027`) or a month (`2027-01`) share. */
+export type PeriodFrame = {
+  readonly site: string;
+  readonly style: Bill["style"];
+  readonly period: string;
+  /** Every month that has data. */
+  readonly months: readonly string[];
+  /** The energy of each month of the year, or of each day of the month. */
+  readonly parts: Figures["months"];
+  readonly settledMs: number;
+  /** The metering points that are currently low on credit, warned or disconnected. */
+  readonly cuts: readonly DisconnectionView[];
+};
+
+/** The energy of the whole building. It names no flat and no account. */
+export type TotalsView = Omit<PeriodFrame, "cuts"> & Pick<CrossCheck, "importedWh" | "exportedWh">;
+
+export type AccountPageView = PeriodFrame & {
+  readonly own: SiteAccountsView["accounts"][number];
+  readonly figures: Figures;
+  readonly bills: readonly {
+    readonly number: number;
+    readonly fromMs: number;
+    readonly toMs: number;
+    readonly isReplaced: boolean;
+  }[];
+};
+
+/** The building's surplus and prices, and the curtailment order of a tenant's metering point. */
+export type BestTimeView = {
+  readonly street: NonNullable<NowView["street"]>;
+  readonly nowMs: number;
+  readonly forecast: ForecastView;
+  readonly prices: Pick<DayPricesView, "steps" | "publishedUntil" | "credit">;
+  readonly currency: string | null;
+  readonly signalW: number | null;
+  readonly isFeedInRequested: boolean;
+  readonly order: { readonly kind: "consumption" | "generation"; readonly toMs: number } | null;
+};
+
+export type HousePageView = PeriodFrame & {
+  readonly accounts: readonly (SiteAccountsView["accounts"][number] & {
+    readonly wh: number;
+    readonly totalCents: number;
+  })[];
+  readonly vacant: readonly string[];
+  /** The metering points that had no reading in the latest interval. */
+  readonly silent: readonly string[];
+  readonly gapWh: number;
+  readonly check: CrossCheck;
+};
+
+/** One interval of one metering point, or a period that was settled late. */
+export type IntervalRow = Period & {
+  readonly point: MemberId;
+  readonly height: number;
+  readonly isLate: boolean;
+  readonly meteredWh: number;
+  readonly gapWh: number;
+  readonly localWh: number;
+  readonly supplierWh: number;
+  /** The cost of the energy. */
+  readonly microCoins: number;
+};
+
+export type DayView = {
+  readonly style: Bill["style"];
+  readonly intervalMs: number;
+  readonly quarters: readonly (IntervalRow & { readonly name: string; readonly isProvable: boolean })[];
+};
+
+/** A proof, the genesis, and the interval's totals with their Merkle path, all in hexadecimal. */
+export type IntervalRowProof = {
+  readonly proof: string;
+  readonly genesis: string;
+  readonly totals: {
+    readonly encoded: string;
+    readonly path: readonly (readonly [isLeft: boolean, hash: string])[];
+  } | null;
+};
+
+/** Computes a metering point's figures for one interval. Returns null if the point had no reading. */
+export function intervalRowOf(settled: SettledInterval, height: number, point: MemberId): IntervalRow | null {
+  const tallies: Tallies = {};
+  addToTallies(tallies, { ...settled, charges: [] });
+  const { sums = {}, runs: [run] = [] } = tallies[point] ?? {};
+  const whOf = (kind: TallyKind) => Number(sums[kind]?.wh ?? 0n);
+  const energy = {
+    meteredWh: whOf("metered"),
+    gapWh: whOf("gap"),
+    localWh: whOf("local"),
+    supplierWh: whOf("supplier"),
+  };
+  const microCoins = Number(-sumOf(Object.values(sums)).amount);
+  return run === undefined
+    ? null
+    : { from: run.from, to: run.to, point, height, isLate: false, ...energy, microCoins };
+}
+
+export function lateRowOf(
+  { from, to, wh, amount }: LatePeriod,
+  height: number,
+  point: MemberId,
+): IntervalRow {
+  return {
+    from,
+    to,
+    point,
+    height,
+    isLate: true,
+    meteredWh: Number(wh),
+    gapWh: 0,
+    localWh: 0,
+    supplierWh: 0,
+    microCoins: Number(-amount),
+  };
+}

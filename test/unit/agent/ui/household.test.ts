@@ -1,0 +1,71 @@
+/** Which meters the setup wizard takes as a household. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { en } from "../../../../agent/ui/texts/en.ts";
+import type { MeterDraft, Ui } from "../../../../agent/ui/ui.ts";
+
+Object.defineProperty(globalThis, "navigator", { value: { language: "en" }, configurable: true });
+const { choicesOf, firstProblem } = await import("../../../../agent/ui/household.ts");
+
+const test = suite("the wizard's household");
+
+/** A plant's meter, and the utility's with that export register. */
+function wizard(exportWh: number | null, meters: Readonly<Record<string, MeterDraft>>) {
+  const found = (id: string, importWh: number, exported: number | null) => ({
+    id,
+    port: id,
+    unitId: 1,
+    serial: id,
+    kinds: [{ id }],
+    importWh,
+    exportWh: exported,
+  });
+  const state = { meters: [found("sdm", 0, 900), found("sml", 500, exportWh)] };
+  const ui = { state, draft: { home: "a", meters }, watched: {} } as unknown as Ui;
+  const choices = choicesOf(ui);
+  return { role: choices[1]?.role, missing: firstProblem(ui, choices) };
+}
+
+test("the utility's two-way meter beside a plant is suggested as the connection", () => {
+  assert.equal(wizard(400, {}), { role: "grid", missing: null });
+});
+
+test("an import-only meter beside a plant is refused in either role, unless the plant has its own connection", () => {
+  const { importOnly } = en.meters.set;
+  const drafts = [{}, { role: "grid" }, { feedIn: "separate" }];
+  assert.equal(
+    drafts.map((sml) => wizard(null, { sml }).missing),
+    [importOnly, importOnly, null],
+  );
+});
+
+test("a battery needs a meter at the connection", () => {
+  const sdm = { fuel: "battery" };
+  assert.is(wizard(400, { sdm, sml: { role: "none" } }).missing, en.meters.set.battery);
+  assert.is(wizard(400, { sdm }).missing, null);
+});
+
+test("an M-Bus meter that leaves open what T2 counts gets no model until the installer chooses one", () => {
+  const kinds = [{ id: "mbus-tariff-export" }, { id: "mbus-tariff-sum" }];
+  const meter = {
+    id: "m",
+    port: "p",
+    unitId: 1,
+    serial: "1",
+    kinds,
+    mbusMedium: "electricity",
+    importWh: 9,
+    exportWh: 4,
+  };
+  const problem = (m: MeterDraft) => {
+    const ui = {
+      state: { meters: [meter] },
+      draft: { home: "a", meters: { m } },
+      watched: {},
+    } as unknown as Ui;
+    return firstProblem(ui, choicesOf(ui));
+  };
+  assert.equal([problem({}), problem({ kind: "mbus-tariff-export" })], [en.meters.tariffs, null]);
+});
+
+test.run();
