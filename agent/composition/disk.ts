@@ -24,7 +24,7 @@ import { completeRewind } from "../adapters/store/rewindFiles.ts";
 import { statementFiles } from "../adapters/store/statementFiles.ts";
 import { updateReport } from "../adapters/systemd/updateReport.ts";
 import { addressFile } from "../adapters/transport/addressFile.ts";
-import type { LedgerReader } from "../cli/shared/dependencies.ts";
+import type { LedgerReader } from "../app/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { changeFile } from "../config/stored/changeFile.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";

@@ -19,7 +19,7 @@ import { TelegramLine } from "../../drivers/telegram/telegramLine.ts";
 import { telegramMeter } from "../../drivers/telegram/telegramMeter.ts";
 import { systemClock } from "../adapters/clock/systemClock.ts";
 import { type ActuatorHolds, openActuatorHolds } from "../adapters/journal/actuatorHolds.ts";
-import type { LineTarget, OpenLine, OpenLineOptions } from "../cli/shared/dependencies.ts";
+import type { LineTarget, OpenLine, OpenLineOptions } from "../app/dependencies.ts";
 import { answerTimeoutMs, telegramBaudRate } from "../config/settings/lineSettings.ts";
 import { readMeterKey } from "../config/settings/meterKeyFile.ts";
 import { isDefinitionFile, type LineConfig, type MeterConfig } from "../config/settings/schema.ts";

@@ -1,4 +1,5 @@
 /** The meter definitions, without the drivers that talk to meters. */
+
 import {
   DEFINITION_GRAMMAR,
   definitionSummary,
@@ -7,7 +8,7 @@ import {
 import { defineMeter, type MeterDefinition } from "../../drivers/definition/definition.ts";
 import { lazyDefinition } from "../../drivers/definition/lazyDefinition.ts";
 import { METER_KINDS } from "../../drivers/registry.ts";
-import type { MeterCatalog } from "../cli/shared/dependencies.ts";
+import type { MeterCatalog } from "../app/dependencies.ts";
 import { readDefinitionFile } from "../config/settings/definitionFile.ts";
 
 export const METER_CATALOG: MeterCatalog = {

@@ -1,6 +1,5 @@
 /** Converts between Unix time and the local time of a time zone. */
 
-import type { Environment } from "../config/settings/environment.ts";
 import { nearest } from "./nearest.ts";
 
 const MINUTE_MS = 60_000;
@@ -39,7 +38,7 @@ export function timeZoneFix(name: string): string {
 }
 
 /** Returns the time zone in the `TZ` variable, falling back to the system's time zone and then to UTC. */
-export function machineTimeZone(env: Environment): string {
+export function machineTimeZone(env: Readonly<Record<string, string | undefined>>): string {
   const names = [env.TZ?.replace(/^:/, ""), new Intl.DateTimeFormat().resolvedOptions().timeZone];
   return names.find((name) => name !== undefined && isTimeZone(name)) ?? "UTC";
 }

@@ -4,7 +4,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { StoreError } from "../../agent/adapters/store/storeError.ts";
 import type { LocalApi } from "../../agent/api/endpoints.ts";
-import type { LedgerReader } from "../../agent/cli/shared/dependencies.ts";
+import type { LedgerReader } from "../../agent/app/dependencies.ts";
 import { AgentError } from "../../agent/core/errors.ts";
 import { encodeGenesis } from "../../agent/core/membership/genesis.ts";
 import { blockRun } from "../../agent/history/storedBlocks.ts";

@@ -5,8 +5,9 @@ import { join } from "node:path";
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
 import { SignerError } from "../../agent/adapters/signer/signerError.ts";
 import { outputJsonSchemas } from "../../agent/api/printed/outputs.ts";
+import type { MeterTarget } from "../../agent/app/dependencies.ts";
 import { run } from "../../agent/cli/program.ts";
-import type { CliDependencies, MeterDependencies, MeterTarget } from "../../agent/cli/shared/dependencies.ts";
+import type { CliDependencies, MeterDependencies } from "../../agent/cli/shared/dependencies.ts";
 import type { StopSignal } from "../../agent/cli/shared/terminal/terminal.ts";
 import { readDefinitionFile } from "../../agent/config/settings/definitionFile.ts";
 import { AgentError } from "../../agent/core/errors.ts";
@@ -144,7 +145,10 @@ export async function writeConfig(directory: string, yaml: string = SOUND_CONFIG
   return path;
 }
 
-function fakeDependencies(): Omit<MeterDependencies, "terminal" | "loadVerify" | "loadMeterCatalog"> {
+function fakeDependencies(): Omit<
+  MeterDependencies,
+  "note" | "terminal" | "loadVerify" | "loadMeterCatalog"
+> {
   const never = (what: string) => () => Promise.reject(new Error(`${what} was not expected`));
   return {
     version: "1.2.3",

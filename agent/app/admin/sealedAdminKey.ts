@@ -1,7 +1,7 @@
 /** Stores the GridAdmin's secret keys in one file, encrypted in the same way as a backup. */
 
-import { weaknessOf } from "../../cli/shared/options/passphrase.ts";
 import { bytes, type Decoder, decode, encode, oneOf, tuple } from "../../core/codec.ts";
+import { weaknessOf } from "../backup/passphraseText.ts";
 import { checkSealed, seal, unseal } from "../backup/sealedFile.ts";
 import { AppError, type AppErrorCode } from "../failures/appError.ts";
 

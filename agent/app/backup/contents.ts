@@ -5,8 +5,8 @@
 
 import { readdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
-import { CONFIG_FILE_NAME } from "../../cli/shared/options/gatewayOption.ts";
 import { BILL_FILE_NAME } from "../../config/policy/billSettings.ts";
+import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import {
   DEFINITIONS_DIRECTORY,

@@ -2,14 +2,15 @@
  * Runs all checks of a gateway, with causes before their effects. If a check throws, the error becomes a
  * finding and the other checks still run.
  */
+
 import { existsSync } from "node:fs";
 import type { Finding } from "../../api/diagnostics.ts";
 import type { StatusView } from "../../api/status.ts";
-import type { MeterDependencies } from "../../cli/shared/dependencies.ts";
-import { configHiddenBy, configPath, type GatewayFlags } from "../../cli/shared/options/gatewayOption.ts";
+import { configHiddenBy, configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
+import type { MeterAccess } from "../dependencies.ts";
 import { whileStarting } from "../failures/whileStarting.ts";
-import { configOf } from "../gateway/checkedConfig.ts";
+import { configOf } from "../meters/checkedConfig.ts";
 import { checkDisk, checkOwnership, checkPorts, checkPower } from "./checks/computer.ts";
 import { findingsOf } from "./checks/finding.ts";
 import { checkLine, type Examined } from "./checks/lines.ts";
@@ -35,7 +36,7 @@ type Asked = { readonly status: StatusView | null; readonly agent: Finding; read
 type Found = readonly Finding[] | Promise<readonly Finding[]>;
 type Check = readonly [Finding["check"], () => Found];
 
-export async function diagnose(flags: GatewayFlags, dependencies: MeterDependencies): Promise<Diagnosis> {
+export async function diagnose(flags: GatewayFlags, dependencies: MeterAccess): Promise<Diagnosis> {
   const file = configPath(flags, dependencies.env);
   const hidden = configHiddenBy(file) === null ? [] : [findingsOf("config").warn("CONFIG_HIDDEN")];
   let config: Config;
@@ -117,10 +118,7 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
 }
 
 /** Requests the status, and returns it with a finding that says how the agent responded. */
-export async function askAgent(
-  { api, genesisFile }: Config,
-  { agentClient }: MeterDependencies,
-): Promise<Asked> {
+export async function askAgent({ api, genesisFile }: Config, { agentClient }: MeterAccess): Promise<Asked> {
   const { ok, fail, thrown } = findingsOf("agent");
   try {
     const status = await agentClient(api.socket, { timeoutMs: STATUS_TIMEOUT_MS }).status();

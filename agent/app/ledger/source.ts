@@ -2,11 +2,12 @@
  * Gives commands access to blocks, either from the store on disk or through the running agent that has locked
  * it.
  */
+
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { BlockRange } from "../../api/blocks.ts";
 import type { LedgerHistory } from "../../api/history.ts";
-import type { CliDependencies, LedgerReader } from "../../cli/shared/dependencies.ts";
+import type { CliDependencies } from "../../cli/shared/dependencies.ts";
 import type { GatewayPaths } from "../../config/settings/partialLoad.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Hash } from "../../core/hash.ts";
@@ -14,6 +15,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { type Height, height } from "../../core/units.ts";
 import type { FrameSet } from "../../ports/frameStore.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
+import type { LedgerReader } from "../dependencies.ts";
 import { AppError } from "../failures/appError.ts";
 import { whileStarting } from "../failures/whileStarting.ts";
 

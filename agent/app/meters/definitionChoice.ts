@@ -1,9 +1,10 @@
 /** Looks up a built-in or custom meter definition, and returns the warnings to show when it is used. */
 
-import type { MeterDependencies } from "../../cli/shared/dependencies.ts";
-import { isDefinitionFile } from "../../config/settings/schema.ts";
+import { answerTimeoutMs, TELEGRAM_KINDS, telegramBaudRate } from "../../config/settings/lineSettings.ts";
+import { isDefinitionFile, type LineConfig } from "../../config/settings/schema.ts";
 import { ConfigError, faultText } from "../../input/configError.ts";
 import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
+import type { MeterAccess, MeterTarget } from "../dependencies.ts";
 
 /**
  * Looks up a definition by id or file path. Returns undefined for an unknown id.
@@ -12,7 +13,7 @@ import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
  */
 export function chosenDefinition(
   definition: string,
-  dependencies: Pick<MeterDependencies, "meterDefinitions" | "readDefinition">,
+  dependencies: Pick<MeterAccess, "meterDefinitions" | "readDefinition">,
 ): MeterDefinitionInfo | undefined {
   if (isDefinitionFile(definition)) return dependencies.readDefinition(definition);
   return dependencies.meterDefinitions().find(({ id }) => id === definition);
@@ -21,7 +22,7 @@ export function chosenDefinition(
 /** Returns one line that says why a definition file is invalid, or undefined if it is valid. */
 export function faultOfDefinition(
   path: string,
-  dependencies: Pick<MeterDependencies, "readDefinition">,
+  dependencies: Pick<MeterAccess, "readDefinition">,
 ): string | undefined {
   try {
     dependencies.readDefinition(path);
@@ -50,4 +51,16 @@ export function definitionWarning(
     ...(status === "confirmed" ? [] : [warning]),
     ...(withCautions ? cautions.map((caution) => `note: ${id}: ${caution}`) : []),
   ];
+}
+
+/** Fills in a target's timeout, and the baud rate of a telegram meter, from its definition. */
+export function withDefinitionDefaults(target: MeterTarget, dependencies: MeterAccess): MeterTarget {
+  const kind = chosenDefinition(target.definition, dependencies);
+  const timeoutMs = answerTimeoutMs(target.timeoutMs, kind?.answerTimeoutMs);
+  if (!kind?.factory || !TELEGRAM_KINDS.includes(target.definition)) return { ...target, timeoutMs };
+  const baudRate = telegramBaudRate(target.baudRate, kind.factory.baudRate) as LineConfig["baudRate"];
+  // Seven data bits with parity are received as eight without.
+  const parity =
+    target.parity === "none" && kind.factory.dataBits !== 7 ? kind.factory.parity : target.parity;
+  return { ...target, timeoutMs, baudRate, parity };
 }

@@ -1,10 +1,10 @@
 /** Explains why a meter could not be read, what was tried, and what the installer should check. */
 
-import type { MeterTarget } from "../../cli/shared/dependencies.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
 import { isNetworkAddress } from "../../config/settings/lineAddress.ts";
 import { type AgentError, isAgentError } from "../../core/errors.ts";
 import type { LineVerdict, MeterDefinitionInfo } from "../../ports/commissioning.ts";
+import type { MeterTarget } from "../dependencies.ts";
 import { AppError } from "../failures/appError.ts";
 
 /**

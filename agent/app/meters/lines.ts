@@ -3,17 +3,19 @@
  * them.
  */
 
+import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
+import { loadGatewayPaths } from "../../config/settings/partialLoad.ts";
+import type { SignSample } from "../../core/metering/signCheck.ts";
+import { ConfigError } from "../../input/configError.ts";
+import type { DeviceCounters, MeterReadOut } from "../../ports/meter.ts";
 import type {
   BorrowedLine,
-  MeterDependencies,
+  MeterAccess,
   MeterTarget,
   OpenLine,
   OpenLineOptions,
   PacedReadOut,
-} from "../../cli/shared/dependencies.ts";
-import { type GatewayFlags, placesOf } from "../../cli/shared/options/gatewayOption.ts";
-import { ConfigError } from "../../input/configError.ts";
-import type { DeviceCounters } from "../../ports/meter.ts";
+} from "../dependencies.ts";
 
 /** The open buses, by port. */
 export interface OpenLines {
@@ -29,7 +31,7 @@ export interface OpenLines {
 }
 
 /** Returns a set of buses that are each opened on first use. */
-export function openLines(dependencies: MeterDependencies, options: OpenLineOptions = {}): OpenLines {
+export function openLines(dependencies: MeterAccess, options: OpenLineOptions = {}): OpenLines {
   const lines = new Map<string, OpenLine>();
   const lineOf = async (target: MeterTarget): Promise<OpenLine> => {
     const line = lines.get(target.port) ?? (await dependencies.openLine(target, options));
@@ -49,7 +51,7 @@ export function openLines(dependencies: MeterDependencies, options: OpenLineOpti
 export async function withBorrowedLines<Result>(
   ports: readonly string[],
   flags: GatewayFlags,
-  dependencies: MeterDependencies,
+  dependencies: MeterAccess,
   act: () => Promise<Result>,
 ): Promise<Result> {
   const socket = socketOf(flags, dependencies);
@@ -59,12 +61,12 @@ export async function withBorrowedLines<Result>(
       const loan = socket === null ? null : await dependencies.borrowLine(socket, port);
       if (loan === null) continue;
       loans.push(loan);
-      dependencies.terminal.error(`polling of ${port} is paused while this command uses it\n`);
+      dependencies.note(`polling of ${port} is paused while this command uses it`);
     }
     return await act();
   } finally {
     for (const loan of loans) await loan.giveBack();
-    if (loans.length > 0) dependencies.terminal.error("polling resumed\n");
+    if (loans.length > 0) dependencies.note("polling resumed");
   }
 }
 
@@ -72,12 +74,21 @@ export async function withBorrowedLines<Result>(
  * Returns the agent's socket, or null if the default configuration is missing or invalid. A port can be
  * tested before a gateway is set up, or while its configuration is broken.
  */
-function socketOf(flags: GatewayFlags, dependencies: MeterDependencies): string | null {
+function socketOf(flags: GatewayFlags, { env }: MeterAccess): string | null {
   try {
-    return placesOf(flags, dependencies).api.socket;
+    return loadGatewayPaths(configPath(flags, env), env).api.socket;
   } catch (error) {
     const isAskedFor = flags.config !== undefined || flags.data !== undefined;
     if (error instanceof ConfigError && !isAskedFor) return null;
     throw error;
   }
+}
+
+export function sampleOf({ values }: MeterReadOut): SignSample {
+  const shown = (wanted: string) => values.find(({ quantity }) => quantity === wanted)?.value ?? null;
+  return {
+    activePowerW: shown("activePower"),
+    importWh: shown("activeEnergyImport"),
+    exportWh: shown("activeEnergyExport"),
+  };
 }

@@ -4,7 +4,6 @@
  */
 
 import { randomBytes } from "node:crypto";
-import type { ReaderContext } from "../../cli/records/readerContext.ts";
 import type { Hash } from "../../core/hash.ts";
 import type { AccessRule } from "../../core/records/decision.ts";
 import { cidOf, validateRecordBlock } from "../../core/records/entry.ts";
@@ -23,7 +22,7 @@ import { RECORDS_ERROR_CODES, RecordsError } from "../../core/records/recordsErr
 import { REQUEST_NONCE_BYTES, requestSignBytes } from "../../core/records/request.ts";
 import { covers } from "../../core/records/timeRange.ts";
 import type { ReaderConnection } from "../../ports/records.ts";
-import { recordInquiry } from "./recordInquiry.ts";
+import { type ReaderContext, recordInquiry } from "./recordInquiry.ts";
 
 /** The result of a request that was allowed. */
 export type AllowedRecords = {

@@ -1,10 +1,13 @@
 /** Puts a request of the Regulator on the ledger, so that the household's gateway has to answer it. */
 
-import type { ReaderContext } from "../../cli/records/readerContext.ts";
+import type { Hash } from "../../core/hash.ts";
 import { inquirySignBytes } from "../../core/records/inquiry.ts";
+import type { Street } from "../../core/records/keyEnvelope.ts";
 import { encodeQuestion, readRecordsAnswer } from "../../core/records/message.ts";
+import type { AccessRequest } from "../../core/records/request.ts";
 import { DAY_SECONDS, dayStart } from "../../core/records/timeRange.ts";
-import type { ReaderConnection } from "../../ports/records.ts";
+import type { ReaderConnection, ReaderTools } from "../../ports/records.ts";
+import type { Identity } from "../../ports/signer.ts";
 
 /**
  * Signs an inquiry for the requested days up to today, and sends it. A refusal does not stop the download, because
@@ -41,3 +44,18 @@ function adviceFor(code: string): string {
     ? "repeat the request later, or send it to another gateway with --via"
     : "inquiries need protocol version 5";
 }
+
+/** Everything that a reader needs to request records. */
+export type ReaderContext = {
+  readonly tools: ReaderTools;
+  readonly street: Street;
+  readonly identity: Identity;
+  readonly secret: Uint8Array;
+  readonly asked: Omit<AccessRequest, "atSeconds" | "nonce">;
+  /** The hash that the ledger has for the one requested record, if a light node was used. */
+  readonly digest: Hash | null;
+  /** Prints a remark on standard error, unless the output is JSON. */
+  readonly note: (text: string) => void;
+  /** Opens a connection, which the caller must close. */
+  readonly connect: () => Promise<ReaderConnection>;
+};

@@ -1,9 +1,8 @@
 /** Warns when a listed meter does not behave like its kind, such as a solar plant that is listed as a flat. */
 
-import { sampleOf } from "../../cli/meter/direction.ts";
-import type { PolledMeter } from "../../cli/site/pollMeters.ts";
 import { MIN_POWER_W } from "../../core/metering/signCheck.ts";
-import type { ListedMeter } from "./meteringPointList.ts";
+import { sampleOf } from "../meters/lines.ts";
+import type { ListedMeter, PolledMeter } from "./meteringPointList.ts";
 
 /** Matches the name of a metering point that contains a word for a generator. */
 const PLANT_WORD = /(^|-)(pv|solar\w*|photovoltai\w+|inverter|wechselrichter|bhkw|chp)(-|$)/;

@@ -4,7 +4,6 @@
  */
 
 import { resolve } from "node:path";
-import type { LineTarget } from "../../cli/shared/dependencies.ts";
 import { ratingOption } from "../../cli/shared/options/values.ts";
 import { isNetworkAddress } from "../../config/settings/lineAddress.ts";
 import { isMbus, isUnitOn, MAX_UNIT, MBUS_SETTINGS, unitForm } from "../../config/settings/lineSettings.ts";
@@ -30,6 +29,7 @@ import { readTable } from "../../input/listFile.ts";
 import { nearest } from "../../input/nearest.ts";
 import { type TableRow, tableFault } from "../../input/tableFile.ts";
 import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
+import type { LineTarget, PacedReadOut } from "../dependencies.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
 
 const HEADINGS = {
@@ -258,3 +258,10 @@ function unformatted(cell: string): string {
     .replace(/^([\d.,']+)[.,]00?$/, "$1");
   return /^\d{1,3}([.,'’]\d{3})+$/.test(bare) ? bare.replace(/\D/g, "") : bare;
 }
+
+/** A meter with its response. */
+export type PolledMeter<Meter extends MeterOnLine = MeterOnLine> = Meter & {
+  readonly readOut: PacedReadOut | null;
+  /** The problem found with the meter, or null if there is none. */
+  readonly fault: string | null;
+};

@@ -8,12 +8,13 @@ import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
 import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { termLines } from "../shared/prices/tariffLines.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { print } from "../shared/terminal/print.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { withAdminKey } from "./adminKey.ts";
-import { isConfirmed } from "./confirmAndSubmit.ts";
 import { type AdminFlags, adminOf } from "./signing.ts";
 
 type Flags = AgentFlags & { readonly all?: boolean };
@@ -104,7 +105,7 @@ async function signAgain(
   const shown = lines.map((line) => `  ${escapeControls(line)}\n`).join("");
   if (flags.json !== true)
     terminal.out(wrapped(`signing again for ${context.genesis.microgridId}:\n${shown}`, terminal.columns));
-  if (!(await isConfirmed(flags, terminal)))
+  if (!(await isConfirmed(terminal, "Sign this?", flags)))
     throw new AppError("SIGNING_UNCONFIRMED", { why: "the answer was not yes" });
   const changes = await plan.commit(admin);
   print(flags, dependencies, { schema, changes }, () => changesText(changes, dependencies));

@@ -12,9 +12,9 @@ import type { Identity } from "../../ports/signer.ts";
 import { headBeforeSubmitting, reportOutcome } from "../gateway/submit.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import type { Signing, SigningGateway } from "../shared/options/authority.ts";
-import type { AgentFlags } from "../shared/options/gatewayOption.ts";
+import type { AgentFlags } from "../shared/options/gatewayFlags.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { waitingText } from "../shared/terminal/print.ts";
-import type { Terminal } from "../shared/terminal/terminal.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
 /** More waiting transactions than this are counted instead of listed. */
@@ -42,15 +42,6 @@ export function withSubmitOptions(command: Command): Command {
     .option("--wait", "wait until the transaction is in a block");
 }
 
-/** Asks whether to sign what was shown. With `--json` nothing was shown, so only `--yes` confirms. */
-export async function isConfirmed(
-  { yes, json }: SubmitFlags & { readonly json?: boolean },
-  terminal: Terminal,
-): Promise<boolean> {
-  if (yes === true || json === true) return yes === true;
-  return /^(y|yes)$/i.test((await terminal.ask("Sign this? [y/N] ", "shown")).text.trim());
-}
-
 /**
  * Signs and submits transactions that the caller has shown, after one confirmation.
  *
@@ -66,7 +57,7 @@ export async function confirmAndSubmit(
   const gateway = withChangesBehindGap(submitter.gateway, changes);
   for (const { content } of transactions) if (typeof content !== "function") refuseRepeat(gateway, content);
   printLines(submitter, waitingLines({ ...submitter, gateway }, changes));
-  if (!(await isConfirmed(flags, dependencies.terminal)))
+  if (!(await isConfirmed(dependencies.terminal, "Sign this?", flags)))
     throw new AppError("SIGNING_UNCONFIRMED", {
       why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
     });

@@ -2,15 +2,17 @@
  * `edso recover renounce`: permanently stops this gateway from voting in the current epoch, and writes its
  * recovery report.
  */
+
 import { existsSync } from "node:fs";
 import { Command } from "commander";
 import { AppError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { encodeReport } from "../../core/ledger/chain/recoveryReport.ts";
 import { enclose } from "../../core/membership/enclosure.ts";
 import type { MeterDependencies, RenouncedEpoch } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 

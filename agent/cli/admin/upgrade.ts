@@ -6,6 +6,7 @@ import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { freeSequenceOf, submitChanges } from "../../app/admin/submitChanges.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { toHex } from "../../core/bytes.ts";
 import type { Transaction } from "../../core/ledger/state/transaction.ts";
@@ -14,10 +15,12 @@ import { height } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { submitAndReport } from "../gateway/submit.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { agentOf, type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { type AdminKeyFlags, loadAdminKey, withAdminKey } from "./adminKey.ts";
-import { isConfirmed, type SubmitFlags, withSubmitOptions } from "./confirmAndSubmit.ts";
+import { type SubmitFlags, withSubmitOptions } from "./confirmAndSubmit.ts";
 
 type Flags = GatewayFlags & AdminKeyFlags & SubmitFlags;
 
@@ -42,7 +45,7 @@ async function upgrade(flags: Flags, dependencies: CliDependencies): Promise<voi
   const unheard = gatewaysOfUnknownVersion(streetInfo, new Set(neighbours.map(({ name }) => name)));
   const admin = await gridAdminOf(streetInfo, flags, dependencies);
   terminal.out(wrapped(announcement(streetInfo, unheard), terminal.columns));
-  if (!(await isConfirmed(flags, terminal)))
+  if (!(await isConfirmed(terminal, "Sign this?", flags)))
     throw new AppError("UPGRADE_UNCONFIRMED", { why: "the answer was not yes" });
   const send = () => submitUpgrade(admin, streetInfo, flags, dependencies);
   await submitAndReport(flags, dependencies, send, "upgrade");

@@ -1,6 +1,7 @@
 /**
  * `edso backup`: writes a gateway's keys and configuration to one encrypted file. `--full` adds its history.
  */
+
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { Command } from "commander";
@@ -14,15 +15,17 @@ import {
 import { seal } from "../../app/backup/sealedFile.ts";
 import { sealStream } from "../../app/backup/sealedStream.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
 import { exportBytes } from "../../app/ledger/exportBytes.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
+import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { height } from "../../core/units.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { configPath, type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
 import { newPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { withProgressOver } from "../shared/terminal/progress.ts";

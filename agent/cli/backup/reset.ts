@@ -1,13 +1,16 @@
 /** `edso reset`: deletes a gateway's keys, configuration and all of its stored data. */
+
 import { readdir, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { Command } from "commander";
 import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
+import type { LedgerReader } from "../../app/dependencies.ts";
 import { AppError } from "../../app/failures/appError.ts";
+import { configPath } from "../../config/settings/configPath.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
-import type { BaseDependencies, LedgerReader } from "../shared/dependencies.ts";
-import { agentOf, configPath, nameOf, placesOf } from "../shared/options/gatewayOption.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { agentOf, nameOf, placesOf } from "../shared/options/gatewayOption.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = { readonly data: string; readonly yes?: boolean };

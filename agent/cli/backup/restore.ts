@@ -2,6 +2,7 @@
  * `edso restore`: restores a gateway from a backup. The gateway may have voted since the backup, so it starts
  * in `AMNESIA`.
  */
+
 import { mkdir } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { Command } from "commander";
@@ -16,6 +17,7 @@ import { fillDirectory, refuseUnlessEmpty } from "../../app/backup/directory.ts"
 import { MAX_SEALED_BYTES, unseal } from "../../app/backup/sealedFile.ts";
 import { type CheckedFile, checkFile, unsealStream } from "../../app/backup/sealedStream.ts";
 import { FORMATS } from "../../app/backup/sealing.ts";
+import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { parseConfig } from "../../config/settings/load.ts";
 import { type Config, configJsonSchema } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
@@ -23,7 +25,6 @@ import { SCHEMA_FILE_NAME } from "../../config/settings/template.ts";
 import { syncDirectory } from "../../files/durableFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { CONFIG_FILE_NAME } from "../shared/options/gatewayOption.ts";
 import { givenPassphrase, PASSPHRASE_OPTION, type PassphraseFlags } from "../shared/options/passphrase.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { interruptible } from "../shared/terminal/interruptible.ts";

@@ -8,6 +8,7 @@ import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { type Answers, keepBankImport, readBankImports, SKIP } from "../../config/stored/bankImportsFile.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { isYes } from "../shared/terminal/confirm.ts";
 import type { Terminal } from "../shared/terminal/terminal.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { answersOf, type ImportFlags, mappingOf } from "./importOptions.ts";
@@ -107,7 +108,7 @@ async function askAbout(
   const choices = `${only === undefined ? "" : `y for ${only}, `}an account, n to leave it out, Enter to decide later, q for no more questions`;
   for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt += 1) {
     const typed = (await terminal.ask(`Record it? [${choices}] `, "shown")).text.trim();
-    const account = /^(y|yes|j|ja)$/i.test(typed) ? only : (readSiteAccount(typed) ?? typed);
+    const account = isYes(typed) ? only : (readSiteAccount(typed) ?? typed);
     if (typed === "") return null;
     if (/^q$/i.test(typed)) return "stop";
     if (/^(n|no|nein|skip)$/i.test(typed)) return SKIP;

@@ -1,9 +1,10 @@
 /** The options and error handling that the `edso vote` commands share. */
+
 import { Command } from "commander";
 import { ExplainedFailure } from "../../app/failures/failures.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
 import { isAgentError } from "../../core/errors.ts";
-import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
 
 /** Options of a command that signs a member vote or a proposal for this household. */
 export type MemberVoteFlags = AgentFlags & { readonly wait?: boolean };

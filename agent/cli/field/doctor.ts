@@ -1,4 +1,5 @@
 /** `edso doctor`: diagnoses this gateway and suggests a fix for each problem. */
+
 import { Command } from "commander";
 import type { DoctorView, Finding } from "../../api/diagnostics.ts";
 import type { StatusView } from "../../api/status.ts";
@@ -7,7 +8,7 @@ import { AppError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { verdictText } from "../gateway/healthText.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withGateway } from "../shared/options/gatewayFlags.ts";
 import { print } from "../shared/terminal/print.ts";
 import { paint, type Terminal } from "../shared/terminal/terminal.ts";
 import { wrapped } from "../shared/terminal/text.ts";

@@ -1,8 +1,9 @@
 /** Parses a systemd journal entry into an edso log event, and formats it for people. */
+
 import type { LogView } from "../../api/diagnostics.ts";
+import { localTime } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { JournalEntry } from "../../ports/machine.ts";
-import { localTime } from "../gateway/healthText.ts";
 import { paint } from "../shared/terminal/terminal.ts";
 
 /**

@@ -2,6 +2,7 @@
 import { Command } from "commander";
 import type { PeersView } from "../../api/diagnostics.ts";
 import type { StatusView } from "../../api/status.ts";
+import { votersText } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { type DisplayNames, shownName } from "../../core/membership/displayName.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
@@ -57,8 +58,4 @@ export function peerLines(
   const table =
     rows.length === 0 ? [] : textTable(["neighbour", "role", "state", "link", "clock", "address"], rows);
   return [votersText(voters), ...table];
-}
-
-export function votersText({ connected, total, quorum }: StatusView["voters"]): string {
-  return `${connected} of ${total} gateways online (${quorum} needed)`;
 }

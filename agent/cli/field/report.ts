@@ -9,9 +9,11 @@ import type { ReportView } from "../../api/diagnostics.ts";
 import { diagnose } from "../../app/doctor/diagnose.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { explain } from "../../app/failures/failures.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { MAX_UNIT } from "../../config/settings/lineSettings.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { PRIORITY_OF } from "./logLine.ts";
 import { newestEvents } from "./logs.ts";
@@ -49,10 +51,7 @@ export function reportCommand(dependencies: MeterDependencies): Command {
       const { terminal } = dependencies;
       const text = reportText(await gather(flags, dependencies));
       await terminal.write(text);
-      const answer = flags.yes
-        ? "yes"
-        : (await terminal.ask(`Write this to ${flags.out}? [y/N] `, "shown")).text;
-      if (!/^y(es)?$/i.test(answer.trim()))
+      if (!(await isConfirmed(terminal, `Write this to ${flags.out}?`, flags)))
         throw new AppError("SUPPORT_UNCONFIRMED", { why: "the answer was not yes" });
       await writeNewFile(flags.out, text);
       terminal.error(`wrote ${flags.out}; nothing was sent\n`);

@@ -2,6 +2,7 @@
  * `edso selftest`: tests a gateway's hardware, and writes a report to send in. The running agent accesses the
  * devices, because a shell has other rights than the service.
  */
+
 import { release } from "node:os";
 import { Command } from "commander";
 import type { Finding } from "../../api/diagnostics.ts";
@@ -21,11 +22,12 @@ import {
 } from "../../app/doctor/checks/hardware.ts";
 import { askAgent } from "../../app/doctor/diagnose.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import type { Supervision } from "../../ports/machine.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { print } from "../shared/terminal/print.ts";
 import { findingText } from "./doctor.ts";

@@ -1,4 +1,5 @@
 /** `edso top`: a read-only view of a gateway on one screen, refreshed every second. */
+
 import { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { IntervalView } from "../../api/interval.ts";
@@ -6,7 +7,8 @@ import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { explain } from "../../app/failures/failures.ts";
 import { height } from "../../core/units.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import type { Screen } from "../shared/terminal/screen.ts";
 import { pause, untilInterrupted } from "../shared/terminal/terminal.ts";

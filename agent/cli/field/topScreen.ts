@@ -1,11 +1,13 @@
 /**
  * The screen of `edso top`. The most urgent lines come first, so that they stay visible in a small terminal.
  */
+
 import type { IntervalView } from "../../api/interval.ts";
 import type { StatusView } from "../../api/status.ts";
+import { clockText, faultText, healthIn, localTime } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
-import { faultText, healthIn, localTime, verdictLine } from "../gateway/healthText.ts";
-import { clockText, meterLines } from "../gateway/status.ts";
+import { verdictLine } from "../gateway/healthText.ts";
+import { meterLines } from "../gateway/status.ts";
 import { peerLines, peersViewOf } from "./peers.ts";
 
 export const HELP_LINES: readonly string[] = [

@@ -1,9 +1,12 @@
 /** `edso clock`: commands in which the user states the current time. */
+
 import { Command } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { type UnixMs, unixMs } from "../../core/units.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { type RewindFlags, rewindLedger } from "./clockRewind.ts";
 

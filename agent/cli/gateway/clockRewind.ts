@@ -5,12 +5,14 @@
 import { statSync } from "node:fs";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import type { SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { LedgerEnd, RewindPlan } from "../../ports/rewind.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, placesOf } from "../shared/options/gatewayOption.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
 export type RewindFlags = GatewayFlags & { readonly time: string; readonly yes?: boolean };
@@ -31,10 +33,7 @@ export async function rewindLedger(
   const rewind = await dependencies.openRewind(dataDirectory, context, nowMs);
   try {
     terminal.out(wrapped(planText(rewind.plan), terminal.columns));
-    if (
-      flags.yes !== true &&
-      !/^y(es)?$/i.test((await terminal.ask("Rewind the ledger? [y/N] ", "shown")).text.trim())
-    )
+    if (!(await isConfirmed(terminal, "Rewind the ledger?", flags)))
       throw new AppError("REWIND_UNCONFIRMED", { why: "the answer was not yes" });
     // The rewound ledger may end weeks in the past, and the agent must not mistake that for another clock
     // jump.

@@ -5,20 +5,16 @@
 
 import { Command } from "commander";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
 import { chosenDefinition, definitionWarning } from "../../app/meters/definitionChoice.ts";
+import { configHiddenBy, configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
 import { misspeltVariables } from "../../config/settings/environment.ts";
 import { explainConfig } from "../../config/settings/load.ts";
 import { configJsonSchema, type LineConfig } from "../../config/settings/schema.ts";
 import { readBounded } from "../../input/boundedFile.ts";
 import { ConfigError } from "../../input/configError.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import {
-  configHiddenBy,
-  configPath,
-  type GatewayFlags,
-  withGateway,
-} from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";
 
 type Flags = GatewayFlags & { readonly json?: boolean; readonly origin?: boolean };

@@ -2,10 +2,12 @@
  * `edso dso`, `edso dso vote` and `edso evidence`: show the current DSO and its mandate, cast a DSO ballot,
  * and list proven equivocations.
  */
+
 import { Command } from "commander";
 import type { DsoView, EvidenceView } from "../../api/governance.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { print, waitingText } from "../shared/terminal/print.ts";
 import { textTable } from "../shared/terminal/text.ts";
 import { mandateText } from "./status.ts";

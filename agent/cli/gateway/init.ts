@@ -28,6 +28,7 @@ import { isZeroSerial } from "../../core/metering/sameSerial.ts";
 import { ConfigError } from "../../input/configError.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { collect, ratingOption } from "../shared/options/values.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { type LineOption, linesOf, withLineOptions } from "./lineOptions.ts";
 import { readMeterSpec } from "./meterOption.ts";
@@ -112,8 +113,7 @@ async function askToOpenPort(
       terminal.columns,
     ),
   );
-  const { text } = await terminal.ask("Let this gateway ask the router to forward its port? [y/N] ", "shown");
-  return /^y(es)?$/i.test(text.trim());
+  return isConfirmed(terminal, "Let this gateway ask the router to forward its port?");
 }
 
 /**

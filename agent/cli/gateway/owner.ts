@@ -2,11 +2,13 @@
  * `edso owner`: manages access to the household's web UI and its API. Changes apply at once to a running web
  * UI.
  */
+
 import { Command, Option } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { KEY_NAME, type KeyRight, type OwnerFiles } from "../../config/stored/ownerFiles.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { deviceOption, ownerFilesOf } from "../shared/options/ownerFilesOption.ts";
 
 type KeyFlags = GatewayFlags & {

@@ -1,18 +1,13 @@
 /** Describes the sender for `edso status` and `edso doctor`. */
+
 import type { RegionView } from "../../api/region.ts";
-import { localTime } from "./healthText.ts";
+import { localTime, regionText } from "../../app/doctor/statusText.ts";
 
 const ROLES: Readonly<Record<RegionView["role"], string>> = {
   dso: "this gateway uploads as the DSO",
   substitute: "this gateway uploads unless another one does",
   standby: "another gateway uploads, and this one stands by",
 };
-
-/** Says what the service held at the last contact. */
-export function regionText({ url, height, lastContact, failure }: RegionView): string {
-  const held = lastContact === null ? "no contact yet" : `had block ${height} at ${localTime(lastContact)}`;
-  return `${url}, ${held}${failure === null ? "" : `; last attempt failed (${failure})`}`;
-}
 
 /** Returns the `region` line and its details, or nothing if no service is configured. */
 export function regionLines(region: RegionView | undefined): readonly string[] {

@@ -1,10 +1,11 @@
 /** `edso start`: runs the agent until it is stopped by a signal or fails. */
 
 import { Command } from "commander";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
+import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import type { MeterDependencies, RunningAgent } from "../shared/dependencies.ts";
-import { configPath, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { watchParent } from "../shared/terminal/parentWatch.ts";
 import type { StopSignal } from "../shared/terminal/terminal.ts";
 

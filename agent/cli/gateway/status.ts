@@ -1,7 +1,9 @@
 /** `edso status`: prints the verdict on the running agent, its faults and its state. */
+
 import { Command } from "commander";
 import type { MandateView } from "../../api/governance.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
+import { clockText, healthIn, localTime } from "../../app/doctor/statusText.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
@@ -10,7 +12,7 @@ import { print } from "../shared/terminal/print.ts";
 import { paint } from "../shared/terminal/terminal.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { dispatchableLine } from "./dispatchableLine.ts";
-import { faultLines, healthIn, localTime, verdictLine } from "./healthText.ts";
+import { faultLines, verdictLine } from "./healthText.ts";
 import { protocolVersionLines } from "./protocolVersionLines.ts";
 import { regionLines } from "./regionText.ts";
 import { statusSummary } from "./statusSummary.ts";
@@ -71,11 +73,6 @@ export function statusText(status: StatusView, hasColour: boolean, columns?: num
     faultLines(one, status.now, { hasColour, columns }),
   );
   return [verdictLine(status, hasColour), ...faults, "", wrapped(details.join("\n"), columns), ""].join("\n");
-}
-
-/** Says how far the clock can be trusted. */
-export function clockText({ clock, isClockAssumed }: StatusView): string {
-  return clock === "synchronised" && isClockAssumed ? "assumed to be right" : clock;
 }
 
 /** Describes how the DSO's term began, and who signed its mandate. */

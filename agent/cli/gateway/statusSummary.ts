@@ -1,8 +1,10 @@
 /** Fits the verdict, the worst faults and the main facts of a gateway on one screen. */
+
 import type { FaultView } from "../../api/health.ts";
 import type { StatusView } from "../../api/status.ts";
+import { healthIn } from "../../app/doctor/statusText.ts";
 import { NARROW_COLUMNS, wrapped } from "../shared/terminal/text.ts";
-import { faultLines, healthIn, verdictLine } from "./healthText.ts";
+import { faultLines, verdictLine } from "./healthText.ts";
 
 /** The terminal has 24 lines, and the shell's prompt needs one. */
 const SCREEN_LINES = 23;

@@ -1,10 +1,12 @@
 /** `edso street-info`: prints the street's current protocol version, keys and members. */
+
 import { Command } from "commander";
 import type { StreetInfoView } from "../../api/streetInfo.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
 import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { paint } from "../shared/terminal/terminal.ts";
 import { textTable } from "../shared/terminal/text.ts";

@@ -6,7 +6,8 @@ import { AppError } from "../../app/failures/appError.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
 import { PUT_TO_VOTE } from "../../core/ledger/transactions/council/applyCouncilAct.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { readTransactionFile } from "../shared/terminal/files.ts";
 import { print, waitingText } from "../shared/terminal/print.ts";
 

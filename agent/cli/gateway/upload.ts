@@ -1,4 +1,5 @@
 /** `edso upload`: carries uploads and their answer between the running agent and files. */
+
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { Command } from "commander";
@@ -10,7 +11,8 @@ import { codeText } from "../../codes/codes.ts";
 import { MAX_ANSWER_BYTES } from "../../core/region/uploadAnswer.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, placesOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
 import { errnoOf, writeNewFile } from "../shared/terminal/files.ts";
 import { print } from "../shared/terminal/print.ts";
 import { withProgress } from "../shared/terminal/progress.ts";

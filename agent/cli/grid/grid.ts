@@ -8,7 +8,8 @@ import { offerText, restrictionText } from "../../core/ledger/reports/gridText.t
 import { type Currency, shortCoins, unitName } from "../../core/market/coins.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { agentCurrency } from "../shared/options/agentCurrency.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { type PeriodFlags, timeOf } from "../shared/options/period.ts";
 import { beginText, periodTable, tariffCells } from "../shared/terminal/instructionLines.ts";
 import { print } from "../shared/terminal/print.ts";

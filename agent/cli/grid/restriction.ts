@@ -1,4 +1,5 @@
 /** `edso restriction`: restricts the sources of the energy that this household buys from its neighbours. */
+
 import { Command } from "commander";
 import type { RestrictionRequest } from "../../api/grid.ts";
 import { usageError } from "../../app/failures/appError.ts";
@@ -6,7 +7,8 @@ import { namesNothing } from "../../core/grid/restriction.ts";
 import { restrictionText } from "../../core/ledger/reports/gridText.ts";
 import { FUELS, MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { collect } from "../shared/options/values.ts";
 import { print, waitingText } from "../shared/terminal/print.ts";
 

@@ -4,6 +4,7 @@
  */
 
 import type { VerifiedRosterHistory, VerifyReport } from "../../api/printed/ledgerVerify.ts";
+import type { LedgerReader } from "../../app/dependencies.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import {
   archiveError,
@@ -24,7 +25,6 @@ import { baseHeight } from "../../core/membership/epoch.ts";
 import { type Height, height } from "../../core/units.ts";
 import type { Refusal } from "../../core/verdict.ts";
 import { replay } from "../../history/replay.ts";
-import type { LedgerReader } from "../shared/dependencies.ts";
 import {
   type Display,
   type ReportProgress,

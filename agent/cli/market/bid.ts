@@ -10,7 +10,8 @@ import { type Currency, coinsText, coinsWithUnit, unitName } from "../../core/ma
 import { FUELS, MEMBER_NAME } from "../../core/membership/enrolment.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { agentCurrency } from "../shared/options/agentCurrency.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { coinsOption, wholeNumber } from "../shared/options/values.ts";
 import { print, waitingText } from "../shared/terminal/print.ts";
 import { textTable } from "../shared/terminal/text.ts";

@@ -1,4 +1,5 @@
 /** `edso policy check|sign`: compiles a policy file, shows how it was understood, and signs it. */
+
 import { Command } from "commander";
 import { AppError } from "../../app/failures/appError.ts";
 import {
@@ -33,7 +34,7 @@ import { policyDecision } from "../admin/money.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { checkedKeys, type Signing, signingOf } from "../shared/options/authority.ts";
-import { withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { amountWarnings, creditDays, policyFileWarnings, policyReviewLines } from "./policyReview.ts";

@@ -6,6 +6,7 @@
 import { Command } from "commander";
 import type { StreetReportView } from "../../api/printed/market.ts";
 import { answerView } from "../../app/ledger/gridRecordView.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { type CsvSeparator, csvText } from "../../core/ledger/reports/csv.ts";
 import type { StreetReport } from "../../core/ledger/reports/streetReport.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
@@ -14,7 +15,7 @@ import type { LocalTime } from "../../input/localTime.ts";
 import { feedInColumns, feedInTable } from "../grid/feedInReport.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../shared/options/period.ts";
 import { textTable } from "../shared/terminal/text.ts";
 import { regulatorInstructionCommands } from "./gridInstructions.ts";

@@ -6,7 +6,7 @@
 import { AppError } from "../../app/failures/appError.ts";
 import { chosenDefinition } from "../../app/meters/definitionChoice.ts";
 import { meterFailure } from "../../app/meters/failure.ts";
-import { type OpenLines, openLines } from "../../app/meters/lines.ts";
+import { type OpenLines, openLines, sampleOf } from "../../app/meters/lines.ts";
 import { TELEGRAM_KINDS } from "../../config/settings/lineSettings.ts";
 import { arrangementFaults } from "../../core/membership/meterArrangement.ts";
 import {
@@ -17,7 +17,6 @@ import {
   type SignFinding,
   type SignSample,
 } from "../../core/metering/signCheck.ts";
-import type { MeterReadOut } from "../../ports/meter.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { pause } from "../shared/terminal/terminal.ts";
 import type { SelectedMeter } from "./target.ts";
@@ -164,15 +163,6 @@ async function sampleAgain(
   } catch (error) {
     throw meterFailure(error, target, dependencies.meterDefinitions());
   }
-}
-
-export function sampleOf({ values }: MeterReadOut): SignSample {
-  const shown = (wanted: string) => values.find(({ quantity }) => quantity === wanted)?.value ?? null;
-  return {
-    activePowerW: shown("activePower"),
-    importWh: shown("activeEnergyImport"),
-    exportWh: shown("activeEnergyExport"),
-  };
 }
 
 function signHint(watched: Watched): string {

@@ -5,12 +5,11 @@
 
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { meterFailure } from "../../app/meters/failure.ts";
-import { openLines } from "../../app/meters/lines.ts";
+import { openLines, sampleOf } from "../../app/meters/lines.ts";
 import type { SignSample } from "../../core/metering/signCheck.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { pause } from "../shared/terminal/terminal.ts";
 import { wrapped } from "../shared/terminal/text.ts";
-import { sampleOf } from "./direction.ts";
 import type { SelectedMeter } from "./target.ts";
 
 /**

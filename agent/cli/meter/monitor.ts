@@ -2,13 +2,14 @@
  * `edso meter monitor`: polls the meters continuously and prints the result of each read. `--raw` adds every
  * frame on the bus.
  */
+
 import { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
 import { type OpenLines, openLines, withBorrowedLines } from "../../app/meters/lines.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { WireFrame } from "../../ports/commissioning.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { pause, type Terminal, untilInterrupted } from "../shared/terminal/terminal.ts";
 import { hexText } from "../shared/terminal/text.ts";

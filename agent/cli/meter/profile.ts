@@ -2,13 +2,16 @@
  * `edso meter profile`: prints the load profile that the running agent has recorded between interval
  * boundaries.
  */
+
 import { Command } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { unixMs } from "../../core/units.ts";
 import type { ProfileSample } from "../../ports/profileStore.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { agentOf, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { textTable } from "../shared/terminal/text.ts";
 

@@ -1,4 +1,5 @@
 /** `edso meter read`: reads every quantity of the meters, once or repeatedly. */
+
 import { Command } from "commander";
 import { chosenDefinition, definitionWarning } from "../../app/meters/definitionChoice.ts";
 import { lineSettings, meterFailure } from "../../app/meters/failure.ts";
@@ -6,7 +7,7 @@ import { type OpenLines, openLines, withBorrowedLines } from "../../app/meters/l
 import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
 import type { MeterReadOut } from "../../ports/meter.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { pause, untilInterrupted } from "../shared/terminal/terminal.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";

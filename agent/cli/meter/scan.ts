@@ -2,9 +2,10 @@
 
 import { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
 import { lineSettings, SILENT_LINE } from "../../app/meters/failure.ts";
 import { withBorrowedLines } from "../../app/meters/lines.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { isUnitOn, MBUS_BAUD_RATES, MBUS_SETTINGS } from "../../config/settings/lineSettings.ts";
 import type {
   BareLine,
@@ -15,7 +16,7 @@ import type {
   ScanReport,
 } from "../../ports/commissioning.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { timeLeftText } from "../shared/terminal/progress.ts";
 import { type Terminal, untilInterrupted } from "../shared/terminal/terminal.ts";

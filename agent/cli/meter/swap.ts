@@ -3,10 +3,12 @@
 import { Command, Option } from "commander";
 import type { SwapRequest, TransactionView } from "../../api/governance.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { METER_ROLES, METER_SERIAL, type MeterRole } from "../../core/membership/enrolment.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { agentOf, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { registersOption } from "../shared/options/values.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 

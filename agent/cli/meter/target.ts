@@ -5,24 +5,22 @@
 
 import { resolve } from "node:path";
 import { type Command, Option } from "commander";
+import type { LineTarget, MeterTarget } from "../../app/dependencies.ts";
 import { usageError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
-import { chosenDefinition } from "../../app/meters/definitionChoice.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
+import { chosenDefinition, withDefinitionDefaults } from "../../app/meters/definitionChoice.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { isLineAddress, isNetworkAddress, LINE_ADDRESS_FORM } from "../../config/settings/lineAddress.ts";
 import {
-  answerTimeoutMs,
   isMbus,
   isUnitOn,
   MBUS_SETTINGS,
   MIN_DEFAULT_TIMEOUT_MS,
-  TELEGRAM_KINDS,
-  telegramBaudRate,
   unitForm,
 } from "../../config/settings/lineSettings.ts";
 import type { LineConfig, MeterConfig } from "../../config/settings/schema.ts";
 import type { MeterRole } from "../../core/membership/enrolment.ts";
-import type { LineTarget, MeterDependencies, MeterTarget } from "../shared/dependencies.ts";
-import type { GatewayFlags } from "../shared/options/gatewayOption.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
 import { portOption, wholeNumber } from "../shared/options/values.ts";
 
 /** Options that {@link withLine} adds. */
@@ -155,18 +153,6 @@ export function unitOnLine(port: string, flags: MeterFlags): Omit<MeterTarget, "
 export function unitOf(option: string, text: string, port: string, definition?: string): number {
   if (/^\d+$/.test(text) && isUnitOn(port, Number(text), definition)) return Number(text);
   throw usageError(`invalid ${option} ${JSON.stringify(text)}`, `use ${unitForm(definition)}`);
-}
-
-/** Fills in a target's timeout, and the baud rate of a telegram meter, from its definition. */
-export function withDefinitionDefaults(target: MeterTarget, dependencies: MeterDependencies): MeterTarget {
-  const kind = chosenDefinition(target.definition, dependencies);
-  const timeoutMs = answerTimeoutMs(target.timeoutMs, kind?.answerTimeoutMs);
-  if (!kind?.factory || !TELEGRAM_KINDS.includes(target.definition)) return { ...target, timeoutMs };
-  const baudRate = telegramBaudRate(target.baudRate, kind.factory.baudRate) as LineConfig["baudRate"];
-  // Seven data bits with parity are received as eight without.
-  const parity =
-    target.parity === "none" && kind.factory.dataBits !== 7 ? kind.factory.parity : target.parity;
-  return { ...target, timeoutMs, baudRate, parity };
 }
 
 function single(port: string, flags: MeterFlags, dependencies: MeterDependencies): SelectedMeter {

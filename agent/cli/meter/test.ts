@@ -4,14 +4,12 @@
 
 import { Command } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
-import { hintOf, lineSettings, othersHint } from "../../app/meters/failure.ts";
+import { lineSettings } from "../../app/meters/failure.ts";
 import { withBorrowedLines } from "../../app/meters/lines.ts";
-import { answerTimeoutMs, isMbus, TELEGRAM_KINDS } from "../../config/settings/lineSettings.ts";
-import { readMeterKey } from "../../config/settings/meterKeyFile.ts";
-import { isDefinitionFile } from "../../config/settings/schema.ts";
+import { adviceOf, type Tested, testWire } from "../../app/meters/testWire.ts";
 import type { LineTestReport, WireBytes, WireTry } from "../../ports/commissioning.ts";
-import type { LineTarget, MeterDependencies } from "../shared/dependencies.ts";
-import { withGateway } from "../shared/options/gatewayOption.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { untilInterrupted } from "../shared/terminal/terminal.ts";
 import { hexText, wrapped } from "../shared/terminal/text.ts";
@@ -31,20 +29,12 @@ type TestFlags = MeterFlags & {
   readonly loadWatts?: string;
   readonly json?: boolean;
 };
-type Tested = LineTarget & {
-  readonly unitId: number;
-  readonly definition: string | null;
-  readonly timeoutMs?: number | undefined;
-};
 /** A meter to test. `wanted` is set if its definition is known, so that it can also be read. */
 type ToTest = { readonly meter: Tested; readonly wanted: SelectedMeter | null };
 
 /** Number of attempts whose bytes are shown. The first few are enough for a diagnosis. */
 const SHOWN_TRIES = 3;
 const MS_PER_SECOND = 1_000;
-
-const UNRELIABLE_MBUS =
-  "the meter responds only to some requests: check that the level converter is rated for this many meters, and try 2400 baud on a long cable; for a slow meter, increase timeoutMs";
 
 export function testCommand(dependencies: MeterDependencies): Command {
   return withMeter(withGateway(new Command("test")))
@@ -92,23 +82,6 @@ async function testMeters(flags: TestFlags, dependencies: MeterDependencies): Pr
   );
 }
 
-export function testWire(
-  meter: Tested,
-  signal: AbortSignal,
-  dependencies: MeterDependencies,
-): Promise<LineTestReport> {
-  const { definition, timeoutMs } = meter;
-  return dependencies.testLine({
-    ...meter,
-    definition: definition === null || isDefinitionFile(definition) ? null : definition,
-    settings: meter,
-    answerTimeoutMs: answerTimeoutMs(timeoutMs),
-    key: readMeterKey(meter.keyFile),
-    signal,
-    onStep: (step) => dependencies.terminal.error(`${meter.port}: ${step}\n`),
-  });
-}
-
 async function testSigns(
   wanted: readonly SelectedMeter[],
   watchMs: number,
@@ -152,17 +125,6 @@ function causeOf({ tries }: LineTestReport): string {
   return tries.length === 0 || tries.some(({ outcome }) => outcome === "silent")
     ? "not every request got a response"
     : "data was received, but edso cannot use it";
-}
-
-export function adviceOf(
-  { unitId, port, definition }: Tested,
-  { verdict, alsoOpenIn = [] }: LineTestReport,
-): string {
-  if (verdict.kind === "works" && TELEGRAM_KINDS.includes(definition ?? ""))
-    return "the meter's telegrams are valid";
-  const isUnreliableMbus = verdict.kind === "works-sometimes" && isMbus(definition);
-  const hint = isUnreliableMbus ? UNRELIABLE_MBUS : hintOf(verdict, unitId, port);
-  return alsoOpenIn.length === 0 ? hint : `${hint}; ${othersHint(alsoOpenIn.join(", "))}`;
 }
 
 function reportText(meter: Tested, report: LineTestReport): string {

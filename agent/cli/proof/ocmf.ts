@@ -7,9 +7,9 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
 import { isFinal, unverifiedState } from "../../app/ledger/lateReadings.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
 import {
   type LabelledMeter,
   type OcmfGateway,
@@ -19,6 +19,7 @@ import {
 } from "../../app/proofs/ocmfDataSets.ts";
 import { ownBlocks } from "../../app/proofs/ownBlocks.ts";
 import { householdLedger } from "../../app/statements/householdLedger.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { equalBytes, toHex } from "../../core/bytes.ts";
 import { periodOfReading, readingsIn } from "../../core/ledger/proofs/shownFacts.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
@@ -33,7 +34,7 @@ import type { Reading } from "../../core/metering/reading.ts";
 import { publicKeyDer } from "../../core/signature.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../shared/options/period.ts";
 
 type Flags = GatewayFlags &

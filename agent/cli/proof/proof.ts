@@ -7,6 +7,7 @@ import { Command } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { gatherProof } from "../../app/proofs/gatherProof.ts";
 import { householdLedger } from "../../app/statements/householdLedger.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { checkProofIn } from "../../core/ledger/proofs/checkProof.ts";
 import { readProof } from "../../core/ledger/proofs/proofFile.ts";
 import type { Subject } from "../../core/ledger/proofs/shownFacts.ts";
@@ -17,7 +18,8 @@ import { laterInterval } from "../../core/metering/interval.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { streetTerms } from "../ledger/streetTerms.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, nameOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { nameOf } from "../shared/options/gatewayOption.ts";
 import {
   intervalOption,
   type PeriodFlags,

@@ -9,13 +9,8 @@ import { shortName } from "../../core/membership/address.ts";
 import { fingerprint, formatReader, readerOf } from "../../core/records/reader.ts";
 import { DAY_SECONDS, dayStart } from "../../core/records/timeRange.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import {
-  type AgentFlags,
-  agentOf,
-  placesOf,
-  withAgentOptions,
-  withGateway,
-} from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions, withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { type DayFlags, dayOption, dayRangeOption, dayRangeText, instantText, withDays } from "./days.ts";
 import { inquiriesCommand } from "./inquiries.ts";

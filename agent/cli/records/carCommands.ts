@@ -10,7 +10,7 @@ import type { KeyEnvelope } from "../../core/records/keyEnvelope.ts";
 import { encodeQuestion, readRecordsAnswer } from "../../core/records/message.ts";
 import { streamInputFile } from "../../files/inputFile.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { print } from "../shared/terminal/print.ts";
 import { localConnection, type ReaderFlags, readerContextOf, withReaderOptions } from "./readerContext.ts";

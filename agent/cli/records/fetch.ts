@@ -1,6 +1,8 @@
 /** `edso records fetch`: downloads records and decrypts them on the reader's own computer. */
+
 import { Command } from "commander";
 import { downloadRecords, throwIfForged, throwIfUnavailable } from "../../app/records/download.ts";
+import type { ReaderContext } from "../../app/records/recordInquiry.ts";
 import { csvText } from "../../core/ledger/reports/csv.ts";
 import { type RecordContent, readContent } from "../../core/records/content.ts";
 import { cidOf } from "../../core/records/entry.ts";
@@ -13,7 +15,7 @@ import type { CarriedRecord } from "../../ports/records.ts";
 import { pointJson } from "../meter/profile.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { dayRangeText } from "./days.ts";
-import { type ReaderContext, type ReaderFlags, readerContextOf, withReaderOptions } from "./readerContext.ts";
+import { type ReaderFlags, readerContextOf, withReaderOptions } from "./readerContext.ts";
 
 type Flags = ReaderFlags & { readonly car?: string };
 

@@ -1,4 +1,5 @@
 /** `edso access inquiries`: shows the Regulator's inquiries on the ledger, and whether they were answered. */
+
 import { Command } from "commander";
 import type { InquiryView } from "../../api/records.ts";
 import { failureOfAnswer } from "../../app/records/download.ts";
@@ -6,7 +7,8 @@ import { inquiryListSignBytes, inquiryState } from "../../core/records/inquiry.t
 import { encodeQuestion, type RecordsAnswer, readRecordsAnswer } from "../../core/records/message.ts";
 import { RecordsError } from "../../core/records/recordsError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { type ReaderFlags, readerContextOf, withConnectionOptions } from "./readerContext.ts";
 import { inquiriesText } from "./recordsText.ts";

@@ -7,9 +7,10 @@ import { join } from "node:path";
 import type { Command } from "commander";
 import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
+import type { ReaderContext } from "../../app/records/recordInquiry.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { DIAL_FORM, isDialAddress, isRelayAddress, RELAY_FORM } from "../../config/settings/multiaddress.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
-import type { Hash } from "../../core/hash.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import {
   gridAdminIdOf,
@@ -20,20 +21,13 @@ import {
 } from "../../core/membership/address.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { gatewaysOf, type Roster } from "../../core/membership/roster.ts";
-import type { Street } from "../../core/records/keyEnvelope.ts";
 import { readerOf } from "../../core/records/reader.ts";
-import { type AccessRequest, REASON } from "../../core/records/request.ts";
+import { REASON } from "../../core/records/request.ts";
 import { LATEST_SECONDS, type TimeRange } from "../../core/records/timeRange.ts";
-import type { ReaderConnection, ReaderTools } from "../../ports/records.ts";
-import type { Identity } from "../../ports/signer.ts";
+import type { ReaderConnection } from "../../ports/records.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import {
-  type AgentFlags,
-  agentOf,
-  type GatewayFlags,
-  placesOf,
-  withAgentOptions,
-} from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
 import { collect } from "../shared/options/values.ts";
 import { type DayFlags, dayRangeOption, withDays } from "./days.ts";
 import { pointerTo } from "./find.ts";
@@ -51,21 +45,6 @@ export type ReaderFlags = AgentFlags &
     readonly via?: readonly string[];
     readonly relay?: readonly string[];
   };
-
-/** Everything that a reader needs to request records. */
-export type ReaderContext = {
-  readonly tools: ReaderTools;
-  readonly street: Street;
-  readonly identity: Identity;
-  readonly secret: Uint8Array;
-  readonly asked: Omit<AccessRequest, "atSeconds" | "nonce">;
-  /** The hash that the ledger has for the one requested record, if a light node was used. */
-  readonly digest: Hash | null;
-  /** Prints a remark on standard error, unless the output is JSON. */
-  readonly note: (text: string) => void;
-  /** Opens a connection, which the caller must close. */
-  readonly connect: () => Promise<ReaderConnection>;
-};
 
 export function withReaderOptions(command: Command, description: string): Command {
   return withConnectionOptions(withDays(withAgentOptions(command, description)))

@@ -6,7 +6,8 @@
 import { Command } from "commander";
 import { AppError } from "../../app/failures/appError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { exportCommand, importCommand } from "./carCommands.ts";
 import { type DayFlags, dayRangeOption, dayRangeText, withDays } from "./days.ts";

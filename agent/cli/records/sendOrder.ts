@@ -2,7 +2,8 @@
 
 import type { RecordsOrder } from "../../api/records.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf } from "../shared/options/gatewayOption.ts";
+import type { AgentFlags } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 
 /**

@@ -3,33 +3,16 @@
  * the local API.
  */
 
-import type { BlockRange } from "../../api/blocks.ts";
-import type { LocalApi } from "../../api/endpoints.ts";
-import type { LedgerHistory } from "../../api/history.ts";
-import type { Environment } from "../../config/settings/environment.ts";
-import type { Config, LineConfig, MeterConfig } from "../../config/settings/schema.ts";
-import type { Hash } from "../../core/hash.ts";
+import type { GatewayAccess, MeterAccess, MeterCatalog } from "../../app/dependencies.ts";
+import type { Config } from "../../config/settings/schema.ts";
 import type { SignedReport } from "../../core/ledger/chain/recoveryReport.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Verify } from "../../core/signature.ts";
-import type { Height, UnixMs } from "../../core/units.ts";
-import type {
-  DefinitionSummary,
-  LineTestOptions,
-  LineTestReport,
-  MeterDefinitionInfo,
-  MeterKey,
-  ScanOptions,
-  ScanReport,
-  WireFrame,
-} from "../../ports/commissioning.ts";
+import type { UnixMs } from "../../core/units.ts";
+import type { ScanOptions, ScanReport } from "../../ports/commissioning.ts";
 import type { Founding } from "../../ports/founding.ts";
-import type { FrameSet } from "../../ports/frameStore.ts";
 import type { Invitations } from "../../ports/invitations.ts";
-import type { LedgerStore, StoredBlock, StoredHead } from "../../ports/ledgerStore.ts";
-import type { Machine } from "../../ports/machine.ts";
-import type { DeviceCounters, Meter, MeterReadOut } from "../../ports/meter.ts";
-import type { Release } from "../../ports/outbox.ts";
+import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { ReaderTools } from "../../ports/records.ts";
 import type { Relay, RelayedStreet } from "../../ports/relay.ts";
 import type { Rewind } from "../../ports/rewind.ts";
@@ -44,60 +27,6 @@ export type RunningAgent = {
   readonly done: Promise<void>;
   stop(): Promise<void>;
 };
-
-/** Read-only access to the ledger and the outbox of one data directory. Opening it changes neither. */
-export interface LedgerReader {
-  /** Height of the oldest stored block, or 0 if the chain is stored from the genesis on. */
-  readonly base: Height;
-  head(): Promise<StoredHead | null>;
-  block(height: Height): Promise<StoredBlock | null>;
-  /** Reads the first blocks of a range in one pass, which is cheaper than reading them one by one. */
-  readonly blockRun?: (range: BlockRange) => Promise<readonly StoredBlock[]>;
-  readonly history: LedgerHistory;
-  /**
-   * Returns the raw frames that one of this gateway's readings was decoded from, or null if they are no
-   * longer kept.
-   */
-  frames(framesHash: Hash): Promise<FrameSet | null>;
-  /** Returns the outbox's newest release, or null if there is none. */
-  lastRelease(): Promise<Release | null>;
-  close(): Promise<void>;
-}
-
-/** The settings needed to open one bus. */
-export type LineTarget = Omit<
-  LineConfig,
-  "meters" | "actuators" | "switches" | "batteries" | "generators" | "boostRelays"
->;
-
-/** The settings needed to read one meter on one bus. */
-export type MeterTarget = LineTarget & Pick<MeterConfig, "definition" | "unitId" | "invert" | "timeoutMs">;
-
-/** Options for a bus that a command uses. */
-export type OpenLineOptions = {
-  /** Called for each frame that is sent or received. */
-  readonly onFrame?: (frame: WireFrame) => void;
-  /** The keys for encrypted telegrams, in place of the bus's key file. */
-  readonly key?: MeterKey | undefined;
-};
-
-/** Every value that a meter reports, and how long one sample takes at an interval boundary. */
-export type PacedReadOut = MeterReadOut & Partial<Pick<Meter, "sampleDurationMs">>;
-
-/** A bus that a command has opened. */
-export interface OpenLine {
-  /**
-   * Reads every quantity of one meter.
-   *
-   * @throws DriverError
-   */
-  readOut(target: MeterTarget): Promise<PacedReadOut>;
-  counters(target: MeterTarget): DeviceCounters;
-  close(): Promise<void>;
-}
-
-/** A bus on which the running agent has paused polling, so that a command can use it. */
-export type BorrowedLine = { giveBack(): Promise<void> };
 
 /** A running bus with simulated meters. */
 export type SimulatedLine = {
@@ -181,18 +110,6 @@ export type OpenFounding = { readonly founding: Founding; stop(): Promise<void> 
 /** A gateway's invitations. `joinForPage` joins with the invitation that was entered in the web UI. */
 export type OpenInvitations = Invitations & { joinForPage(): Promise<void> };
 
-/** The meter definitions: those that ship with edso, and an installer's own files. */
-export interface MeterCatalog {
-  meterDefinitions(): readonly MeterDefinitionInfo[];
-  /**
-   * Reads a meter definition from a YAML file.
-   *
-   * @throws ConfigError `DEFINITION_…`
-   */
-  readDefinition(path: string, use?: "validate"): DefinitionSummary;
-  definitionJsonSchema(): object;
-}
-
 /** The dependencies of a command that verifies signatures. */
 export type CliDependencies = BaseDependencies & { readonly verify: Verify };
 
@@ -200,18 +117,14 @@ export type CliDependencies = BaseDependencies & { readonly verify: Verify };
  * The dependencies of a command that also needs the meter definitions, as every check of a whole
  * configuration does.
  */
-export type MeterDependencies = CliDependencies & MeterCatalog;
+export type MeterDependencies = CliDependencies & MeterAccess;
 
 /** What every command gets. Each function loads its code on the first call, so an unused one costs nothing. */
-export interface BaseDependencies {
+export interface BaseDependencies extends GatewayAccess {
   readonly version: string;
-  readonly env: Environment;
   readonly terminal: Terminal;
-  readonly machine: Machine;
   loadVerify(): Promise<Verify>;
   loadMeterCatalog(): Promise<MeterCatalog>;
-  /** Checks the keys and the genesis, and throws the same errors that starting the agent would. */
-  verifyKeys(config: Config): Promise<void>;
   /**
    * Starts the agent.
    *
@@ -257,39 +170,17 @@ export interface BaseDependencies {
   /** Loads the keys that `createKeys` wrote to `directory`. */
   loadIdentity(directory: string): Promise<Identity>;
   /**
-   * Opens the ledger for reading.
-   *
-   * @throws StoreError `STORE_LOCKED` while the agent runs, `STORE_DAMAGED`
-   */
-  openLedger(dataDirectory: string): Promise<LedgerReader>;
-  /**
    * Opens the ledger for writing, and creates it if there is none.
    *
    * @throws StoreError as {@link openLedger} does
    */
   openStore(dataDirectory: string): Promise<LedgerStore>;
-  /**
-   * Opens a bus. If `line` includes a meter, its definition selects the protocol. Otherwise the protocol is
-   * Modbus.
-   *
-   * @throws DriverError `DRIVER_PORT_OPEN`
-   */
-  openLine(line: LineTarget & Partial<MeterTarget>, options: OpenLineOptions): Promise<OpenLine>;
   scanLine(options: ScanOptions): Promise<ScanReport>;
-  testLine(options: LineTestOptions): Promise<LineTestReport>;
-  /**
-   * Asks the agent to pause polling on a port. Returns null if no agent is running or the agent does not use
-   * that port.
-   *
-   * @throws ApiError `API_LINE_LENT`
-   */
-  borrowLine(socketPath: string, port: string): Promise<BorrowedLine | null>;
   /** Returns the JSON Schema of every --json output, by schema name. */
   outputJsonSchemas(): Promise<ReadonlyMap<string, object>>;
   readerTools(): Promise<ReaderTools>;
   createDemoSite(plan: DemoSitePlan): Promise<DemoSite>;
   startSimulatedLine(plan: PlannedLine): Promise<SimulatedLine>;
-  agentClient(socketPath: string, options?: { readonly timeoutMs: number }): LocalApi;
   openFounding(dataDirectory: string, isReadOnly?: boolean): Promise<OpenFounding>;
   /**
    * Decrypts the GridAdmin's key file into a new directory of the form that `--admin-keys` takes.
@@ -314,5 +205,6 @@ export async function withVerify(base: BaseDependencies): Promise<CliDependencie
 
 /** Adds the meter definitions, which are also read synchronously. */
 export async function withMeters(base: BaseDependencies): Promise<MeterDependencies> {
-  return { ...(await withVerify(base)), ...(await base.loadMeterCatalog()) };
+  const note = (line: string) => base.terminal.error(`${line}\n`);
+  return { ...(await withVerify(base)), ...(await base.loadMeterCatalog()), note };
 }

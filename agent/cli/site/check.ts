@@ -5,20 +5,21 @@
 
 import { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
-import { withBorrowedLines } from "../../app/meters/lines.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
+import { sampleOf, withBorrowedLines } from "../../app/meters/lines.ts";
+import type { PolledMeter } from "../../app/site/meteringPointList.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { type MeterOnLine, meteringPointMeters } from "../../config/settings/meteringPointsInConfig.ts";
 import type { MeterConfig } from "../../config/settings/schema.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
-import { sampleOf } from "../meter/direction.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import type { Terminal } from "../shared/terminal/terminal.ts";
 import { wrapped } from "../shared/terminal/text.ts";
-import { busTimingText, type PolledMeter, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
+import { busTimingText, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
 
 type Flags = GatewayFlags & { readonly loadWatts?: string };
 

@@ -5,6 +5,7 @@
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { Command } from "commander";
+import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { DEFAULT_PAGE_PORT } from "../../config/settings/pageSchema.ts";
 import { OwnerFiles } from "../../config/stored/ownerFiles.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
@@ -14,7 +15,6 @@ import { commandLineOf } from "../../demo/street/report.ts";
 import { prepareDataDirectory } from "../../demo/street/setup.ts";
 import { machineTimeZone } from "../../input/localTime.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { CONFIG_FILE_NAME } from "../shared/options/gatewayOption.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { billCommand } from "./accounts/bill.ts";

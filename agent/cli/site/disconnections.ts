@@ -20,7 +20,8 @@ import { holderAt } from "../../core/site/tenancy.ts";
 import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { agentCurrency } from "../shared/options/agentCurrency.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { sumText } from "../shared/terminal/money.ts";
 import { textTable } from "../shared/terminal/text.ts";
 import {

@@ -10,15 +10,20 @@ import { type PlaceForPoints, placeForPoints, withdrawPoints } from "../../app/a
 import { signTransaction } from "../../app/admin/submitChanges.ts";
 import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
 import { faultOfDefinition } from "../../app/meters/definitionChoice.ts";
 import { kindWarnings } from "../../app/site/kindWarnings.ts";
-import { type ListedMeter, readMeteringPointList } from "../../app/site/meteringPointList.ts";
+import {
+  type ListedMeter,
+  type PolledMeter,
+  readMeteringPointList,
+} from "../../app/site/meteringPointList.ts";
 import {
   type MeteringPointsPlan,
   planMeteringPoints,
   type SiteLedger,
 } from "../../app/site/meteringPointsChange.ts";
+import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
 import { parseConfig } from "../../config/settings/load.ts";
 import {
   meteringPointMeters,
@@ -43,11 +48,12 @@ import { readBounded } from "../../input/boundedFile.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { type AdminKeyFlags, withAdminKey } from "../admin/adminKey.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { configPath, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { collect } from "../shared/options/values.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { printColumns } from "../shared/terminal/printColumns.ts";
 import { wrapped } from "../shared/terminal/text.ts";
-import { busTimingText, type PolledMeter, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
+import { busTimingText, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
 import { loadSiteAdminKey, withHeadState } from "./stoppedGateway.ts";
 
 /**
@@ -146,8 +152,7 @@ async function enrol(asked: Import, dependencies: MeterDependencies): Promise<vo
     wrapped([summary, ...kindWarnings(polled).map((line) => `${line}\n`)].join(""), terminal.columns),
   );
   if (flags.dryRun) return;
-  if (!flags.yes && !/^y(es)?$/i.test((await terminal.ask("Enrol as shown? [y/N] ", "shown")).text.trim()))
-    throw new AppError("SITE_UNCONFIRMED");
+  if (!(await isConfirmed(terminal, "Enrol as shown?", flags))) throw new AppError("SITE_UNCONFIRMED");
   // The signed transaction is written last, so an import that is interrupted before then can simply be run
   // again.
   if (context.genesis.directory?.isOpen) await saveDirectory(config.dataDirectory, context.genesis.directory);

@@ -8,6 +8,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
+import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import type { LineConfig } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
@@ -35,7 +36,6 @@ import { encodeValidatedGenesis, SEED_BYTES, timingOf } from "../admin/genesis.t
 import { checkAddresses, checkedPlan, invalidNameError } from "../gateway/init.ts";
 import { checkedPolicy } from "../market/policyCheck.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { CONFIG_FILE_NAME } from "../shared/options/gatewayOption.ts";
 import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
 import { collect, portOption } from "../shared/options/values.ts";
 import { PRICE_FLAGS, type PriceFlags, withPriceOptions } from "../shared/prices/priceOptions.ts";

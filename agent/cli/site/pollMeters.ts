@@ -2,18 +2,17 @@
 
 import { AppError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
+import { withDefinitionDefaults } from "../../app/meters/definitionChoice.ts";
 import { meterFailure } from "../../app/meters/failure.ts";
-import { openLines } from "../../app/meters/lines.ts";
-import { lineName } from "../../app/site/meteringPointList.ts";
+import { openLines, sampleOf } from "../../app/meters/lines.ts";
+import { lineName, type PolledMeter } from "../../app/site/meteringPointList.ts";
 import type { MeterOnLine } from "../../config/settings/meteringPointsInConfig.ts";
 import type { Config, LineConfig, MeterConfig } from "../../config/settings/schema.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { boundaryToleranceMs } from "../../core/metering/interval.ts";
 import { isSerialOfDevice } from "../../core/metering/sameSerial.ts";
 import type { MeterReadOut } from "../../ports/meter.ts";
-import { sampleOf } from "../meter/direction.ts";
-import { withDefinitionDefaults } from "../meter/target.ts";
-import type { MeterDependencies, PacedReadOut } from "../shared/dependencies.ts";
+import type { MeterDependencies } from "../shared/dependencies.ts";
 import { textTable } from "../shared/terminal/text.ts";
 
 /**
@@ -21,13 +20,6 @@ import { textTable } from "../shared/terminal/text.ts";
  * that fail.
  */
 const RESERVE_FRACTION = 1 / 5;
-
-/** A meter with its response. */
-export type PolledMeter<Meter extends MeterOnLine = MeterOnLine> = Meter & {
-  readonly readOut: PacedReadOut | null;
-  /** The problem found with the meter, or null if there is none. */
-  readonly fault: string | null;
-};
 
 /**
  * Reads each meter once, and returns the results in the same order.

@@ -4,10 +4,12 @@
  */
 
 import { Command } from "commander";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { fillLedger } from "../ledger/fillLedger.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
 import { rethrowAsRunning } from "./stoppedGateway.ts";
 
 export function siteRestoreCommand(dependencies: CliDependencies): Command {

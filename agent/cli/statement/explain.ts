@@ -11,6 +11,7 @@ import { explainedText } from "../../app/statements/explainedLine.ts";
 import { type PricingTerms, pricingOf } from "../../app/statements/pricing.ts";
 import { readingProof } from "../../app/statements/readingProof.ts";
 import { statementLineView } from "../../app/statements/view.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { blockHash } from "../../core/ledger/blocks/block.ts";
 import { isBound } from "../../core/ledger/blocks/bodyTree.ts";
@@ -36,7 +37,8 @@ import type { SignedReading } from "../../core/metering/reading.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { streetTerms } from "../ledger/streetTerms.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, nameOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { nameOf } from "../shared/options/gatewayOption.ts";
 import { timeOf } from "../shared/options/period.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 

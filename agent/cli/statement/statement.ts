@@ -8,6 +8,7 @@ import type { SummaryView } from "../../api/printed/statement.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
 import { summaryView } from "../../app/statements/summaryView.ts";
 import { type StreamedStatement, statementJson, statementView } from "../../app/statements/view.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { isSiteAccount } from "../../core/market/siteAccount.ts";
@@ -19,7 +20,8 @@ import { withLedger } from "../ledger/ledger.ts";
 import { streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
-import { type GatewayFlags, nameOf, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { nameOf, placesOf } from "../shared/options/gatewayOption.ts";
 import {
   type PeriodFlags,
   timeOf,

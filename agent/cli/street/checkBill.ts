@@ -10,11 +10,12 @@ import { householdOf, type StreetAccounts } from "../../app/billing/street/stree
 import { streetFigures } from "../../app/billing/street/streetFigures.ts";
 import { billPaymentOf, paymentsFrom } from "../../app/billing/street/streetPayments.ts";
 import { TreasuryError } from "../../app/billing/street/treasuryError.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { centsText, type StreetSession, withStreetSession } from "./streetSession.ts";
 
 /** A street's bill has a few dozen lines and payments. */

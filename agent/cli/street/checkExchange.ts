@@ -1,9 +1,11 @@
 /** `edso street check-exchange`: recomputes a statement of the exchange between streets with this gateway's ledger. */
+
 import type { ExchangeCheckView } from "../../api/printed/street.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { heightReaching, readBlocks } from "../../app/ledger/blocks.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
 import { quarterHoursOfMonth } from "../../config/policy/months.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { ExchangeError, readStatementFile } from "../../config/stored/exchangeFiles.ts";
 import { addInterval, closeFlows, openFlows, type QuarterHourRange } from "../../core/exchange/flows.ts";
 import {
@@ -18,7 +20,6 @@ import { LocalTime } from "../../input/localTime.ts";
 import { minorDigits } from "../../input/writtenAmount.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import type { GatewayFlags } from "../shared/options/gatewayOption.ts";
 import {
   amountLine,
   coverageLines,

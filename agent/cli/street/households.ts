@@ -6,9 +6,10 @@ import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
 import { streetOverview } from "../../app/billing/street/streetAccounting.ts";
 import { householdOf } from "../../app/billing/street/streetAccounts.ts";
 import { usageError } from "../../app/failures/appError.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { changeTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import { centsText, type StreetSession, withStreetSession } from "./streetSession.ts";
 

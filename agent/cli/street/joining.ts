@@ -1,8 +1,9 @@
 /** `edso street joining`: lists the homes that were invited or admitted on this gateway. */
+
 import { Command } from "commander";
 import type { JoiningHome, JoiningView } from "../../api/joining.ts";
+import { localTime } from "../../app/doctor/statusText.ts";
 import { codeText } from "../../codes/codes.ts";
-import { localTime } from "../gateway/healthText.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { type AgentFlags, findAgent, withAgentOptions } from "../shared/options/gatewayFlags.ts";
 import { print } from "../shared/terminal/print.ts";

@@ -4,9 +4,10 @@
  */
 
 import { Command } from "commander";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Neighbour } from "../../ports/founding.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { print } from "../shared/terminal/print.ts";
 import { textTable } from "../shared/terminal/text.ts";
 import { admitCommand } from "./admit.ts";

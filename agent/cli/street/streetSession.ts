@@ -8,9 +8,10 @@ import {
 } from "../../app/billing/street/streetAccounts.ts";
 import { TreasuryError } from "../../app/billing/street/treasuryError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { agentOf, type GatewayFlags, placesOf } from "../shared/options/gatewayOption.ts";
+import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
 export type StreetSession = {

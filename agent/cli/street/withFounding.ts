@@ -1,8 +1,11 @@
 /** The options and the founding service that the `edso street` commands share. */
+
 import type { Command } from "commander";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Founding } from "../../ports/founding.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
 
 /** Options of every `edso street` command. */
 export type StreetFlags = GatewayFlags & { readonly json?: boolean };

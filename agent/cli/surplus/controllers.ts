@@ -1,12 +1,15 @@
 /** `edso surplus evcc` and `edso surplus home-assistant`: print a controller's configuration with a new key. */
+
 import { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
-import { configOf } from "../../app/gateway/checkedConfig.ts";
+import { configOf } from "../../app/meters/checkedConfig.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { EVCC_DEVICE } from "../../core/surplus/deviceNames.ts";
 import { pageUrls, SERVICE_PAGE } from "../gateway/pageWelcome.ts";
 import { type BaseDependencies, withMeters } from "../shared/dependencies.ts";
-import { agentOf, type GatewayFlags, withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { deviceOption, ownerFilesOf } from "../shared/options/ownerFilesOption.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { evccConfig } from "./evccConfig.ts";

@@ -1,10 +1,12 @@
 /** `edso surplus`: shows the surplus signal, and turns it on or off. */
+
 import { Command } from "commander";
 import type { SurplusConsent } from "../../api/surplus.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { surplusText } from "../gateway/surplusText.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { evccCommand, homeAssistantCommand } from "./controllers.ts";
 

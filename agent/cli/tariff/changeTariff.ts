@@ -1,4 +1,5 @@
 /** Changes the tariff of a running street: plans the policy, shows it, asks, signs and submits it. */
+
 import type { Command } from "commander";
 import { AppError } from "../../app/failures/appError.ts";
 import { MAX_POLICY_BYTES, signedBytes } from "../../app/prices/compilePolicy.ts";
@@ -16,7 +17,7 @@ import {
 import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { type Signing, signingOf } from "../shared/options/authority.ts";
-import { withGateway } from "../shared/options/gatewayOption.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { plannedTariff } from "../shared/prices/priceOptions.ts";
 import { planLines } from "../shared/prices/tariffLines.ts";
 

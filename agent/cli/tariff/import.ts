@@ -1,4 +1,5 @@
 /** `edso tariff import`: reads market prices from a file, shows them, and queues them on the publisher's gateway. */
+
 import { Command, Option } from "commander";
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { QueueRequest } from "../../api/priceQueue.ts";
@@ -13,10 +14,11 @@ import { sortedByStart } from "../../core/market/policy.ts";
 import { type PriceSpan, seriesOfSpans } from "../../core/market/priceSpans.ts";
 import { isTimeZone, timeZoneFix } from "../../input/localTime.ts";
 import { DATE_ORDERS, type DateOrder } from "../../input/valueParsers.ts";
-import { isConfirmed } from "../admin/confirmAndSubmit.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import { startText } from "../shared/prices/tariffLines.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { print } from "../shared/terminal/print.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { type ImportStreet, planImport } from "./importPlan.ts";
@@ -67,7 +69,7 @@ async function importPrices(path: string, flags: ImportFlags, dependencies: Base
   const { spans, shown } = planImport(file, street, flags.all === true);
   if (flags.json !== true)
     terminal.out(wrapped(shown.map((line) => `${escapeControls(line)}\n`).join(""), terminal.columns));
-  if (!(await isConfirmed(flags, terminal)))
+  if (!(await isConfirmed(terminal, "Sign this?", flags)))
     throw new AppError("SIGNING_UNCONFIRMED", {
       why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
     });

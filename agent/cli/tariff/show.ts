@@ -1,4 +1,5 @@
 /** `edso tariff show`: shows the prices that apply now, and those that are scheduled. */
+
 import { Command } from "commander";
 import type { ShownTariffView, TariffTermsView } from "../../api/printed/tariff.ts";
 import type { TariffStepView, TariffView } from "../../api/tariff.ts";
@@ -12,7 +13,8 @@ import { MAX_WEEKLY_PRICES, MINUTES_PER_DAY } from "../../core/membership/tariff
 import { intervalIndex } from "../../core/units.ts";
 import { clockText, LocalTime, machineTimeZone } from "../../input/localTime.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
-import { type AgentFlags, agentOf, withAgentOptions } from "../shared/options/gatewayOption.ts";
+import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
+import { agentOf } from "../shared/options/gatewayOption.ts";
 import {
   DAY_NAMES,
   PRICE_LABELS,

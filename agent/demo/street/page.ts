@@ -2,10 +2,11 @@
  * The web UIs of the demo's gateways. The demo serves them, so that each stays up and can show that its gateway
  * has stopped.
  */
+
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import type { CliDependencies } from "../../cli/shared/dependencies.ts";
-import { CONFIG_FILE_NAME } from "../../cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { DEFAULT_PAGE_PORT } from "../../config/settings/pageSchema.ts";
 import { OwnerFiles } from "../../config/stored/ownerFiles.ts";
 import type { GatewayPlace } from "./setup.ts";

@@ -6,8 +6,8 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { SimulatedLine } from "../../cli/shared/dependencies.ts";
-import { CONFIG_FILE_NAME } from "../../cli/shared/options/gatewayOption.ts";
 import { wrapped } from "../../cli/shared/terminal/text.ts";
+import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { configJsonSchema } from "../../config/settings/schema.ts";
 import { renderConfig, SCHEMA_FILE_NAME } from "../../config/settings/template.ts";
 import { FIRST_HOUR } from "../../input/timeLapse.ts";

@@ -1,9 +1,10 @@
 /** Sets up a street with 15-minute intervals that began long ago, and writes the ledger of its first gateway. */
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import { saveDirectory } from "../../../agent/config/stored/directoryFiles.ts";
 import { gatewayConfig, layOutStreet } from "../../../agent/demo/street/setup.ts";

@@ -1,9 +1,10 @@
 /** A street of real processes of any release on 127.0.0.1. Each process sees the memory size of a Pi Zero 2 W. */
+
 import { rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import {
   gatewayConfig,

@@ -1,8 +1,9 @@
 /** Measures what one gateway of a street of seven writes to its SD card. */
+
 import { execFile, execFileSync } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import type { GatewayProcess } from "../../rigs/chaos/gatewayProcess.ts";
 import { whyNot } from "../../rigs/powercut/machine.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";

@@ -2,6 +2,7 @@
  * Measures a gateway between two blocks, in a street of four: how often its agent wakes up, and how much memory agent and
  * web UI take while one phone follows the events.
  */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
@@ -10,7 +11,7 @@ import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import { HOUSEHOLD_EVENTS } from "../../../agent/api/household/endpoints.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { cpuMsOf, pidsOf } from "../street/costs.ts";

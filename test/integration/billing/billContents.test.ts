@@ -14,7 +14,7 @@ import { draftBill } from "../../../agent/app/billing/bills/draftBill.ts";
 import { type BillPayment, openCents } from "../../../agent/app/billing/document/billDocument.ts";
 import { billHtml } from "../../../agent/app/billing/document/billHtml.ts";
 import { planSepa } from "../../../agent/app/billing/sepa/planSepa.ts";
-import type { LedgerReader } from "../../../agent/cli/shared/dependencies.ts";
+import type { LedgerReader } from "../../../agent/app/dependencies.ts";
 import { readBillSettings } from "../../../agent/config/policy/billSettings.ts";
 import { accountNumbered, HOUSE } from "../../../agent/core/market/siteAccount.ts";
 import { policySignBytes } from "../../../agent/core/membership/policy.ts";

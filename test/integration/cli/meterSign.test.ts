@@ -1,9 +1,10 @@
 /**
  * Runs `edso meter test` on a terminal device, with the meter fitted in either direction and with `invert` on and off.
  */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { OpenLine } from "../../../agent/cli/shared/dependencies.ts";
+import type { OpenLine } from "../../../agent/app/dependencies.ts";
 import { testLine } from "../../../drivers/commissioning/lineTest.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";

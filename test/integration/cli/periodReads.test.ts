@@ -1,11 +1,12 @@
 /** Commands read the blocks of their period and no others, and still know what happened before and after it. */
+
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { StatementView, SummaryView } from "../../../agent/api/printed/statement.ts";
+import type { LedgerReader } from "../../../agent/app/dependencies.ts";
 import { withLaterHouseholds } from "../../../agent/app/ledger/laterHouseholds.ts";
 import type { LedgerSource } from "../../../agent/app/ledger/source.ts";
-import type { LedgerReader } from "../../../agent/cli/shared/dependencies.ts";
 import { AgentError } from "../../../agent/core/errors.ts";
 import { keysOf, openStreetHistory } from "../../../agent/core/ledger/reports/streetHistory.ts";
 import { genesisState } from "../../../agent/core/ledger/state/context.ts";

@@ -1,7 +1,8 @@
 /** A street of real processes with simulated meters. Its gateways can be killed and started at any time. */
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import { gatewayConfig, layOutStreet, type Street } from "../../../agent/demo/street/setup.ts";
 import { DEFAULT_STREET, timeLapseOf } from "../../../agent/demo/street/street.ts";

@@ -1,9 +1,10 @@
 /** Starts, kills and restarts one gateway's process. All its output goes to one file. */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { closeSync, fstatSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
 import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import type { GatewayPlace } from "../../../agent/demo/street/setup.ts";
 import { PROGRAM } from "./program.ts";
 

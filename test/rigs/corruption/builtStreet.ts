@@ -11,7 +11,7 @@ import { setTimeout as pause } from "node:timers/promises";
 import { openSigner } from "../../../agent/adapters/signer/fileSigner.ts";
 import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import type { RosterMember } from "../../../agent/core/membership/roster.ts";

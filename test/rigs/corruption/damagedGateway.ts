@@ -1,4 +1,5 @@
 /** Starts the product on a damaged data directory beside gateways that have the chain, and records what it does. */
+
 import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { openSigner } from "../../../agent/adapters/signer/fileSigner.ts";
@@ -6,7 +7,7 @@ import { type GatewayKeys, loadKeys, recordsPublicKey } from "../../../agent/ada
 import { quarantineLedger } from "../../../agent/adapters/store/quarantine.ts";
 import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import type { Config } from "../../../agent/config/settings/schema.ts";
 import { readOwnStreet } from "../../../agent/config/stored/directoryFiles.ts";

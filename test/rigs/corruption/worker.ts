@@ -1,12 +1,13 @@
 /**
  * The process that applies the damage and observes the result. If LevelDB aborts it, that is the outcome of the case.
  */
+
 import "../../../agent/base/compat.ts";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cp, readFile, rm } from "node:fs/promises";
 import { join } from "node:path";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { openGatewayDisk } from "../../support/gatewayDisk.ts";

@@ -1,4 +1,5 @@
 /** A street with simulated meters, in which each gateway runs in its own home of the lab. */
+
 import { execFile } from "node:child_process";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -10,7 +11,7 @@ import { createKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { peerIdOf } from "../../../agent/adapters/transport/peerId.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import {
   type GatewayPlace,

@@ -1,10 +1,11 @@
 /** One process of a gateway whose data directory is on the recorded disk. Its log is stored elsewhere. */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
 import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 
 /** These variables would override the gateway's configuration file or change its log format. */
 const WITHHELD_VARIABLE = /^(EDSO_.*|JOURNAL_STREAM|NODE_OPTIONS)$/;

@@ -1,10 +1,11 @@
 /** A street whose gateways store their data on one recorded disk. The last member of its roster is the listener. */
+
 import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
-import { CONFIG_FILE_NAME } from "../../../agent/cli/shared/options/gatewayOption.ts";
+import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { renderConfig } from "../../../agent/config/settings/template.ts";
 import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import type { Verify } from "../../../agent/core/signature.ts";

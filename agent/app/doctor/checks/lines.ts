@@ -2,19 +2,20 @@
  * Checks of serial ports and meters. The agent's polling is paused only to test a meter that has not
  * responded since the agent started.
  */
+
 import { constants } from "node:fs";
 import { access } from "node:fs/promises";
 import type { Finding } from "../../../api/diagnostics.ts";
 import type { MeterView, StatusView } from "../../../api/status.ts";
-import { withDefinitionDefaults } from "../../../cli/meter/target.ts";
-import { adviceOf, testWire } from "../../../cli/meter/test.ts";
-import type { MeterDependencies, MeterTarget } from "../../../cli/shared/dependencies.ts";
-import type { GatewayFlags } from "../../../cli/shared/options/gatewayOption.ts";
+import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import { isNetworkAddress } from "../../../config/settings/lineAddress.ts";
 import type { Config, LineConfig, MeterConfig } from "../../../config/settings/schema.ts";
 import { isAgentError } from "../../../core/errors.ts";
+import type { MeterAccess, MeterTarget } from "../../dependencies.ts";
+import { withDefinitionDefaults } from "../../meters/definitionChoice.ts";
 import { lineSettings, meterFailure } from "../../meters/failure.ts";
 import { openLines, withBorrowedLines } from "../../meters/lines.ts";
+import { adviceOf, testWire } from "../../meters/testWire.ts";
 import { meterInStatus } from "./configuredMeter.ts";
 import { findingsOf } from "./finding.ts";
 
@@ -23,7 +24,7 @@ export type Examined = {
   readonly config: Config;
   readonly status: StatusView | null;
   readonly flags: GatewayFlags;
-  readonly dependencies: MeterDependencies;
+  readonly dependencies: MeterAccess;
 };
 
 /** Errors for which it is worth trying other baud rates and unit ids. */
@@ -82,7 +83,7 @@ function isExplainedByAgent({ role, answeredBy, hasWorked, sampleAgeSeconds }: M
 async function faultOf(
   meter: MeterTarget & MeterConfig,
   name: string,
-  dependencies: MeterDependencies,
+  dependencies: MeterAccess,
 ): Promise<Finding | null> {
   const lines = openLines(dependencies);
   try {

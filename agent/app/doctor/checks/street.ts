@@ -1,11 +1,9 @@
 /** Checks that need the running agent: its clock, its neighbours and its ledger. */
+
 import type { Finding } from "../../../api/diagnostics.ts";
 import type { StatusView } from "../../../api/status.ts";
-import { votersText } from "../../../cli/field/peers.ts";
-import { faultText, healthIn, localTime } from "../../../cli/gateway/healthText.ts";
-import { regionText } from "../../../cli/gateway/regionText.ts";
-import { clockText } from "../../../cli/gateway/status.ts";
 import type { Machine } from "../../../ports/machine.ts";
+import { clockText, faultText, healthIn, localTime, regionText, votersText } from "../statusText.ts";
 import { findingsOf } from "./finding.ts";
 
 type Neighbour = NonNullable<StatusView["neighbours"]>[number];

@@ -3,6 +3,7 @@
  * and their keys. The street and the number come from a running gateway, or from files and options when
  * signing offline.
  */
+
 import type { Command } from "commander";
 import type { LocalApi } from "../../../api/endpoints.ts";
 import type { StreetInfoView } from "../../../api/streetInfo.ts";
@@ -24,7 +25,8 @@ import {
 import { isPublicKey, PUBLIC_KEY_HEX } from "../../../core/signature.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import type { CliDependencies } from "../dependencies.ts";
-import { type AgentFlags, placesOf, withGateway } from "./gatewayOption.ts";
+import { type AgentFlags, withGateway } from "./gatewayFlags.ts";
+import { placesOf } from "./gatewayOption.ts";
 import { wholeNumber } from "./values.ts";
 
 /** Options of every command that signs for a running street. */

@@ -1,18 +1,10 @@
 /** The options that select a gateway, with synchronous lookups in its configuration. */
+
 import type { LocalApi } from "../../../api/endpoints.ts";
+import { configPath, type GatewayFlags } from "../../../config/settings/configPath.ts";
 import { type GatewayPaths, loadGatewayPaths, loadName } from "../../../config/settings/partialLoad.ts";
 import type { BaseDependencies } from "../dependencies.ts";
-import { type AgentFlags, configPath, type GatewayFlags } from "./gatewayFlags.ts";
-
-export {
-  type AgentFlags,
-  CONFIG_FILE_NAME,
-  configHiddenBy,
-  configPath,
-  type GatewayFlags,
-  withAgentOptions,
-  withGateway,
-} from "./gatewayFlags.ts";
+import type { AgentFlags } from "./gatewayFlags.ts";
 
 export function agentOf(flags: AgentFlags, dependencies: BaseDependencies): LocalApi {
   return dependencies.agentClient(flags.socket ?? placesOf(flags, dependencies).api.socket);

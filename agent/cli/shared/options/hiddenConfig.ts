@@ -1,7 +1,8 @@
 import type { Command } from "commander";
 import { CODES } from "../../../codes/codes.ts";
+import { configHiddenBy, configPath } from "../../../config/settings/configPath.ts";
 import type { BaseDependencies } from "../dependencies.ts";
-import { type AgentFlags, configHiddenBy, configPath } from "./gatewayFlags.ts";
+import type { AgentFlags } from "./gatewayFlags.ts";
 
 /** Warns if a command's configuration hides another. It does so before the command runs, because such a file is often invalid. */
 export function warnOfHiddenConfig(command: Command, { env, terminal }: BaseDependencies): void {

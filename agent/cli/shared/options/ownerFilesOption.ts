@@ -1,11 +1,13 @@
 /** Opens the owner's files of the gateway that a command refers to. */
+
 import { randomBytes } from "node:crypto";
 import { statSync } from "node:fs";
 import { usageError } from "../../../app/failures/appError.ts";
+import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import { OwnerFiles } from "../../../config/stored/ownerFiles.ts";
 import { DEVICE_NAME, DEVICE_NAME_FORM } from "../../../core/surplus/deviceNames.ts";
 import type { BaseDependencies } from "../dependencies.ts";
-import { type GatewayFlags, placesOf } from "./gatewayOption.ts";
+import { placesOf } from "./gatewayOption.ts";
 
 /**
  * Returns the files with the owner's password and API keys.

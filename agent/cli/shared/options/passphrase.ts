@@ -3,8 +3,8 @@
  * if it is weak.
  */
 
+import { weaknessOf } from "../../../app/backup/passphraseText.ts";
 import { AppError, usageError } from "../../../app/failures/appError.ts";
-import { MIN_PASSPHRASE, passphraseWeakness } from "../../../config/stored/passphraseWeakness.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
 import { MAX_ANSWER_BYTES } from "../terminal/question.ts";
 import type { Terminal } from "../terminal/terminal.ts";
@@ -48,24 +48,6 @@ export async function newPassphrase(
       why: "the confirmation does not match the passphrase",
     });
   return text;
-}
-
-/**
- * Returns why a passphrase is too easy to guess, or null if it is strong enough. `name` is the gateway's
- * name.
- */
-export function weaknessOf(passphrase: string, name: string): string | null {
-  const weakness = passphraseWeakness(passphrase, name);
-  switch (weakness) {
-    case null:
-      return null;
-    case "short":
-      return `it has ${[...passphrase].length} characters and needs at least ${MIN_PASSPHRASE}`;
-    case "guessable":
-      return "it consists mostly of repeated characters, sequences such as 1234, or common words";
-    default:
-      return weakness satisfies never;
-  }
 }
 
 function strong(passphrase: string, name: string): string {

@@ -17,6 +17,7 @@ import { AppError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
 import type { LedgerSource } from "../../../app/ledger/source.ts";
 import { BILL_FILE_NAME, type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
+import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import { holderOf } from "../../../core/ledger/state/successions.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
@@ -29,7 +30,9 @@ import type { Identity } from "../../../ports/signer.ts";
 import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
 import { withLedger } from "../../ledger/ledger.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
-import { agentOf, type GatewayFlags, placesOf, withGateway } from "../../shared/options/gatewayOption.ts";
+import { withGateway } from "../../shared/options/gatewayFlags.ts";
+import { agentOf, placesOf } from "../../shared/options/gatewayOption.ts";
+import { isConfirmed } from "../../shared/terminal/confirm.ts";
 import { print } from "../../shared/terminal/print.ts";
 import { withProgress } from "../../shared/terminal/progress.ts";
 import type { Terminal } from "../../shared/terminal/terminal.ts";
@@ -230,10 +233,7 @@ export async function confirm(
   },
   question: string,
 ): Promise<void> {
-  if (flags.yes === true) return;
-  const answer =
-    flags.json === true ? "" : (await dependencies.terminal.ask(`${question} [y/N] `, "shown")).text;
-  if (!/^(y|yes|j|ja)$/i.test(answer.trim()))
+  if (!(await isConfirmed(dependencies.terminal, question, flags)))
     throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
 }
 

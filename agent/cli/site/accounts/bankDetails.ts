@@ -4,6 +4,7 @@ import { Command, Option } from "commander";
 import { parseBankDetailsList } from "../../../app/billing/sepa/bankDetailsList.ts";
 import { usageError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import {
   type BankDetails,
   type BankDetailsByAccount,
@@ -19,7 +20,7 @@ import { readList } from "../../../input/listFile.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { DateOrder } from "../../../input/valueParsers.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../../shared/options/gatewayOption.ts";
+import { withGateway } from "../../shared/options/gatewayFlags.ts";
 import { printColumns } from "../../shared/terminal/printColumns.ts";
 import { figureTable } from "../../shared/terminal/text.ts";
 import { datesOption } from "./optionValues.ts";

@@ -10,12 +10,13 @@ import { usageError } from "../../../app/failures/appError.ts";
 import { transactionText } from "../../../core/ledger/reports/transactionText.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { withAdminKey } from "../../admin/adminKey.ts";
-import { isConfirmed, type SubmitFlags, withSubmitOptions } from "../../admin/confirmAndSubmit.ts";
+import { type SubmitFlags, withSubmitOptions } from "../../admin/confirmAndSubmit.ts";
 import { adminOf } from "../../admin/signing.ts";
 import { type ImportFlags, withImportOptions } from "../../bankImport/importOptions.ts";
 import { reviewImport } from "../../bankImport/reviewImport.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
-import { withGateway } from "../../shared/options/gatewayOption.ts";
+import { withGateway } from "../../shared/options/gatewayFlags.ts";
+import { isConfirmed } from "../../shared/terminal/confirm.ts";
 import { print } from "../../shared/terminal/print.ts";
 import { householdText, type StreetSession, withStreetSession } from "../../street/streetSession.ts";
 import { type AccountsFlags, submittedText, withAccountsSession } from "./accountsSession.ts";
@@ -77,7 +78,7 @@ async function confirmAndBook(
   keep: () => Promise<void>,
 ): Promise<number[]> {
   const { admin } = await adminOf(flags, dependencies);
-  if (!(await isConfirmed(flags, dependencies.terminal)))
+  if (!(await isConfirmed(dependencies.terminal, "Sign this?", flags)))
     throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
   await keep();
   const submitted = await submitPlanned(street, contents, admin);

@@ -6,10 +6,10 @@ import { siteClaims } from "../../../app/billing/bills/siteDocuments.ts";
 import type { SepaClaim } from "../../../app/billing/sepa/planSepa.ts";
 import { streetClaims } from "../../../app/billing/street/issuedBills.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import { isTenant, readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
-import type { GatewayFlags } from "../../shared/options/gatewayOption.ts";
 import { type StreetSession, withStreetSession } from "../../street/streetSession.ts";
 import { withAccountsSession } from "./accountsSession.ts";
 

@@ -10,12 +10,15 @@ import { planSepa, type SepaPlan } from "../../../app/billing/sepa/planSepa.ts";
 import { sepaXml } from "../../../app/billing/sepa/sepaXml.ts";
 import { usageError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { readSiteAccount } from "../../../core/market/siteAccount.ts";
 import { dateAt, isDate } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
-import { type GatewayFlags, placesOf, withGateway } from "../../shared/options/gatewayOption.ts";
+import { withGateway } from "../../shared/options/gatewayFlags.ts";
+import { placesOf } from "../../shared/options/gatewayOption.ts";
+import { isConfirmed } from "../../shared/terminal/confirm.ts";
 import { print } from "../../shared/terminal/print.ts";
 import { figureTable, wrapped } from "../../shared/terminal/text.ts";
 import { bankDetailsCommand } from "./bankDetails.ts";
@@ -142,10 +145,7 @@ function cancelCommand(dependencies: CliDependencies): Command {
           dependencies,
         ),
       );
-      const answer = flags.yes
-        ? "y"
-        : (await terminal.ask("Is it certain that the bank will not execute these? [y/N] ", "shown")).text;
-      if (!/^(y|yes|j|ja)$/i.test(answer.trim()))
+      if (!(await isConfirmed(terminal, "Is it certain that the bank will not execute these?", flags)))
         throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
       await cancelBatch(dataDirectory, name, accounts);
       terminal.out(

@@ -9,12 +9,13 @@ import { knownAccount, parseTenantText } from "../../../app/billing/accounts/typ
 import { overviewOf } from "../../../app/billing/bills/overview.ts";
 import { usageError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import { changeBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf, showShortCode } from "../../../core/membership/shortCode.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
-import { type GatewayFlags, withGateway } from "../../shared/options/gatewayOption.ts";
+import { withGateway } from "../../shared/options/gatewayFlags.ts";
 import { print } from "../../shared/terminal/print.ts";
 import { figureTable } from "../../shared/terminal/text.ts";
 import {

@@ -1,4 +1,5 @@
 /** The options, keys and confirmation that the signing commands of a region share. */
+
 import type { Command } from "commander";
 import type * as z from "zod";
 import { openSigner } from "../../../adapters/signer/fileSigner.ts";
@@ -7,10 +8,10 @@ import { nodeVerifier } from "../../../adapters/signer/nodeVerifier.ts";
 import { openAdminKey } from "../../../app/admin/sealedAdminKey.ts";
 import { MAX_SEALED_BYTES } from "../../../app/backup/sealedFile.ts";
 import { AppError, usageError } from "../../../app/failures/appError.ts";
-import { isConfirmed } from "../../../cli/admin/confirmAndSubmit.ts";
 import { publicKeyOption } from "../../../cli/shared/options/authority.ts";
 import { givenPassphrase, PASSPHRASE_OPTION } from "../../../cli/shared/options/passphrase.ts";
 import { collect } from "../../../cli/shared/options/values.ts";
+import { isConfirmed } from "../../../cli/shared/terminal/confirm.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { type ApiClient, type ApiFlags, apiClient, withApiOptions } from "../../cli/apiClient.ts";
@@ -115,7 +116,7 @@ export async function confirmPlan(
   },
 ): Promise<void> {
   if (flags.json !== true) printLines(terminal, [...leftOutLines(plan), ...plan.shown]);
-  if (plan.planned.length === 0 || (await isConfirmed(flags, terminal))) return;
+  if (plan.planned.length === 0 || (await isConfirmed(terminal, "Sign this?", flags))) return;
   throw new AppError("SIGNING_UNCONFIRMED", {
     why: flags.json === true ? "--json asks no questions" : "the answer was not yes",
   });

@@ -1,7 +1,8 @@
 /** Which passphrases are strong enough for a key file that anybody may copy. */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { weaknessOf } from "../../../../../agent/cli/shared/options/passphrase.ts";
+import { weaknessOf } from "../../../../../agent/app/backup/passphraseText.ts";
 
 const test = suite("a passphrase");
 

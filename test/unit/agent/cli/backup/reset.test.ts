@@ -7,7 +7,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { existingStore } from "../../../../../agent/adapters/store/existingStore.ts";
 import type { LocalApi } from "../../../../../agent/api/endpoints.ts";
-import type { LedgerReader } from "../../../../../agent/cli/shared/dependencies.ts";
+import type { LedgerReader } from "../../../../../agent/app/dependencies.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
 import { type CliOverrides, edso, writeConfig } from "../../../../support/cliWorld.ts";
 import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";

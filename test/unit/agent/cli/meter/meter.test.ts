@@ -1,7 +1,8 @@
 /** `edso meter`: what is read, and what an installer is told when nothing answers. */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { MeterTarget } from "../../../../../agent/cli/shared/dependencies.ts";
+import type { MeterTarget } from "../../../../../agent/app/dependencies.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";

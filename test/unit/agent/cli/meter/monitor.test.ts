@@ -1,11 +1,9 @@
 /** `edso meter monitor` and `edso meter read --repeat`, which run until they are stopped. */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type {
-  CliDependencies,
-  LineTarget,
-  OpenLineOptions,
-} from "../../../../../agent/cli/shared/dependencies.ts";
+import type { LineTarget, OpenLineOptions } from "../../../../../agent/app/dependencies.ts";
+import type { CliDependencies } from "../../../../../agent/cli/shared/dependencies.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { WireFrame } from "../../../../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";

@@ -1,9 +1,10 @@
 /** An installer's own meter, from the file to the read-out. */
+
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { MeterTarget } from "../../../../../agent/cli/shared/dependencies.ts";
+import type { MeterTarget } from "../../../../../agent/app/dependencies.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
 import { edso, linesThatRead } from "../../../../support/cliWorld.ts";

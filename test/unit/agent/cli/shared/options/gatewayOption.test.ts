@@ -1,8 +1,9 @@
 /** Which configuration a command takes when several could be meant. */
+
 import { existsSync } from "node:fs";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { configPath } from "../../../../../../agent/cli/shared/options/gatewayOption.ts";
+import { configPath } from "../../../../../../agent/config/settings/configPath.ts";
 
 const test = suite("configuration of a command");
 

@@ -1,10 +1,10 @@
 /** Loads the full configuration of the gateway that a command refers to. */
 
-import type { MeterDependencies } from "../../cli/shared/dependencies.ts";
-import { configPath, type GatewayFlags } from "../../cli/shared/options/gatewayFlags.ts";
+import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
 import { loadConfig } from "../../config/settings/load.ts";
 import type { Config } from "../../config/settings/schema.ts";
-import { faultOfDefinition } from "../meters/definitionChoice.ts";
+import type { MeterAccess } from "../dependencies.ts";
+import { faultOfDefinition } from "./definitionChoice.ts";
 
 /**
  * Loads the configuration with the same validation as `edso start`.
@@ -13,7 +13,7 @@ import { faultOfDefinition } from "../meters/definitionChoice.ts";
  */
 export function configOf(
   flags: GatewayFlags,
-  dependencies: Pick<MeterDependencies, "env" | "meterDefinitions" | "readDefinition">,
+  dependencies: Pick<MeterAccess, "env" | "meterDefinitions" | "readDefinition">,
 ): Config {
   const definitions = dependencies.meterDefinitions().map(({ id }) => id);
   const definitionFault = (path: string) => faultOfDefinition(path, dependencies);

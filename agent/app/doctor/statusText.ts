@@ -1,0 +1,58 @@
+/** Describes parts of the agent's status. The diagnosis and the commands that show the status share these texts. */
+
+import type { FaultView, HealthView } from "../../api/health.ts";
+import type { RegionView } from "../../api/region.ts";
+import type { StatusView } from "../../api/status.ts";
+import { CODES } from "../../codes/codes.ts";
+
+const MS_PER_MINUTE = 60_000;
+
+/** Returns the agent's health. An older agent that is still running after an update does not report one. */
+export function healthIn({ health, hindrances, notices = [], now }: StatusView): HealthView {
+  if (health !== undefined) return health;
+  const base = { part: "software", subject: null, since: now } as const;
+  const { what, next } = CODES.AGENT_OUTDATED;
+  const faults: readonly FaultView[] = [
+    ...hindrances.map(({ because, ...one }) => ({
+      ...base,
+      ...one,
+      severity: "error" as const,
+      says: because,
+    })),
+    { ...base, code: "AGENT_OUTDATED", severity: "warning", says: what, next },
+    ...notices.map((one) => ({ ...one, ...base, severity: "warning" as const })),
+  ];
+  return { verdict: hindrances.length > 0 ? "error" : "warning", faults };
+}
+
+/** Says what is wrong and since when, in local time. */
+export function faultText({ says, since, severity, activeAt }: FaultView, now: string): string {
+  const today = localTime(now).slice(0, "YYYY-MM-DD ".length);
+  const time = (instant: string) => localTime(instant).replace(today, "").slice(0, -":SS".length);
+  if (activeAt !== undefined) return `${says} It is active from about ${time(activeAt)}.`;
+  return severity === "info" ? says : `${says.replace(/\.$/, "")} (since ${time(since)}).`;
+}
+
+/** Formats an RFC 3339 timestamp as local date and time, in the form that `edso logs --since` accepts. */
+export function localTime(instant: string): string {
+  const at = new Date(instant);
+  return new Date(at.getTime() - at.getTimezoneOffset() * MS_PER_MINUTE)
+    .toISOString()
+    .slice(0, 19)
+    .replace("T", " ");
+}
+
+export function votersText({ connected, total, quorum }: StatusView["voters"]): string {
+  return `${connected} of ${total} gateways online (${quorum} needed)`;
+}
+
+/** Says what the service held at the last contact. */
+export function regionText({ url, height, lastContact, failure }: RegionView): string {
+  const held = lastContact === null ? "no contact yet" : `had block ${height} at ${localTime(lastContact)}`;
+  return `${url}, ${held}${failure === null ? "" : `; last attempt failed (${failure})`}`;
+}
+
+/** Says how far the clock can be trusted. */
+export function clockText({ clock, isClockAssumed }: StatusView): string {
+  return clock === "synchronised" && isClockAssumed ? "assumed to be right" : clock;
+}
