@@ -282,6 +282,7 @@ export const HOMES: readonly Home[] = [
   { library: /^bonjour-service$/, home: /^agent\/adapters\/mdns\// },
   { library: /^uqr$/, home: /^(agent\/(page|cli|billing\/document)|deploy)\// },
   { library: /^(pdfkit|fontkit)$/, home: /^agent\/billing\/document\/pdf\/pdfWriter\.ts$/ },
+  { library: /^esbuild$/, home: /^deploy\/build\// },
   { library: /^smol-toml$/, home: /^deploy\/firstBoot\// },
   { library: /^prom-client$/, home: /^agent\/(adapters\/metrics|region)\// },
   { library: /^mqtt$/, home: /^agent\/adapters\/homeAssistant\// },
@@ -438,7 +439,7 @@ export const LAYERS: readonly RegExp[] = [
   /^drivers\/(line|registry|inverters|driverError|configuredActuators|configuredDispatchables)\.ts$/,
   /^drivers\/(definition|definitions|reading|actuator|commissioning|modbus|mbus|telegram|simulator)\//,
   /^deploy\/(deployError|runTool)\.ts$/,
-  /^deploy\/(deb|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update)\//,
+  /^deploy\/(build|deb|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update)\//,
   /^test\/(run|architecture\.test)\.ts$/,
   /^test\/(unit|vectors|contract|integration|e2e|released|rigs|case-study|bench|support)\//,
 ];

@@ -1,6 +1,6 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { withPlainExports } from "../../../../deploy/launch/plainExports.js";
+import { withPlainExports } from "../../../../deploy/build/plainExports.ts";
 
 const MODULE = [
   "var limit=5;var count=0;var swapped=1;var late;",

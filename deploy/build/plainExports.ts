@@ -1,18 +1,17 @@
 /**
  * Converts a module's exports to plain properties. esbuild's CommonJS output puts every export behind two
  * getters, which slows down each call between parts. Here, only a variable that can be reassigned keeps a
- * getter. This file is JavaScript because build.js runs without a TypeScript loader.
+ * getter.
  */
 import { transform } from "esbuild";
 
 /**
  * Rewrites a module so that it assigns its exports to `__part.exports`.
  *
- * @param {string} text an ES module as esbuild writes it with `minifyWhitespace`, with a single `export`
+ * @param text an ES module as esbuild writes it with `minifyWhitespace`, with a single `export`
  *   clause at the end
- * @returns {Promise<string>} the rewritten code
  */
-export async function withPlainExports(text) {
+export async function withPlainExports(text: string): Promise<string> {
   const [clause, list = ""] = /export\{([^{}]*)\};\s*$/.exec(text) ?? [];
   if (clause === undefined) return text;
   const body = text.slice(0, -clause.length);
@@ -28,13 +27,13 @@ export async function withPlainExports(text) {
  * Returns the names that are never reassigned. It replaces each name's only declaration with a constant, so
  * that esbuild warns about every assignment to it.
  *
- * @param {Set<string>} names the names of top-level bindings
- * @param {string} body the code of the module
+ * @param names the names of top-level bindings
+ * @param body the code of the module
  */
-async function constantsAmong(names, body) {
+async function constantsAmong(names: ReadonlySet<string>, body: string): Promise<ReadonlySet<string>> {
   const declaration = /\b(?:var |function[ *]+)([\w$]+)(?=[=(])/g;
-  const counts = new Map();
-  for (const [, name] of body.matchAll(declaration)) counts.set(name, (counts.get(name) ?? 0) + 1);
+  const counts = new Map<string, number>();
+  for (const [, name = ""] of body.matchAll(declaration)) counts.set(name, (counts.get(name) ?? 0) + 1);
   const constants = new Set([...names].filter((name) => counts.get(name) === 1));
   const renamed = body.replace(declaration, (found, name) =>
     constants.has(name) ? `${found}$replaced` : found,

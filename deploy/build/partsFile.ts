@@ -1,0 +1,41 @@
+/** Packs the modules of the gateway's program into the file `edso.js.parts`. */
+
+import { createHash } from "node:crypto";
+import { basename } from "node:path";
+import { type OutputFile, transform } from "esbuild";
+import { inAscii } from "./outputFiles.ts";
+import { withPlainExports } from "./plainExports.ts";
+
+/** Maximum length of a minified line, so that a line in a stack trace stays readable. */
+const LINE_CHARACTERS = 160;
+
+/**
+ * Joins the parts into the format that deploy/launch/indexedFile.ts reads. The index also records how many
+ * lines precede each part.
+ */
+export async function partsFile(modules: readonly OutputFile[]): Promise<string> {
+  const pieces: Record<string, readonly number[]> = {};
+  let [whole, lines] = ["", 1];
+  for (const [name, text] of await Promise.all(modules.map(asScript))) {
+    pieces[name] = [whole.length, text.length, lines];
+    whole += text;
+    lines += text.split("\n").length - 1;
+  }
+  return `${JSON.stringify({ id: createHash("sha256").update(whole).digest("hex"), pieces })}\n${whole}`;
+}
+
+/**
+ * Converts a part into a script, because Node 20 provides bytecode for scripts but not for modules.
+ * Identifiers are not minified, because stack traces and error names use them.
+ */
+async function asScript({ path, text }: OutputFile): Promise<readonly [name: string, text: string]> {
+  const { code } = await transform(await withPlainExports(text), {
+    format: "cjs",
+    target: "node20",
+    supported: { "dynamic-import": false },
+    minifyWhitespace: true,
+    minifySyntax: true,
+    lineLimit: LINE_CHARACTERS,
+  });
+  return [`./${basename(path)}`, `(function(__part,require){"use strict";${inAscii(code)}})\n`];
+}

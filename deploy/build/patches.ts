@@ -1,0 +1,101 @@
+/** Every change that the build makes to the code that it bundles. */
+
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
+import { ROOT } from "./outputFiles.ts";
+import { type Patch, redirect, rewrite, stub } from "./withPatches.ts";
+
+/**
+ * Keeps package.json out of the parts. The version is then stored only in the launcher, where packaging can
+ * change it.
+ */
+export const MANIFEST_FROM_LAUNCHER = redirect("package.json", /\/package\.json$/, ({ path, resolveDir }) =>
+  resolve(resolveDir, path) === resolve(ROOT, "package.json")
+    ? { path: "edso:manifest", external: true }
+    : null,
+);
+
+/** Keeps the regional service out of the gateway's program. */
+export const WITHOUT_REGION = stub(
+  "./region/cli/runRegion.ts",
+  "/agent/main.ts",
+  "export const runRegion = null;",
+);
+
+/**
+ * Stubs out two WebAssembly modules that Noise instantiates when it loads, and that
+ * adapters/transport/encryption.ts never calls.
+ */
+export const WITHOUT_NOISE_WASM = [
+  stub("@chainsafe/as-sha256", "/@libp2p/noise/", "export const digest = null;"),
+  stub(
+    "@chainsafe/as-chacha20poly1305",
+    "/@libp2p/noise/",
+    "export const newInstance = () => null; export class ChaCha20Poly1305 {}",
+  ),
+];
+
+/**
+ * Replaces libp2p's `localeCompare`, which would page in 2 MiB of ICU. libp2p sorts addresses and keys only
+ * to compare lists.
+ */
+export const WITHOUT_COLLATOR = [
+  "@libp2p/peer-store/dist/src/utils/dedupe-addresses.js",
+  "@libp2p/peer-store/dist/src/utils/to-peer-pb.js",
+  "@libp2p/peer-record/dist/src/peer-record/utils.js",
+].map((file) => rewrite(file, withCodeUnitOrder));
+
+/**
+ * Embeds the files that the PDF code would read from node_modules: the fonts and a Unicode table. It also stubs
+ * out the libraries for PNG images and for the shaping of Indic scripts, neither of which a bill contains.
+ */
+export const SELF_CONTAINED_PDF = [
+  rewrite("pdf/fontFiles.ts", withEmbeddedFonts),
+  {
+    name: "*.ttf",
+    setup: (build, applied) =>
+      build.onLoad({ filter: /\.ttf$/ }, ({ path }) => {
+        applied();
+        return { contents: gzipSync(readFileSync(path), { level: 9 }), loader: "base64" };
+      }),
+  } satisfies Patch,
+  redirect("#binary-trie", /^#binary-trie$/, ({ resolveDir }) => ({
+    path: join(resolveDir, "binaryTrie.browser.js"),
+  })),
+  stub("png-js", "/pdfkit/", "export default null;"),
+  stub("dfa", "/fontkit/", "export class StateMachine {}"),
+];
+
+/** Leaves the unused files of the core out of the browser's code. */
+export const ONLY_USED_CORE = withoutSideEffects("agent/core");
+
+/** Gives the browser a smaller CBOR codec, and leaves out the unused files of its library. */
+export const SMALL_CBOR = [
+  redirect("@ipld/dag-cbor", /^@ipld\/dag-cbor$/, () => ({ path: resolve(ROOT, "agent/ui/messageCbor.ts") })),
+  withoutSideEffects("node_modules/cborg"),
+];
+
+function withoutSideEffects(folder: string): Patch {
+  return redirect(folder, /^\./, ({ path, resolveDir }) => {
+    const file = resolve(resolveDir, path);
+    return file.includes(`/${folder}/`) ? { path: file, sideEffects: false } : null;
+  });
+}
+
+function withCodeUnitOrder(source: string): string | null {
+  const changed = source.replace(/\b(a(?:\.\w+(?:\(\))?)*)\.localeCompare\(/g, "byCodeUnits($1, ");
+  if (changed === source || changed.includes("localeCompare")) return null;
+  return `${changed}\nfunction byCodeUnits(left, right) { return left < right ? -1 : left > right ? 1 : 0; }`;
+}
+
+function withEmbeddedFonts(source: string): string | null {
+  const fonts = [...source.matchAll(/export const (\w+) = fontFile\(\s*("[^"]+")/g)];
+  if (fonts.length !== source.match(/^export /gm)?.length) return null;
+  return [
+    'import { gunzipSync } from "node:zlib"; const unpack = (text) => gunzipSync(Buffer.from(text, "base64"));',
+    ...fonts.map(
+      ([, name, file]) => `import _${name} from ${file}; export const ${name} = unpack(_${name});`,
+    ),
+  ].join("\n");
+}

@@ -1,0 +1,79 @@
+/** Builds the files that the gateway and the regional service send to a browser. */
+
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
+import { type BuildOptions, type BuildResult, build } from "esbuild";
+import { ROOT } from "./outputFiles.ts";
+import { ONLY_USED_CORE, SMALL_CBOR } from "./patches.ts";
+import { withPatches } from "./withPatches.ts";
+
+const FOR_BROWSER = {
+  absWorkingDir: ROOT,
+  outdir: "/",
+  bundle: true,
+  minify: true,
+  charset: "utf8",
+  format: "esm",
+  target: ["es2022", "safari15.4", "chrome100", "firefox100"],
+  logLevel: "warning",
+  write: false,
+} satisfies BuildOptions;
+
+/**
+ * Builds the web UI, which needs no external resources. Returns the JSON that agent/web/shared/assets.ts serves,
+ * which maps each path to its gzipped file in base64.
+ */
+export async function pageFiles(): Promise<string> {
+  const folder = resolve(ROOT, "agent/ui");
+  const options = {
+    ...FOR_BROWSER,
+    splitting: true,
+    entryPoints: {
+      page: join(folder, "main.ts"),
+      style: join(folder, "style.css"),
+      home: join(folder, "home/styles/home.css"),
+      setup: join(folder, "setup.css"),
+      accounts: join(folder, "accounts/accounts.css"),
+    },
+  };
+  // These files are copied elsewhere, so each must be self-contained.
+  const entryPoints = ["verify.ts", "verifier.ts", "verifier.css"].map((name) =>
+    join(folder, "verifier", name),
+  );
+  const site = {
+    entryPoints: ["site.ts", "site.css"].map((name) => join(folder, "site", name)),
+    outdir: "/site",
+  };
+  const builds = await withPatches([ONLY_USED_CORE, ...SMALL_CBOR], (plugins) =>
+    Promise.all(
+      [{}, { entryPoints, splitting: false }, site].map((own) => build({ ...options, ...own, plugins })),
+    ),
+  );
+  return packedFiles({ "/": join(folder, "index.html"), "/site": join(folder, "site/index.html") }, builds);
+}
+
+/** Builds the regional service's web UI, in the same form as `pageFiles`. */
+export async function regionUiFiles(): Promise<string> {
+  const folder = resolve(ROOT, "agent/region/ui/client");
+  const entryPoints = ["main.ts", "styles/region.css"].map((name) => ({
+    in: join(folder, name),
+    out: "region",
+  }));
+  return packedFiles({ "/": join(folder, "index.html") }, [
+    await withPatches([ONLY_USED_CORE], (plugins) => build({ ...FOR_BROWSER, entryPoints, plugins })),
+  ]);
+}
+
+/** Packs the outputs of some builds, together with HTML files that are given by the path that serves them. */
+function packedFiles(
+  documents: Readonly<Record<string, string>>,
+  builds: readonly BuildResult<typeof FOR_BROWSER>[],
+): string {
+  const files = [
+    ...Object.entries(documents).map(([path, file]) => ({ path, text: readFileSync(file, "utf8") })),
+    ...builds.flatMap(({ outputFiles }) => outputFiles),
+  ];
+  const packed = files.map(({ path, text }) => [path, gzipSync(text, { level: 9 }).toString("base64")]);
+  return JSON.stringify(Object.fromEntries(packed));
+}

@@ -1,2 +1,0 @@
-/** The types of plainExports.js, for its test. */
-export declare function withPlainExports(text: string): Promise<string>;
