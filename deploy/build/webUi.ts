@@ -45,7 +45,7 @@ export async function pageFiles(): Promise<string> {
     entryPoints: ["site.ts", "site.css"].map((name) => join(folder, "site", name)),
     outdir: "/site",
   };
-  const builds = await withPatches([ONLY_USED_CORE, ...SMALL_CBOR], (plugins) =>
+  const builds = await withPatches([...ONLY_USED_CORE, SMALL_CBOR], (plugins) =>
     Promise.all(
       [{}, { entryPoints, splitting: false }, site].map((own) => build({ ...options, ...own, plugins })),
     ),
@@ -61,7 +61,7 @@ export async function regionUiFiles(): Promise<string> {
     out: "region",
   }));
   return packedFiles({ "/": join(folder, "index.html") }, [
-    await withPatches([ONLY_USED_CORE], (plugins) => build({ ...FOR_BROWSER, entryPoints, plugins })),
+    await withPatches(ONLY_USED_CORE, (plugins) => build({ ...FOR_BROWSER, entryPoints, plugins })),
   ]);
 }
 

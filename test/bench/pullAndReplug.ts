@@ -1,12 +1,14 @@
 /** Unplugs the serial adapter of a running agent for a while, and plugs it in again under another name. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { readBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
 import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { edso } from "../support/demoProcess.ts";
+import { type LogEvent, startGateway } from "../support/edsoProcess.ts";
 import { SETTINGS, systemNowMs } from "../support/simulatedLine.ts";
-import { type LogEvent, SoloProcess, setUpSolo } from "../support/soloGateway.ts";
+import { setUpSolo } from "../support/soloGateway.ts";
 
 /** The options of a run. */
 export type ReplugOptions = {
@@ -42,7 +44,7 @@ export async function pullAndReplug(options: ReplugOptions): Promise<ReplugFigur
   const data = await setUpSolo({ directory, line: device.path, meter, intervalSeconds });
   // A process inherits the terminals that are open when it starts, and a terminal that it holds would never disappear.
   await device.unplug();
-  const agent = new SoloProcess(data);
+  const agent = startGateway(data);
   await device.replug();
   try {
     // The interval counts once its first boundary has been read.

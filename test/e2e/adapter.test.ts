@@ -8,8 +8,9 @@ import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { pullAndReplug } from "../bench/pullAndReplug.ts";
 import { buildProgram, edso } from "../support/demoProcess.ts";
+import { startGateway } from "../support/edsoProcess.ts";
 import { SETTINGS, systemNowMs } from "../support/simulatedLine.ts";
-import { SoloProcess, setUpSolo } from "../support/soloGateway.ts";
+import { setUpSolo } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("the adapter of a running agent");
@@ -47,7 +48,7 @@ test("a scan borrows the bus, lists its meters and returns it, and the agent con
     });
     const meter = "grid:eastron-sdm630:1:20239784";
     const data = await setUpSolo({ directory, line: device.path, meter, intervalSeconds: 5 });
-    const agent = new SoloProcess(data);
+    const agent = startGateway(data);
     try {
       await agent.logged("block.committed", 1);
       const sweep = ["--baud", "9600", "--parity", "none", "--units", "1-5", "--timeout-ms", "400"];

@@ -1,4 +1,5 @@
 /** Tests what a field engineer and Prometheus see of a running gateway. */
+
 import { spawnSync } from "node:child_process";
 import { chown, readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
@@ -13,10 +14,10 @@ import { statusView } from "../../agent/api/status.ts";
 import { streetInfoView } from "../../agent/api/streetInfo.ts";
 import { fetchBare } from "../support/apiWorld.ts";
 import { edso, PROGRAM } from "../support/demoProcess.ts";
+import type { EdsoProcess } from "../support/edsoProcess.ts";
 import { hasPrograms } from "../support/hasPrograms.ts";
 import { leaveOut } from "../support/leaveOut.ts";
 import { type MeteredSolo, withMeteredSolo } from "../support/meteredSolo.ts";
-import type { SoloProcess } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import { Tmux } from "../support/tmux.ts";
 
@@ -111,7 +112,7 @@ async function testsHardware({ directory, data }: MeteredSolo): Promise<void> {
   assert.ok(Number(measured["meters.0.reads"]) > 0, JSON.stringify(measured));
 }
 
-async function watches({ directory, data }: MeteredSolo, agent: SoloProcess): Promise<void> {
+async function watches({ directory, data }: MeteredSolo, agent: EdsoProcess): Promise<void> {
   const terminal = new Tmux(directory);
   try {
     await terminal.start([

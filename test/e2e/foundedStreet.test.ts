@@ -11,9 +11,9 @@ import { type HouseholdPlan, planStreet } from "../../agent/demo/street/street.t
 import { FIRST_HOUR } from "../../agent/input/timeLapse.ts";
 import { startPlannedLine } from "../../drivers/simulator/plannedLine.ts";
 import { buildProgram } from "../support/demoProcess.ts";
+import { type EdsoProcess, startGateway } from "../support/edsoProcess.ts";
 import { Board, initGateway, startPage, type WaitingGateway } from "../support/foundingStreet.ts";
 import { freePorts } from "../support/freePorts.ts";
-import { SoloProcess } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import { until } from "../support/until.ts";
 
@@ -29,7 +29,7 @@ test("commits blocks on all four gateways", () =>
     const lines = await Promise.all(plans.map(startLine));
     const board = new Board();
     const pages: WaitingGateway[] = [];
-    const agents: SoloProcess[] = [];
+    const agents: EdsoProcess[] = [];
     try {
       for (const [index, { name, meters }] of plans.entries()) {
         const specs = meters.map(({ role, definition, unitId, serial, fuel }) =>
@@ -46,7 +46,7 @@ test("commits blocks on all four gateways", () =>
         await founding.confirm(neighbour.name, await neighbour.code(), "lindenweg");
       const terms = { microgridId: "lindenweg", mode: "islanded", intervalSeconds: 5 } as const;
       await founding.createStreet(terms, "kettle orbit velvet sandal");
-      for (const { directory } of pages) agents.push(new SoloProcess(directory));
+      for (const { directory } of pages) agents.push(startGateway(directory));
       await Promise.all(agents.map((agent) => agent.logged("block.committed", 1)));
       const heads = agents.map((agent) => agent.named("block.committed")[0]?.head);
       assert.type(heads[0], "string");

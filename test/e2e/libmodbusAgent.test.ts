@@ -10,9 +10,10 @@ import { agentClient } from "../../agent/adapters/http/client.ts";
 import { readBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../agent/core/units.ts";
 import { buildProgram, edso } from "../support/demoProcess.ts";
+import { startGateway } from "../support/edsoProcess.ts";
 import { leaveOut } from "../support/leaveOut.ts";
 import { lackingForLibmodbus, mbpoll, startLibmodbusMeter } from "../support/libmodbusMeter.ts";
-import { SoloProcess, setUpSolo } from "../support/soloGateway.ts";
+import { setUpSolo } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const EXPORT_WH = 234_500;
@@ -95,7 +96,7 @@ async function importWh(path: string): Promise<bigint> {
 
 /** A machine that is busy may miss an interval or two. */
 async function runUntilMeasured(data: string): Promise<void> {
-  const agent = new SoloProcess(data);
+  const agent = startGateway(data);
   try {
     for (let heights = 1; ; heights += 1) {
       await agent.logged("block.committed", heights);

@@ -73,6 +73,18 @@ test("the agent loads the sender only on demand", () => {
   );
 });
 
+test("the surplus signal's code is one part, which only turning the signal on imports", () => {
+  const source =
+    /^agent\/(services\/surplus\/(signal|advisor|claims|meterPower)|core\/surplus\/(grants|sending))\.ts$/;
+  const parts = Object.values(outputs).filter(({ inputs }) =>
+    Object.keys(inputs).some((path) => source.test(path)),
+  );
+  assert.equal(
+    parts.map(({ entryPoint }) => entryPoint),
+    ["agent/services/surplus/signal.ts"],
+  );
+});
+
 test("status asks a running agent without loading a schema or any cryptography", () =>
   withTemporaryDirectory(async (directory) => {
     writeFileSync(join(directory, "edso.yaml"), "dataDirectory: .\n");

@@ -8,7 +8,7 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import { height } from "../../agent/core/units.ts";
 import { buildProgram } from "../support/demoProcess.ts";
-import { inNetwork, logged } from "../support/inNetwork.ts";
+import { inNetwork } from "../support/inNetwork.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("names off the ledger");
@@ -43,7 +43,7 @@ test("are readable by founders and later members, and occur in no genesis, trans
       const start = async (name: string) => {
         await copyFile(at("genesis.cbor"), at(name, "genesis.cbor"));
         running.push(network.start("start", "--data", at(name)));
-        await logged(running.at(-1)!, "block.committed");
+        await running.at(-1)!.logged("block.committed");
       };
       const knowsAll = async (name: string) => {
         const known = async () =>

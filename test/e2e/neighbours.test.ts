@@ -1,4 +1,5 @@
 /** Tests two gateways that are no longer at their enrolled addresses, and a clone of one of them. */
+
 import { appendFile, copyFile, cp, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -6,8 +7,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import { buildProgram, edso } from "../support/demoProcess.ts";
+import { startGateway } from "../support/edsoProcess.ts";
 import { freePorts } from "../support/freePorts.ts";
-import { SoloProcess } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("neighbours");
@@ -51,11 +52,11 @@ test("find each other on their network or by the configuration, and all sides re
     const codesOf = async (name: string) =>
       (await statusOf(name)).notices?.map(({ code }) => code).filter((code) => code !== "PRICES_NOT_SET") ??
       [];
-    const running = NAMES.map((name) => new SoloProcess(join(root, name)));
+    const running = NAMES.map((name) => startGateway(join(root, name)));
     try {
       for (const gateway of running) await gateway.logged("peer_connected", 1);
       assert.equal([await codesOf("anna"), await codesOf("bert")], [[], []]);
-      const copy = new SoloProcess(join(root, "copy"));
+      const copy = startGateway(join(root, "copy"));
       running.push(copy);
       await copy.logged("agent.started", 1);
       for (const name of ["bert", "copy"])

@@ -2,12 +2,14 @@
  * An installer puts a second genesis into a gateway, and then restores the first. The ledger must be unchanged, and the
  * refused start must not hide that the outbox is lost.
  */
+
 import { copyFile, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { buildProgram, edso } from "../support/demoProcess.ts";
-import { SoloProcess, setUpSolo } from "../support/soloGateway.ts";
+import { startGateway } from "../support/edsoProcess.ts";
+import { setUpSolo } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("a second genesis");
@@ -26,7 +28,7 @@ test("is refused by `edso start`, and leaves the ledger alone", () =>
     const rules = ["--microgrid", "lab", "--interval-seconds", "2", "--mode", "islanded"];
     const files = ["--out", second, "--admin-keys", join(directory, "admin"), join(data, "enrolment.cbor")];
     assert.is((await edso("admin", "genesis", ...rules, ...files)).code, 0);
-    const gateway = new SoloProcess(data);
+    const gateway = startGateway(data);
     await gateway.logged("block.committed", 2);
     assert.is(await gateway.stop(), 0);
     const height = gateway.named("block.committed").at(-1)?.height;
@@ -42,7 +44,7 @@ test("is refused by `edso start`, and leaves the ledger alone", () =>
     );
 
     await copyFile(first, own);
-    const again = new SoloProcess(data);
+    const again = startGateway(data);
     await again.logged("agent.started", 1);
     assert.is(again.named("ledger.opened")[0]?.height, height);
     assert.is(again.named("voting.abstained")[0]?.code, "AMNESIA");

@@ -1,12 +1,11 @@
 // time limit: 600 s
 /** A gateway that is killed and restarted fetches the missed blocks over the network, and then keeps up. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { StatusView } from "../../agent/api/status.ts";
-import { buildProgram, DemoProcess, edso, PROGRAM } from "../support/demoProcess.ts";
+import { buildProgram, DemoProcess, edso } from "../support/demoProcess.ts";
+import { type EdsoProcess, startConfigured } from "../support/edsoProcess.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const rejoin = suite("a gateway that comes back");
@@ -23,10 +22,7 @@ rejoin("has every block that was decided without it, and those that follow", () 
     const pid = (await street.gateways()).get(gone) ?? assert.unreachable(`${gone} runs`);
     process.kill(pid as number, "SIGKILL");
     await lineAfter(street, first.height + 3);
-    const again = spawn(process.execPath, [PROGRAM, "start", "--config", configOf(gone)], {
-      stdio: ["ignore", "ignore", "pipe"],
-    });
-    const ended = once(again, "close");
+    const again = startConfigured(configOf(gone));
     try {
       const { ledger, sync } = await caughtUp(configOf(gone), configOf(witness), first.height + 4, again);
       assert.ok(ledger.height >= first.height + 4);
@@ -34,8 +30,7 @@ rejoin("has every block that was decided without it, and those that follow", () 
       street.kill("SIGINT");
       assert.is(await street.ended(), 0, street.stderr);
     } finally {
-      again.kill("SIGTERM");
-      await ended;
+      await again.stop();
     }
     const verified = await edso("ledger", "verify", "--data", join(dataDir, gone));
     assert.is(verified.code, 0, verified.stdout + verified.stderr);
@@ -49,10 +44,10 @@ async function caughtUp(
   behind: string,
   ahead: string,
   height: number,
-  process: ChildProcess,
+  gateway: EdsoProcess,
 ): Promise<StatusView> {
   for (;;) {
-    assert.is(process.exitCode, null, "the gateway that came back still runs");
+    assert.ok(gateway.isRunning, "the gateway that came back still runs");
     // Both are asked at once, because on a busy machine the next block can arrive between two status calls.
     const [mine, theirs] = await Promise.all([statusOf(behind), statusOf(ahead)]);
     const isSame = mine !== null && mine.ledger.head === theirs?.ledger.head;

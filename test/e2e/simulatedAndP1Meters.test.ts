@@ -7,9 +7,10 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { buildProgram, edso, PROGRAM } from "../support/demoProcess.ts";
+import { startGateway } from "../support/edsoProcess.ts";
 import { heldToSchemas } from "../support/heldToSchemas.ts";
 import { telegramServer, withServer } from "../support/loopbackServer.ts";
-import { SoloProcess, setUpSolo } from "../support/soloGateway.ts";
+import { setUpSolo } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import { LUXEMBOURG_KEY, TELEGRAMS } from "../vectors/telegrams.ts";
 
@@ -59,7 +60,7 @@ test("a simulated roof and an encrypted P1 port are one household, whose reading
 test.run();
 
 async function untilSettled(data: string): Promise<void> {
-  const agent = new SoloProcess(data);
+  const agent = startGateway(data);
   try {
     for (let blocks = 2; ; blocks++) {
       await agent.logged("block.committed", blocks);

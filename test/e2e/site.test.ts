@@ -3,16 +3,15 @@
  * Runs a site with the manual's commands: meters on terminal devices, a witness, a destroyed gateway and its successor.
  */
 
-import { once } from "node:events";
+import { execFileSync } from "node:child_process";
 import { copyFile, writeFile } from "node:fs/promises";
-import { buffer } from "node:stream/consumers";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Block } from "../../agent/core/ledger/blocks/block.ts";
 import { sitePolicyText, startHouse } from "../rigs/site/simulatedHouse.ts";
 import { blockWith } from "../support/blockWith.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { inNetwork, logged } from "../support/inNetwork.ts";
+import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
+import { inNetwork } from "../support/inNetwork.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("a site");
@@ -31,11 +30,10 @@ test("settles what its main meter counts, and continues on a successor from the 
       };
       const start = (name: string) => {
         running.push(network.start(...wordsOf(`start --no-page --data ~/${name}`)));
-        return logged(running.at(-1)!, "agent.started");
+        return running.at(-1)!.logged("agent.started");
       };
       const killOldest = async () => {
-        running[0]!.kill("SIGKILL");
-        await once(running.shift()!, "close");
+        await running.shift()!.stop("SIGKILL");
       };
       await writeFile(`${root}/prices.yaml`, sitePolicyText(2));
       await writeFile(`${root}/flats.csv`, house.list);
@@ -65,9 +63,10 @@ test("settles what its main meter counts, and continues on a successor from the 
 
       await killOldest();
       await killOldest();
-      const blocks = await buffer(
-        network.start(...wordsOf("ledger export --format cbor --data ~/witness")).stdout!,
-      );
+      const blocks = execFileSync(process.execPath, [
+        PROGRAM,
+        ...wordsOf("ledger export --format cbor --data ~/witness"),
+      ]);
       assert.not.match(blocks.toString("latin1"), /flat-1|21040000/);
       await writeFile(`${root}/blocks.cbor`, blocks);
       const recover = `admin recover --lost gateway --successor ~/next/enrolment.cbor --blocks ~/blocks.cbor ${admin}`;

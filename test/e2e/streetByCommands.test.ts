@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { buildProgram } from "../support/demoProcess.ts";
-import { inNetwork, logged } from "../support/inNetwork.ts";
+import { inNetwork } from "../support/inNetwork.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
 const test = suite("a street by commands");
@@ -33,7 +33,7 @@ test("is found, confirmed and started, commits blocks, and serves each gateway's
         await edso("init", "--name", name, "--microgrid", "street", ...data(name), ...meter, ...listen);
         const page = network.start("page", "--port", String(8001 + index), ...data(name));
         running.push(page);
-        await logged(page, "page.listening");
+        await page.logged("page.listening");
       }
       const [founder = "", ...others] = NAMES;
       const found = async () => (await edso("street", "find", ...data(founder))).neighbours;
@@ -50,7 +50,7 @@ test("is found, confirmed and started, commits blocks, and serves each gateway's
       assert.equal([begun.members, begun.waiting], [NAMES, []]);
       const agents = NAMES.map((name) => network.start("start", ...data(name)));
       running.push(...agents);
-      await Promise.all(agents.map((agent) => logged(agent, "block.committed")));
+      await Promise.all(agents.map((agent) => agent.logged("block.committed")));
       const last = `http://10.99.0.1:${8079 + NAMES.length}`;
       assert.equal(
         [await network.statusOf(`${last}/readyz`), await network.statusOf(`${last}/api/v1/status`)],

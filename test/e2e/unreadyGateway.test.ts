@@ -1,12 +1,12 @@
 /** The agent and the web UI of a gateway that has no street yet, or whose card has become read-only. */
-import { spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+
+import { spawnSync } from "node:child_process";
 import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { buildProgram, edso, PROGRAM } from "../support/demoProcess.ts";
+import { EdsoProcess } from "../support/edsoProcess.ts";
 import { leaveOut } from "../support/leaveOut.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
@@ -33,18 +33,10 @@ if (spawnSync("unshare", ["--mount", "--net", "true"]).status !== 0)
 else
   test("the web UI starts for the first time on a read-only card", () =>
     withTemporaryDirectory(async (data) => {
-      const command = [process.execPath, PROGRAM, "page", "--data", data, "--port", "8080"];
-      const page = spawn("unshare", ["--mount", "--net", "sh", "-c", READ_ONLY, data, ...command], {
-        stdio: ["ignore", "pipe", "inherit"],
-      });
-      const ended = once(page, "close");
-      let isListening = false;
-      for await (const line of createInterface({ input: page.stdout })) {
-        isListening ||= line.includes("page.listening");
-        if (isListening) page.kill();
-      }
-      await ended;
-      assert.ok(isListening);
+      const command = ["unshare", "--mount", "--net", "sh", "-c", READ_ONLY, data, process.execPath, PROGRAM];
+      const page = new EdsoProcess(["page", "--data", data, "--port", "8080"], { command });
+      await page.logged("page.listening");
+      assert.is(await page.stop(), 0);
     }));
 
 test.run();

@@ -48,7 +48,7 @@ export function offeredRunning(program: string, onLogLine?: (line: string) => vo
 async function ask(run: Run, street: StoredStreet, gateway: StoredGateway): Promise<Surface> {
   const { socket, directory, process, line } = gateway;
   while ((await askSocket(socket, "/readyz")).status !== 200) {
-    if (process.exitCode !== null) throw new Error(`the gateway ended with ${process.exitCode}`);
+    if (process.child.exitCode !== null) throw new Error(`the gateway ended with ${process.child.exitCode}`);
     await sleep(200);
   }
   const asked = { socket, height: street.height, framesHash: FRAMES, port: line.path };

@@ -1,11 +1,11 @@
 /** Runs a gateway of a stored street as a process, with a clock that resumes shortly after the newest stored block. */
-import { type ChildProcess, spawn } from "node:child_process";
+
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
+import { EdsoProcess } from "../support/edsoProcess.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 
 /** How long the street was stopped, according to its own clock. */
@@ -16,10 +16,10 @@ export type StoredGateway = {
   readonly name: string;
   readonly directory: string;
   readonly socket: string;
-  readonly process: ChildProcess;
+  readonly process: EdsoProcess;
   readonly line: SimulatedLine;
   /** Starts another process of this gateway on the same clock. */
-  readonly startWith: (program: string) => ChildProcess;
+  readonly startWith: (program: string) => EdsoProcess;
 };
 
 /**
@@ -37,13 +37,15 @@ export async function startGateways(
   const aheadMs = street.untilMs + STOOD_STILL_MS - Date.now();
   const clock = `const { now } = Date; Date.now = () => now() + ${aheadMs};`;
   const options = ["--import", `data:text/javascript,${encodeURIComponent(clock)}`];
+  const logging = onLogLine && { settings: { EDSO_LOG_LEVEL: "debug" }, onLine: onLogLine };
   const households = await Promise.all(
     names.map(async (name) => ({ name, line: await street.startMeters(name) })),
   );
   return households.map(({ name, line }) => {
     const directory = street.directoryOf(name);
     const args = ["start", "--config", join(directory, "edso.yaml")];
-    const startWith = (bundle: string) => startProcess([...options, bundle, ...args], onLogLine);
+    const startWith = (bundle: string) =>
+      new EdsoProcess(args, { command: [process.execPath, ...options, bundle], ...logging });
     const child = startWith(typeof program === "string" ? program : program(name));
     return { name, directory, socket: join(directory, "agent.sock"), process: child, line, startWith };
   });
@@ -56,17 +58,8 @@ export async function stopGateways(gateways: readonly StoredGateway[]): Promise<
 }
 
 /** Asks an agent to stop, and waits until it has exited. */
-export async function stopAgent({ process: child }: StoredGateway): Promise<void> {
-  if (child.exitCode === null && child.kill("SIGTERM")) await once(child, "exit");
-}
-
-function startProcess(args: readonly string[], onLogLine?: (line: string) => void): ChildProcess {
-  if (onLogLine === undefined)
-    return spawn(process.execPath, args, { stdio: ["ignore", "ignore", "inherit"] });
-  const env = { ...process.env, EDSO_LOG_LEVEL: "debug" };
-  const child = spawn(process.execPath, args, { env, stdio: ["ignore", "pipe", "inherit"] });
-  createInterface({ input: child.stdout }).on("line", onLogLine);
-  return child;
+export async function stopAgent(gateway: StoredGateway): Promise<void> {
+  await gateway.process.stop();
 }
 
 /** Waits until the ports in the genesis are free. Another run of this test may be using them. */

@@ -54,16 +54,9 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
-    name: "uploads",
-    description: "has real gateways upload to a regional service, and compares its rows with their reports",
-    module: "rigs/uploads/run.ts",
-    needs: ["openssl"],
-    short: run("--no-street --sites 1 --interval-seconds 3"),
-  },
-  {
     name: "sender-memory",
     description: "measures a gateway's memory with the sender off and on",
-    module: "rigs/uploads/memory.ts",
+    module: "rigs/senderMemory/run.ts",
     needs: ["openssl"],
     short: run("--blocks 3 --flats 5 --seconds 5"),
   },
@@ -112,25 +105,11 @@ export const RIGS: readonly RigRow[] = [
     short: run("dist/edso.js --blocks 1"),
   },
   {
-    name: "votes",
-    description: "lets five real gateways decide proposals by member vote",
-    module: "rigs/votes/run.ts",
-    needs: [],
-    short: run("--interval-seconds 3 --first-proposal"),
-  },
-  {
     name: "battery",
     description: "sells from a simulated battery and kills its gateway",
     module: "rigs/battery/run.ts",
     needs: [],
     short: run("--interval-seconds 4 --no-kill"),
-  },
-  {
-    name: "surplus-outputs",
-    description: "times a relay, HTTP, MQTT and evcc's meter after a surplus and after killed gateways",
-    module: "rigs/surplusOutputs/run.ts",
-    needs: ["mosquitto_sub", "openssl"],
-    short: { kind: "load" },
   },
   {
     name: "surplus-homes",
@@ -139,14 +118,6 @@ export const RIGS: readonly RigRow[] = [
     needs: ["ip"],
     hasOwnNetwork: true,
     short: run("--homes 5 --days 1 --notes 1 --case claims-only"),
-  },
-  {
-    name: "surplus-mixed",
-    description: "runs the surplus signal beside an earlier release, behind one reachable gateway",
-    module: "rigs/surplusMixed/run.ts",
-    needs: ["ip"],
-    hasOwnNetwork: true,
-    short: { kind: "load" },
   },
   {
     name: "records",
@@ -179,13 +150,6 @@ export const RIGS: readonly RigRow[] = [
     short: run("--operations 20 --seed 1"),
   },
   {
-    name: "week",
-    description: "compares a week of meter faults with perfect meters",
-    module: "rigs/week/run.ts",
-    needs: [],
-    short: run("--days 1 --only all"),
-  },
-  {
     name: "fuzz",
     description: "feeds changed frames to every meter parser",
     module: "rigs/fuzz/run.ts",
@@ -202,10 +166,10 @@ export const RIGS: readonly RigRow[] = [
   },
   {
     name: "grid",
-    description: "checks feed-in requests, a shortage and random intervals",
+    description: "checks source restrictions, energy and money in random intervals",
     module: "rigs/grid/run.ts",
     needs: [],
-    short: run("random --intervals 10 --seed 1"),
+    short: run("--intervals 10 --seed 1"),
   },
   {
     name: "campaign",

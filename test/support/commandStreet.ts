@@ -1,6 +1,5 @@
 /** A street of real gateways on loopback, each with simulated meters on a tty. Only commands found and use it. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
+
 import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -11,9 +10,9 @@ import { unixMs } from "../../agent/core/units.ts";
 import type { PlannedMeter } from "../../agent/ports/simulatedLine.ts";
 import { startPlannedLine } from "../../drivers/simulator/plannedLine.ts";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
-import { edso, PROGRAM } from "./demoProcess.ts";
+import { edso } from "./demoProcess.ts";
+import { type EdsoProcess, startGateway } from "./edsoProcess.ts";
 import { freePorts } from "./freePorts.ts";
-import { logged } from "./inNetwork.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
 /** The metered seconds of an interval. */
@@ -22,12 +21,10 @@ const ASK_EVERY_MS = 500;
 
 /** Owns the processes and the buses. */
 export class CommandStreet {
-  /** Receives each command with its output. */
-  tell: (text: string) => void = () => {};
   readonly lines = new Map<string, SimulatedLine>();
   readonly #root: string;
   readonly #intervalS: number;
-  readonly #running = new Map<string, ChildProcess>();
+  readonly #running = new Map<string, EdsoProcess>();
 
   constructor(root: string, intervalS: number) {
     this.#root = root;
@@ -46,20 +43,12 @@ export class CommandStreet {
     const { code, stdout, stderr } = await edso(
       ...line.split(" ").map((word) => word.replace("~", this.#root)),
     );
-    this.tell(`$ edso ${line.replaceAll("~/", "")}\n${stdout}${stderr}`);
     assert.is(code, exit, `${line}: ${stderr}`);
     return exit === 0 ? stdout : stderr;
   }
 
-  /**
-   * Enrols a home with a household's load. The meter of its generation has unit id 2.
-   * @param host The address at which the others dial it. With null, it only dials them.
-   */
-  async enrol(
-    name: string,
-    source?: PlannedMeter["curve"],
-    host: string | null = "127.0.0.1",
-  ): Promise<void> {
+  /** Enrols a home with a household's load. The meter of its generation has unit id 2. */
+  async enrol(name: string, source?: PlannedMeter["curve"]): Promise<void> {
     const seed = this.lines.size + 1;
     const meter = (role: PlannedMeter["role"], unitId: number, curve: PlannedMeter["curve"]) => ({
       role,
@@ -91,15 +80,14 @@ export class CommandStreet {
       (one) =>
         `--meter ${one.role}:${one.definition}:${one.unitId}:${one.serial}${one.role === "generation" ? fuel : ""}`,
     );
-    // Port 0 is neither enrolled nor announced by mDNS.
-    const address = host === null ? "/ip4/127.0.0.1/tcp/0" : `/ip4/${host}/tcp/${await freePorts(1)}`;
+    const address = `/ip4/127.0.0.1/tcp/${await freePorts(1)}`;
     await this.run(
-      `init --name ${name} --microgrid street --data ~/${name} --line ${line.path} --baud 38400 ${specs.join(" ")} --listen ${address}${host === null ? "" : ` --address ${address}`}`,
+      `init --name ${name} --microgrid street --data ~/${name} --line ${line.path} --baud 38400 ${specs.join(" ")} --listen ${address} --address ${address}`,
     );
   }
 
   /** Signs a tariff policy and the genesis of these homes, with the keys in `~/admin`. */
-  async found(names: readonly string[], ...options: readonly string[]): Promise<void> {
+  async found(names: readonly string[]): Promise<void> {
     const day = (ahead: number) => new Date(Date.now() + ahead * 86_400_000).toISOString().slice(0, 10);
     const tariff = [{ from: "00:00", trade: 0.18, supplierSells: 0.3, supplierBuys: 0.08 }];
     const span = { intervalSeconds: this.#intervalS, timeZone: "UTC", from: day(-1), to: day(20) };
@@ -123,31 +111,17 @@ export class CommandStreet {
       [
         "admin genesis --out ~/genesis.cbor --admin-keys ~/admin --microgrid street --policy ~/policy-1.cbor",
         terms,
-        ...options,
         ...files,
       ].join(" "),
     );
   }
 
   /** Starts a gateway with `settings` as environment variables. The web UI runs only if a setting asks for it. */
-  async start(
-    name: string,
-    settings: Readonly<Record<string, string>> = {},
-    program = PROGRAM,
-  ): Promise<void> {
+  async start(name: string, settings: Readonly<Record<string, string>> = {}): Promise<void> {
     await copyFile(this.path("genesis.cbor"), this.path(name, "genesis.cbor"));
-    const env = {
-      ...process.env,
-      EDSO_CLOCK_TRUST: "assume",
-      EDSO_PAGE_PORT: "0",
-      ...settings,
-    };
-    const child = spawn(process.execPath, [program, "start", "--data", this.path(name)], {
-      env,
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    this.#running.set(name, child);
-    await logged(child, "agent.started");
+    const gateway = startGateway(this.path(name), { EDSO_PAGE_PORT: "0", ...settings });
+    this.#running.set(name, gateway);
+    await gateway.logged("agent.started");
     await this.until(name, (agent) => agent.status().catch(() => null));
   }
 
@@ -167,9 +141,7 @@ export class CommandStreet {
   }
 
   async end(name: string, signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
-    const child = this.#running.get(name);
-    this.#running.delete(name);
-    if (child?.kill(signal)) await once(child, "exit");
+    await this.#running.get(name)?.stop(signal);
   }
 
   async close(): Promise<void> {

@@ -1,6 +1,5 @@
 /** A site with one gateway, set up and run by the built program, with simulated meters on a terminal device. */
-import type { ChildProcess } from "node:child_process";
-import { once } from "node:events";
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -8,6 +7,7 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import type { StatusView } from "../../agent/api/status.ts";
 import { sitePolicyText, startHouse } from "../rigs/site/simulatedHouse.ts";
+import type { EdsoProcess } from "./edsoProcess.ts";
 import { OwnNetwork } from "./ownNetwork.ts";
 
 const INTERVAL_SECONDS = 2;
@@ -15,8 +15,7 @@ const INTERVAL_SECONDS = 2;
 /** The commands and processes of one site. */
 export class LoneSite {
   readonly #network: OwnNetwork;
-  #agent: ChildProcess | null = null;
-  #closed: Promise<unknown> = Promise.resolve();
+  #agent: EdsoProcess | null = null;
 
   constructor(network: OwnNetwork) {
     this.#network = network;
@@ -30,23 +29,20 @@ export class LoneSite {
   }
 
   /** Starts the agent of a data directory, and returns its process. */
-  start(data: string): ChildProcess {
+  start(data: string): EdsoProcess {
     this.#agent = this.#network.start("start", "--no-page", "--data", data);
-    this.#agent.stdout?.resume();
-    this.#closed = once(this.#agent, "close");
     return this.#agent;
   }
 
   /** Ends the agent with a signal, and waits until it is gone. */
   async end(signal: NodeJS.Signals): Promise<void> {
-    this.#agent?.kill(signal);
-    await this.#closed;
+    await this.#agent?.stop(signal);
   }
 
   /** Waits until the running agent's status meets the condition. */
   async status(data: string, isWanted: (status: StatusView) => boolean): Promise<StatusView> {
     for (; ; await sleep(200)) {
-      assert.is(this.#agent?.exitCode, null, "the agent has ended");
+      assert.ok(this.#agent?.isRunning, "the agent has ended");
       const status = await agentClient(join(data, "agent.sock"))
         .status()
         .catch(() => null);

@@ -1,8 +1,10 @@
 /** Sets up a street of one gateway with a simulated meter, and removes it afterwards. */
+
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { householdMeter, startMeterOfOneSpeed } from "../rigs/image/meterLine.ts";
 import { buildProgram } from "./demoProcess.ts";
-import { SoloProcess, setUpSolo } from "./soloGateway.ts";
+import { type EdsoProcess, startGateway } from "./edsoProcess.ts";
+import { setUpSolo } from "./soloGateway.ts";
 import { withTemporaryDirectory } from "./temporaryDirectory.ts";
 
 /** The gateway. Its agent does not run until `start` is called. */
@@ -10,7 +12,7 @@ export type MeteredSolo = {
   readonly directory: string;
   readonly data: string;
   readonly line: SimulatedLine;
-  readonly start: () => SoloProcess;
+  readonly start: () => EdsoProcess;
 };
 
 export async function withMeteredSolo(use: (solo: MeteredSolo) => Promise<void>): Promise<void> {
@@ -18,12 +20,12 @@ export async function withMeteredSolo(use: (solo: MeteredSolo) => Promise<void>)
   await withTemporaryDirectory(async (directory) => {
     const planned = householdMeter(1);
     const line = await startMeterOfOneSpeed(planned);
-    const agents: SoloProcess[] = [];
+    const agents: EdsoProcess[] = [];
     try {
       const meter = [planned.role, planned.definition, planned.unitId, planned.serial].join(":");
       const data = await setUpSolo({ directory, line: line.path, meter, intervalSeconds: 2 });
       const start = () => {
-        const agent = new SoloProcess(data);
+        const agent = startGateway(data);
         agents.push(agent);
         return agent;
       };

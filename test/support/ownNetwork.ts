@@ -3,6 +3,7 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { promisify } from "node:util";
 import { type CommandResult, PROGRAM } from "./demoProcess.ts";
+import { EdsoProcess } from "./edsoProcess.ts";
 
 /** Both ends of the veth pair are in the namespace. The second is needed only so that the first is up. */
 const SET_UP = `ip link set lo up && ip link add lan0 type veth peer name lan1 &&
@@ -46,12 +47,9 @@ export class OwnNetwork {
     }
   }
 
-  /** Starts `edso` in this network, and returns the process. The caller must read its stdout. */
-  start(...args: readonly string[]): ChildProcess {
-    return spawn("nsenter", [...this.#into(), process.execPath, PROGRAM, ...args], {
-      env: ENV,
-      stdio: ["ignore", "pipe", "inherit"],
-    });
+  /** Starts `edso` in this network. */
+  start(...args: readonly string[]): EdsoProcess {
+    return new EdsoProcess(args, { command: this.inside([process.execPath, PROGRAM]), env: ENV });
   }
 
   /** Requests a URL in this network, and returns the HTTP status. */

@@ -1,12 +1,15 @@
 /** The questions that a household asks of a running gateway, and what each costs the command and the agent together. */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { dateAt, firstOfDate, laterDate } from "../../../agent/input/calendar.ts";
 import { LocalTime } from "../../../agent/input/localTime.ts";
+import { EdsoProcess } from "../../support/edsoProcess.ts";
 import { freePorts } from "../../support/freePorts.ts";
+import { cpuMsOf } from "../street/costs.ts";
 import { onSmallMachine } from "../targets/smallMachine.ts";
 import { median } from "../timing.ts";
 import type { AgedGateway } from "./agedGateway.ts";
-import { peakMemoryOf, type Service, startService, TIME_ZONE, timedNode, withAgent } from "./processes.ts";
+import { peakMemoryOf, SERVICE_ENV, TIME_ZONE, timedNode, withAgent } from "./processes.ts";
 import { INTERVAL_MS } from "./writeLedger.ts";
 
 const TIME = new LocalTime(TIME_ZONE);
@@ -18,10 +21,10 @@ const TOTALS_MS = 30_000;
 export class Questions {
   readonly #program: string;
   readonly #gateway: AgedGateway;
-  readonly #agent: Service;
+  readonly #agent: EdsoProcess;
   readonly #rounds: number;
 
-  constructor(program: string, gateway: AgedGateway, agent: Service, rounds: number) {
+  constructor(program: string, gateway: AgedGateway, agent: EdsoProcess, rounds: number) {
     [this.#program, this.#gateway, this.#agent, this.#rounds] = [program, gateway, agent, rounds];
   }
 
@@ -62,8 +65,8 @@ export class Questions {
   /** Returns the CPU time of the command and of the agent that answers it. */
   withAgentMs(args: readonly string[]): Promise<number> {
     return this.#medianOf(async () => {
-      const before = this.#agent.cpuMs();
-      return (await timedNode(this.#program, ...args)).cpuMs + this.#agent.cpuMs() - before;
+      const before = cpuMsOf(this.#agent.pid);
+      return (await timedNode(this.#program, ...args)).cpuMs + cpuMsOf(this.#agent.pid) - before;
     });
   }
 
@@ -77,7 +80,8 @@ export class Questions {
     const key = (await timedNode(this.#program, "owner", "key", "benchmark", ...data)).output.trim();
     const [port] = await freePorts(1);
     const where = ["--address", "127.0.0.1", "--port", `${port}`];
-    const page = startService(onSmallMachine([process.execPath, this.#program, "page", ...data, ...where]));
+    const command = onSmallMachine([process.execPath, this.#program]);
+    const page = new EdsoProcess(["page", ...data, ...where], { command, env: SERVICE_ENV });
     const ask = async (call: string) => {
       const headers = { authorization: `Bearer ${key}` };
       const answer = await fetch(`http://127.0.0.1:${port}/api/v1/household/${call}`, { headers });
@@ -87,7 +91,7 @@ export class Questions {
     try {
       await page.logged("page.listening");
       await ask("now");
-      const [startMs, agentMs] = [page.cpuMs(), this.#agent.cpuMs()];
+      const [startMs, agentMs] = [cpuMsOf(page.pid), cpuMsOf(this.#agent.pid)];
       const today = dateAt(TIME, Date.now());
       const edges = Array.from({ length: 366 }, (_, at) =>
         firstOfDate(TIME, laterDate(today, at - 364), INTERVAL_MS),
@@ -96,7 +100,7 @@ export class Questions {
       while (!sums.isComplete) sums = await ask(`sums?edges=${edges}`);
       return {
         startMs,
-        historyMs: page.cpuMs() - startMs + this.#agent.cpuMs() - agentMs,
+        historyMs: cpuMsOf(page.pid) - startMs + cpuMsOf(this.#agent.pid) - agentMs,
         periods: sums.periods,
       };
     } finally {

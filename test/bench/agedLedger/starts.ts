@@ -1,9 +1,12 @@
 /** Measures a start of the agent, each time on a fresh copy of its data directory. */
+
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
+import type { EdsoProcess } from "../../support/edsoProcess.ts";
+import { cpuMsOf } from "../street/costs.ts";
 import { memoryOf } from "../targets/smallMachine.ts";
 import { median } from "../timing.ts";
-import { type Service, withAgent } from "./processes.ts";
+import { withAgent } from "./processes.ts";
 
 const COUNT_READS = join(import.meta.dirname, "countReads.cjs");
 
@@ -13,7 +16,7 @@ export async function startCosts(program: string, dataDirectory: string, rounds:
   while (all.length < rounds)
     all.push(
       await afterStart([program], dataDirectory, async (agent) => ({
-        cpuMs: agent.cpuMs(),
+        cpuMs: cpuMsOf(agent.pid),
         ...memoryOf(agent.pid),
       })),
     );
@@ -39,7 +42,7 @@ export function startCounts(
 async function afterStart<Result>(
   forNode: readonly string[],
   dataDirectory: string,
-  measure: (agent: Service) => Promise<Result>,
+  measure: (agent: EdsoProcess) => Promise<Result>,
 ): Promise<Result> {
   const copy = `${dataDirectory}.copy`;
   await cp(dataDirectory, copy, { recursive: true });

@@ -13,6 +13,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { HOUSEHOLD_EVENTS } from "../../../agent/api/household/endpoints.ts";
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { EdsoProcess } from "../../support/edsoProcess.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { cpuMsOf, pidsOf } from "../street/costs.ts";
 import { blocksOf } from "../street/gatewayLog.ts";
@@ -149,12 +150,16 @@ async function watch(
   const start = (word: string, ...command: readonly string[]) => started(street, word, command, children);
   const { directory } = street.gateways[0]!.place;
   await new OwnerFiles(directory, randomBytes).choose({ isOpen: true });
-  const page = [program, "page", "--config", join(directory, CONFIG_FILE_NAME), "--port", `${PAGE_PORT}`];
-  const pagePid = await start("page.listening", pageOptions(), nodes.own, ...page);
+  const page = new EdsoProcess(
+    ["page", "--config", join(directory, CONFIG_FILE_NAME), "--port", `${PAGE_PORT}`],
+    { command: street.beside([pageOptions(), nodes.own, program]), env: { PATH: process.env.PATH } },
+  );
+  children.push(page.child);
+  await page.logged("page.listening", 1, 60_000);
   const events = `http://127.0.0.1:${PAGE_PORT}${HOUSEHOLD_EVENTS.path}`;
   await start("event", process.execPath, "-e", PHONE, events);
   const barePid = await start("up", nodes.bare, "-e", "fs.writeSync(1, 'up\\n'); setInterval(() => {}, 1e9)");
-  return { street, pids: [pidsOf(street)[0]!, pagePid], barePid, bareMiB: memoryOf(barePid).pssMiB };
+  return { street, pids: [pidsOf(street)[0]!, page.pid], barePid, bareMiB: memoryOf(barePid).pssMiB };
 }
 
 /** Starts a command beside the gateways, and returns its process id once it has printed `word`. */

@@ -7,13 +7,14 @@ import * as assert from "uvu/assert";
 import { intervalAt, laterInterval } from "../../../agent/core/metering/interval.ts";
 import { unixMs } from "../../../agent/core/units.ts";
 import { createHouse } from "../../../agent/demo/site/createHouse.ts";
-import { command, LoggingProcess, withRegionalService } from "../../rigs/uploads/processes.ts";
 import { edsoArguments } from "../../support/commandLines.ts";
 import { buildProgram, edso } from "../../support/demoProcess.ts";
+import { EdsoProcess } from "../../support/edsoProcess.ts";
 import { guideSteps, missingLines } from "../../support/guideSteps.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
 import { REAL_DISK } from "../../support/realDisk.ts";
 import { hasPostgres } from "../../support/region/postgresCluster.ts";
+import { command, withRegionalService } from "../../support/region/withRegionalService.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 const PAGE = resolve(import.meta.dirname, "../../..", "docs/guides/region/connect-a-street.md");
@@ -35,7 +36,7 @@ async function follow(root: string, url: string): Promise<void> {
   const adapt = (text: string) => text.replace("https://region.example.org:8443", url);
   await appendFile(join(data, "edso.yaml"), `\n${adapt(/```yaml\n([^`]+)```/.exec(page)?.[1] ?? "")}`);
   for (const folder of [root, data]) await copyFile(join(root, "cert.pem"), join(folder, "region-ca.pem"));
-  const gateway = new LoggingProcess(["start", "--no-page", "--data", data]);
+  const gateway = new EdsoProcess(["start", "--no-page", "--data", data]);
   try {
     await gateway.logged("region.connected");
     let written = "";

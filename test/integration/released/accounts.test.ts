@@ -1,6 +1,5 @@
 /** The bills, SEPA files, imports, backups and waiting transactions that release 0.2.0 stored keep their meaning. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
+
 import { copyFileSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -16,6 +15,7 @@ import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
 import { type StoredGateway, startGateways, stopGateways } from "../../released/storedGateway.ts";
 import { unpackStreet } from "../../released/storedStreet.ts";
 import { buildProgram, edso, PROGRAM } from "../../support/demoProcess.ts";
+import { EdsoProcess } from "../../support/edsoProcess.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 /** The release's `--json` outputs by command line, in which `DATA` is the data directory, and its SEPA files by name. */
@@ -125,23 +125,22 @@ async function settleNextBlock(data: string): Promise<void> {
   const clock = preload(`const { now } = Date; let fromMs;
     process.on("SIGUSR2", () => { fromMs = now(); });
     Date.now = () => ${BEFORE_BLOCK_MS} + (fromMs ? now() - fromMs : 0);`);
-  const child = spawn(process.execPath, [...clock, PROGRAM, "start", "--data", data], {
-    stdio: ["ignore", "ignore", "inherit"],
+  const gateway = new EdsoProcess(["start", "--data", data], {
+    command: [process.execPath, ...clock, PROGRAM],
   });
-  const [agent, exited] = [{ process: child, socket: join(data, "agent.sock") }, once(child, "exit")];
+  const agent = { process: gateway, socket: join(data, "agent.sock") };
   try {
     await untilServed(agent, "/readyz");
-    child.kill("SIGUSR2");
+    gateway.child.kill("SIGUSR2");
     await untilServed(agent, `/api/v1/blocks/${SITE_HEIGHT + 1}`);
   } finally {
-    child.kill();
-    await exited;
+    await gateway.stop();
   }
 }
 
 async function untilServed(agent: Pick<StoredGateway, "process" | "socket">, path: string): Promise<void> {
   while ((await askSocket(agent.socket, path)).status !== 200) {
-    assert.is(agent.process.exitCode, null, "the agent runs");
+    assert.ok(agent.process.isRunning, "the agent runs");
     await sleep(200);
   }
 }

@@ -1,6 +1,6 @@
 /**
  * The senders of real agents on a fake clock. The service is a stand-in that verifies each upload with the rules of
- * the core, so that these tests need no database. The rig `uploads` runs the real one.
+ * the core, so that these tests need no database. e2e/guides/regionStreet.test.ts runs the real one.
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

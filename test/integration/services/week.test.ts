@@ -1,16 +1,12 @@
 // time limit: 600 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
-import { FAULTS, HOMES, week } from "../../rigs/week/week.ts";
+import { HOMES, week } from "../../support/meteredWeek.ts";
 
 const test = suite("a week of six homes");
 
 test("with sleep, dips, outages and a swap, every Wh is counted and no balance is off by half a ledger unit", async () => {
-  const [perfect, field] = [
-    await week([], NEWEST_PROTOCOL_VERSION),
-    await week(FAULTS, NEWEST_PROTOCOL_VERSION),
-  ];
+  const [perfect, field] = [await week(false), await week(true)];
   for (const name of Object.keys(HOMES)) {
     const { coins } = perfect.standing(name);
     assert.equal({ ...field.standing(name), coins }, perfect.standing(name), name);

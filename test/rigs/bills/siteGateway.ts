@@ -2,14 +2,15 @@
  * Runs a site's gateway as a process, with its clock set so that a command need not wait a whole interval for its
  * block.
  */
-import { type ChildProcess, execFile, spawn } from "node:child_process";
-import { once } from "node:events";
+
+import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
 import { PROGRAM } from "../../support/demoProcess.ts";
+import { EdsoProcess } from "../../support/edsoProcess.ts";
 import { shiftClocks } from "../homes/shiftedClock.ts";
 
 const MOST_ATTEMPTS = 5;
@@ -20,7 +21,7 @@ export class SiteGateway {
   readonly agent: LocalApi;
   readonly #data: string;
   readonly #intervalMs: number;
-  #child: ChildProcess | null = null;
+  #process: EdsoProcess | null = null;
 
   constructor(data: string, intervalMs: number) {
     this.agent = agentClient(join(data, "agent.sock"));
@@ -46,15 +47,13 @@ export class SiteGateway {
   }
 
   async stop(): Promise<void> {
-    if (this.#child?.kill()) await once(this.#child, "exit");
+    await this.#process?.stop();
   }
 
   async #start(leadMs: number): Promise<void> {
     shiftClocks(this.#intervalMs, leadMs - graceMs(this.#intervalMs));
-    const args = [PROGRAM, "start", "--data", this.#data, "--no-page"];
-    this.#child = spawn(process.execPath, args, { stdio: ["ignore", "ignore", "inherit"] });
-    while (this.#child.exitCode === null && !(await this.agent.status().catch(() => null)))
-      await sleep(POLL_MS);
+    this.#process = new EdsoProcess(["start", "--data", this.#data, "--no-page"]);
+    while (this.#process.isRunning && !(await this.agent.status().catch(() => null))) await sleep(POLL_MS);
   }
 }
 

@@ -1,19 +1,16 @@
 /** Starts, kills and restarts one gateway's process. All its output goes to one file. */
 
-import { type ChildProcess, spawn } from "node:child_process";
-import { closeSync, fstatSync, openSync, readFileSync } from "node:fs";
+import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import type { GatewayPlace } from "../../../agent/demo/street/setup.ts";
+import { type EdsoProcess, startConfigured } from "../../support/edsoProcess.ts";
 import { PROGRAM } from "./program.ts";
 
 /** The name of the log file in a gateway's directory. */
 export const LOG_FILE = "log.jsonl";
 /** The number of log lines shown for an unexpected exit. */
 const TAIL_LINES = 12;
-/** These variables would override the gateway's configuration file or change its log format. */
-const WITHHELD_VARIABLE = /^(EDSO_.*|JOURNAL_STREAM|NODE_OPTIONS)$/;
 
 /** How a process ended. */
 export type ProcessEnd = { readonly exitCode: number | null; readonly signal: NodeJS.Signals | null };
@@ -31,7 +28,7 @@ export class GatewayProcess {
   readonly place: GatewayPlace;
   readonly #onUnaskedEnd: (end: UnaskedEnd) => void;
   readonly #command: readonly [string, ...string[]];
-  #child: ChildProcess | null = null;
+  #child: EdsoProcess | null = null;
   #ended: Promise<ProcessEnd> = Promise.resolve({ exitCode: null, signal: null });
   #startedAtMs = 0;
   #logFromByte = 0;
@@ -68,26 +65,17 @@ export class GatewayProcess {
   start(): void {
     if (this.#child !== null) return;
     const { directory } = this.place;
-    const log = openSync(join(directory, LOG_FILE), "a");
-    this.#logFromByte = fstatSync(log).size;
-    const [file, ...args] = this.#command;
-    const child = spawn(file, [...args, "start", "--config", join(directory, CONFIG_FILE_NAME)], {
-      stdio: ["ignore", log, log, "ipc"],
-      detached: true,
-      env: environment(),
-    });
-    closeSync(log);
-    this.#child = child;
+    const logFile = join(directory, LOG_FILE);
+    this.#logFromByte = statSync(logFile, { throwIfNoEntry: false })?.size ?? 0;
+    const started = startConfigured(join(directory, CONFIG_FILE_NAME), { command: this.#command, logFile });
+    this.#child = started;
     this.#isEndAsked = false;
     this.#starts += 1;
     this.#startedAtMs = Date.now();
-    this.#ended = new Promise((resolve) => {
-      const end = (exitCode: number | null, signal: NodeJS.Signals | null) => {
-        this.#noteEnd({ exitCode, signal });
-        resolve({ exitCode, signal });
-      };
-      child.once("exit", end);
-      child.once("error", () => end(null, null));
+    this.#ended = started.ended.then((exitCode) => {
+      const end = { exitCode, signal: started.child.signalCode };
+      this.#noteEnd(end);
+      return end;
     });
   }
 
@@ -98,16 +86,12 @@ export class GatewayProcess {
 
   /** Stops the process, and kills it after `limitMs`. Returns how it ended, or null if it was not running. */
   async stop(limitMs: number): Promise<ProcessEnd | null> {
-    if (this.#child === null) return null;
-    const killer = setTimeout(() => this.#child?.kill("SIGKILL"), limitMs);
-    const end = await this.#endBy("SIGTERM");
-    clearTimeout(killer);
-    return end;
+    return this.#child && this.#endBy("SIGTERM", limitMs);
   }
 
-  #endBy(signal: NodeJS.Signals): Promise<ProcessEnd> {
+  async #endBy(signal: NodeJS.Signals, limitMs?: number): Promise<ProcessEnd> {
     this.#isEndAsked = true;
-    this.#child?.kill(signal);
+    await this.#child?.stop(signal, limitMs);
     return this.#ended;
   }
 
@@ -122,9 +106,4 @@ export class GatewayProcess {
     const written = readFileSync(join(this.place.directory, LOG_FILE)).subarray(this.#logFromByte);
     return written.toString("utf8").trimEnd().split("\n").slice(-TAIL_LINES);
   }
-}
-
-function environment(): NodeJS.ProcessEnv {
-  const passed = Object.entries(process.env).filter(([key]) => !WITHHELD_VARIABLE.test(key));
-  return { ...Object.fromEntries(passed), [EXIT_WITH_PARENT]: "1" };
 }

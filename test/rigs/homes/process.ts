@@ -1,7 +1,7 @@
 /** Starts and stops one program inside a home, and writes its output to a file. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { closeSync, openSync, readFileSync } from "node:fs";
-import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
+
+import { readFileSync } from "node:fs";
+import { EdsoProcess } from "../../support/edsoProcess.ts";
 
 /** The time allowed for a clean stop. */
 const STOP_LIMIT_MS = 10_000;
@@ -18,8 +18,7 @@ export type HomeProgram = {
 /** Owns at most one child process at a time. */
 export class HomeProcess {
   readonly #plan: HomeProgram;
-  #child: ChildProcess | null = null;
-  #ended: Promise<void> = Promise.resolve();
+  #process: EdsoProcess | null = null;
 
   constructor(plan: HomeProgram) {
     this.#plan = plan;
@@ -27,7 +26,7 @@ export class HomeProcess {
 
   /** The process id, or undefined while the process is down. */
   get pid(): number | undefined {
-    return this.#child?.pid;
+    return this.#process?.isRunning ? this.#process.pid : undefined;
   }
 
   /** The peak resident memory, or null while the process is down. */
@@ -40,31 +39,13 @@ export class HomeProcess {
 
   /** Starts the process unless it is already running. */
   start(): void {
-    if (this.#child !== null) return;
+    if (this.#process?.isRunning) return;
     const { inside, program, args, logFile } = this.#plan;
-    const [command = "", ...before] = [...inside, process.execPath, program, ...args];
-    const log = openSync(logFile, "a");
-    const env = { ...process.env, [EXIT_WITH_PARENT]: "1" };
-    const child = spawn(command, before, { stdio: ["ignore", log, log, "ipc"], env, detached: true });
-    closeSync(log);
-    this.#child = child;
-    this.#ended = new Promise((resolve) => {
-      const end = () => {
-        this.#child = null;
-        resolve();
-      };
-      child.once("exit", end);
-      child.once("error", end);
-    });
+    this.#process = new EdsoProcess(args, { command: [...inside, process.execPath, program], logFile });
   }
 
   /** Stops the process and waits for it to exit. */
   async stop(): Promise<void> {
-    const child = this.#child;
-    if (child === null) return;
-    const killer = setTimeout(() => child.kill("SIGKILL"), STOP_LIMIT_MS);
-    child.kill("SIGTERM");
-    await this.#ended;
-    clearTimeout(killer);
+    await this.#process?.stop("SIGTERM", STOP_LIMIT_MS);
   }
 }

@@ -1,10 +1,10 @@
 /** A household whose gateway runs the bundled program as a process on the host, on the same bridge as the guests. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
-import { closeSync, existsSync, openSync } from "node:fs";
+
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { edso, PROGRAM } from "../../support/demoProcess.ts";
+import { edso } from "../../support/demoProcess.ts";
+import { EdsoProcess, TRUSTED_CLOCK } from "../../support/edsoProcess.ts";
 import { householdMeter, type Meters, startMeters } from "./meterLine.ts";
 import { HOST_ADDRESS } from "./network.ts";
 import { endsWithUs } from "./ownProcesses.ts";
@@ -23,7 +23,7 @@ export class HostHome {
   readonly #data: string;
   readonly #pagePort: number;
   readonly #line: Meters;
-  #child: ChildProcess | null = null;
+  #process: EdsoProcess | null = null;
 
   private constructor(name: string, data: string, pagePort: number, line: Meters) {
     this.name = name;
@@ -71,14 +71,7 @@ export class HostHome {
 
   /** Stops the running process. */
   async stop(): Promise<void> {
-    const child = this.#child;
-    this.#child = null;
-    if (child === null || child.exitCode !== null || child.signalCode !== null) return;
-    const killer = setTimeout(() => child.kill("SIGKILL"), STOP_LIMIT_MS);
-    const ended = once(child, "exit");
-    child.kill("SIGTERM");
-    await ended;
-    clearTimeout(killer);
+    await this.#process?.stop("SIGTERM", STOP_LIMIT_MS);
   }
 
   /** Stops the process and the bus. */
@@ -88,12 +81,8 @@ export class HostHome {
   }
 
   #start(...words: readonly string[]): void {
-    const log = openSync(`${this.#data}.log`, "a");
-    const child = spawn(process.execPath, [PROGRAM, ...words, "--data", this.#data], {
-      stdio: ["ignore", log, log],
-      env: { ...process.env, EDSO_CLOCK_TRUST: "assume" },
-    });
-    closeSync(log);
-    this.#child = endsWithUs(child);
+    const launch = { settings: TRUSTED_CLOCK, logFile: `${this.#data}.log` };
+    this.#process = new EdsoProcess([...words, "--data", this.#data], launch);
+    endsWithUs(this.#process.child);
   }
 }

@@ -3,20 +3,19 @@
  * `npm run rig -- page-meters [--pictures DIRECTORY] [KIND …]`. Chromium operates the setup wizard. The energy on
  * the home's statement must then equal what the meter counted.
  */
-import { spawn } from "node:child_process";
+
 import { mkdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import { Chromium, type Tab } from "../../support/chromium.ts";
-import { buildProgram, edso, PROGRAM } from "../../support/demoProcess.ts";
+import { buildProgram, edso } from "../../support/demoProcess.ts";
 import { keyFileText } from "../../support/dlmsFrames.ts";
+import { EdsoProcess, TRUSTED_CLOCK } from "../../support/edsoProcess.ts";
 import { freePorts } from "../../support/freePorts.ts";
 import { PHONE } from "../../support/pageFlaws.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { ended } from "../../support/ttyPair.ts";
-import { until } from "../../support/until.ts";
 import { closingLine, exitCodeOf, optionsOrExit, parseFlags, UsageError } from "../rig.ts";
 import { HomeClock } from "./meters/homeClock.ts";
 import { METER_KINDS, type MeterKind } from "./meters/meterKinds.ts";
@@ -96,20 +95,9 @@ async function withWizard({ data }: Home, port: string, act: (tab: Tab) => Promi
   const [pagePort] = await freePorts(1);
   const place = ["--data", data, "--address", "127.0.0.1", "--port", `${pagePort}`];
   const adapter = port.includes("://") ? [] : ["--line", port];
-  const env = { ...process.env, EDSO_CLOCK_TRUST: "assume" };
-  const page = spawn(process.execPath, [PROGRAM, "page", ...place, ...adapter], { env });
-  let printed = "";
-  for (const stream of [page.stdout, page.stderr])
-    stream.on("data", (bytes: Buffer) => {
-      printed += bytes;
-    });
+  const page = new EdsoProcess(["page", ...place, ...adapter], { settings: TRUSTED_CLOCK });
   try {
-    await until(
-      "the wizard is served",
-      () => printed.includes("page.listening") || page.exitCode !== null,
-      LIMIT_MS,
-    );
-    assert.is(page.exitCode, null, printed);
+    await page.logged("page.listening", 1, LIMIT_MS);
     const tab = await browser.open(`http://127.0.0.1:${pagePort}/`, PHONE);
     tab.patienceMs = LIMIT_MS;
     await tab.fill(
@@ -120,9 +108,9 @@ async function withWizard({ data }: Home, port: string, act: (tab: Tab) => Promi
     await act(tab);
     const shown = await tab.evaluate("document.documentElement.outerHTML + JSON.stringify(sessionStorage)");
     await tab.close();
-    return printed + shown;
+    return page.output + shown;
   } finally {
-    await ended(page);
+    await page.stop();
   }
 }
 

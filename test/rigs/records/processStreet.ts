@@ -2,14 +2,15 @@
  * Runs gateways as processes on loopback, set up with the edso commands. The first has a day of planted values in its
  * load profile.
  */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { profileRing } from "../../../agent/adapters/rings/profileRing.ts";
-import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
-import { edso, PROGRAM } from "../../support/demoProcess.ts";
+import { edso } from "../../support/demoProcess.ts";
+import { startGateway } from "../../support/edsoProcess.ts";
 import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
 
 export const OWNER = "haus1";
@@ -63,29 +64,15 @@ export class ProcessStreet {
   }
 
   startGateway(name: string, settings: NodeJS.ProcessEnv = {}): void {
-    const common = {
-      [EXIT_WITH_PARENT]: "1",
-      EDSO_CLOCK_TRUST: "assume",
-      EDSO_PAGE_PORT: "0",
-      EDSO_GENESIS_FILE: this.path("genesis.cbor"),
-    };
-    this.start(name, [process.execPath, PROGRAM, "start", "--data", this.path(name)], {
-      ...common,
-      ...settings,
-    });
+    const all = { EDSO_PAGE_PORT: "0", EDSO_GENESIS_FILE: this.path("genesis.cbor"), ...settings };
+    this.#running.set(name, startGateway(this.path(name), all, { logFile: this.path(`${name}.log`) }).child);
   }
 
   start(name: string, [program = "", ...args]: readonly string[], env: NodeJS.ProcessEnv = {}): void {
     const log = openSync(this.path(`${name}.log`), "a");
-    // As in the chaos rig, each gateway runs detached and exits with this process.
-    const detached = EXIT_WITH_PARENT in env;
     this.#running.set(
       name,
-      spawn(program, args, {
-        env: { ...process.env, ...env },
-        detached,
-        stdio: ["ignore", log, log, detached ? "ipc" : "ignore"],
-      }),
+      spawn(program, args, { env: { ...process.env, ...env }, stdio: ["ignore", log, log] }),
     );
   }
 

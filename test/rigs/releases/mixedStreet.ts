@@ -119,8 +119,7 @@ export class MixedStreet {
     for (const untilMs = Date.now() + PATIENCE_MS; ; await sleep(250)) {
       const { status, body } = await askSocket(gateway.socket, `/api/v1/${route}`);
       if (status === 200 && isWanted(JSON.parse(body))) return JSON.parse(body);
-      if (gateway.process.exitCode !== null || Date.now() > untilMs)
-        throw new Error(`${name}, ${route}: ${body}`);
+      if (!gateway.process.isRunning || Date.now() > untilMs) throw new Error(`${name}, ${route}: ${body}`);
     }
   }
 

@@ -2,8 +2,8 @@
  * Sets up a site with the edso commands and a latching relay on a terminal device. The tenant is disconnected, and the
  * agent is killed as the relay opens or during the next two intervals.
  */
-import { type ChildProcess, execFile, spawn } from "node:child_process";
-import { once } from "node:events";
+
+import { execFile } from "node:child_process";
 import { readFile, rename, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -22,6 +22,7 @@ import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts"
 import { WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
 import { verify } from "../../support/chainBuilder.ts";
 import { PROGRAM } from "../../support/demoProcess.ts";
+import { EdsoProcess, TRUSTED_CLOCK } from "../../support/edsoProcess.ts";
 import { freePorts } from "../../support/freePorts.ts";
 import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
@@ -65,7 +66,7 @@ class KilledHouse {
   readonly #board = new WritableSpace({ coils: new Map([[0, false]]), onWrite: () => this.#onWrite() });
   #onWrite = () => {};
   #line: SimulatedLine | null = null;
-  #agent: { readonly child: ChildProcess; readonly ended: Promise<unknown> } | null = null;
+  #agent: EdsoProcess | null = null;
 
   constructor(root: string) {
     this.#root = root;
@@ -150,17 +151,12 @@ class KilledHouse {
   }
 
   #start(): void {
-    const env = { ...process.env, EDSO_CLOCK_TRUST: "assume" };
-    const child = spawn(process.execPath, [PROGRAM, "start", "--no-page", "--data", this.#data], {
-      env,
-      stdio: "ignore",
-    });
-    this.#agent = { child, ended: once(child, "exit") };
+    const launch = { settings: TRUSTED_CLOCK, logFile: `${this.#root}/agent.log` };
+    this.#agent = new EdsoProcess(["start", "--no-page", "--data", this.#data], launch);
   }
 
   async #end(): Promise<void> {
-    this.#agent?.child.kill("SIGKILL");
-    await this.#agent?.ended;
+    await this.#agent?.stop("SIGKILL");
   }
 
   #isOff(): boolean {

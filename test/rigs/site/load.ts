@@ -3,14 +3,14 @@
  * eight terminal devices. An interval lasts 30 s, so the meters answer at once and the buses do not pause.
  */
 
-import type { ChildProcess } from "node:child_process";
 import { readFile, writeFile } from "node:fs/promises";
 import { setTimeout as sleep } from "node:timers/promises";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../../agent/core/units.ts";
 import { buildProgram, edso } from "../../support/demoProcess.ts";
-import { inNetwork, logged } from "../../support/inNetwork.ts";
+import type { EdsoProcess } from "../../support/edsoProcess.ts";
+import { inNetwork } from "../../support/inNetwork.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
 import { sitePolicyText, startHouse } from "./simulatedHouse.ts";
@@ -66,7 +66,7 @@ async function setUp(root: string, house: Awaited<ReturnType<typeof startHouse>>
   await writeFile(`${root}/edso.yaml`, config.replaceAll("stopBits: 1", "$&\n    unitChangeGapMs: 0"));
 }
 
-async function measure(root: string, { pid }: ChildProcess): Promise<void> {
+async function measure(root: string, { pid }: EdsoProcess): Promise<void> {
   const blockAt = async (at: number): Promise<Uint8Array> =>
     (
       await agentClient(`${root}/agent.sock`)
@@ -111,7 +111,7 @@ await withTemporaryDirectory(async (root) => {
   await inNetwork(async (network, running) => {
     const agent = network.start("start", "--no-page", "--data", root);
     running.push(agent);
-    await logged(agent, "agent.started");
+    await agent.logged("agent.started");
     await measure(root, agent);
   });
 }).finally(house.stop);

@@ -59,7 +59,7 @@ async function killAndCheck(site: LoneSite, disk: string, options: Options): Pro
     const agent = site.start(data);
     await sleep(random() * LATEST_KILL * startMs);
     await site.end("SIGKILL");
-    if (agent.signalCode !== "SIGKILL") refused += 1;
+    if (agent.child.signalCode !== "SIGKILL") refused += 1;
   }
   console.log(
     `seed ${options.seed}: ${options.kills} starts after block ${before.height}; ${refused} ended on the full disk before their kill`,

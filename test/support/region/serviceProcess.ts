@@ -1,5 +1,6 @@
 /** A real `edso region serve` process with a certificate of its own, on a PostgreSQL server that the caller controls. */
-import { type ChildProcess, execFileSync, spawn } from "node:child_process";
+
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type RequestOptions, request } from "node:https";
@@ -7,29 +8,33 @@ import { join } from "node:path";
 import { UPLOAD_MEDIA_TYPE, UPLOAD_PATH } from "../../../agent/core/region/upload.ts";
 import { readUploadAnswer, type UploadAnswer } from "../../../agent/core/region/uploadAnswer.ts";
 import { type RegionSettings, ROLES, type Role } from "../../../agent/region/region.ts";
-import { edso, PROGRAM } from "../demoProcess.ts";
+import { edso } from "../demoProcess.ts";
+import { EdsoProcess } from "../edsoProcess.ts";
 import { TEST_SETTINGS } from "./testRegion.ts";
 
 export class ServiceProcess {
   /** The bytes of all uploads that were answered. */
   sentBytes = 0;
-  /** What the process has printed since its start. */
-  log = "";
   readonly #directory: string;
-  #child: ChildProcess | null = null;
+  #process: EdsoProcess | null = null;
   #url: string | null = null;
 
   constructor(directory: string) {
     this.#directory = directory;
   }
 
+  /** What the process has printed since its start. */
+  get log(): string {
+    return this.#process?.output ?? "";
+  }
+
   /** False if the process has ended by itself. */
   get isRunning(): boolean {
-    return this.#child?.exitCode === null && this.#child.signalCode === null;
+    return this.#process?.isRunning ?? false;
   }
 
   get pid(): number {
-    return this.#child?.pid ?? 0;
+    return this.#process?.pid ?? 0;
   }
 
   /** The settings with which a gateway uploads to it, as environment variables. */
@@ -59,21 +64,13 @@ export class ServiceProcess {
   async start(): Promise<void> {
     const tls = ["--tls-cert", this.#path("cert.pem"), "--tls-key", this.#path("key.pem")];
     const words = ["region", "serve", "--data", this.#path("region"), "--listen", "127.0.0.1:0", ...tls];
-    const child = spawn(process.execPath, [PROGRAM, ...words]);
-    [this.#child, this.log] = [child, ""];
-    await new Promise<void>((resolve, reject) => {
-      child.once("exit", () => reject(new Error(`the service has ended: ${this.log}`)));
-      for (const stream of [child.stdout, child.stderr])
-        stream.on("data", (chunk) => {
-          this.log += chunk;
-          if (this.log.includes("region.ready") && this.log.includes("region.listening")) resolve();
-        });
-    });
+    this.#process = new EdsoProcess(words);
+    for (const event of ["region.listening", "region.ready"]) await this.#process.logged(event);
     this.#url = /https:\/\/127\.0\.0\.1:\d+/.exec(this.log)?.[0] ?? null;
   }
 
   async stop(): Promise<void> {
-    if (this.isRunning && this.#child?.kill("SIGTERM")) await once(this.#child, "close");
+    await this.#process?.stop();
     this.#url = null;
   }
 

@@ -6,11 +6,6 @@ import { testShortRuns } from "./shortRuns.ts";
 
 testShortRuns([
   {
-    rig: "week",
-    does: "finds every watt-hour settled despite the faults",
-    prints: [/^ *perfect meters /m, /^ *all /m, /^[1-9]\d* Wh generated/m],
-  },
-  {
     rig: "proofs",
     does: "finds that no altered proof verifies",
     prints: [/^10 changes of one of \d+ bytes: 0 proven/m, /^light node after 10 blocks: [1-9]/m],

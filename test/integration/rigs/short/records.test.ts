@@ -12,6 +12,4 @@ testShortRuns([
     does: "passes notes over libp2p, and lowers the cost of made-up homes",
     prints: [/^A note takes \d{3} bytes of a home's internet link/m, /^1 cases passed, 0 failed$/m],
   },
-  { rig: "surplus-outputs", does: "loads and prints its usage", prints: [/^npm run rig -- surplus-outputs/] },
-  { rig: "surplus-mixed", does: "loads and prints its usage", prints: [/^npm run rig -- surplus-mixed/] },
 ]);

@@ -3,11 +3,6 @@
 import { testShortRuns } from "./shortRuns.ts";
 
 testShortRuns([
-  {
-    rig: "uploads",
-    does: "finds a site's rows equal to its report, after a price change and a feed-in request",
-    prints: [/^3 checks passed, 0 failed$/m],
-  },
   { rig: "region-faults", does: "finds every row as it must be", prints: [/^6 passed, 0 failed$/m] },
   {
     rig: "region-scale",

@@ -1,11 +1,12 @@
 /** Starts a home that the wizard has set up in a street of its own, and lets its meter count a known amount. */
+
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { edso } from "../../../support/demoProcess.ts";
+import { type EdsoProcess, startGateway } from "../../../support/edsoProcess.ts";
 import { freePorts } from "../../../support/freePorts.ts";
-import { SoloProcess } from "../../../support/soloGateway.ts";
 import { until } from "../../../support/until.ts";
 import type { HomeClock } from "./homeClock.ts";
 import { HOUR_MS, type MeterKind, type Registers } from "./meterKinds.ts";
@@ -55,7 +56,7 @@ export async function settle(home: Home): Promise<Settled> {
   const [port, pagePort] = await freePorts(2);
   const place = { EDSO_LISTEN: `/ip4/127.0.0.1/tcp/${port}`, EDSO_PAGE_PORT: `${pagePort}` };
   if (kind.isHourly) clock.skipTo(hour * HOUR_MS - LEAD_MS);
-  const agent = new SoloProcess(data, { ...place, ...(kind.isHourly && clock.environment) });
+  const agent = startGateway(data, { ...place, ...(kind.isHourly && clock.environment) });
   try {
     await agent.logged("metering.began", 1, LIMIT_MS);
     const countedWh = await (kind.isHourly ? countAnHour(home, agent, hour) : countInSteps(home, agent));
@@ -69,7 +70,7 @@ export async function settle(home: Home): Promise<Settled> {
 }
 
 /** Counts across several intervals. Each end lies between two measured intervals, so that no energy is outside them. */
-async function countInSteps({ kind, data, registers }: Home, agent: SoloProcess): Promise<number> {
+async function countInSteps({ kind, data, registers }: Home, agent: EdsoProcess): Promise<number> {
   await untilMeasured(data, agent);
   for (let step = 0; step < STEPS; step++) {
     registers[kind.counts] += STEP_WH;
@@ -85,7 +86,7 @@ async function countInSteps({ kind, data, registers }: Home, agent: SoloProcess)
 /** Counts between two full hours, and skips most of the time between them. */
 async function countAnHour(
   { kind, registers, clock }: Home,
-  agent: SoloProcess,
+  agent: EdsoProcess,
   hour: number,
 ): Promise<number> {
   await until("the first counters have passed", () => clock.nowMs() > hour * HOUR_MS + 15_000, LIMIT_MS);
@@ -95,7 +96,7 @@ async function countAnHour(
   return HOURLY_WH;
 }
 
-async function untilMeasured(data: string, agent: SoloProcess): Promise<void> {
+async function untilMeasured(data: string, agent: EdsoProcess): Promise<void> {
   const [client, endsAtMs] = [agentClient(join(data, "agent.sock")), performance.now() + LIMIT_MS];
   for (;;) {
     await agent.logged("block.committed", agent.named("block.committed").length + 1, LIMIT_MS);

@@ -4,9 +4,8 @@
  * serves the web UI on the same port.
  */
 
-import { spawn, spawnSync } from "node:child_process";
+import { spawnSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { appendFile, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -18,7 +17,7 @@ import { ownClaimCode } from "../../../../agent/config/stored/claimCodeFile.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../../../../agent/core/membership/shortCode.ts";
 import type { Founding } from "../../../../agent/ports/founding.ts";
 import { scanLine } from "../../../../drivers/commissioning/scan.ts";
-import { PROGRAM } from "../../../support/demoProcess.ts";
+import { EdsoProcess, startGateway } from "../../../support/edsoProcess.ts";
 import { type Board, optionsOf, SEALED_KEYS } from "../../../support/foundingStreet.ts";
 import { freePorts } from "../../../support/freePorts.ts";
 import {
@@ -28,8 +27,6 @@ import {
   startHouseholdLine,
 } from "../../../support/householdLine.ts";
 import { withPage } from "../../../support/pageWorld.ts";
-import { SoloProcess } from "../../../support/soloGateway.ts";
-import { until } from "../../../support/until.ts";
 
 /** A running gateway. `code` is the setup code on its SD card, and `listen` is the address of its agent. */
 export type EmptyGateway = {
@@ -80,7 +77,7 @@ export async function withEmptyGateway(
   const code = showShortCode(await claimCodeIn(directory));
   const [end, joined] = [new AbortController(), new AbortController()];
   const [listening, wizard] = board ? runWizard(place, board, end.signal) : runPage(place, joined.signal);
-  const start = () => (end.signal.aborted ? null : new SoloProcess(directory, settingsOf(place)));
+  const start = () => (end.signal.aborted ? null : startGateway(directory, settingsOf(place)));
   let agent = wizard.then(start);
   const hasStarted = async () => {
     joined.abort();
@@ -106,7 +103,7 @@ function settingsOf({ listen, port }: Place): Readonly<Record<string, string>> {
   return { EDSO_LISTEN: listen, EDSO_PAGE_PORT: `${port}`, EDSO_CLOCK_TRUST: "assume" };
 }
 
-async function stop(agent: SoloProcess | null, { directory }: Place, signal: NodeJS.Signals): Promise<void> {
+async function stop(agent: EdsoProcess | null, { directory }: Place, signal: NodeJS.Signals): Promise<void> {
   if (agent === null) return;
   // The web UI is a child of the agent, and would otherwise shut down cleanly.
   if (signal === "SIGKILL") spawnSync("kill", ["-KILL", ...childrenOf(agent)]);
@@ -114,25 +111,17 @@ async function stop(agent: SoloProcess | null, { directory }: Place, signal: Nod
   await appendFile(`${directory}.log`, agent.events.map((event) => `${JSON.stringify(event)}\n`).join(""));
 }
 
-function childrenOf({ pid }: SoloProcess): readonly string[] {
+function childrenOf({ pid }: EdsoProcess): readonly string[] {
   return spawnSync("pgrep", ["--parent", `${pid}`], { encoding: "utf8" }).stdout.match(/\d+/g) ?? [];
 }
 
 function runPage(place: Place, end: AbortSignal): Wizard {
   const { directory, port, line } = place;
   const flags = ["--data", directory, "--address", "127.0.0.1", "--port", `${port}`, "--line", line.path];
-  const env = { ...process.env, ...settingsOf(place) };
-  const page = spawn(process.execPath, [PROGRAM, "page", ...flags], {
-    env,
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  end.addEventListener("abort", () => page.kill());
-  let log = "";
-  page.stdout.on("data", (text) => {
-    log += text;
-  });
-  const listening = until("the wizard listens", () => log.includes("page.listening"), START_LIMIT_MS);
-  return [listening.then(() => `http://127.0.0.1:${port}`), once(page, "close")];
+  const page = new EdsoProcess(["page", ...flags], { settings: settingsOf(place) });
+  end.addEventListener("abort", () => page.stop());
+  const listening = page.logged("page.listening", 1, START_LIMIT_MS);
+  return [listening.then(() => `http://127.0.0.1:${port}`), page.ended];
 }
 
 /** Serves the wizard until every home has the genesis. */

@@ -5,8 +5,8 @@ import { maxOf } from "../../../../../agent/core/market/curtail.ts";
 import { serve } from "../../../../../agent/core/market/sharing.ts";
 import { PRICINGS } from "../../../../../agent/core/membership/policy.ts";
 import { microCoins } from "../../../../../agent/core/units.ts";
-import { shortage } from "../../../../rigs/grid/shortage.ts";
 import { GridStreet } from "../../../../support/gridStreet.ts";
+import { shortage } from "../../../../support/islandShortage.ts";
 import { energyWh } from "../../../../support/testPolicy.ts";
 
 const test = suite("who gets which energy");
@@ -60,7 +60,8 @@ test("a target alone moves nothing, and leaves nothing in block or state", () =>
 });
 
 test("a clinic is served first, curtailed last, and released first", () => {
-  const rows = shortage(true);
+  const rows = shortage();
+  for (const { served } of rows) assert.ok(served[0] === 600 || served.slice(1).every((wh) => wh === 0));
   assert.equal(rows[3], { supply: 1_000, served: [600, 300, 100], curtailed: [0, 600, 200] });
   assert.equal(rows[7], { supply: 400, served: [400, 0, 0], curtailed: [200, 900, 300] });
   assert.equal(rows[11]?.curtailed, [0, 600, 200]);

@@ -2,16 +2,12 @@
  * Simulates six homes in the week in which Vienna's clocks go forward, with perfect meters or with faults from the
  * field.
  */
-import { compilePolicy } from "../../../agent/app/prices/compilePolicy.ts";
-import { policyFileSchema } from "../../../agent/config/policy/policySchema.ts";
-import { contractsOf } from "../../../agent/core/membership/contracts.ts";
-import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
-import { type Flows, MeteredStreet } from "../../support/meteredStreet.ts";
-import { signPolicy } from "../../support/testPolicy.ts";
-
-export const FAULTS = ["sleep", "dips", "outage", "swap"] as const;
-/** "three hours" is not part of the standard week. It switches the gateway of `solar` off once, from 10:30 to 13:30. */
-export type Fault = (typeof FAULTS)[number] | "three hours";
+import { compilePolicy } from "../../agent/app/prices/compilePolicy.ts";
+import { policyFileSchema } from "../../agent/config/policy/policySchema.ts";
+import { contractsOf, NEWEST_PROTOCOL_VERSION } from "../../agent/core/membership/contracts.ts";
+import { seededRandom } from "../../drivers/simulator/seededRandom.ts";
+import { type Flows, MeteredStreet } from "./meteredStreet.ts";
+import { signPolicy } from "./testPolicy.ts";
 
 export const HOMES = {
   solar: ["generation", "consumption"],
@@ -58,24 +54,24 @@ const POLICIES = compilePolicy(
 );
 
 /** Runs the week and one more quiet hour, in which all late energy is settled. Returns the street. */
-export async function week(faults: readonly Fault[], edition: number, days = 7): Promise<MeteredStreet> {
+export async function week(hasFaults: boolean): Promise<MeteredStreet> {
   const policies = POLICIES.map((policy) => signPolicy(policy));
   const street = await new MeteredStreet(HOMES, {
     firstInterval: POLICIES[0]!.from,
     policies,
-    contracts: contractsOf(edition),
+    contracts: contractsOf(NEWEST_PROTOCOL_VERSION),
   }).start();
   const random = seededRandom(15);
   // One of the seven days has 23 hours.
-  for (let at = 0; at < days * DAY - 4; at += 1) {
+  for (let at = 0; at < 7 * DAY - 4; at += 1) {
     const sun = sunAt(at + 0.5) * (0.6 + 0.4 * random());
-    await harm(street, at, faults);
+    await harm(street, at, hasFaults);
     await street.pass(
       1,
       Object.fromEntries(Object.keys(HOMES).map((name) => [name, flowsOf(name, at, sun, random)])),
     );
   }
-  await harm(street, 0, []);
+  await harm(street, 0, false);
   await street.pass(4);
   return street;
 }
@@ -97,20 +93,18 @@ function flowsOf(name: string, at: number, sun: number, random: () => number): F
   return [[net(onItsPhase)[0] + used - onItsPhase, net(onItsPhase)[1]]];
 }
 
-async function harm(street: MeteredStreet, at: number, faults: readonly Fault[]): Promise<void> {
+async function harm(street: MeteredStreet, at: number, hasFaults: boolean): Promise<void> {
   const quarter = at % DAY;
   for (const name of ["solar", "small", "hybrid"]) {
-    const isDipping = faults.includes("dips") && at > DAY && [8, 40].includes(quarter);
+    const isDipping = hasFaults && at > DAY && [8, 40].includes(quarter);
     Object.assign(street.meter(name), {
-      isSilent: faults.includes("sleep") && sunAt(at + 1) === 0,
+      isSilent: hasFaults && sunAt(at + 1) === 0,
       powerW: -Math.round(sunAt(at + 1) * PEAK_WH[name]!),
       shows: isDipping ? (shown: number) => (name === "small" ? 0 : shown - 2_000) : Number,
     });
   }
   const [name, hour] = OUTAGES[Math.floor(at / DAY)]!;
-  if (faults.includes("outage") && quarter === 4 * hour) street.switchOff(name);
-  if (faults.includes("outage") && quarter === 4 * hour + 4) street.switchOn(name);
-  if (faults.includes("three hours") && at === 42) street.switchOff("solar");
-  if (faults.includes("three hours") && at === 54) street.switchOn("solar");
-  if (faults.includes("swap") && at === 2 * DAY + 44) await street.swap("flat", 0);
+  if (hasFaults && quarter === 4 * hour) street.switchOff(name);
+  if (hasFaults && quarter === 4 * hour + 4) street.switchOn(name);
+  if (hasFaults && at === 2 * DAY + 44) await street.swap("flat", 0);
 }

@@ -2,27 +2,28 @@
  * Simulates an islanded street with a clinic. The hydro plant fails and recovers, and every home obeys its curtailment
  * orders.
  */
-import { maxOf } from "../../../agent/core/market/curtail.ts";
-import type { Did } from "../../support/chainBuilder.ts";
-import { GridStreet } from "../../support/gridStreet.ts";
+
+import { maxOf } from "../../agent/core/market/curtail.ts";
+import type { Did } from "./chainBuilder.ts";
+import { GridStreet } from "./gridStreet.ts";
 
 /** The Wh that each home would use in an interval. */
-export const WANTED = { clinic: 600, bakery: 900, home: 300 } as const;
+const WANTED = { clinic: 600, bakery: 900, home: 300 } as const;
 /** The plant's output in each interval. */
 const SUPPLY = [1_800, 1_000, 1_000, 1_000, 1_000, 400, 400, 400, 400, 1_000, 1_000, 1_800, 1_800, 1_800];
 
 /** The Wh of one interval. The lists have the order of {@link WANTED}. */
-export type ShortageRow = {
+type ShortageRow = {
   readonly supply: number;
   readonly served: readonly number[];
   readonly curtailed: readonly number[];
 };
 
-/** Runs the shortage. `isCritical` says whether the members have voted the clinic critical. */
-export function shortage(isCritical: boolean): readonly ShortageRow[] {
+/** Runs the shortage after the members have voted the clinic critical. */
+export function shortage(): readonly ShortageRow[] {
   const fuels = { plant: "hydro", clinic: "solar", bakery: "solar", home: "solar" } as const;
   const street = new GridStreet(fuels, {}, { mode: "islanded", constitution: { share: [1, 2], period: 8 } });
-  if (isCritical) street.makeCritical("clinic");
+  street.makeCritical("clinic");
   return SUPPLY.map((supply) => {
     const { orders, nextInterval } = street.chain.state;
     const homes = Object.entries(WANTED).map(([name, wanted]) => {

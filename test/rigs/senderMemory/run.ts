@@ -3,6 +3,7 @@
  * it uploads each new block. The gateway is that of the demo's building, and it runs with the service's allocator
  * settings. Nothing calls its local API, because that would load more code.
  */
+
 import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
@@ -11,9 +12,11 @@ import { intervalAt, laterInterval } from "../../../agent/core/metering/interval
 import { unixMs } from "../../../agent/core/units.ts";
 import { createHouse, startHouseLines } from "../../../agent/demo/site/createHouse.ts";
 import { buildProgram } from "../../support/demoProcess.ts";
+import { EdsoProcess } from "../../support/edsoProcess.ts";
 import { REAL_DISK } from "../../support/realDisk.ts";
-import { cheapDirectory, parseFlags, runRig, valueFlag, whole } from "../rig.ts";
-import { command, eventually, LoggingProcess, withRegionalService } from "./processes.ts";
+import { command, withRegionalService } from "../../support/region/withRegionalService.ts";
+import { until } from "../../support/until.ts";
+import { cheapDirectory, parseFlags, runRig, UNTIMED_LIMIT_MS, valueFlag, whole } from "../rig.ts";
 
 type Options = { readonly blocks: number; readonly flats: number; readonly seconds: number };
 /** In MiB. `steady` is the median of the last third of the run. `own` leaves out the pages of mapped files. */
@@ -46,19 +49,18 @@ async function createSite(dataDirectory: string, { blocks, flats }: Options) {
 
 /** Runs the gateway for the given time, and until it has uploaded `backlog` blocks. */
 async function measure(data: string, settings: object, seconds: number, backlog = 0): Promise<Memory> {
-  const gateway = new LoggingProcess(["start", "--no-page", "--data", data], { ...ALLOCATOR, ...settings });
+  const gateway = new EdsoProcess(["start", "--no-page", "--data", data], {
+    settings: { ...ALLOCATOR, ...settings },
+  });
   const samples: { readonly all: number; readonly own: number }[] = [];
-  const uploads = () => gateway.log.filter(({ event }) => event === "region.uploaded");
+  const uploads = () => gateway.named("region.uploaded");
   const uploaded = () =>
     uploads().reduce((sum, { first, last }) => sum + Number(last) - Number(first) + 1, 0);
   let timer: NodeJS.Timeout | undefined;
   try {
-    await gateway.logged("agent.started");
+    await gateway.logged("agent.started", 1, UNTIMED_LIMIT_MS);
     timer = setInterval(() => samples.push(residentMiB(gateway.pid)), SAMPLE_MS);
-    await Promise.all([
-      sleep(seconds * 1_000),
-      eventually("the uploads", () => uploaded() >= backlog, 600_000),
-    ]);
+    await Promise.all([sleep(seconds * 1_000), until("the uploads", () => uploaded() >= backlog, 600_000)]);
   } finally {
     clearInterval(timer);
     await gateway.stop();

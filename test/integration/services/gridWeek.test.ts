@@ -1,20 +1,22 @@
+// time limit: 600 s
 /**
  * Simulates a week of a street with two solar roofs, a battery and two generators, under feed-in requests and a target
  * mix.
  */
-import assert from "node:assert/strict";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
 import { openStreetHistory } from "../../../agent/core/ledger/reports/streetHistory.ts";
 import { type StreetReport, streetReport } from "../../../agent/core/ledger/reports/streetReport.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import { pricePerKwh } from "../../../agent/core/units.ts";
+import { type Draw, drawFor } from "../../rigs/sim/draw.ts";
 import { keyOf } from "../../support/governedChain.ts";
 import { GridStreet } from "../../support/gridStreet.ts";
-import { type Draw, drawFor } from "../sim/draw.ts";
 
 /** The number of intervals in a day. */
-export const DAY = 96;
+const DAY = 96;
 /** The feed-in requests. Each lasts two hours, and `wh` is per interval. */
-export const CALLS = [
+const CALLS = [
   { day: 0, hour: 11, wh: 500, what: "noon, from excess" },
   { day: 1, hour: 18, wh: 800, what: "evening, from devices" },
   { day: 3, hour: 18, wh: 6_000, what: "more than the street has" },
@@ -42,7 +44,7 @@ const POLICY = {
 } as const;
 
 /** Returns the Regulator's report of a week from Monday 00:00. `isReached` sets `reachMix` in the policy. */
-export function week(isReached: boolean): StreetReport {
+function week(isReached: boolean): StreetReport {
   const fuels = { roof: "solar", barn: "solar", store: "battery", farm: "biogas", garage: "diesel" } as const;
   const street = new GridStreet(fuels, { ...POLICY, ...(isReached && { reachMix: true }) });
   street
@@ -68,7 +70,7 @@ export function week(isReached: boolean): StreetReport {
         garage: [isDieselSound ? street.dispatched("garage", "run") : 0, load(at, draw)],
       }),
     );
-    assert.deepEqual(street.refusals.filter(Boolean), []);
+    assert.equal(street.refusals.filter(Boolean), []);
   }
   const { genesis } = street.chain.context;
   return streetReport(settled, openStreetHistory(genesis, street.chain.state), genesis.intervalMs);
@@ -97,3 +99,20 @@ function load(at: number, draw: Draw): number {
   const hour = (at % DAY) / 4;
   return Math.round((hour >= 17 && hour < 22 ? 280 : 160) * draw.within(0.8, 1.2));
 }
+
+test("only reachMix brings each fuel within five points of its target, and the report shows what each request got", () => {
+  const isNear = ({ mix }: StreetReport) =>
+    mix.every((one) => Math.abs(one.permille - (one.targetPermille ?? 0)) <= 50);
+  const reached = week(true);
+  assert.equal([isNear(reached), isNear(week(false))], [true, false]);
+  const sum = ({ day }: { readonly day: number }, key: "asked" | "promised" | "given") =>
+    reached.intervals
+      .slice(day * DAY, (day + 1) * DAY)
+      .reduce((all, { answer }) => all + (answer?.[key] ?? 0n), 0n);
+  const [noon, , tooLarge, failed] = CALLS;
+  assert.equal([sum(noon, "asked"), sum(noon, "given")], [4_000n, 4_000n], noon.what);
+  assert.ok(sum(tooLarge, "promised") < sum(tooLarge, "asked"), tooLarge.what);
+  assert.ok(sum(failed, "given") < sum(failed, "promised"), failed.what);
+});
+
+test.run();
