@@ -170,23 +170,26 @@ export async function silentGateways(
   limitMs: number,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  allowListeners(signal);
   const deadlineMs = performance.now() + limitMs;
   const silent = new Set(gateways.keys());
-  const ask = async (name: string, gateway: FollowedGateway) => {
-    while (!signal.aborted && performance.now() < deadlineMs) {
-      const isUp = await within(ANSWER_LIMIT_MS, gateway.status()).then(
-        () => true,
-        () => false,
+  // A busy gateway responds late, and further requests would only slow it down. Each therefore gets one at a time.
+  const asked = new Set<string>();
+  const allUp = new AbortController();
+  const ends = AbortSignal.any([signal, allUp.signal]);
+  while (silent.size > 0 && !signal.aborted && performance.now() < deadlineMs) {
+    for (const [name, gateway] of gateways) {
+      if (asked.has(name)) continue;
+      asked.add(name);
+      gateway.status().then(
+        () => {
+          silent.delete(name);
+          if (silent.size === 0) allUp.abort();
+        },
+        () => asked.delete(name),
       );
-      if (isUp) {
-        silent.delete(name);
-        return;
-      }
-      await pause(READY_POLL_MS, signal);
     }
-  };
-  await Promise.all([...gateways].map(([name, gateway]) => ask(name, gateway)));
+    await pause(READY_POLL_MS, ends);
+  }
   return [...silent];
 }
 

@@ -35,8 +35,10 @@ import {
 } from "./setup.ts";
 import { timeLapseOf } from "./street.ts";
 
-/** How long the gateways may take to respond after they are started. */
-const START_LIMIT_MS = { base: 20_000, perGateway: 2_000 } as const;
+/** How long the gateways may take to respond before the demo says that it is still waiting. */
+const SLOW_START_MS = { base: 20_000, perGateway: 2_000 } as const;
+/** How much longer the demo then waits. It is meant to catch a gateway that hangs, not a slow computer. */
+const FURTHER_WAIT_MS = 300_000;
 /**
  * How long the other gateways may take to reach a height: a number of intervals, clamped to a range in ms.
  */
@@ -122,11 +124,7 @@ class DemoRun {
     this.#printHeader(street);
     for (const place of street.places) this.#startGateway(place);
     const clients = this.#clients(street);
-    const limitMs = START_LIMIT_MS.base + street.places.length * START_LIMIT_MS.perGateway;
-    const ends = AbortSignal.any([signal, this.#failed.signal]);
-    const [silent] = await silentGateways(clients, limitMs, ends);
-    this.#failed.signal.throwIfAborted();
-    if (silent !== undefined && !signal.aborted) throw this.#silence(silent, limitMs);
+    await this.#untilStarted(clients);
     this.#follower = this.#follow(clients);
   }
 
@@ -179,6 +177,20 @@ class DemoRun {
     const { executable } = this.#program;
     const args = [...this.#program.args, "start", "--config", join(directory, CONFIG_FILE_NAME), "--no-page"];
     this.#gateways.start({ name: household.name, executable, args }, this.#dependencies.env);
+  }
+
+  async #untilStarted(clients: ReadonlyMap<string, FollowedGateway>): Promise<void> {
+    const ends = AbortSignal.any([this.#program.signal, this.#failed.signal]);
+    const slowMs = SLOW_START_MS.base + clients.size * SLOW_START_MS.perGateway;
+    let silent = await silentGateways(clients, slowMs, ends);
+    if (silent.length > 0 && !ends.aborted) {
+      this.#warn(
+        `still waiting for ${silent.join(", ")} to start. On a slow computer, use fewer --gateways.`,
+      );
+      silent = await silentGateways(clients, FURTHER_WAIT_MS, ends);
+    }
+    this.#failed.signal.throwIfAborted();
+    if (silent[0] !== undefined && !ends.aborted) throw this.#silence(silent[0], slowMs + FURTHER_WAIT_MS);
   }
 
   #clients(street: Street): ReadonlyMap<string, FollowedGateway> {

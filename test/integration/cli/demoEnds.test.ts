@@ -2,6 +2,7 @@
 import { join } from "node:path";
 import { mock } from "node:test";
 import { suite } from "uvu";
+import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { runDemo } from "../../../agent/demo/street/run.ts";
 import type { DemoDependencies } from "../../../agent/demo/street/setup.ts";
@@ -15,10 +16,11 @@ const demo = suite("the end of a demo");
 
 demo("the demo ends if its gateways run but never answer", async () => {
   let nowMs = 0;
-  const hurried = mock.method(performance, "now", () => (nowMs += 5_000));
+  const hurried = mock.method(performance, "now", () => (nowMs += 20_000));
   await failsWith(() => runWith("exec sleep 300", agentClient), "DEMO_GATEWAY_SILENT").finally(() =>
     hurried.mock.restore(),
   );
+  assert.ok(nowMs > 300_000, "it leaves a slow computer five minutes");
 });
 
 demo("the demo ends when its last gateway dies", async () => {

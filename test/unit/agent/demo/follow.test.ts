@@ -7,6 +7,7 @@ import { pause } from "../../../../agent/cli/shared/terminal/terminal.ts";
 import type { Hash } from "../../../../agent/core/hash.ts";
 import { height as heightOf } from "../../../../agent/core/units.ts";
 import {
+  ANSWER_LIMIT_MS,
   DemoFollower,
   type FollowedGateway,
   type FollowedInterval,
@@ -214,6 +215,18 @@ const ready = suite("silent gateways");
 ready("are none once all answer", async () => {
   const gateways = new Map([["dep1", new FakeGateway()]]);
   assert.equal(await silentGateways(gateways, LONG_MS, new AbortController().signal), []);
+});
+
+ready("do not include a gateway that responds slowly, which gets only one request", async () => {
+  const slow = new FakeGateway();
+  const status = await slow.status();
+  let requests = 0;
+  slow.status = () => {
+    requests += 1;
+    return new Promise((resolve) => setTimeout(resolve, ANSWER_LIMIT_MS + 100, status));
+  };
+  assert.equal(await silentGateways(new Map([["dep1", slow]]), LONG_MS, new AbortController().signal), []);
+  assert.is(requests, 1);
 });
 
 ready("are listed when the time limit has passed", async () => {
