@@ -1,5 +1,5 @@
 /** `npm test` runs each test file in its own process, and ends with `N passed, N failed`. */
-import { appendFileSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -7,9 +7,9 @@ import { buildProgram } from "./support/demoProcess.ts";
 import { recordedSeconds, recordTimes } from "./support/fileTimes.ts";
 import { findTestFiles } from "./support/findTestFiles.ts";
 import { canIsolate } from "./support/isolation.ts";
-import { closingLine, isPassed, type PlanOptions, runTests, type Totals } from "./support/runTests.ts";
-import { addToSum } from "./support/sumOfRuns.ts";
-import { isQuick, isWaiting, planOf } from "./support/testPlan.ts";
+import { propertySeed, SEED_VARIABLE } from "./support/propertySeed.ts";
+import { closingLine, isPassed, runTests, type Totals } from "./support/runTests.ts";
+import { groupOf, isQuick, planOf } from "./support/testPlan.ts";
 
 const HELP = `npm test              the quick part: every rule, service and command
 npm run test:all      every test
@@ -17,12 +17,12 @@ npm test -- WORD …    the files whose path contains one of the words, quick or
 
   --all           every test
   --rest          every test that is not in the quick part
-  --waiting       of the chosen files, only those that start processes or open ports
-  --computing     of the chosen files, only the others
+  --computing     of the chosen files, only those that start no process and open no port
+  --alone         of the chosen files, only those that need an idle machine
+  --waiting       of the chosen files, only those in neither of these groups
   --without WORD  leave out the files whose path contains the word; may be repeated
-  --postpone FILE if at most four files fail, add their paths to FILE instead of counting them
-  --record-times  store how long the slow files took, so that later runs start them first
-  --sum FILE      add this run's counts to those in FILE, and close with the sum
+  --record-times LOG
+                  run no test, but store the files' times from the saved output of a run
   --help          this text
 
 Each file runs in a process of its own. The last line is "N passed, N failed"; the exit code
@@ -33,10 +33,9 @@ const FLAGS = {
   rest: { type: "boolean", default: false },
   waiting: { type: "boolean", default: false },
   computing: { type: "boolean", default: false },
+  alone: { type: "boolean", default: false },
   without: { type: "string", multiple: true },
-  "record-times": { type: "boolean", default: false },
-  postpone: { type: "string" },
-  sum: { type: "string" },
+  "record-times": { type: "string" },
   help: { type: "boolean", default: false },
 } as const;
 
@@ -55,13 +54,20 @@ async function main(args: readonly string[]): Promise<boolean> {
     console.log(HELP);
     return true;
   }
-  const own = await runSelected(words, values, (file) => {
-    const isOtherGroup = isWaiting(relative(TEST_DIR, file)) ? values.computing : values.waiting;
+  if (values["record-times"] !== undefined) {
+    const count = recordTimes(readFileSync(values["record-times"], "utf8"));
+    console.log(`The log has the times of ${count} files.`);
+    return count > 0;
+  }
+  process.env[SEED_VARIABLE] = `${propertySeed("all files")}`;
+  const hasGroup = values.waiting || values.computing || values.alone;
+  const totals = await runSelected(words, (file) => {
+    const [path, source] = [relative(TEST_DIR, file), readFileSync(file, "utf8")];
+    const isOtherGroup = hasGroup && !values[groupOf(path, source)];
     if (isOtherGroup || values.without?.some((word) => file.includes(word))) return false;
     if (values.all || (words.length > 0 && !values.rest)) return true;
-    return isQuick(relative(TEST_DIR, file), readFileSync(file, "utf8")) !== values.rest;
+    return isQuick(path, source) !== values.rest;
   });
-  const totals = values.sum === undefined ? own : addToSum(values.sum, own);
   console.log(closingLine(totals));
   return isPassed(totals);
 }
@@ -75,14 +81,7 @@ function parse(args: readonly string[]) {
   }
 }
 
-async function runSelected(
-  words: readonly string[],
-  {
-    "record-times": recordsTimes,
-    postpone,
-  }: { readonly "record-times": boolean; readonly postpone?: string },
-  isWanted: (file: string) => boolean,
-): Promise<Totals> {
+async function runSelected(words: readonly string[], isWanted: (file: string) => boolean): Promise<Totals> {
   const all = findTestFiles(TEST_DIR);
   const unmatched = words.filter((word) => !all.some((file) => file.includes(word)));
   for (const word of unmatched) console.log(`no test file matches "${word}"`);
@@ -95,12 +94,5 @@ async function runSelected(
   });
   // Files that start side by side would otherwise each build the program.
   if ((plan.isolated ?? []).length > 1) await buildProgram();
-  const options: PlanOptions = {
-    signal: interrupted.signal,
-    ...(recordsTimes && { onResults: recordTimes }),
-    ...(postpone !== undefined && {
-      postpone: (failed) => appendFileSync(postpone, failed.map((file) => `${file}\n`).join("")),
-    }),
-  };
-  return runTests(plan, options, console.log);
+  return runTests(plan, { signal: interrupted.signal }, console.log);
 }

@@ -1,4 +1,4 @@
-# Builds a tagged commit, and attaches the packages, the APT repository and the image to a draft release.
+# Tests and builds a tagged commit, and attaches the packages, the APT repository and the image to a draft release.
 # docs/contributing/release.md lists the keys that it needs.
 name: Release
 
@@ -14,8 +14,14 @@ env:
   EDSO_RESERVE_PUB: ${{ vars.EDSO_RESERVE_PUB }}
 
 jobs:
+  tests:
+    uses: ./.github/workflows/ci.yml
+    with:
+      release: true
+
   # This job installs and runs Debian's packages as root, so it gets no private key.
   image:
+    needs: tests
     runs-on: ubuntu-24.04
     timeout-minutes: 90
     container:

@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type ParseArgsConfig, parseArgs } from "node:util";
+import { chosenSeed } from "../support/propertySeed.ts";
 
 /** The counts of a run. */
 export type Totals = {
@@ -142,9 +143,9 @@ export function oneOf<T extends string>(flag: string, text: string, allowed: rea
   throw new UsageError(`--${flag} is ${JSON.stringify(text)}: give one of ${allowed.join(", ")}`);
 }
 
-/** Returns a random seed for a run that was given none. */
+/** Returns the seed for a run without `--seed`. It follows `EDSO_PROPERTY_SEED`, and is random without it. */
 export function drawnSeed(): number {
-  return Math.floor(Math.random() * SEEDS);
+  return Math.abs(chosenSeed()) % SEEDS;
 }
 
 /** Reads a file with one JSON line for each result, and skips a torn line. A missing file has no results. */

@@ -17,16 +17,20 @@ export function recordedSeconds(): (file: string) => number {
   return (file) => times[relative(TEST_DIR, file)] ?? 0;
 }
 
-/** Stores the times of the files that ran, and drops the records of files that no longer exist. */
-export function recordTimes(results: readonly FileResult[]): void {
-  const measured = results.map(({ file, durationMs }) => [
-    relative(TEST_DIR, file),
-    Math.round(durationMs / 1000),
-  ]);
-  const kept = Object.entries<number>({ ...readTimes(), ...Object.fromEntries(measured) })
+/** Returns the seconds of each file that passed, from the output of `npm test` or `.ci/run`. */
+export function timesInLog(log: string): Times {
+  const lines = [...log.matchAll(/\bok +test\/(\S+) +\d+ passed +([\d.]+) s/g)];
+  return Object.fromEntries(lines.map(([, path, seconds]) => [path, Math.round(Number(seconds))]));
+}
+
+/** Stores the times in a log, and returns their number. It drops the records of files that no longer exist. */
+export function recordTimes(log: string): number {
+  const measured = timesInLog(log);
+  const kept = Object.entries({ ...readTimes(), ...measured })
     .filter(([path, seconds]) => seconds >= LEAST_SECONDS && existsSync(join(TEST_DIR, path)))
     .sort(([left], [right]) => (left < right ? -1 : 1));
   writeFileSync(TIMES_FILE, `${JSON.stringify(Object.fromEntries(kept), null, 2)}\n`);
+  return Object.keys(measured).length;
 }
 
 /** Returns a table of the slowest files and the sums of all. A run with few files needs none. */

@@ -13,6 +13,26 @@ export function livingProcesses(groupId: number): readonly number[] {
   });
 }
 
+/** Returns the ids of the processes that members of a group have started in groups of their own. */
+export function detachedChildren(groupId: number): readonly number[] {
+  const stats = new Map(processIds().map((pid) => [pid, readStat(pid)]));
+  return [...stats]
+    .filter(([pid, { parent, group }]) => group === pid && stats.get(parent)?.group === groupId)
+    .map(([pid]) => pid);
+}
+
+/**
+ * Returns how long the main thread of a process has waited for a free core, or 0 if the kernel does not say.
+ * @source /proc/PID/schedstat, field 2, in nanoseconds
+ */
+export function waitedForCoreMs(pid: number): number {
+  try {
+    return Number(readFileSync(`/proc/${pid}/schedstat`, "utf8").split(" ")[1]) / 1e6;
+  } catch {
+    return 0;
+  }
+}
+
 /** Returns true until the process has ended, whether or not its parent has reaped it. */
 export function isLiving(pid: number): boolean {
   return readStat(pid).isLiving;
@@ -37,13 +57,17 @@ function processIds(): readonly number[] {
   }
 }
 
-function readStat(pid: number): { readonly isLiving: boolean; readonly group: number } {
+function readStat(pid: number): {
+  readonly isLiving: boolean;
+  readonly parent: number;
+  readonly group: number;
+} {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-    const [state, , group] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
-    return { isLiving: state !== "Z" && state !== "X", group: Number(group) };
+    const [state, parent, group] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+    return { isLiving: state !== "Z" && state !== "X", parent: Number(parent), group: Number(group) };
   } catch {
-    return { isLiving: false, group: 0 };
+    return { isLiving: false, parent: 0, group: 0 };
   }
 }
 

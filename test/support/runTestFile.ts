@@ -15,7 +15,7 @@ import {
   PACKAGE_NICENESS,
   raisePriority,
 } from "./isolation.ts";
-import { killGroup, livingProcesses } from "./processGroup.ts";
+import { detachedChildren, killGroup, livingProcesses, waitedForCoreMs } from "./processGroup.ts";
 import { readEvents } from "./testEvents.ts";
 import { timeLimitSeconds } from "./timeLimit.ts";
 
@@ -47,6 +47,8 @@ const MAX_OUTPUT_CHARACTERS = 64 * 1024;
  */
 const FOLLOW_LOOKS = 100;
 const LOOK_EVERY_MS = 20;
+/** How often the runner checks the time limit and the new processes of a running file. */
+const SUPERVISE_EVERY_MS = 1_000;
 
 /** Runs a test file from the bundle, and returns its result. A failure of the file never makes this function throw. */
 export async function runTestFile(
@@ -107,17 +109,24 @@ async function runProcess(
   const closed = new Promise<void>((resolve) => child.once("close", () => resolve()));
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", append);
   let timeLimit: number | null = null;
-  const timer = setTimeout(() => {
+  const startedMs = performance.now();
+  const timer = setInterval(() => {
+    if (child.pid === undefined) return;
+    // The demo starts each gateway in a new session, which does not inherit the priority of the file's session.
+    if (isIsolated) for (const pid of detachedChildren(child.pid)) raisePriority(pid);
+    // The limit is meant to catch a hang, so the time in which other files had the cores does not count.
+    if (performance.now() - startedMs - waitedForCoreMs(child.pid) < limitSeconds * 1000) return;
     timeLimit = limitSeconds;
     kill(child);
-  }, limitSeconds * 1000);
+  }, SUPERVISE_EVERY_MS);
+  child.once("exit", () => clearInterval(timer));
   const abort = (): void => kill(child);
   signal?.addEventListener("abort", abort);
   try {
     const end = await exited(child);
     return { ...end, ...(await leftBehind(child, closed)), timeLimitSeconds: timeLimit };
   } finally {
-    clearTimeout(timer);
+    clearInterval(timer);
     signal?.removeEventListener("abort", abort);
     kill(child);
     child.stdout.destroy();

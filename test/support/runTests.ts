@@ -2,9 +2,10 @@
 import { availableParallelism } from "node:os";
 import { bundleTests } from "./bundleTests.ts";
 import { slowestLines } from "./fileTimes.ts";
+import { canIsolate } from "./isolation.ts";
 import { type FileResult, type RunOptions, runTestFile } from "./runTestFile.ts";
 
-/** The files to run. The three groups run concurrently. */
+/** The files to run. The first three groups run concurrently. */
 export type TestPlan = {
   /** Files that only compute. About one runs on each core. */
   readonly parallel: readonly string[];
@@ -12,13 +13,8 @@ export type TestPlan = {
   readonly serial: readonly (readonly string[])[];
   /** Files that mostly wait. Several run at a time, each in a network namespace of its own. */
   readonly isolated?: readonly string[];
-};
-
-/** The options of each file, and a function that takes the results of all. */
-export type PlanOptions = RunOptions & {
-  readonly onResults?: (results: readonly FileResult[]) => void;
-  /** Takes the files that failed, if they are few. They are then left out of the totals, and must be run again. */
-  readonly postpone?: (files: readonly string[]) => void;
+  /** Files that need an idle machine. They run one at a time after all others, and are isolated if possible. */
+  readonly alone?: readonly string[];
 };
 
 /** The test counts. A problem of a file as a whole counts as one failure. */
@@ -32,16 +28,13 @@ const LANES = availableParallelism() === 1 ? 1 : availableParallelism() + 1;
 /** A waiting file uses about a third of a core. With more lanes, gateways miss their intervals. */
 const ISOLATED_LANES = 2 * availableParallelism();
 
-/** A busy machine makes one or two files miss a deadline. If more fail, the cause is a fault. */
-const MAX_POSTPONED_FILES = 4;
-
 /** Runs the plan, passes whole lines to `print`, and returns the totals. A run without any test counts as a failure. */
 export async function runTests(
   plan: TestPlan,
-  options: PlanOptions,
+  options: RunOptions,
   print: (line: string) => void,
 ): Promise<Totals> {
-  const files = [...plan.serial.flat(), ...(plan.isolated ?? []), ...plan.parallel];
+  const files = [...plan.serial.flat(), ...(plan.isolated ?? []), ...plan.parallel, ...(plan.alone ?? [])];
   const bundle = await bundleTests(files);
   const run = async (file: string, isIsolated: boolean): Promise<FileResult> => {
     const result = await runTestFile(file, bundle, { ...options, isIsolated });
@@ -50,11 +43,10 @@ export async function runTests(
   };
   try {
     const results = await runLanes(plan, run, options.signal);
-    options.onResults?.(results);
     for (const line of slowestLines(results)) print(line);
     const unrun = files.length - results.length;
     if (unrun > 0) print(`interrupted: ${unrun} files did not run`);
-    return close(withoutPostponed(results, options, print), unrun, print);
+    return close(results, unrun, print);
   } finally {
     bundle.remove();
   }
@@ -70,21 +62,11 @@ export function closingLine(totals: Totals): string {
   return `${totals.passed} passed, ${totals.failed} failed`;
 }
 
-function withoutPostponed(
-  results: readonly FileResult[],
-  { postpone }: PlanOptions,
-  print: (line: string) => void,
-): readonly FileResult[] {
-  const failing = results.filter((result) => result.failed > 0);
-  if (postpone === undefined || failing.length > MAX_POSTPONED_FILES) return results;
-  for (const result of failing) print(`to be run again: ${result.file}\n${reasons(result)}`);
-  postpone(failing.map((result) => result.file));
-  return results.filter((result) => result.failed === 0);
-}
-
 function close(results: readonly FileResult[], unrun: number, print: (line: string) => void): Totals {
-  const failing = results.filter((result) => result.failed > 0);
-  for (const result of failing) print(`failed: ${result.file}\n${reasons(result)}`);
+  // .ci/run repeats these lines at its end, so each failure takes exactly one.
+  for (const { file, failedTests, problems } of results)
+    for (const reason of [...failedTests.map((name) => `"${name}"`), ...problems])
+      print(`failed: ${file}: ${reason.split("\n", 1)[0]}`);
   const sum = (count: (result: FileResult) => number): number =>
     results.reduce((total, result) => total + count(result), 0);
   const counted = { passed: sum((result) => result.passed), failed: sum((result) => result.failed) + unrun };
@@ -111,6 +93,8 @@ async function runLanes(
     ...own.map((files) => lane(() => files.shift() ?? parallel.shift(), false)),
     ...Array.from({ length: ISOLATED_LANES }, () => lane(() => isolated.shift(), true)),
   ]);
+  const alone = [...(plan.alone ?? [])];
+  if (alone.length > 0) await lane(() => alone.shift(), canIsolate());
   return results;
 }
 

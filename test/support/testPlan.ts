@@ -2,7 +2,7 @@
 import { relative } from "node:path";
 import { needsRegistry } from "./isolation.ts";
 import type { TestPlan } from "./runTests.ts";
-import { declaresTimeLimit } from "./timeLimit.ts";
+import { declaresTimeLimit, firstLines } from "./timeLimit.ts";
 
 /** Folders below test/ whose files test a rule, a service, a command or the repository, and start no process. */
 const QUICK_FOLDERS =
@@ -11,6 +11,8 @@ const QUICK_FOLDERS =
 const MANY_CASES = /\.(property|street)\.test\.ts$/;
 /** Folders whose files start processes or open ports, and spend most of their time waiting. */
 const WAITING_FOLDERS = /^(e2e|contract|integration(?!\/services\/))\//;
+
+type Group = "computing" | "waiting" | "alone";
 
 /** What the plan depends on besides the files' paths. */
 export type PlanFacts = {
@@ -23,15 +25,14 @@ export type PlanFacts = {
 
 /** Returns true when `npm test` runs the file by default. `path` is relative to test/. */
 export function isQuick(path: string, source: string): boolean {
+  if (groupOf(path, source) === "alone") return false;
   return QUICK_FOLDERS.test(path) && !MANY_CASES.test(path) && !declaresTimeLimit(source);
 }
 
-/**
- * Returns true when the file starts processes or opens ports, and false when it only computes. `path` is relative to
- * test/.
- */
-export function isWaiting(path: string): boolean {
-  return WAITING_FOLDERS.test(path);
+/** Returns the group of files with which a file runs. `path` is relative to test/. */
+export function groupOf(path: string, source: string): Group {
+  if (firstLines(source).includes("// needs an idle machine")) return "alone";
+  return WAITING_FOLDERS.test(path) ? "waiting" : "computing";
 }
 
 /**
@@ -40,12 +41,13 @@ export function isWaiting(path: string): boolean {
  */
 export function planOf(testDir: string, files: readonly string[], facts: PlanFacts): TestPlan {
   const longestFirst = files.toSorted((left, right) => facts.secondsOf(right) - facts.secondsOf(left));
-  const waiting = longestFirst.filter((file) => isWaiting(relative(testDir, file)));
-  const parallel = longestFirst.filter((file) => !waiting.includes(file));
+  const filesOf = (group: Group): readonly string[] =>
+    longestFirst.filter((file) => groupOf(relative(testDir, file), facts.sourceOf(file)) === group);
+  const [parallel, waiting, alone] = [filesOf("computing"), filesOf("waiting"), filesOf("alone")];
   const isApart = (file: string): boolean =>
     facts.canIsolate ? needsRegistry(facts.sourceOf(file)) : relative(testDir, file).startsWith("e2e/");
   const [apart, others] = [waiting.filter(isApart), waiting.filter((file) => !isApart(file))];
   return facts.canIsolate
-    ? { parallel, serial: [apart], isolated: others }
-    : { parallel, serial: [apart, others] };
+    ? { parallel, serial: [apart], isolated: others, alone }
+    : { parallel, serial: [apart, others], alone };
 }

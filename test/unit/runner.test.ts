@@ -1,7 +1,7 @@
 // time limit: 600 s
 /** The runner fails bad files that uvu alone would pass, and passes good files. */
 import { spawnSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
@@ -9,7 +9,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { boundedText } from "../support/boundedText.ts";
 import { bundleTests } from "../support/bundleTests.ts";
-import { slowestLines } from "../support/fileTimes.ts";
+import { slowestLines, timesInLog } from "../support/fileTimes.ts";
 import { fileVerdict } from "../support/fileVerdict.ts";
 import { findTestFiles } from "../support/findTestFiles.ts";
 import { canIsolate } from "../support/isolation.ts";
@@ -17,7 +17,6 @@ import { leaveOut } from "../support/leaveOut.ts";
 import { isLiving, killGroup, livingProcesses } from "../support/processGroup.ts";
 import { type FileResult, runTestFile } from "../support/runTestFile.ts";
 import { closingLine, isPassed, runTests } from "../support/runTests.ts";
-import { addToSum } from "../support/sumOfRuns.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 import type { TestEvent } from "../support/testEvents.ts";
 import { isQuick, type PlanFacts, planOf } from "../support/testPlan.ts";
@@ -158,20 +157,24 @@ closing("prints one line for a good file and the whole output of a bad one", asy
   assert.match(lines[0] ?? "", /^ok {4}.*good\.ts {2}3 passed {2}\d+\.\d s$/);
   assert.match(lines[1] ?? "", /^FAIL {2}.*failingTest\.ts {2}1 passed, 1 failed/);
   assert.match(lines[1] ?? "", /Expected values to be strictly equal/);
+  assert.equal(Object.keys(timesInLog(lines.join("\n").replaceAll(`${process.cwd()}/`, ""))), [
+    "support/badFiles/good.ts",
+  ]);
 });
 
-closing("hands a few failed files over for another run, and counts many as failed", async () => {
-  const postponed: string[] = [];
-  const runWith = (failing: number) =>
-    runTests(
-      { parallel: [bad("good"), ...Array<string>(failing).fill(bad("failingTest"))], serial: [] },
-      { postpone: (files) => postponed.push(...files) },
-      () => {},
-    );
-  assert.equal(await runWith(1), { passed: 3, failed: 0 });
-  assert.equal(await runWith(5), { passed: 8, failed: 5 });
-  assert.equal(postponed, [bad("failingTest")]);
+closing("runs the files that need an idle machine after all others, one at a time", async () => {
+  const file = bad("wantsToBeAlone");
+  const plan = { parallel: [file], serial: [], alone: [file, file] };
+  assert.equal(await runTests(plan, {}, () => {}), { passed: 3, failed: 0 });
 });
+
+if (!canIsolate() || !existsSync("/proc/self/autogroup"))
+  console.log("This machine cannot raise the priority of a session.");
+else
+  closing("gives the priority of an isolated file to the sessions that it starts", async () => {
+    const result = await runTestFile(bad("startsSession"), bundle, { isIsolated: true });
+    assert.equal([result.passed, result.failed], [1, 0], result.output);
+  });
 
 closing("passes when all passed", async () => {
   assert.ok(isPassed(await runTests({ parallel: [bad("good")], serial: [] }, {}, () => {})));
@@ -197,18 +200,6 @@ closing("npm's command fails on a pattern that matches no file", () => {
   assert.is(lastLine(result.stdout), "0 passed, 1 failed");
 });
 
-closing("npm's command closes with the sum of several runs, and fails when an earlier one did", () =>
-  withTemporaryDirectory(async (directory) => {
-    const sum = join(directory, "sum");
-    const once = npmTest("--sum", sum, "core/units.test");
-    assert.is(once.status, 0, once.stdout);
-    const { passed } = addToSum(sum, { passed: 0, failed: 1 });
-    const twice = npmTest("--sum", sum, "core/units.test");
-    assert.is(twice.status, 1);
-    assert.is(lastLine(twice.stdout), `${2 * passed} passed, 1 failed`);
-  }),
-);
-
 closing("npm's command splits the chosen files into those that wait and those that compute", () => {
   const filesOf = (...flags: string[]) =>
     npmTest(...flags, "core/units.test", "contract/verifier.test").stdout.match(/\S+\.test\.ts/g);
@@ -226,9 +217,8 @@ closing("npm's command lists each of its flags, and refuses others", () => {
     "--waiting",
     "--computing",
     "--without WORD",
-    "--postpone FILE",
+    "--alone",
     "--record-times",
-    "--sum FILE",
     "--help",
   ])
     assert.match(help.stdout, flag);

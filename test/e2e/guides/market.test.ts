@@ -1,3 +1,4 @@
+// needs an idle machine
 // time limit: 600 s
 /** Follows the GridAdmin's guides that need several homes, in a street of four whose last gateway is off. */
 import { test } from "uvu";

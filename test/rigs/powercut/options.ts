@@ -1,5 +1,5 @@
 /** The command-line options of `npm run rig -- powercut`. */
-import { oneOf, parseFlags, whole } from "../rig.ts";
+import { drawnSeed, oneOf, parseFlags, whole } from "../rig.ts";
 import { PLANTS, PRODUCT } from "./program.ts";
 
 export type PowercutOptions = {
@@ -41,7 +41,7 @@ export function readPowercutOptions(argv: readonly string[]): PowercutOptions {
     args: [...argv],
     options: {
       cuts: { type: "string" },
-      seed: { type: "string", default: "1" },
+      seed: { type: "string" },
       plant: { type: "string", default: PRODUCT },
       file: { type: "string" },
       report: { type: "boolean", default: false },
@@ -53,7 +53,7 @@ export function readPowercutOptions(argv: readonly string[]): PowercutOptions {
   const plant = oneOf("plant", planted, [PRODUCT, ...Object.keys(PLANTS)]);
   return {
     cuts: whole("cuts", cuts ?? (isCi ? CI_CUTS : "100")),
-    seed: whole("seed", seed),
+    seed: whole("seed", seed ?? `${isCi ? drawnSeed() : 1}`),
     plant,
     file: file ?? (isCi || plant !== PRODUCT ? null : DEFAULT_FILE),
     isReport: report,

@@ -1,6 +1,7 @@
 /** `npm run rig -- sim` runs seeds, campaigns, twins and planted bugs. Its last line is `N passed, N failed`. */
 import { withPlantedBug } from "../../support/plantedBug.ts";
-import { addResult, readResults, runRig, sourcesDigest, type Totals } from "../rig.ts";
+import { SEED_VARIABLE } from "../../support/propertySeed.ts";
+import { addResult, drawnSeed, readResults, runRig, sourcesDigest, type Totals } from "../rig.ts";
 import { runWorkers } from "../workers.ts";
 import { runBugs } from "./bugRunner.ts";
 import { type CampaignLine, CHUNK_SEEDS, chunksLeft, reportLines, SOURCES } from "./campaign.ts";
@@ -14,11 +15,11 @@ import { sharedWorkPlugin } from "./sharedWorkPlugin.ts";
 import { type Failure, mergedTallies, tallyLines } from "./tally.ts";
 import { runTwins } from "./twins.ts";
 
-/** The seeds that CI runs for each commit. `.ci/run --release` runs more safety seeds. */
+/** How many seeds CI runs for each commit, 1,000 in all. `.ci/run --release` runs more safety seeds. */
 const CI_SEEDS = {
-  safety: 100,
-  liveness: 40,
-  liar: 40,
+  safety: 363,
+  liveness: 200,
+  liar: 300,
   straggler: 25,
   censor: 25,
   recovery: 20,
@@ -40,10 +41,7 @@ async function run(command: SimCommand): Promise<Totals> {
     case "seeds":
       return runAll(chunked(command.chunk), command.workers, command.lines);
     case "ci":
-      return runAll(
-        Object.entries(CI_SEEDS).flatMap(([mode, seeds]) => ciChunks(mode as Mode, seeds)),
-        command.workers,
-      );
+      return runCi(command.workers);
     case "campaign":
       return runCampaign(command);
     case "report":
@@ -59,6 +57,15 @@ async function run(command: SimCommand): Promise<Totals> {
     default:
       return command satisfies never;
   }
+}
+
+function runCi(workers: number): Promise<Totals> {
+  const from = drawnSeed();
+  print(`Each mode starts at seed ${from}. ${SEED_VARIABLE}=${from} repeats this run.`);
+  const chunks = Object.entries(CI_SEEDS).flatMap(([mode, seeds]) =>
+    chunked({ mode: mode as Mode, from, to: from + seeds - 1, members: null, byzantine: null }),
+  );
+  return runAll(chunks, workers);
 }
 
 async function scale(members: number, heights: number): Promise<Totals> {
@@ -131,7 +138,7 @@ function showFailures(failures: readonly Failure[], lines: number): void {
     const { world } = playSeed({ mode, seed, members, byzantine });
     for (const line of world.timeline.lines(lines)) print(line);
   }
-  if (failures.length > FAILURES_SHOWN) print(`\nand ${failures.length - FAILURES_SHOWN} more`);
+  for (const { mode, seed } of failures) print(`failed: simulator: --mode ${mode} --seed ${seed}`);
 }
 
 function totalsOf(results: readonly ChunkResult[]): Totals {
@@ -155,10 +162,6 @@ function runChunks(
     next: () => waiting.shift(),
     onResult,
   });
-}
-
-function ciChunks(mode: Mode, seeds: number): readonly Chunk[] {
-  return chunked({ mode, from: 0, to: seeds - 1, members: null, byzantine: null });
 }
 
 function chunked(chunk: Chunk): readonly Chunk[] {

@@ -9,10 +9,10 @@ import {
   rememberSet,
 } from "../../../../agent/adapters/clock/clockWatch.ts";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { until } from "../../../support/until.ts";
 
 const BOOT = "0f1c7d5e-30a4-4a0e-9a53-3c9a6f0de001\n";
 const LOOK_EVERY_MS = 20;
-const LIMIT_MS = 10_000;
 
 /** A fake system with its own boot id, marker files and scripted time daemons. */
 type System = { readonly path: (name: string) => string; readonly options: ClockWatchOptions };
@@ -52,8 +52,7 @@ async function program(path: string, script: string): Promise<string> {
 }
 
 async function trusted(watch: ClockWatch): Promise<void> {
-  for (const sinceMs = Date.now(); watch.trust() !== "synchronised"; await sleep(5))
-    assert.ok(Date.now() - sinceMs < LIMIT_MS, "trusted in time");
+  await until("the clock is trusted", () => watch.trust() === "synchronised");
 }
 
 const lines = async (path: string) => (await readFile(path, "utf8").catch(() => "")).split("\n").length - 1;

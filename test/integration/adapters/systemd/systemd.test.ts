@@ -6,11 +6,11 @@ import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { until } from "../../../support/until.ts";
 
 const STAND_IN = fileURLToPath(new URL("../../../support/systemdStandIn.pl", import.meta.url));
 const CHILD = fileURLToPath(new URL("../../../support/livingChild.ts", import.meta.url));
 const SILENCE_MS = 600;
-const LIMIT_MS = 30_000;
 
 /** A service, and the notifications that its manager received. */
 type Service = { readonly heard: () => readonly string[]; readonly standIn: ChildProcess };
@@ -38,11 +38,6 @@ async function serving(
   });
 }
 
-async function until(isThere: () => boolean, what: string): Promise<void> {
-  for (const sinceMs = Date.now(); !isThere(); await sleep(10))
-    assert.ok(Date.now() - sinceMs < LIMIT_MS, `${what} in time`);
-}
-
 const count = ({ heard }: Service, word: string) => heard().filter((line) => line.includes(word)).length;
 
 const test = suite("systemd");
@@ -50,7 +45,7 @@ const test = suite("systemd");
 for (const way of ["descriptor", "socket"] as const)
   test(`by ${way === "descriptor" ? "the passed descriptor" : "systemd-notify"}: ready once, alive again and again, stopping at the end`, () =>
     serving(way, async (service) => {
-      await until(() => count(service, "WATCHDOG=1") >= 4, "four signs of life");
+      await until("four signs of life", () => count(service, "WATCHDOG=1") >= 4);
       assert.is(count(service, "READY=1"), 1);
       assert.is(count(service, "STOPPING=1"), 0);
       service.standIn.kill("SIGTERM");
@@ -61,10 +56,10 @@ for (const way of ["descriptor", "socket"] as const)
 
 test("a blocked event loop stops the watchdog notifications", () =>
   serving("descriptor", async (service) => {
-    await until(() => count(service, "WATCHDOG=1") >= 2, "two signs of life");
+    await until("two signs of life", () => count(service, "WATCHDOG=1") >= 2);
     const processId = Number(/process (\d+)/.exec(service.heard().join(" "))?.[1]);
     process.kill(processId, "SIGUSR2");
-    await until(() => service.heard().includes("hangs"), "the hang");
+    await until("the hang", () => service.heard().includes("hangs"));
     await sleep(100);
     const before = count(service, "WATCHDOG=1");
     await sleep(2 * SILENCE_MS);
