@@ -4,7 +4,11 @@
  */
 
 import type { CrossCheck } from "../../api/printed/bills.ts";
+import type { SepaOrder } from "../../api/printed/sepa.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
+import type { Statement } from "./bank/statement.ts";
+import type { PaymentBooking, PlannedRow } from "./payments/importPlan.ts";
+import type { SepaPlan } from "./sepa/planSepa.ts";
 
 export type AccountsOverview = {
   readonly kind: "site" | "street";
@@ -66,4 +70,58 @@ export type MovesPreview = {
   readonly details: readonly Readonly<Record<"account" | "name" | "address", string>>[];
   /** What accounts are charged because a move is backdated. A credit is negative. */
   readonly backdated: readonly { readonly account: string; readonly cents: number }[];
+};
+
+/**
+ * The largest file that can be uploaded. It holds about 30,000 rows of a bank's CSV file, and reading it stays
+ * within the memory limit of systemd/edso-page.service.
+ */
+export const MAX_UPLOAD_BYTES = 8 * 1_048_576;
+
+/** The rows of a bank file are sent in pages, so that a long file does not overload a phone. */
+export const ROWS_PER_PAGE = 100;
+
+/** Answered questions stay among the questions, so that rows do not move while the user works. */
+export type RowGroup = "questions" | "book" | "recorded" | "skipped";
+
+export type ImportRow = Pick<
+  PlannedRow,
+  "id" | "line" | "date" | "payer" | "reference" | "note" | "kind" | "isAnswerable"
+> & {
+  /** Positive for money that was received. */
+  readonly cents: number | null;
+  readonly reason: Extract<PlannedRow, { reason: string }>["reason"] | null;
+  readonly account: string | null;
+  readonly candidates: readonly string[];
+  readonly booking: {
+    readonly kind: PaymentBooking["kind"];
+    readonly cents: number;
+    readonly feeCents: number;
+  } | null;
+};
+
+export type ImportPreview = Pick<
+  Statement,
+  "format" | "columns" | "mapping" | "isBalanceChecked" | "guessedEncoding"
+> & {
+  readonly groups: Readonly<
+    Record<RowGroup, { readonly count: number; readonly page: number; readonly rows: readonly ImportRow[] }>
+  >;
+  readonly bookings: number;
+  readonly inCents: number;
+  readonly outCents: number;
+  readonly unanswered: number;
+};
+
+export type PaymentPreview = {
+  readonly account: string;
+  readonly date: string;
+  /** Positive for money that was received. */
+  readonly cents: number;
+  /** How many payments of this amount the account already has on this day. */
+  readonly repeats: number;
+};
+
+export type SepaPreview = Pick<SepaPlan, "skipped" | "warnings"> & {
+  readonly items: readonly (Pick<SepaOrder, "account" | "cents" | "date"> & { readonly iban: string })[];
 };

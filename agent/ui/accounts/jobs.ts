@@ -1,6 +1,8 @@
 /** Starts jobs on the gateway and follows them to their end. */
+
 import type { Progress } from "../../app/billing/accounting.ts";
-import { type JobRefusal, type JobView, MAX_UPLOAD_BYTES } from "../../web/accounts/accountsViews.ts";
+import { MAX_UPLOAD_BYTES } from "../../app/billing/accountingViews.ts";
+import type { JobRefusal, JobView } from "../../web/accounts/accountsViews.ts";
 import { type Answer, askHousehold, post, postFile } from "../gateway.ts";
 
 export const ACCOUNTS_API = "/page/v1/accounts";

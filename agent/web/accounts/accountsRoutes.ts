@@ -3,11 +3,11 @@
  *
  * @source docs/reference/web-ui.md, "Accounts"
  */
+
 import { type Context, Hono } from "hono";
 import * as z from "zod";
 import type { NamedFile } from "../../app/billing/accounting.ts";
-import { planChange } from "../../app/billing/plans/planChange.ts";
-import type { ChangeSources } from "../../app/billing/plans/plannedChange.ts";
+import { MAX_UPLOAD_BYTES } from "../../app/billing/accountingViews.ts";
 import { cancelBatch } from "../../app/billing/sepa/batchFiles.ts";
 import { hashOf } from "../../core/hash.ts";
 import { isFromOwnPage, remoteClient } from "../clients.ts";
@@ -25,10 +25,12 @@ import {
   downloadRequest,
 } from "./accountsRequests.ts";
 import { accountsState, replaceTenantCode } from "./accountsState.ts";
-import { type AccountsState, type Download, MAX_UPLOAD_BYTES, type Review } from "./accountsViews.ts";
+import type { AccountsState, Download, Review } from "./accountsViews.ts";
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
 import { Jobs, type Report } from "./jobs.ts";
+import { planChange } from "./planChange.ts";
+import type { ChangeSources } from "./plannedChange.ts";
 
 /** Enough for the answers to a few thousand questions about a bank file. */
 const MAX_REQUEST_BYTES = 262_144;

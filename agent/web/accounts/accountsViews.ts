@@ -1,21 +1,16 @@
 /** The data that the accounts screens receive. Amounts are in the currency's smallest unit. */
-import type { SepaOrder } from "../../api/printed/sepa.ts";
+
 import type { Progress } from "../../app/billing/accounting.ts";
-import type { AccountsOverview, BillsPreview, MovesPreview } from "../../app/billing/accountingViews.ts";
-import type { Statement } from "../../app/billing/bank/statement.ts";
-import type { PaymentBooking, PlannedRow } from "../../app/billing/payments/importPlan.ts";
-import type { SepaPlan } from "../../app/billing/sepa/planSepa.ts";
+import type {
+  AccountsOverview,
+  BillsPreview,
+  ImportPreview,
+  MovesPreview,
+  PaymentPreview,
+  SepaPreview,
+} from "../../app/billing/accountingViews.ts";
 import type { BillingDetails } from "../../config/policy/billingDetails.ts";
 import type { Recipient } from "./accountsRequests.ts";
-
-/**
- * The largest file that can be uploaded. It holds about 30,000 rows of a bank's CSV file, and reading it stays
- * within the memory limit of systemd/edso-page.service.
- */
-export const MAX_UPLOAD_BYTES = 8 * 1_048_576;
-
-/** The rows of a bank file are sent in pages, so that a long file does not overload a phone. */
-export const ROWS_PER_PAGE = 100;
 
 /** Why a job has failed. `detail` holds English explanations, and for a file its faults or columns. */
 export type JobRefusal = { readonly code: string; readonly detail: Readonly<Record<string, unknown>> };
@@ -63,51 +58,6 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   }[];
   /** The progress of a change that is still being submitted. */
   readonly changing: Progress | null;
-};
-
-/** Answered questions stay among the questions, so that rows do not move while the user works. */
-export type RowGroup = "questions" | "book" | "recorded" | "skipped";
-
-export type ImportRow = Pick<
-  PlannedRow,
-  "id" | "line" | "date" | "payer" | "reference" | "note" | "kind" | "isAnswerable"
-> & {
-  /** Positive for money that was received. */
-  readonly cents: number | null;
-  readonly reason: Extract<PlannedRow, { reason: string }>["reason"] | null;
-  readonly account: string | null;
-  readonly candidates: readonly string[];
-  readonly booking: {
-    readonly kind: PaymentBooking["kind"];
-    readonly cents: number;
-    readonly feeCents: number;
-  } | null;
-};
-
-export type ImportPreview = Pick<
-  Statement,
-  "format" | "columns" | "mapping" | "isBalanceChecked" | "guessedEncoding"
-> & {
-  readonly groups: Readonly<
-    Record<RowGroup, { readonly count: number; readonly page: number; readonly rows: readonly ImportRow[] }>
-  >;
-  readonly bookings: number;
-  readonly inCents: number;
-  readonly outCents: number;
-  readonly unanswered: number;
-};
-
-export type PaymentPreview = {
-  readonly account: string;
-  readonly date: string;
-  /** Positive for money that was received. */
-  readonly cents: number;
-  /** How many payments of this amount the account already has on this day. */
-  readonly repeats: number;
-};
-
-export type SepaPreview = Pick<SepaPlan, "skipped" | "warnings"> & {
-  readonly items: readonly (Pick<SepaOrder, "account" | "cents" | "date"> & { readonly iban: string })[];
 };
 
 /** The preview of each kind of change. */

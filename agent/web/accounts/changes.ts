@@ -1,7 +1,5 @@
 /** Makes reviewed changes, one at a time, after checking the password or the key that confirms them. */
 import type { Progress } from "../../app/billing/accounting.ts";
-import { planChange } from "../../app/billing/plans/planChange.ts";
-import type { ChangeSources } from "../../app/billing/plans/plannedChange.ts";
 import { hasStoredAdminKeys } from "../../config/stored/siteFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { PageParts } from "../pageParts.ts";
@@ -10,6 +8,8 @@ import type { AccountingTurns } from "./accountingTurns.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { CommitRequest } from "./accountsRequests.ts";
 import type { Report } from "./jobs.ts";
+import { planChange } from "./planChange.ts";
+import type { ChangeSources } from "./plannedChange.ts";
 
 /** What a request has proved. Anybody can make a key file, so only a signature on the ledger proves its key. */
 type Proof = { readonly kind: "none" | "password" } | { readonly kind: "key"; readonly admin: Identity };

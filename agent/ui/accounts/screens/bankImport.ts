@@ -1,13 +1,10 @@
 /** The import of a bank file: how its columns were understood, what happens to each row, and the questions. */
+
+import { type ImportRow, ROWS_PER_PAGE, type RowGroup } from "../../../app/billing/accountingViews.ts";
 import type { StatementColumn } from "../../../app/billing/bank/statement.ts";
 import type { ColumnMapping } from "../../../config/stored/bankImportsFile.ts";
 import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
-import {
-  type AccountsState,
-  type ImportRow,
-  ROWS_PER_PAGE,
-  type RowGroup,
-} from "../../../web/accounts/accountsViews.ts";
+import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
 import { type Child, h } from "../../shared/dom.ts";
 import { button, fileField, quiet } from "../../shared/formControls.ts";
 import { review } from "../actions.ts";

@@ -5,22 +5,22 @@
  * @source docs/reference/web-ui.md, "Accounts"
  */
 import { randomBytes } from "node:crypto";
-import { type BillingDetails, planBillingDetails } from "../../../config/policy/billingDetails.ts";
+import type { Accounting, Plan } from "../../app/billing/accounting.ts";
+import { siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
+import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
+import { EntryError, entered } from "../../app/billing/entryError.ts";
+import { type BillingDetails, planBillingDetails } from "../../config/policy/billingDetails.ts";
 import {
   changeBankDetails,
   checkBankDetails,
   NO_BANK_DETAILS,
   readBankDetails,
-} from "../../../config/stored/bankDetailsFile.ts";
-import { changeTenants } from "../../../config/stored/tenantsFile.ts";
-import { ConfigError } from "../../../input/configError.ts";
-import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
-import { existingAccount, todayOf } from "../../../web/accounts/accountsState.ts";
-import type { Review } from "../../../web/accounts/accountsViews.ts";
-import type { Accounting, Plan } from "../accounting.ts";
-import { siteTariff } from "../accounts/bookkeeper.ts";
-import { parseTenantText } from "../accounts/typedValues.ts";
-import { EntryError, entered } from "../entryError.ts";
+} from "../../config/stored/bankDetailsFile.ts";
+import { changeTenants } from "../../config/stored/tenantsFile.ts";
+import { ConfigError } from "../../input/configError.ts";
+import type { ChangeRequest } from "./accountsRequests.ts";
+import { existingAccount, todayOf } from "./accountsState.ts";
+import type { Review } from "./accountsViews.ts";
 import type { ChangeSources } from "./plannedChange.ts";
 
 type DetailsPlan = Plan<null> & Pick<Review, "needsPassword">;

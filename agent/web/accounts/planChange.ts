@@ -1,18 +1,18 @@
 /** Plans each kind of change that the accounts screens can make. */
 
-import { missingSettings } from "../../../config/policy/billSettings.ts";
-import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
-import { hashOf } from "../../../core/hash.ts";
-import { amountReader } from "../../../input/valueParsers.ts";
-import { AccountsError } from "../../../web/accounts/accountsError.ts";
-import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
-import { existingAccount } from "../../../web/accounts/accountsState.ts";
-import type { PaymentPreview, SepaPreview } from "../../../web/accounts/accountsViews.ts";
-import type { Accounting, Plan } from "../accounting.ts";
-import { centsOf, microCoinsPerCent } from "../bills/figures.ts";
-import { EntryError, entered } from "../entryError.ts";
-import { readBatches, saveBatch } from "../sepa/batchFiles.ts";
-import { planSepa } from "../sepa/planSepa.ts";
+import type { Accounting, Plan } from "../../app/billing/accounting.ts";
+import type { PaymentPreview, SepaPreview } from "../../app/billing/accountingViews.ts";
+import { centsOf, microCoinsPerCent } from "../../app/billing/bills/figures.ts";
+import { EntryError, entered } from "../../app/billing/entryError.ts";
+import { readBatches, saveBatch } from "../../app/billing/sepa/batchFiles.ts";
+import { planSepa } from "../../app/billing/sepa/planSepa.ts";
+import { missingSettings } from "../../config/policy/billSettings.ts";
+import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
+import { hashOf } from "../../core/hash.ts";
+import { amountReader } from "../../input/valueParsers.ts";
+import { AccountsError } from "./accountsError.ts";
+import type { ChangeRequest } from "./accountsRequests.ts";
+import { existingAccount } from "./accountsState.ts";
 import { planDetails, planRecipient } from "./planDetails.ts";
 import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
 

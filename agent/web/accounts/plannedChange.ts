@@ -1,8 +1,8 @@
 /** What planning a change needs, and what it returns. */
 
-import type { Review } from "../../../web/accounts/accountsViews.ts";
-import type { PageModules } from "../../../web/pageModules.ts";
-import type { NamedFile, Plan } from "../accounting.ts";
+import type { NamedFile, Plan } from "../../app/billing/accounting.ts";
+import type { PageModules } from "../pageModules.ts";
+import type { Review } from "./accountsViews.ts";
 
 export type PlannedChange = Review & Plan<unknown>;
 export type ChangeSources = {

@@ -1,19 +1,19 @@
 /** Plans the import of an uploaded bank file. It is loaded on demand, because it brings the XML parser. */
 
-import type { BillSettings } from "../../../config/policy/billSettings.ts";
-import { keepBankImport, readBankImports } from "../../../config/stored/bankImportsFile.ts";
-import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
+import type { Accounting } from "../../app/billing/accounting.ts";
 import {
   type ImportPreview,
   type ImportRow,
   ROWS_PER_PAGE,
   type RowGroup,
-} from "../../../web/accounts/accountsViews.ts";
-import type { Accounting } from "../accounting.ts";
-import { readStatement } from "../bank/readStatement.ts";
-import { centsOf } from "../bills/figures.ts";
-import type { PlannedRow } from "../payments/importPlan.ts";
-import { planImport } from "../payments/planImport.ts";
+} from "../../app/billing/accountingViews.ts";
+import { readStatement } from "../../app/billing/bank/readStatement.ts";
+import { centsOf } from "../../app/billing/bills/figures.ts";
+import type { PlannedRow } from "../../app/billing/payments/importPlan.ts";
+import { planImport } from "../../app/billing/payments/planImport.ts";
+import type { BillSettings } from "../../config/policy/billSettings.ts";
+import { keepBankImport, readBankImports } from "../../config/stored/bankImportsFile.ts";
+import type { ChangeRequest } from "./accountsRequests.ts";
 import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
 
 /** An archive or a workbook may unpack to this size, which the memory of the web UI can hold. */
