@@ -1,4 +1,4 @@
-/** Tests the browser driver against pages that change at the worst moment. */
+/** Tests what our layer adds to Playwright. The other browser tests rely on it to report faults. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -8,14 +8,6 @@ import { Chromium, type Tab } from "../support/chromium.ts";
 import { PHONE } from "../support/pageFlaws.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
 
-const BUTTONS = `<style>button { display: block; width: 200px; height: 50px }</style>
-  <body onclick="clicks.push(event.target.innerText)"><button>Save</button><script>clicks = []</script>`;
-const CHANGES = {
-  moves: `document.body.insertAdjacentHTML("afterbegin", "<button>Delete</button>")`,
-  replaces: `document.querySelector("button").outerHTML = "<button>Save</button>"`,
-  relabels: `document.querySelector("button").innerText = "Delete";
-    document.body.insertAdjacentHTML("beforeend", "<button>Save</button>")`,
-};
 /** The page delays `hashchange` by this time, as a busy browser does. The test passes with any delay. */
 const LATE_HASH_CHANGE_MS = 500;
 
@@ -28,19 +20,11 @@ test.before(async () => {
 });
 test.after(() => browser.close());
 
-for (const [verb, script] of Object.entries(CHANGES))
-  for (const event of ["mousePressed", "mouseReleased"])
-    test(`a press clicks the button once, and nothing else, when the page ${verb} it before ${event}`, async () => {
-      await show(BUTTONS);
-      runBefore(event, script);
-      await tab.press("Save");
-      assert.equal(await tab.evaluate("clicks"), ["Save"]);
-    });
-
-test("a press on a label toggles its checkbox once", async () => {
-  await show(`<label for="box">Agree</label><input id="box" type="checkbox">`);
-  await tab.press("Agree");
-  assert.is(await tab.evaluate("box.checked"), true);
+test("a press waits for a visible and enabled control, and returns after the next frame", async () => {
+  await show(`<button hidden>Save</button><button aria-disabled="true">Save</button><button>Do not save</button>
+    <button id="late" hidden onclick="requestAnimationFrame(() => (window.isSaved = true))">Save</button>`);
+  await Promise.all([tab.press("Save"), tab.evaluate("late.hidden = false")]);
+  assert.is(await tab.evaluate("window.isSaved"), true);
 });
 
 test("a press on a link returns only after the page has handled the new hash", async () => {
@@ -55,18 +39,11 @@ test("a press on a link returns only after the page has handled the new hash", a
   assert.is(await tab.evaluate("window.isHandled"), true);
 });
 
-test("a command fails when its tab crashes, and so do later commands", async () => {
-  const crashing = await browser.open("about:blank", PHONE);
-  const pending = failureOf(crashing.evaluate("new Promise(() => {})"));
-  await failureOf(crashing.send("Page.crash"));
-  assert.match(await pending, "the tab crashed");
-  assert.match(await failureOf(crashing.evaluate("1")), "the tab crashed");
-});
-
-test("a command fails when the browser has exited", async () => {
-  const other = await Chromium.start();
-  await other.close();
-  assert.match(await failureOf(other.send("Browser.getVersion")), "the browser exited");
+test("an exception and a violation of the content security policy are faults", async () => {
+  await show(`<script>throw new Error("planted")</script>
+    <meta http-equiv="Content-Security-Policy" content="default-src 'none'"><script>window.hasRun = true</script>`);
+  assert.is(await tab.evaluate("window.hasRun"), undefined);
+  assert.match(tab.faults.join(), /planted.*Content Security Policy/s);
 });
 
 test.run();
@@ -78,23 +55,4 @@ function show(html: string): Promise<void> {
     await writeFile(path, html);
     await tab.go(pathToFileURL(path).href);
   });
-}
-
-/** Runs the script in the page once, immediately before the driver sends the next mouse event of this type. */
-function runBefore(type: string, script: string): void {
-  const send = tab.send;
-  tab.send = async (method, params = {}) => {
-    if ("type" in params && params.type === type) {
-      tab.send = send;
-      await tab.evaluate(script);
-    }
-    return send.call(tab, method, params);
-  };
-}
-
-function failureOf(command: Promise<unknown>): Promise<string> {
-  return command.then(
-    () => "no failure",
-    (error: Error) => error.message,
-  );
 }

@@ -145,7 +145,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.press("Create the street");
   await founder.sees("Save the admin key now");
   // A user who reloads the page or loses the phone still gets the key.
-  await founder.send("Page.reload");
+  await founder.page.reload();
   await founder.press("I have saved the key file and the passphrase");
   await founder.press("Delete key from gateway");
   for (const tab of [founder, neighbour]) await tab.sees("lindenstrasse, 2 homes");

@@ -165,8 +165,7 @@ test("an invitation is read from its file, its refusal is explained, and no port
       await tab.press(text);
     assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, false);
     await chooseFile(tab, "invitation-file", `${INVITATION}\n`);
-    let typed = "";
-    while (typed === "") typed = await tab.evaluate("document.querySelector('#invitation').value");
+    await tab.waitsFor("document.querySelector('#invitation').value !== ''");
     await tab.press("Join the street");
     await tab.sees("This invitation is for haus-7.");
     await tab.sees("Use the short name haus-7");
@@ -206,8 +205,7 @@ test("a gateway without a time server takes the phone's time, a name in any scri
     await tab.press("Save");
     await tab.sees("Your changes are saved.");
     assert.is(await tab.evaluate("document.querySelector('.sheet .home').innerText"), "Oak 1");
-    const { data } = (await tab.send("Page.printToPDF")) as { data: string };
-    assert.is(atob(data).match(/\/Type \/Page\b/g)?.length, 1);
+    assert.is((await tab.page.pdf()).toString("latin1").match(/\/Type \/Page\b/g)?.length, 1);
   };
   return withTemporaryDirectory((directory) =>
     withPage({ clock, directory, household: householdIn(directory, { isInStreet: () => true }) }, use),
@@ -238,9 +236,7 @@ test("a second phone shows what the first one does, and keeps what its user has 
 
 test("without JavaScript it says so, in both languages", () =>
   withPage({}, async ({ url }) => {
-    const tab = await browser.open("about:blank", SMALL_PHONE);
-    await tab.send("Emulation.setScriptExecutionDisabled", { value: true });
-    await tab.go(url);
+    const tab = await browser.open(url, SMALL_PHONE, { javaScriptEnabled: false });
     await tab.sees("This page needs JavaScript");
     await tab.sees("Diese Seite braucht JavaScript");
   }));
@@ -256,11 +252,11 @@ test("the wizard reports an unreachable gateway and keeps its content visible", 
 });
 
 function chooseFile(tab: Tab, id: string, content: string): Promise<unknown> {
-  return tab.evaluate(`{
-    const chosen = new DataTransfer();
-    chosen.items.add(new File([${JSON.stringify(content)}], "file"));
-    Object.assign(document.getElementById("${id}"), { files: chosen.files }).dispatchEvent(new Event("change"));
-  }`);
+  return tab.page.setInputFiles(`#${id}`, {
+    name: "file",
+    mimeType: "text/plain",
+    buffer: Buffer.from(content),
+  });
 }
 
 test.run();

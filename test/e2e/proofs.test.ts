@@ -83,12 +83,7 @@ async function checksInBrowser(url: string, directory: string): Promise<void> {
   const browser = await Chromium.start();
   try {
     const tab = await browser.open(pathToFileURL(join(directory, "verify.html")).href, PHONE);
-    const give = async (field: string, file: string) => {
-      const { result } = await tab.send("Runtime.evaluate", {
-        expression: `document.getElementById("${field}")`,
-      });
-      await tab.send("DOM.setFileInputFiles", { objectId: result.objectId, files: [join(directory, file)] });
-    };
+    const give = (field: string, file: string) => tab.page.setInputFiles(`#${field}`, join(directory, file));
     await tab.sees("Verify a proof");
     await give("genesis", "genesis.cbor");
     await give("proof", "proof");

@@ -1,260 +1,243 @@
-/** Drives Debian's headless Chromium through its DevTools protocol. It uses a pipe, so no port is opened. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
+/** Drives the `chromium` on the PATH with Playwright, and gives tests the actions of a user. */
+import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
-import { FINISH_CLICK_CHECK, startClickCheck } from "./clickCheck.ts";
-import { type Answer, DevToolsPipe } from "./devToolsPipe.ts";
+import {
+  type Browser,
+  type BrowserContextOptions,
+  chromium,
+  type Download,
+  errors,
+  type Locator,
+  type Page,
+} from "playwright-core";
 
-const PROGRAM = "chromium";
 /** This is far longer than a busy machine needs, so a wait that reaches it has failed. */
 const WAIT_MS = 60_000;
-const LOOKS = 1_200;
+const POLL_MS = 50;
+const WIDEST_PHONE = 599;
+const FLAGS = [
+  "--disable-gpu",
+  "--disable-background-networking",
+  "--disable-component-update",
+  "--disable-sync",
+];
+const KEYS = ["Tab", "Enter"];
 
-/** These flags make the browser headless, and keep it from requesting anything but the page under test. */
-const FLAGS =
-  "--headless=new --remote-debugging-pipe --no-sandbox --disable-gpu --disable-dev-shm-usage --no-first-run --disable-background-networking --disable-component-update --disable-sync".split(
-    " ",
-  );
-
-/**
- * The keys that a test can press.
- * @source UI Events, "Legacy Key Attributes"
- */
-const KEYS: Readonly<Record<string, object>> = {
-  Tab: { windowsVirtualKeyCode: 9 },
-  Enter: { windowsVirtualKeyCode: 13, text: "\r" },
-};
+/** The browser dispatches `hashchange` in a later task than the click on a link, so this script records that event. */
+const WATCH_LINKS = `addEventListener("click", ({ target }) => {
+  const link = target.closest("a");
+  if (!link?.hash || link.hash === location.hash) return;
+  const handled = new Promise((resolve) => addEventListener("hashchange", resolve, { once: true }));
+  window.followedLink = { url: link.href, handled };
+}, true)`;
+const NEXT_FRAME = `(async () => {
+  if (window.followedLink?.url === location.href) await followedLink.handled;
+  await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+})()`;
 
 /** The display settings with which a page is viewed. */
-export type Look = {
-  readonly width: number;
-  readonly height: number;
-  readonly scheme?: "light" | "dark";
-  readonly isPhone?: boolean;
-};
+export type Look = { readonly width: number; readonly height: number; readonly scheme?: "light" | "dark" };
 
-/** Owns the browser's process and its profile. */
+/** The text of a control to press, or the label of a field with the text, file or option to enter. */
+export type Action =
+  | string
+  | readonly [
+      label: string,
+      value: string | { readonly file: string } | { readonly option: string; readonly at?: number },
+    ];
+
+/** Owns the browser's process. */
 export class Chromium {
-  readonly #pipe: DevToolsPipe;
-  readonly #profile: string;
-  readonly #tabs = new Map<string, Tab>();
+  readonly #browser: Browser;
+  readonly #language: string;
 
-  private constructor(child: ChildProcess, profile: string) {
-    this.#pipe = new DevToolsPipe(child, (session, method, params) =>
-      this.#tabs.get(session)?.hear(method, params),
-    );
-    this.#profile = profile;
+  private constructor(browser: Browser, language: string) {
+    this.#browser = browser;
+    this.#language = language;
   }
 
   /**
    * Starts the browser in the given language. It can reach only loopback and the names that `hosts` maps to addresses.
    */
   static async start(language = "en-GB", hosts: Readonly<Record<string, string>> = {}): Promise<Chromium> {
-    const profile = await mkdtemp(join(tmpdir(), "edso-chromium-"));
     const names = Object.entries(hosts).map(([name, address]) => `MAP ${name} ${address}, `);
-    const flags = [
-      ...FLAGS,
-      `--lang=${language}`,
-      `--accept-lang=${language}`,
-      `--user-data-dir=${profile}`,
-      `--host-resolver-rules=${names.join("")}MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`,
-    ];
-    const env = { ...process.env, LANGUAGE: language };
-    const child = spawn(PROGRAM, flags, {
-      env,
-      stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"],
+    const browser = await chromium.launch({
+      executablePath: execFileSync("which", ["chromium"], { encoding: "utf8" }).trim(),
+      args: [...FLAGS, `--host-resolver-rules=${names.join("")}MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`],
+      env: { ...process.env, LANGUAGE: language },
+      // Playwright's handlers would keep this process alive. The browser exits when its pipe closes.
+      handleSIGINT: false,
+      handleSIGTERM: false,
+      handleSIGHUP: false,
     });
-    return new Chromium(child, profile);
+    return new Chromium(browser, language);
   }
 
   /** Opens a tab with its own cookies, like another phone. */
-  async open(url: string, look: Look): Promise<Tab> {
-    const { browserContextId } = await this.send("Target.createBrowserContext");
-    const { targetId } = await this.send("Target.createTarget", { url: "about:blank", browserContextId });
-    const { sessionId } = await this.send("Target.attachToTarget", { targetId, flatten: true });
-    const tab = new Tab(this, sessionId, browserContextId);
-    this.#tabs.set(sessionId, tab);
-    for (const domain of ["Page", "Runtime", "Log", "Network"]) await tab.send(`${domain}.enable`);
+  async open(url: string, look: Look, device: BrowserContextOptions = {}): Promise<Tab> {
+    const page = await this.#browser.newPage({
+      locale: this.#language,
+      isMobile: look.width <= WIDEST_PHONE,
+      ...device,
+    });
+    page.setDefaultTimeout(WAIT_MS);
+    await page.addInitScript(WATCH_LINKS);
+    const tab = new Tab(page);
     await tab.look(look);
     await tab.go(url);
     return tab;
   }
 
-  send(method: string, params: object = {}, sessionId?: string): Promise<Answer> {
-    return this.#pipe.send(method, params, sessionId);
-  }
-
-  async close(): Promise<void> {
-    // The browser may exit before it answers, or may be dead already.
-    await this.send("Browser.close").catch(() => {});
-    await this.#pipe.ended;
-    await rm(this.#profile, { recursive: true, force: true, maxRetries: 5 });
+  close(): Promise<void> {
+    return this.#browser.close();
   }
 }
 
-/** One page, which a test operates by its visible texts, as a person does. */
+/**
+ * One page, which a test operates by its visible texts, as a person does. An action waits for its control, and returns
+ * after the page has drawn its next frame. A text matches in part, and case matters.
+ */
 export class Tab {
-  /** The errors that the browser reported, and the hosts that the page requested. */
+  readonly page: Page;
+  /** The errors that the browser reported, which include violations of the content security policy. */
   readonly faults: string[] = [];
+  /** The origins that the page requested. */
   readonly requested = new Set<string>();
-  /** How long the tab waits for something to appear. */
-  patienceMs = WAIT_MS;
-  #downloads = 0;
-  readonly #browser: Chromium;
-  readonly #session: string;
-  readonly #context: string;
+  readonly #downloads: Download[] = [];
 
-  constructor(browser: Chromium, session: string, context: string) {
-    this.#browser = browser;
-    this.#session = session;
-    this.#context = context;
+  constructor(page: Page) {
+    this.page = page;
+    page.on("pageerror", (error) => this.faults.push(error.stack || error.message));
+    page.on("console", (message) => {
+      if (message.type() === "error") this.faults.push(`${message.text()} ${message.location().url}`);
+    });
+    page.on("request", (request) => this.requested.add(new URL(request.url()).origin));
+    page.on("download", (download) => this.#downloads.push(download));
   }
 
-  hear(method: string, params: Answer): void {
-    if (method === "Runtime.exceptionThrown")
-      this.faults.push(params.exceptionDetails.exception?.description);
-    if (method === "Log.entryAdded" && params.entry.level === "error")
-      this.faults.push(`${params.entry.text} ${params.entry.url ?? ""}`);
-    if (method === "Page.downloadProgress" && params.state === "completed") this.#downloads += 1;
-    if (method === "Network.requestWillBeSent") this.requested.add(new URL(params.request.url).origin);
-  }
-
-  send(method: string, params: object = {}): Promise<Answer> {
-    return this.#browser.send(method, params, this.#session);
-  }
-
-  /** Navigates to the URL and waits until the document has loaded. */
   async go(url: string): Promise<void> {
-    const { errorText } = await this.send("Page.navigate", { url });
-    if (errorText) throw new Error(`${url} did not load: ${errorText}`);
-    await this.#until(`document.readyState === "complete"`, `${url} did not finish loading`);
+    await this.page.goto(url);
   }
 
   /** Closes the tab, so that its timers and animations stop using the processor. */
-  async close(): Promise<void> {
-    await this.#browser.send("Target.disposeBrowserContext", { browserContextId: this.#context });
+  close(): Promise<void> {
+    return this.page.close();
   }
 
-  async look({ width, height, scheme = "light", isPhone = width < 600 }: Look): Promise<void> {
-    await this.send("Emulation.setDeviceMetricsOverride", {
-      width,
-      height,
-      deviceScaleFactor: 1,
-      mobile: isPhone,
-    });
-    const features = [{ name: "prefers-color-scheme", value: scheme }];
-    await this.send("Emulation.setEmulatedMedia", { features });
+  async look({ width, height, scheme = "light" }: Look): Promise<void> {
+    await this.page.setViewportSize({ width, height });
+    await this.page.emulateMedia({ colorScheme: scheme });
   }
 
   /** Evaluates a JavaScript expression and returns its value. It waits for a promise. */
-  async evaluate(expression: string): Promise<Answer> {
-    const { result, exceptionDetails } = await this.send("Runtime.evaluate", {
-      expression,
-      awaitPromise: true,
-      returnByValue: true,
-    });
-    if (exceptionDetails !== undefined) throw new Error(exceptionDetails.exception?.description);
-    return result.value;
+  // biome-ignore lint/suspicious/noExplicitAny: only the caller knows the type of its expression
+  evaluate(expression: string): Promise<any> {
+    return this.page.evaluate(expression);
   }
 
   /** Waits until the text is visible. */
-  async sees(text: string): Promise<void> {
-    await this.#until(
-      `document.body?.innerText.includes(${JSON.stringify(text)})`,
-      `"${text}" is not on the page`,
-    );
+  sees(text: string): Promise<void> {
+    return this.waitsFor(`document.body?.innerText.includes(${JSON.stringify(text)})`);
   }
 
   /** Waits until a JavaScript expression is true. */
   waitsFor(expression: string): Promise<void> {
-    return this.#until(expression, `${expression} did not become true`);
+    // Playwright would pass a string to the page's `eval` at each poll, which the content security policy forbids.
+    const holds = new Function(`return ${expression}`) as () => boolean;
+    return this.#explained(expression, this.page.waitForFunction(holds, null, { polling: POLL_MS }));
   }
 
-  /** Waits until a file was saved that no earlier call has waited for. */
-  async hasDownloaded(): Promise<void> {
-    await this.#until(() => this.#downloads > 0, "no file was saved");
-    this.#downloads -= 1;
+  /** Clicks the first visible and enabled control with this text. */
+  press(text: string, among = "button, a, summary, label"): Promise<void> {
+    const controls = this.page.locator(`:is(${among}):not([aria-disabled="true"])`);
+    return this.#act(
+      text,
+      controls
+        .filter({ hasText: containing(text), visible: true })
+        .first()
+        .click(),
+    );
   }
 
-  /** Clicks the visible control with this text exactly once. If the page moves the control, the driver aims again. */
-  async press(text: string, among = "button, a, summary, label"): Promise<void> {
-    const found = `[...document.querySelectorAll("${among}")].find((each) => each.innerText.includes(${JSON.stringify(text)}) && each.offsetParent !== null && each.getAttribute("aria-disabled") !== "true")`;
-    await this.#until(() => this.#click(found), `no control with the text "${text}" could be pressed`);
+  /** Replaces the content of the field with this label. A date field takes YYYY-MM-DD. */
+  fill(label: string, text: string): Promise<void> {
+    return this.#act(label, this.#fields(label, "input:visible, textarea:visible").first().fill(text));
   }
 
-  /** Clicks at the current position of an element, and returns true if the click reached that element. */
-  async #click(find: string): Promise<boolean> {
-    const point = await this.evaluate(startClickCheck(find));
-    if (point === null) return false;
-    for (const type of ["mousePressed", "mouseReleased"])
-      await this.send("Input.dispatchMouseEvent", { type, ...point, button: "left", clickCount: 1 });
-    return this.evaluate(FINISH_CLICK_CHECK).catch(onNavigation(true));
-  }
-
-  /** Replaces the content of the field with this label by typing. */
-  async fill(label: string, text: string): Promise<void> {
-    const field = `[...document.querySelectorAll("label")].find((each) => each.innerText.includes(${JSON.stringify(label)}))?.control`;
-    await this.#until(`${field} != null`, `no field is called "${label}"`);
-    await this.evaluate(`${field}.focus(), ${field}.select?.()`);
-    await this.send("Input.insertText", { text });
-  }
-
-  /** Selects a file on disk in the field with this label. */
-  async selectFile(label: string, path: string): Promise<void> {
-    const field = `[...document.querySelectorAll("label")].find((each) => each.innerText.includes(${JSON.stringify(label)}))?.control`;
-    await this.#until(`${field} != null`, `no field is called "${label}"`);
-    const { result } = await this.send("Runtime.evaluate", { expression: field });
-    await this.send("DOM.setFileInputFiles", { objectId: result.objectId, files: [path] });
-  }
-
-  /** Types wherever the focus is. Each input is text or the name of a key, such as Tab or Enter. */
-  async type(...inputs: readonly string[]): Promise<void> {
-    for (const input of inputs) {
-      const key = KEYS[input];
-      if (key === undefined) await this.send("Input.insertText", { text: input });
-      else
-        for (const type of ["keyDown", "keyUp"])
-          await this.send("Input.dispatchKeyEvent", { type, key: input, code: input, ...key });
-    }
+  selectFile(label: string, path: string): Promise<void> {
+    return this.#act(label, this.#fields(label, "[type=file]").first().setInputFiles(path));
   }
 
   /** Chooses an option by its text in the list with this label. `at` selects one of several such lists. */
-  async choose(label: string, option: string, at = 0): Promise<void> {
-    await this.evaluate(`(() => {
-      const labels = [...document.querySelectorAll("label")].filter((each) => each.innerText.includes(${JSON.stringify(label)}));
-      const list = labels[${at}].control;
-      list.value = [...list.options].find((each) => each.text.includes(${JSON.stringify(option)})).value;
-      list.dispatchEvent(new Event("change", { bubbles: true }));
-    })()`);
+  choose(label: string, option: string, at = 0): Promise<void> {
+    const list = this.#fields(label, "select").nth(at);
+    const found = list.locator("option", { hasText: containing(option) }).first();
+    const value = found.evaluate((element: HTMLOptionElement) => element.value);
+    return this.#act(
+      label,
+      value.then((value) => list.selectOption({ value })),
+    );
   }
 
-  async #until(holds: string | (() => boolean | Promise<boolean>), otherwise: string): Promise<void> {
-    const endsAtMs = performance.now() + this.patienceMs;
-    while (
-      (await (typeof holds === "string" ? this.evaluate(holds).catch(onNavigation(false)) : holds())) !== true
-    ) {
-      if (performance.now() > endsAtMs)
-        throw new Error(`${otherwise}:\n${await this.evaluate("document.body.innerText")}`);
-      await sleep(this.patienceMs / LOOKS);
+  /** Types wherever the focus is. Each input is text, "Tab" or "Enter". */
+  async type(...inputs: readonly string[]): Promise<void> {
+    const { keyboard } = this.page;
+    for (const input of inputs)
+      await this.#act(input, KEYS.includes(input) ? keyboard.press(input) : keyboard.insertText(input));
+  }
+
+  async does(...actions: readonly Action[]): Promise<void> {
+    for (const action of actions) {
+      const [label, value] = typeof action === "string" ? [action] : action;
+      if (value === undefined) await this.press(label);
+      else if (typeof value === "string") await this.fill(label, value);
+      else if ("file" in value) await this.selectFile(label, value.file);
+      else await this.choose(label, value.option, value.at);
     }
   }
 
+  /** Waits for a download that no earlier call has saved, saves it under its own name, and returns its path. */
+  async saveDownload(directory: string): Promise<string> {
+    if (this.#downloads.length === 0) await this.#explained("download", this.page.waitForEvent("download"));
+    const download = this.#downloads.shift()!;
+    const path = join(directory, download.suggestedFilename());
+    await download.saveAs(path);
+    return path;
+  }
+
   /** Returns a PNG screenshot. With `isWhole` it includes what is outside the viewport. */
-  async picture(isWhole = false): Promise<Uint8Array> {
-    const { data } = await this.send("Page.captureScreenshot", {
-      format: "png",
-      captureBeyondViewport: isWhole,
+  picture(isWhole = false): Promise<Uint8Array> {
+    return this.page.screenshot({ fullPage: isWhole, animations: "disabled" });
+  }
+
+  #fields(label: string, among: string): Locator {
+    return this.page.getByLabel(containing(label)).and(this.page.locator(among));
+  }
+
+  async #act(subject: string, action: Promise<unknown>): Promise<void> {
+    await this.#explained(subject, action);
+    await this.page.evaluate(NEXT_FRAME).catch((error: Error) => {
+      // The action may have loaded another document.
+      if (!error.message.includes("context was destroyed")) throw error;
     });
-    return Buffer.from(data, "base64");
+  }
+
+  /** Adds the page's text and faults to a time-out, because they usually show its cause. */
+  async #explained(subject: string, wait: Promise<unknown>): Promise<void> {
+    try {
+      await wait;
+    } catch (error) {
+      if (!(error instanceof errors.TimeoutError)) throw error;
+      throw new Error(
+        [`${subject}: ${error.message}`, await this.evaluate("document.body.innerText"), ...this.faults].join(
+          "\n",
+        ),
+      );
+    }
   }
 }
 
-/** Returns an error handler that gives `result` if the page loaded another document while a script was running. */
-function onNavigation(result: boolean): (error: Error) => boolean {
-  return (error) => {
-    if (/target navigated|context was destroyed/.test(error.message)) return result;
-    throw error;
-  };
+/** Playwright ignores the case of a string, so that "Password" would also find "Confirm password". */
+function containing(text: string): RegExp {
+  return new RegExp(text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&"));
 }

@@ -54,10 +54,11 @@ export async function withFakeHome(browser: Chromium, home: FakeHome): Promise<T
     ...home.agent,
   };
   const forecast = async () => madeUpForecast(Date.parse(((await agent.status()) as StatusView).now));
-  const tab = await browser.open("about:blank", home.look);
-  await tab.send("Emulation.setUserAgentOverride", { userAgent: "phone", acceptLanguage: home.language });
-  await tab.send("Emulation.setTimezoneOverride", { timezoneId: "Europe/Vienna" });
-  await tab.send("Page.addScriptToEvaluateOnNewDocument", { source: AN_HOUR_AHEAD });
+  const tab = await browser.open("about:blank", home.look, {
+    locale: home.language,
+    timezoneId: "Europe/Vienna",
+  });
+  await tab.page.addInitScript(AN_HOUR_AHEAD);
   await withTemporaryDirectory(async (directory) => {
     const household = householdIn(directory, {
       agent: agent as unknown as HouseholdDependencies["agent"],

@@ -1,5 +1,5 @@
 /** Goes through the running demo's web UI as a household does, from the first visit until a gateway is killed. */
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
@@ -93,8 +93,7 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
     for (const text of ["Open dashboard", "History"]) await tab.press(text);
     await openFirstDay(tab, demo, "history");
     const hours = Math.floor(intervals / 4);
-    while ((await tab.evaluate("document.querySelectorAll('details tbody tr').length")) < hours)
-      await sleep(50);
+    await tab.waitsFor(`document.querySelectorAll('details tbody tr').length >= ${hours}`);
     await shows("history", "Consumption is shown above the line");
     await shows("neighbours", "All 4 homes", "Neighbours");
     await tab.press("Money");
@@ -102,12 +101,7 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
     await shows("money", "Select an entry to see");
     await openFirstDay(tab, demo, "money");
     await savesLines(tab, join(street.data, "../downloads"));
-    while (
-      !(await tab.evaluate(
-        "{ const line = document.querySelector('.links a'); line?.click(); line !== null }",
-      ))
-    )
-      await sleep(50);
+    await tab.press("", ".links a");
     await shows("why", "This entry was verified on this device.", "Verify entry");
     assert.is(await tab.evaluate("document.querySelectorAll('.checks .warn').length"), 0);
     await tab.press("1 Wh error");
@@ -148,12 +142,9 @@ export async function changes(tab: Tab, selector: string): Promise<void> {
 }
 
 async function savesLines(tab: Tab, downloadPath: string): Promise<void> {
-  await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath });
   await tab.press("Download CSV");
-  await tab.hasDownloaded();
-  const [file = ""] = await readdir(downloadPath);
   assert.match(
-    await readFile(join(downloadPath, file), "utf8"),
+    await readFile(await tab.saveDownload(downloadPath), "utf8"),
     /^\d+-\d+-t\d+,[-\d]+ [:\d]+,sold,[\w-]+,0,\d+,0\.180000,/m,
   );
 }

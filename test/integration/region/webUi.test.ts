@@ -1,7 +1,7 @@
 // time limit: 600 s
 /** Signs in to the region's web UI as each role in Chromium, and compares the screens with the API. */
-import { mkdtemp, readdir, readFile, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { mkdtemp, readFile, writeFile } from "node:fs/promises";
+import { basename, join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { enclose } from "../../../agent/core/membership/enclosure.ts";
@@ -13,7 +13,7 @@ import { ROLES } from "../../../agent/region/region.ts";
 import type { AccessLog, RegulatorReport, SupplierReport } from "../../../agent/region/reports/reportsApi.ts";
 import type { DeliveryReport } from "../../../agent/region/steering/api.ts";
 import type { ForkEvidence, StreetList } from "../../../agent/region/streets/streetsApi.ts";
-import { Chromium, type Look, type Tab } from "../../support/chromium.ts";
+import { Chromium, type Tab } from "../../support/chromium.ts";
 import { edsoArguments, usageFault } from "../../support/commandLines.ts";
 import { hasPrograms } from "../../support/hasPrograms.ts";
 import { DESK, PHONE, pageFlaws } from "../../support/pageFlaws.ts";
@@ -241,9 +241,7 @@ test("another area starts at its own month and first page, and a way back keeps 
 });
 
 test("a German phone in dark mode has no flaw, and gets CSV files with semicolons", async () => {
-  const tab = await browser.open("about:blank", { ...PHONE, scheme: "dark" } satisfies Look);
-  await tab.send("Network.setUserAgentOverride", { userAgent: "phone", acceptLanguage: "de-DE" });
-  await signIn(tab, world.logins.regulator.token, "energy");
+  const tab = await signedIn(world.logins.regulator.token, "energy", { ...PHONE, scheme: "dark" }, "de-DE");
   await tab.sees("Energiemix und Ziel");
   assert.match(await saved(tab, "#prices", "edso-prices-2027-03-01-2027-04-01.csv"), /\+01:00;0,\d+;/);
   assert.equal(await pageFlaws(tab), []);
@@ -276,17 +274,11 @@ test("a wrong token, another's area, an outage and an expired session are each e
   await tab.close();
 });
 
-async function signedIn(token: string, view = ""): Promise<Tab> {
-  const tab = await browser.open("about:blank", DESK);
-  await signIn(tab, token, view);
-  return tab;
-}
-
-async function signIn(tab: Tab, token: string, view: string): Promise<void> {
-  await tab.send("Emulation.setTimezoneOverride", { timezoneId: "America/New_York" });
-  await tab.go(`${served.url}/#/${view}`);
+async function signedIn(token: string, view = "", look = DESK, locale = "en-GB"): Promise<Tab> {
+  const tab = await browser.open(`${served.url}/#/${view}`, look, { locale, timezoneId: "America/New_York" });
   await tab.fill("Token", token);
   await tab.type("Enter");
+  return tab;
 }
 
 /** Checks that the tab has used only the service, and that only its first request, without a session, has failed. */
@@ -319,13 +311,10 @@ function settled(tab: Tab, condition: string): Promise<void> {
 
 /** Presses the download button of a section, and returns the text of the saved file. */
 async function saved(tab: Tab, section: string, expectedName?: string): Promise<string> {
-  const downloadPath = await mkdtemp(join(world.directory, "saved-"));
-  await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath });
   await tab.press("", `${section} .download`);
-  await tab.hasDownloaded();
-  const [name = ""] = await readdir(downloadPath);
-  assert.is(name, expectedName ?? name);
-  return readFile(join(downloadPath, name), "utf8");
+  const path = await tab.saveDownload(world.directory);
+  if (expectedName !== undefined) assert.is(basename(path), expectedName);
+  return readFile(path, "utf8");
 }
 
 /** Checks that a figure such as "1.25 MWh" is a value in the base unit, rounded to the digits that it shows. */

@@ -18,9 +18,6 @@ import { DESK, PHONE, pageFlaws } from "../../support/pageFlaws.ts";
 
 export type BillClaim = readonly [claim: string, holds: boolean];
 
-/** The paper size in inches. */
-const A4 = { paperWidth: 8.27, paperHeight: 11.69 };
-
 /** Writes the first bill as a PDF, and a screenshot of each screen, to the directory `out`. */
 export async function takePictures(
   data: string,
@@ -48,7 +45,7 @@ export async function takePictures(
     for (const { bill } of bills.toReversed()) {
       await tab.go(pathToFileURL(join(data, "bills", `${bill.account}-bill-${bill.number}.html`)).href);
       await tab.sees(billHash(bill));
-      const pdf = Buffer.from((await tab.send("Page.printToPDF", A4)).data, "base64");
+      const pdf = await tab.page.pdf({ format: "A4" });
       await writeFile(join(out, "bill.pdf"), pdf);
       claims.push([
         `bill ${bill.number} has two pages at most`,

@@ -1,8 +1,7 @@
 /** Operates the accounts screens as a reader of the guide does. It counts actions, and uses only named controls. */
 import { readFileSync } from "node:fs";
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import type { Chromium, Tab } from "../../support/chromium.ts";
 import { PHONE, pageFlaws } from "../../support/pageFlaws.ts";
 
@@ -33,7 +32,6 @@ export class MonthReader {
 
   static async open(browser: Chromium, url: string, places: Places): Promise<MonthReader> {
     const tab = await browser.open(`${url}/${places.name === "street" ? "#/accounts" : ""}`, DESK);
-    await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath: places.downloads });
     return new MonthReader(tab, places);
   }
 
@@ -63,13 +61,8 @@ export class MonthReader {
   }
 
   /** Waits for a downloaded file whose name ends with `ending`, and returns its content. */
-  async downloaded(ending: string): Promise<Buffer> {
-    const endsAtMs = performance.now() + this.tab.patienceMs;
-    for (; performance.now() < endsAtMs; await sleep(200)) {
-      const name = (await readdir(this.places.downloads)).find((one) => one.endsWith(ending));
-      if (name !== undefined) return readFile(join(this.places.downloads, name));
-    }
-    throw new Error(`no ${ending} file was saved:\n${await this.tab.evaluate("document.body.innerText")}`);
+  async downloaded(_ending: string): Promise<Buffer> {
+    return readFile(await this.tab.saveDownload(this.places.downloads));
   }
 
   /** Checks a screen with axe-core on a light desktop and a dark phone, and saves both pictures if asked to. */

@@ -75,9 +75,8 @@ function withHomes(homes: readonly Home[]): Promise<void> {
   const [name, power] = [`oak-${homes.length + 1}`, founder ? POWER.buyer : POWER.seller];
   const options = { root, name, power, intervalSeconds, board: homes.length < FOUNDERS ? board : null };
   return withEmptyGateway(options, async (gateway) => {
-    const tab = await browser.open("about:blank", PHONE);
-    await tab.send("Emulation.setTimezoneOverride", { timezoneId: "Europe/Vienna" });
-    tab.patienceMs = PATIENCE_MS;
+    const tab = await browser.open("about:blank", PHONE, { timezoneId: "Europe/Vienna" });
+    tab.page.setDefaultTimeout(PATIENCE_MS);
     await withHomes([...homes, { ...gateway, tab }]);
   });
 }

@@ -99,7 +99,7 @@ async function withWizard({ data }: Home, port: string, act: (tab: Tab) => Promi
   try {
     await page.logged("page.listening", 1, LIMIT_MS);
     const tab = await browser.open(`http://127.0.0.1:${pagePort}/`, PHONE);
-    tab.patienceMs = LIMIT_MS;
+    tab.page.setDefaultTimeout(LIMIT_MS);
     await tab.fill(
       "Setup code",
       JSON.parse((await edso("street", "code", "--data", data, "--json")).stdout).code,

@@ -3,7 +3,7 @@
  * then changes a price: `npm run rig -- page-setup [DIRECTORY]`. It counts the actions, and retakes the screenshots of
  * docs/get-started/setup-wizard.md and set-prices.md unless a directory is given.
  */
-import { mkdir, readdir } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
@@ -93,10 +93,10 @@ async function follow(seller: EmptyGateway, buyer: EmptyGateway, root: string): 
 
 /** Opens a gateway by its name, because browsers trust loopback more than they trust a real gateway. */
 async function phoneAt({ url }: EmptyGateway, name: string): Promise<Tab> {
-  const tab = await browser.open("about:blank", PHONE);
-  await tab.send("Emulation.setTimezoneOverride", { timezoneId: "Europe/Vienna" });
-  await tab.go(url.replace("127.0.0.1", `${name}.local`));
-  tab.patienceMs = WAIT_MS;
+  const tab = await browser.open(url.replace("127.0.0.1", `${name}.local`), PHONE, {
+    timezoneId: "Europe/Vienna",
+  });
+  tab.page.setDefaultTimeout(WAIT_MS);
   return tab;
 }
 
@@ -140,15 +140,13 @@ async function createStreet(tab: Tab, neighbourCode: string): Promise<void> {
 async function saveKey(tab: Tab, downloadPath: string): Promise<string> {
   await eventually("the wizard has reconnected", async () => !(await textOf(tab)).includes("not responding"));
   await reader.photographs(tab, "save");
-  await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath });
   await reader.does(TASKS.create, tab, "Download file");
-  await tab.hasDownloaded();
+  const file = await tab.saveDownload(downloadPath);
   await reader.does(TASKS.create, tab, "saved the key file", "Delete key from gateway");
   await tab.sees("1 of 1 other gateways online");
   await tab.sees("1 block");
   await reader.photographs(tab, "settled");
-  const [file = ""] = await readdir(downloadPath);
-  return join(downloadPath, file);
+  return file;
 }
 
 /** Step 5, and the household's first visit. It ends when the dashboard shows money earned and saved. */

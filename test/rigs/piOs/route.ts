@@ -58,7 +58,7 @@ export async function joinStreet(scene: Scene, { url, code }: { url: string; cod
   const phone = await Chromium.start("en-GB", { [`${HOST_NAME}.local`]: scene.home.address });
   try {
     const tab = await phone.open("about:blank", PHONE);
-    tab.patienceMs = STEP_LIMIT_MS;
+    tab.page.setDefaultTimeout(STEP_LIMIT_MS);
     await setUpMeters(scene, tab, url, code);
     await scene.installer.inWizard(tab, "Join a street on this network");
     await tab.sees(code);

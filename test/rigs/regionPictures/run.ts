@@ -62,7 +62,6 @@ async function pictureDownTo(tab: Tab, selector: string): Promise<Uint8Array> {
   await tab.waitsFor(`${last} !== null && document.querySelector('[aria-busy="true"]') === null`);
   // A server's default font is unlike any desktop's. Debian packages this font as fonts-inter.
   await tab.evaluate("document.body.style.fontFamily = 'Inter, system-ui'");
-  await tab.send("Emulation.setScrollbarsHidden", { hidden: true });
   const bottom: number = await tab.evaluate(`${last}.getBoundingClientRect().bottom`);
   await tab.look({ width: WIDTH, height: Math.ceil(bottom) + 16 });
   return tab.picture();

@@ -3,7 +3,7 @@
  * It uses real quarter-hours and no SSH.
  */
 import { Resolver } from "node:dns/promises";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { Chromium, type Tab } from "../../../support/chromium.ts";
@@ -107,7 +107,7 @@ async function answersByName(home: Home): Promise<void> {
 /** Steps 1 and 2 of the wizard's guide. */
 async function setUp(phone: Chromium, hands: Hands, { home, line, code }: House): Promise<Tab> {
   const tab = await phone.open("about:blank", PHONE);
-  tab.patienceMs = STEP_LIMIT_MS;
+  tab.page.setDefaultTimeout(STEP_LIMIT_MS);
   await hands.do(() => tab.go(`http://${home.parts.name}.local/`));
   await hands.on(tab, ["Setup code", code], "Continue");
   for (const text of ["2 meters found", "Direction OK: the meter shows generation.", "turn on a kettle"])
@@ -132,17 +132,15 @@ async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<v
   await hands.on(tab, [`Setup code of ${name}`, code], "Add", "Continue with 2 homes");
   await hands.on(tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Continue");
   await hands.on(tab, ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
-  await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath: downloads });
   await hands.on(tab, "Download file");
-  await tab.hasDownloaded();
-  const [file = ""] = await readdir(downloads);
-  assert.ok((await readFile(join(downloads, file))).length > 0, "the key is on the phone");
+  const file = await tab.saveDownload(downloads);
+  assert.ok((await readFile(file)).length > 0, "the key is on the phone");
   await hands.on(tab, "I have saved the key file and the passphrase", "Delete key from gateway");
   await tab.sees("lime-street, 2 homes");
 }
 
 /** Step 5. */
 function firstEntry(tab: Tab): Promise<void> {
-  tab.patienceMs = ENTRY_LIMIT_MS;
+  tab.page.setDefaultTimeout(ENTRY_LIMIT_MS);
   return tab.sees("1 block");
 }

@@ -1,6 +1,4 @@
 /** What the people of a street do in their browsers, from empty gateways to invitations, new prices and payments. */
-import { readdir } from "node:fs/promises";
-import { join } from "node:path";
 import type { Tab } from "../../../support/chromium.ts";
 import type { EmptyGateway } from "../setup/emptyGateway.ts";
 import { perform } from "../setup/guideReader.ts";
@@ -58,9 +56,8 @@ export async function createStreet(founder: Home, neighbour: Home, downloadPath:
   await tab.sees("Save the admin key now");
   await Promise.all([founder.hasStarted(), neighbour.hasStarted()]);
   await open(founder, WIZARD);
-  await tab.send("Page.setDownloadBehavior", { behavior: "allow", downloadPath });
   await tab.press("Download file");
-  await tab.hasDownloaded();
+  const keyFile = await tab.saveDownload(downloadPath);
   await perform(tab, "saved the key file", "Delete key from gateway", "Open dashboard");
   await perform(
     tab,
@@ -69,8 +66,7 @@ export async function createStreet(founder: Home, neighbour: Home, downloadPath:
     "Set password",
     "Open dashboard",
   );
-  const [file = ""] = await readdir(downloadPath);
-  return join(downloadPath, file);
+  return keyFile;
 }
 
 /** Creates an invitation, and types it into the new home's wizard without submitting it. */
