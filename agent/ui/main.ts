@@ -3,9 +3,10 @@
  * the form for changing prices at `#/prices`, the list of changes at `#/changes`, the page about this gateway at
  * `#/gateway`, and the dashboard otherwise.
  */
+
 import type { OwnerState } from "../web/owner/ownerState.ts";
 import { askOwnerState } from "./gateway.ts";
-import { loadStyle } from "./shared/dom.ts";
+import { loadStyle } from "./shared/loadStyle.ts";
 import { language } from "./shared/locale.ts";
 
 type Part = "wizard" | "accounts" | "prices" | "changes" | "gateway" | "dashboard";
@@ -26,11 +27,12 @@ async function open(): Promise<void> {
   });
   if (part !== "dashboard" && part !== "accounts") await loadStyle("/setup.css");
   if (part === "wizard") await import("./setupWizard.ts");
-  else if (part === "prices") (await import("./prices/changePrices.ts")).openPrices(answer.value);
-  else if (part === "changes") (await import("./changes/changesPage.ts")).openChanges(answer.value);
-  else if (part === "gateway") (await import("./ownGateway/gatewayPage.ts")).openGateway();
-  else if (part === "accounts") await (await import("./accounts/accountsPage.ts")).openAccounts(answer.value);
-  else await (await import("./home/dashboard.ts")).openDashboard(answer.value);
+  else if (part === "prices") (await import("./prices/changePrices.tsx")).openPrices(answer.value);
+  else if (part === "changes") (await import("./changes/changesPage.tsx")).openChanges(answer.value);
+  else if (part === "gateway") (await import("./ownGateway/gatewayPage.tsx")).openGateway();
+  else if (part === "accounts")
+    await (await import("./accounts/accountsPage.tsx")).openAccounts(answer.value);
+  else await (await import("./home/dashboard.tsx")).openDashboard(answer.value);
 }
 
 function partOf({ isInStreet, isInstaller, right }: OwnerState): Part {

@@ -1,15 +1,15 @@
 /** The setup wizard's entry point. The gateway's state determines which screen is shown. */
 
+import type { ComponentChildren } from "preact";
 import { t } from "./messages.ts";
-import { saveKey } from "./screens/adminKey.ts";
-import { clock } from "./screens/clock.ts";
-import { meters } from "./screens/meters.ts";
-import { code, openWith } from "./screens/setupCode.ts";
-import { setupComplete } from "./screens/setupComplete.ts";
-import { confirmed, street } from "./screens/street.ts";
-import type { Child } from "./shared/dom.ts";
-import { button, notice } from "./shared/formControls.ts";
-import { drawScreen } from "./stepParts.ts";
+import { saveKey } from "./screens/adminKey.tsx";
+import { clock } from "./screens/clock.tsx";
+import { meters } from "./screens/meters.tsx";
+import { code, openWith } from "./screens/setupCode.tsx";
+import { setupComplete } from "./screens/setupComplete.tsx";
+import { confirmed, street } from "./screens/street.tsx";
+import { button, notice } from "./shared/formControls.tsx";
+import { drawScreen } from "./stepParts.tsx";
 import { start, type Ui, updateDraft } from "./ui.ts";
 
 document.title = t.title;
@@ -30,7 +30,7 @@ function backControl(): HTMLElement | null {
   return document.querySelector("[data-back]");
 }
 
-function screenOf(ui: Ui): Child {
+function screenOf(ui: Ui): ComponentChildren {
   const { phase, state } = ui;
   if (phase === "code") return code(ui);
   if (state === null) return null;

@@ -38,11 +38,11 @@ export async function pageFiles(): Promise<string> {
     },
   };
   // These files are copied elsewhere, so each must be self-contained.
-  const entryPoints = ["verify.ts", "verifier.ts", "verifier.css"].map((name) =>
+  const entryPoints = ["verify.ts", "verifier.tsx", "verifier.css"].map((name) =>
     join(folder, "verifier", name),
   );
   const site = {
-    entryPoints: ["site.ts", "site.css"].map((name) => join(folder, "site", name)),
+    entryPoints: ["site.tsx", "site.css"].map((name) => join(folder, "site", name)),
     outdir: "/site",
   };
   const builds = await withPatches([...ONLY_USED_CORE, SMALL_CBOR], (plugins) =>
@@ -56,7 +56,7 @@ export async function pageFiles(): Promise<string> {
 /** Builds the regional service's web UI, in the same form as `pageFiles`. */
 export async function regionUiFiles(): Promise<string> {
   const folder = resolve(ROOT, "agent/region/ui/client");
-  const entryPoints = ["main.ts", "styles/region.css"].map((name) => ({
+  const entryPoints = ["main.tsx", "styles/region.css"].map((name) => ({
     in: join(folder, name),
     out: "region",
   }));

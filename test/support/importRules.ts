@@ -42,8 +42,8 @@ const MAIN = "agent/main.ts";
 const COMPOSITION = "agent/composition/";
 const CORE = "agent/core/";
 /** Matches the sources that are shipped. */
-const PRODUCT = /^(agent|drivers)\/.*\.ts$/;
-const SOURCE = /^(agent|drivers|deploy|firmware-config|test)\/.*\.ts$/;
+const PRODUCT = /^(agent|drivers)\/.*\.tsx?$/;
+const SOURCE = /^(agent|drivers|deploy|firmware-config|test)\/.*\.tsx?$/;
 const MAX_LINES = 300;
 /** Comments do not count towards the length of a file, so that the limit never shortens an explanation. */
 const COMMENT_LINE = /^\s*(\/\/|\/?\*)/;

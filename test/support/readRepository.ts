@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 
 /** The only files whose text the rules read. */
-const READ = /\.ts$/;
+const READ = /\.tsx?$/;
 
 /**
  * Maps each path, relative to `root` and with `/`, to the file's text. The text is empty unless the file is TypeScript.

@@ -20,7 +20,7 @@ const PLACEHOLDERS = [
 
 /** Where pages are cited, and by what files. */
 const CITING = ["agent", "drivers", "test"];
-const SOURCE = /\.(ts|js|py|pml)$/;
+const SOURCE = /\.(tsx?|js|py|pml)$/;
 /** This file plants wrong citations. */
 const HERE = "test/unit/docs.test.ts";
 /** `docs/page.md`, or `docs/page.md, "One heading", "another" and "a third"`. */

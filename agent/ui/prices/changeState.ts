@@ -10,7 +10,7 @@ import { type Answer, act, askOwnerState, askPrices, encryptForGateway } from ".
 import { keyFileText } from "../keyFile.ts";
 import { t } from "../messages.ts";
 import { type Fault, faultFor } from "../refusals.ts";
-import { BROWSER } from "./priceFields.ts";
+import { BROWSER } from "./priceFields.tsx";
 import { initialTexts, type PriceTexts } from "./priceInput.ts";
 
 /** A change that the gateway has planned, with the request that it was planned from. */

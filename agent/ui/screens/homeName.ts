@@ -1,13 +1,14 @@
 /** The fields for a home's display name and for its permanent member name. */
+
+import type { ComponentChildren } from "preact";
 import { displayNameOf, MAX_DISPLAY_NAME, shownName, spellsName } from "../../core/membership/displayName.ts";
 import { memberNameOf } from "../household.ts";
 import { t } from "../messages.ts";
-import type { Child } from "../shared/dom.ts";
-import { field } from "../shared/formControls.ts";
+import { field } from "../shared/formControls.tsx";
 import { type Ui, updateDraft } from "../ui.ts";
 
 /** Renders the name. The member name gets a field only if it does not simply follow from the name. */
-export function homeName({ draft }: Ui): Child {
+export function homeName({ draft }: Ui): ComponentChildren {
   const [displayName, name] = [displayNameOf(draft.home), memberNameOf(draft)];
   const isSeparate = draft.shortName !== null || (!!displayName && !spellsName(displayName, name));
   const seen = name === "" || !displayName ? null : shownName(name, { [name]: displayName });

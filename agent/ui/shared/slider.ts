@@ -1,5 +1,6 @@
 /** Keyboard control for a chart whose columns can be selected. */
-import type { Props } from "./dom.ts";
+
+import type { SVGAttributes } from "preact";
 
 const KEY_STEPS: Readonly<Record<string, number>> = { ArrowLeft: -1, ArrowRight: 1 };
 
@@ -16,8 +17,12 @@ export type Selection = {
  *
  * @param said a description of the selected column for screen readers
  */
-export function sliderProps(label: string, said: string, { chosen, first, last, choose }: Selection): Props {
-  const onkeydown = (event: Event) => {
+export function sliderProps(
+  label: string,
+  said: string,
+  { chosen, first, last, choose }: Selection,
+): Omit<SVGAttributes<SVGElement>, "ref"> {
+  const onKeyDown = (event: Event) => {
     const step = KEY_STEPS[(event as KeyboardEvent).key];
     if (step !== undefined) choose(Math.max(first, Math.min(last, chosen + step)));
   };
@@ -28,6 +33,6 @@ export function sliderProps(label: string, said: string, { chosen, first, last, 
     "aria-valuemax": last - first,
     "aria-valuenow": chosen - first,
     "aria-valuetext": said,
-    onkeydown,
+    onKeyDown,
   };
 }

@@ -1,6 +1,6 @@
 /** Says how much of the expected data a figure contains. */
 import type { Coverage } from "../../reports/reportsApi.ts";
-import type { Tile } from "./components.ts";
+import type { Tile } from "./components.tsx";
 import { count, share } from "./measures.ts";
 import { t } from "./messages.ts";
 

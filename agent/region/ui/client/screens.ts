@@ -1,14 +1,15 @@
 /** Lists the screens, and the ones that each role has. The service checks the role again for every request. */
-import type { Child } from "../../../ui/shared/dom.ts";
+
+import type { ComponentChildren } from "preact";
 import type { SessionView } from "../../logins/sessionApi.ts";
 import type { Role } from "../../region.ts";
-import { accessLogScreen } from "./screens/accessLog.ts";
-import { deploymentsScreen } from "./screens/deployments.ts";
-import { energyScreen } from "./screens/energy.ts";
-import { exchangeScreen } from "./screens/exchange.ts";
-import { loadScreen } from "./screens/load.ts";
+import { accessLogScreen } from "./screens/accessLog.tsx";
+import { deploymentsScreen } from "./screens/deployments.tsx";
+import { energyScreen } from "./screens/energy.tsx";
+import { exchangeScreen } from "./screens/exchange.tsx";
+import { loadScreen } from "./screens/load.tsx";
 import { requestsScreen } from "./screens/requests.ts";
-import { streetsScreen } from "./screens/streets.ts";
+import { streetsScreen } from "./screens/streets.tsx";
 
 /** Each screen gets the session, and the item that follows its name in the URL. */
 export const SCREENS = {
@@ -19,7 +20,7 @@ export const SCREENS = {
   requests: requestsScreen,
   exchange: exchangeScreen,
   log: accessLogScreen,
-} as const satisfies Record<string, (view: SessionView, item: string) => Child>;
+} as const satisfies Record<string, (view: SessionView, item: string) => ComponentChildren>;
 
 type Screen = keyof typeof SCREENS;
 

@@ -1,5 +1,6 @@
 /** The keyboard control that the bar chart and the price chart share. */
-import type { Props } from "../../shared/dom.ts";
+
+import type { SVGAttributes } from "preact";
 import { sliderProps } from "../../shared/slider.ts";
 import { change, view } from "../view.ts";
 
@@ -8,7 +9,7 @@ import { change, view } from "../view.ts";
  *
  * @param said a description of the selected column for screen readers
  */
-export function slider(label: string, count: number, said: string): Props {
+export function slider(label: string, count: number, said: string): Omit<SVGAttributes<SVGElement>, "ref"> {
   const choose = (chosen: number) => change({ chosen });
   return sliderProps(label, said, { chosen: view.chosen, first: -1, last: count - 1, choose });
 }

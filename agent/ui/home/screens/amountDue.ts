@@ -1,9 +1,10 @@
 /** The part of the Money screen that shows what the household owes for past months, and what it has paid. */
+
+import type { ComponentChildren } from "preact";
 import type { SumsView } from "../../../api/household/accounts.ts";
-import type { Child } from "../../shared/dom.ts";
-import { quiet } from "../../shared/formControls.ts";
+import { quiet } from "../../shared/formControls.tsx";
 import { beginOf, boundariesOf, intervalFrom } from "../calendar.ts";
-import { facts, figure, row, section, table } from "../components.ts";
+import { facts, figure, row, section, table } from "../components.tsx";
 import { type DueAmounts, dueAmounts, paidIn } from "../dueAmounts.ts";
 import { laterTexts } from "../laterTexts.ts";
 import type { Live } from "../live.ts";
@@ -18,7 +19,7 @@ const monthName = dateText({ month: "long" });
 /** What was known when the sums were requested. The balance and the sums must be of the same block. */
 type Asked = { readonly balance: string; readonly end: number; readonly days: readonly number[] };
 
-export function amountDue(live: Live): Child {
+export function amountDue(live: Live): ComponentChildren {
   const { street, todayMs, home } = live;
   if (home.account === null || home.lastInterval === null) return null;
   const end = home.lastInterval + 1;
@@ -42,7 +43,7 @@ export function amountDue(live: Live): Child {
   ];
 }
 
-function summary({ owed, paid, open }: DueAmounts, month: string): Child {
+function summary({ owed, paid, open }: DueAmounts, month: string): ComponentChildren {
   const { due } = laterTexts.money;
   return section(
     open === 0 ? due.settled : open > 0 ? due.toPay : due.toReceive,
@@ -55,7 +56,7 @@ function summary({ owed, paid, open }: DueAmounts, month: string): Child {
   );
 }
 
-function payments({ periods, days }: SumsView & Asked): Child {
+function payments({ periods, days }: SumsView & Asked): ComponentChildren {
   const { due } = laterTexts.money;
   const rows = periods.flatMap((sums, at) => {
     const micro = paidIn(sums);

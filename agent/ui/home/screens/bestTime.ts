@@ -1,10 +1,11 @@
 /** "Best time today" on the Now screen, followed by the devices that wait for a surplus. */
+
+import type { ComponentChildren } from "preact";
 import type { ForecastView } from "../../../api/household/forecast.ts";
 import type { DayPricesView } from "../../../api/household/now.ts";
 import { outlookOf } from "../../bestTime/outlook.ts";
-import { bestTimeSection } from "../../bestTime/strip.ts";
-import type { Child } from "../../shared/dom.ts";
-import { section, whenLoaded } from "../components.ts";
+import { bestTimeSection } from "../../bestTime/strip.tsx";
+import { section, whenLoaded } from "../components.tsx";
 import { isLost, type Live } from "../live.ts";
 import { price, t } from "../messages.ts";
 import { ask } from "../queries.ts";
@@ -15,9 +16,9 @@ import { change, redraw, view } from "../view.ts";
 const DIGITS = 3;
 
 /** Most homes have no such device, so the code is loaded on first use. */
-let devices: ((live: Live) => Child) | "loading" | null = null;
+let devices: ((live: Live) => ComponentChildren) | "loading" | null = null;
 
-export function bestTime(live: Live): Child {
+export function bestTime(live: Live): ComponentChildren {
   const asked = ask<ForecastView>(live, "forecast");
   const [forecast, prices] = [asked.value, ask<DayPricesView>(live, "prices").value];
   // The balance of a building is not shown to visitors without a password.
@@ -37,7 +38,7 @@ export function bestTime(live: Live): Child {
   return bestTimeSection(outlook, forecast.error, page, devicesOf(live));
 }
 
-function devicesOf(live: Live): Child {
+function devicesOf(live: Live): ComponentChildren {
   if (!live.home.surplus?.consent.claims && live.home.boostRelay === undefined) return null;
   if (devices === null && !isLost) void loadDevices();
   return typeof devices === "function" && devices(live);
@@ -45,7 +46,7 @@ function devicesOf(live: Live): Child {
 
 async function loadDevices(): Promise<void> {
   devices = "loading";
-  devices = await import("./devices.ts")
+  devices = await import("./devices.tsx")
     .then(({ openDevices }) => openDevices())
     .catch(() => "loading" as const);
   redraw();

@@ -4,16 +4,16 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ForecastView } from "../../../../agent/api/household/forecast.ts";
 import type { DayPricesView, HomeView } from "../../../../agent/api/household/now.ts";
-import { markupText } from "../../../../agent/base/markup.ts";
 import type { Live } from "../../../../agent/ui/home/live.ts";
 import { propertySeed } from "../../../support/propertySeed.ts";
+import { renderedText } from "../../../support/renderedText.ts";
 
 process.env.TZ = "Europe/Vienna";
 Object.defineProperty(globalThis, "navigator", { value: { language: "en-GB" }, configurable: true });
 const { outlookOf } = await import("../../../../agent/ui/bestTime/outlook.ts");
-const { adviceText, bestTimeSection } = await import("../../../../agent/ui/bestTime/strip.ts");
+const { adviceText, bestTimeSection } = await import("../../../../agent/ui/bestTime/strip.tsx");
 const { deviceStates } = await import("../../../../agent/ui/home/deviceStates.ts");
-const { noticeOf } = await import("../../../../agent/ui/home/notices.ts");
+const { noticeOf } = await import("../../../../agent/ui/home/notices.tsx");
 const { situationOf } = await import("../../../../agent/ui/home/situation.ts");
 const messages = await import("../../../../agent/ui/home/messages.ts");
 await messages.loadTexts();
@@ -240,8 +240,8 @@ function screenOf(one: Case) {
   return {
     outlook,
     sentence: adviceText(outlook, texts),
-    notice: markupText(noticeOf(live, "now")),
-    section: markupText(bestTimeSection(outlook, null, page, null)),
+    notice: renderedText(noticeOf(live, "now")),
+    section: renderedText(bestTimeSection(outlook, null, page, null)),
   };
 }
 

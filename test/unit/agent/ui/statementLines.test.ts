@@ -16,7 +16,7 @@ async function moneyScreen() {
     await messages.loadTexts();
     await (await import("../../../../agent/ui/home/laterTexts.ts")).loadLaterTexts();
     messages.setCurrency("EUR");
-    return await import("../../../../agent/ui/home/screens/money.ts");
+    return await import("../../../../agent/ui/home/screens/money.tsx");
   } finally {
     if (original === undefined) Reflect.deleteProperty(globalThis, "navigator");
     else Object.defineProperty(globalThis, "navigator", original);

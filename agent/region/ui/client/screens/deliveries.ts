@@ -7,7 +7,7 @@ import type {
   EnergyTerms,
 } from "../../../steering/api.ts";
 import { ask, valueOrThrow } from "../api.ts";
-import { allRows } from "../lists.ts";
+import { allRows } from "../lists.tsx";
 
 /** A deficit or a request, with the figures of the requests that belong to it. */
 export type Delivered = {

@@ -1,25 +1,25 @@
 /** Shows the asked, promised and delivered energy of one feed-in request, by quarter hour, by area and by street. */
 
+import type { ComponentChildren } from "preact";
 import { amount } from "../../../../ui/home/messages.ts";
-import type { Child } from "../../../../ui/shared/dom.ts";
-import { quiet } from "../../../../ui/shared/formControls.ts";
+import { quiet } from "../../../../ui/shared/formControls.tsx";
 import type { DeliveryFigures, DeliveryPoint, DeliveryReport } from "../../../steering/api.ts";
 import type { Series } from "../charts/series.ts";
-import { timeChart } from "../charts/timeChart.ts";
-import { backLink, empty, head, section, tiles } from "../components.ts";
-import { SEPARATOR } from "../download.ts";
-import { pageQuery, pager } from "../lists.ts";
+import { timeChart } from "../charts/timeChart.tsx";
+import { backLink, empty, head, section, tiles } from "../components.tsx";
+import { SEPARATOR } from "../download.tsx";
+import { pageQuery, pager } from "../lists.tsx";
 import { count, ENERGY, share, UNKNOWN } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.ts";
+import { whenLoaded } from "../queries.tsx";
 import { withQuery } from "../route.ts";
-import { csvRowsOf, measureColumn, moneyColumn, type TableColumn, table, textColumn } from "../table.ts";
+import { csvRowsOf, measureColumn, moneyColumn, type TableColumn, table, textColumn } from "../table.tsx";
 import { sumOf } from "./deliveries.ts";
-import { addressed, deploymentFacts, streetColumns } from "./deploymentParts.ts";
+import { addressed, deploymentFacts, streetColumns } from "./deploymentParts.tsx";
 
 const QUARTER_HOUR_MS = 900_000;
 
-export function deliveryScreen(id: string): Child {
+export function deliveryScreen(id: string): ComponentChildren {
   const path = withQuery(`deployments/${id}/delivery`, pageQuery());
   const areaColumns = [textColumn(t.area, ({ area }: { readonly area: string }) => area), ...figureColumns()];
   return [
@@ -51,7 +51,7 @@ export function deliveryScreen(id: string): Child {
   ];
 }
 
-function summary({ sum, deployment }: DeliveryReport): Child {
+function summary({ sum, deployment }: DeliveryReport): ComponentChildren {
   const result = (name: string, wh: number | null) => ({
     name,
     value: ENERGY.text(wh),
@@ -75,7 +75,7 @@ function summary({ sum, deployment }: DeliveryReport): Child {
   );
 }
 
-function chart({ series: points, deployment: { terms } }: DeliveryReport): Child {
+function chart({ series: points, deployment: { terms } }: DeliveryReport): ComponentChildren {
   if (points.length === 0 || !("from" in terms)) return empty(t.requests.nothingProven);
   const byTime = new Map(points.map((point) => [Date.parse(point.at), point]));
   const firstMs = Date.parse(terms.from) - (Date.parse(terms.from) % QUARTER_HOUR_MS);

@@ -1,13 +1,14 @@
 /** The notes that belong to every report of areas. */
-import type { Child } from "../../../../ui/shared/dom.ts";
-import { quiet } from "../../../../ui/shared/formControls.ts";
+
+import type { ComponentChildren } from "preact";
+import { quiet } from "../../../../ui/shared/formControls.tsx";
 import type { AreasHead } from "../../../reports/reportsApi.ts";
-import { notice } from "../components.ts";
+import { notice } from "../components.tsx";
 import { t } from "../messages.ts";
 import { dateAt } from "../times.ts";
 
 /** Says which sums lack uploads, and which areas were logged. Today is nearly always pending, so it needs no note. */
-export function reportNotes({ pendingDays, loggedAreas, madeAt }: AreasHead): Child {
+export function reportNotes({ pendingDays, loggedAreas, madeAt }: AreasHead): ComponentChildren {
   const pending = pendingDays.filter((day) => day < dateAt(Date.parse(madeAt)));
   return [
     loggedAreas.length > 0 && notice(t.loggedAreas(loggedAreas.join(", "))),

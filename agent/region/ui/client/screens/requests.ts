@@ -1,21 +1,22 @@
 /** Lists the supplier's deficits and the Regulator's feed-in requests, with the energy that the streets delivered. */
-import type { Child } from "../../../../ui/shared/dom.ts";
+
+import type { ComponentChildren } from "preact";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { DeploymentList } from "../../../steering/api.ts";
 import { answerOf, ask, valueOrThrow } from "../api.ts";
-import { commandsFor } from "../commands.ts";
-import { backLink, empty, head, section } from "../components.ts";
-import { areaFilter } from "../controls.ts";
-import { allRows, pageQuery, pager } from "../lists.ts";
+import { commandsFor } from "../commands.tsx";
+import { backLink, empty, head, section } from "../components.tsx";
+import { areaFilter } from "../controls.tsx";
+import { allRows, pageQuery, pager } from "../lists.tsx";
 import { ENERGY } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.ts";
+import { whenLoaded } from "../queries.tsx";
 import { linkTo, parameter, withQuery } from "../route.ts";
-import { csvRowsOf, measureColumn, type TableColumn, table, textColumn } from "../table.ts";
+import { csvRowsOf, measureColumn, type TableColumn, table, textColumn } from "../table.tsx";
 import { type Delivered, sumOf, withDeliveries } from "./deliveries.ts";
 import { deliveryScreen } from "./delivery.ts";
-import { periodColumn, takenColumn } from "./deploymentParts.ts";
-import { deploymentDetail } from "./deployments.ts";
+import { periodColumn, takenColumn } from "./deploymentParts.tsx";
+import { deploymentDetail } from "./deployments.tsx";
 
 /** Each row needs a request of its own, so a page is short. */
 const ROWS = 10;
@@ -25,7 +26,7 @@ const COMMANDS = { "grid-admin": "deploy", regulator: "request", supplier: "defi
 
 type Kind = "deficit" | "feed-in";
 
-export function requestsScreen(view: SessionView, item: string): Child {
+export function requestsScreen(view: SessionView, item: string): ComponentChildren {
   if (item.startsWith(DEFICIT)) return [backLink("requests"), deploymentDetail(item.slice(DEFICIT.length))];
   if (item !== "") return deliveryScreen(item);
   const kinds: readonly Kind[] =
@@ -37,7 +38,7 @@ export function requestsScreen(view: SessionView, item: string): Child {
   ];
 }
 
-function list(kind: Kind): Child {
+function list(kind: Kind): ComponentChildren {
   const query = { kind, area: parameter("area") };
   const [title, none, page] =
     kind === "deficit"

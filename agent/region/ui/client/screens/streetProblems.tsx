@@ -1,0 +1,85 @@
+/** Says what is wrong with a street, and what its GridAdmin can do. */
+
+import type { ComponentChildren } from "preact";
+import { age } from "../../../../ui/home/messages.ts";
+import type { Filter, Street } from "../../../streets/streetsApi.ts";
+import { badge } from "../components.tsx";
+import { count } from "../measures.ts";
+import { t } from "../messages.ts";
+import { nowMs } from "../session.ts";
+
+export type Problem = Exclude<Filter, "running" | "attention">;
+
+/** All problems, the most serious first. */
+export const PROBLEMS: readonly Problem[] = [
+  "forked",
+  "gap",
+  "stopped",
+  "lagging",
+  "clock-ahead",
+  "other-currency",
+  "never-uploaded",
+];
+
+/** Returns a street's problems, the most serious first. */
+export function problemsOf({
+  condition,
+  isLagging,
+  otherCurrency,
+  isClockAhead,
+}: Street): readonly Problem[] {
+  const found: readonly (Problem | false)[] = [
+    condition !== "running" && condition,
+    isLagging && "lagging",
+    otherCurrency !== null && "other-currency",
+    isClockAhead && "clock-ahead",
+  ];
+  return PROBLEMS.filter((problem) => found.includes(problem));
+}
+
+export function conditionBadges(street: Street): ComponentChildren {
+  const problems = problemsOf(street);
+  if (problems.length === 0) return badge("well", t.streets.filters.running);
+  return problems.map((problem) => <div>{problemBadge(problem)}</div>);
+}
+
+export function problemBadge(problem: Problem): ComponentChildren {
+  return badge(problem === "never-uploaded" ? "open" : "bad", t.streets.filters[problem]);
+}
+
+/** Returns the fact that shows a problem. */
+export function problemFact(street: Street, problem: Problem): string {
+  const { facts } = t.streets;
+  switch (problem) {
+    case "forked":
+      return facts.forked(count(street.forkedAtHeight));
+    case "gap":
+      return facts.gap(count(street.gap?.fromHeight ?? null), count(street.gap?.toHeight ?? null));
+    case "never-uploaded":
+      return facts.added(ageOf(street.addedAt));
+    case "stopped":
+      return facts.settled(ageOf(street.settledUntil ?? street.addedAt));
+    case "lagging":
+      return facts.policy(count(street.policyVersion));
+    case "other-currency":
+      return street.otherCurrency ?? "";
+    case "clock-ahead":
+      return facts.ahead;
+    default:
+      return problem satisfies never;
+  }
+}
+
+/** Renders what to do about a problem, with the command if there is one. */
+export function advice({ id }: Street, problem: Problem): ComponentChildren {
+  const commands: Partial<Record<Problem, string>> = {
+    forked: `edso region street fork ${id}`,
+    gap: `edso region street allow-gap ${id}`,
+  };
+  const command = commands[problem];
+  return [<p>{t.streets.advice[problem]}</p>, command !== undefined && <code>{command}</code>];
+}
+
+function ageOf(at: string): string {
+  return age(Math.max(1, (nowMs() - Date.parse(at)) / 1_000));
+}

@@ -1,0 +1,106 @@
+/** A Sankey diagram of the trades, with sellers on the left and buyers on the right. */
+
+import type { ComponentChildren } from "preact";
+import type { StreetView } from "../../../api/household/accounts.ts";
+import { quiet } from "../../shared/formControls.tsx";
+import { homeNameLines } from "../live.ts";
+import { energy, isolateName, t } from "../messages.ts";
+import { total } from "../sums.ts";
+
+const [WIDTH, SIDE, GAP, LEAST, RIBBONS] = [350, 84, 10, 48, 110];
+const LINE_HEIGHT = 16;
+/** The maximum number of nodes on each side. The smallest homes are combined into one node. */
+const MAX_HOMES = 5;
+const MAX_LETTERS = 10;
+
+/** A node: one home, or all remaining homes if `name` is null. `nextY` is where its next band attaches. */
+type End = {
+  readonly name: string | null;
+  readonly lines: readonly string[];
+  readonly wh: number;
+  readonly y: number;
+  nextY: number;
+};
+
+export function tradeDiagram({ homes, pairs }: StreetView, own: string): ComponentChildren {
+  if (pairs.length === 0) return quiet(t.neighbours.noTrade);
+  const scale = RIBBONS / total(homes.map(({ gaveWh }) => gaveWh));
+  const [givers, takers] = [endsOf(homes, "gaveWh", own, scale), endsOf(homes, "gotWh", own, scale)];
+  const endOf = (ends: readonly End[], name: string) => ends.find((end) => end.name === name) ?? ends.at(-1);
+  const ribbon = (giver: End, taker: End) => {
+    const between = pairs.filter(
+      ({ from, to }) => endOf(givers, from) === giver && endOf(takers, to) === taker,
+    );
+    const width = total(between.map(({ wh }) => wh)) * scale;
+    const [from, to, middle] = [giver.nextY, taker.nextY, WIDTH / 2];
+    giver.nextY += width;
+    taker.nextY += width;
+    const d = `M${SIDE} ${from}C${middle} ${from} ${middle} ${to} ${WIDTH - SIDE} ${to}v${width}C${middle} ${to + width} ${middle} ${from + width} ${SIDE} ${from + width}z`;
+    return width > 0 && <path class={giver.name === own || taker.name === own ? "mine" : undefined} d={d} />;
+  };
+  const height = Math.max(...[...givers, ...takers].map(({ y, wh }) => y + Math.max(LEAST, wh * scale) / 2));
+  return (
+    <svg class="pairs" viewBox={`0 0 ${WIDTH} ${height}`} role="img" aria-label={t.neighbours.picture}>
+      {givers.map((giver) => takers.map((taker) => ribbon(giver, taker)))}
+      {givers.map((end) => labelOf(end, SIDE - 8, "end"))}
+      {takers.map((end) => labelOf(end, WIDTH - SIDE + 8, "start"))}
+    </svg>
+  );
+}
+
+function endsOf(
+  homes: StreetView["homes"],
+  side: "gaveWh" | "gotWh",
+  own: string,
+  scale: number,
+): readonly End[] {
+  const sorted = homes
+    .filter((home) => home[side] > 0)
+    .sort((one, other) => Number(other.name === own) - Number(one.name === own) || other[side] - one[side]);
+  const rest = sorted.length > MAX_HOMES ? sorted.splice(MAX_HOMES - 1) : [];
+  const others = {
+    name: null,
+    lines: [t.neighbours.others(rest.length)],
+    wh: total(rest.map((home) => home[side])),
+  };
+  const single = sorted.map(({ name, [side]: wh }) => ({
+    name,
+    // The member name has its own line, so that shortening cannot make one home look like another.
+    lines: name === own ? [t.neighbours.you] : homeNameLines(name).map(short),
+    wh,
+  }));
+  let top = 0;
+  return [...single, ...(rest.length > 0 ? [others] : [])].map((end) => {
+    const slotHeight = Math.max(LEAST, end.wh * scale);
+    const y = top + slotHeight / 2;
+    top += slotHeight + GAP;
+    return { ...end, y, nextY: y - (end.wh * scale) / 2 };
+  });
+}
+
+function labelOf({ lines, wh, y }: End, x: number, anchor: string): ComponentChildren {
+  const baseline = (line: number) => y + 5 + (line - lines.length / 2) * LINE_HEIGHT;
+  return (
+    <g text-anchor={anchor}>
+      {lines.map((text, line) => (
+        <text x={x} y={baseline(line)}>
+          {text}
+        </text>
+      ))}
+      <text class="name" x={x} y={baseline(lines.length)}>
+        {energy(wh)}
+      </text>
+    </g>
+  );
+}
+
+/**
+ * Shortens a name in the middle, because the names in a street usually differ at the end. The table shows
+ * them in full.
+ */
+function short(name: string): string {
+  const letters = [...name];
+  return isolateName(
+    letters.length > MAX_LETTERS ? [...letters.slice(0, 5), "…", ...letters.slice(-3)].join("") : name,
+  );
+}
