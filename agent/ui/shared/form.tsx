@@ -1,0 +1,75 @@
+/** A form with its buttons and messages. The parts of a form learn from it whether it is busy or has failed. */
+
+import { type ComponentChildren, createContext, type VNode } from "preact";
+import { useContext } from "preact/hooks";
+import { type Action, type Task, useAction } from "./action.ts";
+import { translated } from "./translated.ts";
+
+export type Children = { readonly children?: ComponentChildren };
+
+type ButtonProps = Children & { readonly kind?: "main" | "plain" | "link" };
+
+export const BUSY_TEXT = translated({ en: "Please wait …", de: "Bitte warten …" });
+
+/** The action of the enclosing form. */
+export const FormAction = createContext<Action | null>(null);
+
+/** Runs `onSubmit` as an action. Pass `action` if something outside the form shares it. */
+export function Form(props: Children & { readonly action?: Action; readonly onSubmit: Task }): VNode {
+  const own = useAction();
+  const { action = own, onSubmit, children } = props;
+  const submit = (event: Event) => {
+    event.preventDefault();
+    void action.run(onSubmit);
+  };
+  return (
+    <form noValidate onSubmit={submit}>
+      <FormAction.Provider value={action}>{children}</FormAction.Provider>
+    </form>
+  );
+}
+
+/** Submits its form. It is never `disabled`, because it would lose the focus. */
+export function Submit({
+  kind = "main",
+  busyText = BUSY_TEXT,
+  children,
+}: ButtonProps & { readonly busyText?: string }): VNode {
+  const isBusy = useContext(FormAction)?.isBusy;
+  return (
+    <button type="submit" class={kind} aria-disabled={isBusy || undefined}>
+      {isBusy ? busyText : children}
+    </button>
+  );
+}
+
+/** Shows the form's fault, unless it is about a field, which shows it itself. */
+export function FormFault(): VNode {
+  const fault = useContext(FormAction)?.fault;
+  return <div>{fault && fault.field === undefined && <FaultText>{fault.text}</FaultText>}</div>;
+}
+
+export function FaultText({ id, children }: Children & { readonly id?: string }): VNode {
+  return (
+    <p class="fault" role="alert" id={id}>
+      {children}
+    </p>
+  );
+}
+
+export function Button({ kind = "plain", onClick, children }: ButtonProps & { onClick(): void }): VNode {
+  return (
+    <button type="button" class={kind} onClick={() => onClick()}>
+      {children}
+    </button>
+  );
+}
+
+export function Notice({ title, children }: Children & { readonly title: string }): VNode {
+  return (
+    <section class="notice">
+      <h2>{title}</h2>
+      {children}
+    </section>
+  );
+}

@@ -1,0 +1,39 @@
+/** The form that signs a user in with one secret: a password, a code or a token. */
+
+import { useSignal } from "@preact/signals";
+import type { ComponentChildren, VNode } from "preact";
+import type { Fault } from "./action.ts";
+import { Field, type FieldProps } from "./fields.tsx";
+import { type Children, Form, Submit } from "./form.tsx";
+
+type Props = Children &
+  Omit<FieldProps, "value" | "onChange" | "fault"> & {
+    /** Stands above the field. The children stand below the button. */
+    readonly header?: ComponentChildren;
+    readonly submitText: string;
+    onSignIn(secret: string): Promise<Fault | null | undefined>;
+  };
+
+/** Shows a fault below the field. An empty secret is not sent, because it would count as a wrong attempt. */
+export function SignInForm({ header, submitText, onSignIn, children, ...field }: Props): VNode {
+  const secret = useSignal("");
+  const submit = async () => {
+    if (secret.value === "") return null;
+    const fault = await onSignIn(secret.value).catch((error: Error) => ({ text: error.message }));
+    return fault && { text: fault.text, field: field.id };
+  };
+  return (
+    <Form onSubmit={submit}>
+      {header}
+      <Field
+        type="password"
+        autocomplete="current-password"
+        {...field}
+        value={secret.value}
+        onChange={(text) => (secret.value = text)}
+      />
+      <Submit>{submitText}</Submit>
+      {children}
+    </Form>
+  );
+}
