@@ -31,8 +31,8 @@ export async function pageFiles(): Promise<string> {
     splitting: true,
     entryPoints: {
       page: join(folder, "main.ts"),
-      style: join(folder, "style.css"),
-      home: join(folder, "home/styles/home.css"),
+      style: join(folder, "shared/styles/style.css"),
+      home: join(folder, "home/home.css"),
       setup: join(folder, "setup.css"),
       accounts: join(folder, "accounts/accounts.css"),
     },

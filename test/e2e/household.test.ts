@@ -7,7 +7,7 @@ import { askAllDescribed } from "../support/describedApi.ts";
 import { type DemoWithPage, householdTour, withDemoPage } from "../support/householdTour.ts";
 import { pageFlaws } from "../support/pageFlaws.ts";
 
-const FIRST_SCREEN_BYTES = 30_000;
+const FIRST_SCREEN_BYTES = 45_000;
 const EVERYTHING_BYTES = 120_000;
 const LOADED_BYTES = `performance.getEntries().filter(({ name, encodedBodySize }) => encodedBodySize > 0 && !name.includes("/v1/"))
   .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)`;

@@ -2,10 +2,11 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import type { PeriodSums } from "../../api/household/accounts.ts";
+import { clock, energy, percent } from "../shared/format.ts";
 import { type FieldOptions, field, quiet } from "../shared/formControls.tsx";
 import { beginOf, startOf, type Unit } from "./calendar.ts";
 import type { Live } from "./live.ts";
-import { age, clock, day, energy, month, percent, shortDay, t } from "./messages.ts";
+import { age, day, month, shortDay, t } from "./messages.ts";
 import { isAnswering, type QueryState } from "./queries.ts";
 import { type Share, supplyShares } from "./sums.ts";
 import { change, view } from "./view.ts";

@@ -2,11 +2,12 @@
 
 import { type ComponentChildren, render } from "preact";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
+import { isolateName, number } from "../shared/format.ts";
 import { quiet } from "../shared/formControls.tsx";
 import { loadStyle } from "../shared/loadStyle.ts";
 import { head, icon } from "./components.tsx";
 import { homeName, isLost, type LastEvent, lastEvent, liveOf, maintainStream } from "./live.ts";
-import { isolateName, loadTexts, number, t } from "./messages.ts";
+import { loadTexts, t } from "./messages.ts";
 import { noticeOf } from "./notices.tsx";
 import { health } from "./screens/health.tsx";
 import { now } from "./screens/now.tsx";

@@ -1,11 +1,13 @@
 /** Downloads the statement lines of a period as a CSV file. */
+
 import type { LinesView, LineView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { csvText } from "../../core/ledger/reports/csv.ts";
 import { askHousehold } from "../gateway.ts";
+import { currency, number } from "../shared/format.ts";
 import { type Street, startOf } from "./calendar.ts";
 import { laterTexts } from "./laterTexts.ts";
-import { currency, number, t } from "./messages.ts";
+import { t } from "./messages.ts";
 import { change, view } from "./view.ts";
 
 /** How long the file's URL stays valid, so that the browser has time to download it. */
@@ -27,11 +29,11 @@ export async function downloadCsv(street: Street, range: IntervalRange): Promise
       line.givenWh,
     ],
     ...[line.price, line.amount, line.fee, line.carbon, line.change].map(cellOf),
-    ...(currency === null ? [] : [line.direct, line.saved].map(cellOf)),
+    ...(currency.value === null ? [] : [line.direct, line.saved].map(cellOf)),
   ]);
   const headings = [
-    ...laterTexts.money.csvHead(currency),
-    ...(currency === null ? [] : laterTexts.money.csvMore),
+    ...laterTexts.money.csvHead(currency.value),
+    ...(currency.value === null ? [] : laterTexts.money.csvMore),
   ];
   const text = csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
   const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));

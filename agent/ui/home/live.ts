@@ -1,9 +1,10 @@
 /** Subscribes to the gateway's event stream and tracks the age of the last event. */
+
 import type { HomeView, NowView } from "../../api/household/now.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { HOUSEHOLD_API } from "../gateway.ts";
+import { currency, isolateName } from "../shared/format.ts";
 import { type Street, startOf } from "./calendar.ts";
-import { isolateName, setCurrency } from "./messages.ts";
 import { redraw, refreshRights, rights } from "./view.ts";
 
 /** Longer than the time for which the gateway waits for an unresponsive agent. */
@@ -36,7 +37,7 @@ export function maintainStream(): void {
     const before = last?.now.home?.version;
     // Reload after an update, because the gateway no longer serves the previous release's files.
     if (before !== undefined && now.home !== null && now.home.version !== before) location.reload();
-    if (now.home !== null) setCurrency(now.home.currency);
+    if (now.home !== null) currency.value = now.home.currency;
     last = { now, atMs: performance.now(), atWallMs: Date.now() };
     [isLost, dueMs] = [false, last.atMs + LOST_AFTER_MS];
     redraw();

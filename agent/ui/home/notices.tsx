@@ -1,9 +1,10 @@
 /** Selects the single most important notice to show above the dashboard's figures. */
 
 import type { ComponentChildren } from "preact";
+import { amount, energy } from "../shared/format.ts";
 import { intervalText } from "./components.tsx";
 import { isLost, type LastEvent, type Live, liveOf } from "./live.ts";
-import { amount, energy, t, unitWord } from "./messages.ts";
+import { t, unitWord } from "./messages.ts";
 import { creditLeft, dueOrder } from "./situation.ts";
 
 /** The fraction of the credit limit above which the user is warned. */

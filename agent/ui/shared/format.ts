@@ -7,6 +7,12 @@ import { locale } from "./locale.ts";
 export const SPACE = "\u00a0";
 
 const MICRO = 1e6;
+const AGE_UNITS = [
+  ["day", 86_400],
+  ["hour", 3_600],
+  ["minute", 60],
+] as const;
+const ages = new Intl.RelativeTimeFormat(locale);
 const numberFormats = new Map<string, Intl.NumberFormat>();
 
 /** The ISO 4217 code in which all amounts are shown, or null for ledger units. */
@@ -68,6 +74,12 @@ export function dateText(options: Intl.DateTimeFormatOptions): (ms: number) => s
 }
 
 export const clock = dateText({ timeStyle: "short" });
+
+/** Says how long ago something happened, such as "3 minutes ago". */
+export function ago(seconds: number): string {
+  const [unit, size] = AGE_UNITS.find(([, length]) => seconds >= 2 * length) ?? ["second", 1];
+  return ages.format(-Math.floor(seconds / size), unit);
+}
 
 /**
  * Wraps a non-ASCII name in bidirectional isolates, so that its text direction does not affect the text

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import { type CsvCell, csvText } from "../../../core/ledger/reports/csv.ts";
-import { number } from "../../../ui/home/messages.ts";
+import { number } from "../../../ui/shared/format.ts";
 import { faultText } from "../../../ui/shared/formControls.tsx";
 import { askFile, valueOrThrow } from "./api.ts";
 import { icon } from "./icons.tsx";

@@ -1,6 +1,7 @@
 /** The quantities that charts and tables show, each with its units on the screen and in a CSV file. */
+
 import type { CsvCell } from "../../../core/ledger/reports/csv.ts";
-import { currency, number, price } from "../../../ui/home/messages.ts";
+import { currency, number, price } from "../../../ui/shared/format.ts";
 import { locale } from "../../../ui/shared/locale.ts";
 
 /** A no-break space, which keeps a unit on the same line as its number. */
@@ -33,8 +34,8 @@ export const MASS = metric(["g", "kg", "t", "kt", "Mt"]);
 /** A price in millionths of the currency per kWh. */
 export const PRICE: Measure = {
   text: (micro) => (micro === null ? UNKNOWN : price(micro, 4)),
-  unitFor: () => ({ unit: `${currency}/kWh`, size: MICRO }),
-  csvUnit: () => `${currency}/kWh`,
+  unitFor: () => ({ unit: `${currency.value}/kWh`, size: MICRO }),
+  csvUnit: () => `${currency.value}/kWh`,
   csvCell: (micro) => ({ coins: String(micro) }),
 };
 

@@ -1,5 +1,6 @@
 /** Keeps the signed-in login and the region's settings. The current time comes from the service. */
-import { setCurrency } from "../../../ui/home/messages.ts";
+
+import { currency } from "../../../ui/shared/format.ts";
 import type { SessionView, SignIn } from "../../logins/sessionApi.ts";
 import { type Answer, ask, type Failure } from "./api.ts";
 import { change, perform, redraw } from "./state.ts";
@@ -57,6 +58,6 @@ export function signOut(): Promise<void> {
 
 function begin(view: SessionView): void {
   setTimeZone(view.region.timeZone);
-  setCurrency(view.region.currency);
+  currency.value = view.region.currency;
   session = { kind: "signed-in", view };
 }

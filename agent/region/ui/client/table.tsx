@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import type { CsvCell } from "../../../core/ledger/reports/csv.ts";
-import { amount, currency } from "../../../ui/home/messages.ts";
+import { amount, currency } from "../../../ui/shared/format.ts";
 import type { CsvRows } from "./download.tsx";
 import { count, type Measure, UNKNOWN } from "./measures.ts";
 import { isoText, time } from "./times.ts";
@@ -96,6 +96,6 @@ export function measureColumn<Row>(
 
 /** Returns a column of amounts that are given in millionths of the currency. */
 export function moneyColumn<Row>(heading: string, micro: (row: Row) => string): TableColumn<Row> {
-  const csv = { heading: `${heading} (${currency})`, cell: (row: Row) => ({ coins: micro(row) }) };
+  const csv = { heading: `${heading} (${currency.value})`, cell: (row: Row) => ({ coins: micro(row) }) };
   return { heading, cell: (row) => amount(micro(row)), csv };
 }

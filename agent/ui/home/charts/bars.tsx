@@ -4,8 +4,9 @@
  */
 
 import type { ComponentChildren } from "preact";
+import { number } from "../../shared/format.ts";
 import { tickStep } from "../../shared/tickStep.ts";
-import { number, t } from "../messages.ts";
+import { t } from "../messages.ts";
 import type { Bucket } from "../queries.ts";
 import { energyOf, type Side, sharesOf } from "../sums.ts";
 import { change, view } from "../view.ts";

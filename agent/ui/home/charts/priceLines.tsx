@@ -2,9 +2,10 @@
 
 import type { ComponentChildren } from "preact";
 import type { PriceName } from "../../../core/membership/tariff.ts";
+import { clock, number } from "../../shared/format.ts";
 import { tickStep } from "../../shared/tickStep.ts";
 import type { PriceDay } from "../dayPrices.ts";
-import { clock, number, t } from "../messages.ts";
+import { t } from "../messages.ts";
 import { change, view } from "../view.ts";
 import { slider } from "./axes.ts";
 

@@ -2,9 +2,10 @@
 
 import type { ComponentChildren } from "preact";
 import type { StreetView } from "../../../api/household/accounts.ts";
+import { energy, isolateName } from "../../shared/format.ts";
 import { quiet } from "../../shared/formControls.tsx";
 import { homeNameLines } from "../live.ts";
-import { energy, isolateName, t } from "../messages.ts";
+import { t } from "../messages.ts";
 import { total } from "../sums.ts";
 
 const [WIDTH, SIDE, GAP, LEAST, RIBBONS] = [350, 84, 10, 48, 110];

@@ -2,13 +2,14 @@
 
 import type { ComponentChildren } from "preact";
 import type { SumsView } from "../../../api/household/accounts.ts";
+import { amount, dateText, minorUnit } from "../../shared/format.ts";
 import { quiet } from "../../shared/formControls.tsx";
 import { beginOf, boundariesOf, intervalFrom } from "../calendar.ts";
 import { facts, figure, row, section, table } from "../components.tsx";
 import { type DueAmounts, dueAmounts, paidIn } from "../dueAmounts.ts";
 import { laterTexts } from "../laterTexts.ts";
 import type { Live } from "../live.ts";
-import { amount, dateText, minorUnit, shortDay, unitWord } from "../messages.ts";
+import { shortDay, unitWord } from "../messages.ts";
 import { ask } from "../queries.ts";
 import { total } from "../sums.ts";
 
@@ -38,7 +39,7 @@ export function amountDue(live: Live): ComponentChildren {
   const isKnown =
     first > street.firstInterval && total(since.map((one) => one.intervals)) === value.end - first;
   return [
-    isKnown && summary(dueAmounts(value.balance, since, minorUnit), monthName(monthMs - 1)),
+    isKnown && summary(dueAmounts(value.balance, since, minorUnit()), monthName(monthMs - 1)),
     payments(value),
   ];
 }

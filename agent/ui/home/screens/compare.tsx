@@ -1,11 +1,12 @@
 /** The screen after the first sign-in, on which the owner compares the readings with the meters' displays. */
 
 import type { ComponentChildren } from "preact";
+import { kwh } from "../../shared/format.ts";
 import { button, notice, quiet } from "../../shared/formControls.tsx";
 import { lead, row, table, title } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { LastEvent } from "../live.ts";
-import { kwh, t } from "../messages.ts";
+import { t } from "../messages.ts";
 import { change, view } from "../view.ts";
 
 export function compare(status: LastEvent | null): ComponentChildren {

@@ -1,11 +1,12 @@
 /** The My data screen. It shows the privacy settings first, and then the data that is always shared. */
 
 import type { ComponentChildren } from "preact";
+import { isolateName } from "../../shared/format.ts";
 import { button, faultText, form, quiet } from "../../shared/formControls.tsx";
 import { columns, head, lead, row, section, submitButton, table, typedField } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { LastEvent } from "../live.ts";
-import { age, isolateName, t } from "../messages.ts";
+import { age, t } from "../messages.ts";
 import { switchRow } from "../switchRow.tsx";
 import { change, perform, rights, view } from "../view.ts";
 import { recordSections } from "./records.tsx";

@@ -2,10 +2,11 @@
 
 import type { ComponentChildren } from "preact";
 import type { FindingView } from "../../../api/household/now.ts";
+import { number } from "../../shared/format.ts";
 import { quiet } from "../../shared/formControls.tsx";
 import { head, icon, lead, settledText } from "../components.tsx";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
-import { age, number, t } from "../messages.ts";
+import { age, t } from "../messages.ts";
 import { clockLink } from "../notices.tsx";
 import { noPricesText } from "./prices.tsx";
 

@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import type { PeriodSums } from "../../../api/household/accounts.ts";
+import { clock, dateText, energy } from "../../shared/format.ts";
 import { quiet } from "../../shared/formControls.tsx";
 import type { Unit } from "../calendar.ts";
 import { bars } from "../charts/bars.tsx";
@@ -18,7 +19,7 @@ import {
   whenLoaded,
 } from "../components.tsx";
 import type { Live } from "../live.ts";
-import { clock, dateText, day, energy, hourText, month, t } from "../messages.ts";
+import { day, hourText, month, t } from "../messages.ts";
 import { askBuckets, type Bucket } from "../queries.ts";
 import { energyOf, isKnown, mergeSums, type Side, sharesOf } from "../sums.ts";
 import { view } from "../view.ts";

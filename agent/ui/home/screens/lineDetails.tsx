@@ -2,6 +2,7 @@
 
 import type { ComponentChildren } from "preact";
 import type { LineView, ProofView } from "../../../api/household/accounts.ts";
+import { amount, kwh, price, signedAmount } from "../../shared/format.ts";
 import { button, faultText, quiet } from "../../shared/formControls.tsx";
 import { startOf } from "../calendar.ts";
 import type { Checked, Checks } from "../check.ts";
@@ -18,7 +19,7 @@ import {
 } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { Live } from "../live.ts";
-import { amount, day, kwh, price, signedAmount, t, unitWord } from "../messages.ts";
+import { day, t, unitWord } from "../messages.ts";
 import { ask } from "../queries.ts";
 import { change, view } from "../view.ts";
 import { lineAmount, lineTitle } from "./money.tsx";

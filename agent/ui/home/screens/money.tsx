@@ -3,6 +3,7 @@
 import { type ComponentChildren, h } from "preact";
 import type { LinesView, LineView, PeriodSums } from "../../../api/household/accounts.ts";
 import type { IntervalRange } from "../../../api/household/endpoints.ts";
+import { amount, dateText, energy, isolateName, minorUnit, signedAmount } from "../../shared/format.ts";
 import { button, faultText, quiet } from "../../shared/formControls.tsx";
 import { beginOf, type Unit } from "../calendar.ts";
 import {
@@ -24,17 +25,7 @@ import {
 import { downloadCsv } from "../downloadCsv.ts";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type Live } from "../live.ts";
-import {
-  amount,
-  dateText,
-  energy,
-  isolateName,
-  minorUnit,
-  shortDay,
-  signedAmount,
-  t,
-  unitWord,
-} from "../messages.ts";
+import { shortDay, t, unitWord } from "../messages.ts";
 import { ask, askBuckets, type Bucket, rangeOf } from "../queries.ts";
 import {
   isKnown,
@@ -74,7 +65,7 @@ export function money(live: Live, route: readonly string[]): ComponentChildren {
       const sums = mergeSums(buckets.map((bucket) => bucket.sums));
       if (sums.intervals === 0) return [lead(t.nothing), columns([balance(live), amountDue(live)])];
       if (isUnpriced(live.home, sums)) return [lead(noPricesText(live)), columns(balance(live))];
-      const rounded = moneyOf(sums, minorUnit);
+      const rounded = moneyOf(sums, minorUnit());
       // A year has too many lines to fetch page by page.
       const save = unit !== "year" && [
         button(view.isBusy ? t.busy : laterTexts.money.csv, () => void downloadCsv(live.street, range)),
@@ -95,7 +86,7 @@ export function money(live: Live, route: readonly string[]): ComponentChildren {
 
 /** Formats a line's amount. An interval's energy needs four decimal places, but a payment of whole cents does not. */
 export function lineAmount({ kind, direct, change }: LineView): string {
-  const isWholePayment = (kind === "payment" || kind === "issued") && Number(change) % minorUnit === 0;
+  const isWholePayment = (kind === "payment" || kind === "issued") && Number(change) % minorUnit() === 0;
   return signedAmount(direct ?? change, isWholePayment ? undefined : 4);
 }
 
@@ -228,7 +219,7 @@ function parts({ todayMs }: Live, unit: Unit, buckets: readonly Bucket[]): Compo
   const cells = names.map((name) =>
     roundPreservingTotal(
       exact.map((one) => one[name] ?? 0),
-      minorUnit,
+      minorUnit(),
     ).map((micro, at) => (exact[at]?.[name] === null ? "–" : amount(micro))),
   );
   const part = unit === "year" ? "month" : "day";

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import type { StreetView } from "../../../api/household/accounts.ts";
 import type { StreetInfoView } from "../../../api/streetInfo.ts";
+import { energy } from "../../shared/format.ts";
 import { button, quiet } from "../../shared/formControls.tsx";
 import { tradeDiagram } from "../charts/tradeDiagram.tsx";
 import {
@@ -18,7 +19,7 @@ import {
 } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type Live } from "../live.ts";
-import { energy, t } from "../messages.ts";
+import { t } from "../messages.ts";
 import { ask, askStreet } from "../queries.ts";
 import { total } from "../sums.ts";
 import { change, redraw, view } from "../view.ts";

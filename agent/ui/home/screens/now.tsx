@@ -3,6 +3,7 @@
 import type { ComponentChildren } from "preact";
 import type { PeriodSums } from "../../../api/household/accounts.ts";
 import type { PowerView } from "../../../api/household/now.ts";
+import { amount, energy, minorUnit } from "../../shared/format.ts";
 import { quiet } from "../../shared/formControls.tsx";
 import { powerText } from "../../shared/locale.ts";
 import { flow } from "../charts/flow.tsx";
@@ -21,7 +22,7 @@ import {
   whenLoaded,
 } from "../components.tsx";
 import { isLost, type Live } from "../live.ts";
-import { age, amount, energy, minorUnit, t, unitWord } from "../messages.ts";
+import { age, t, unitWord } from "../messages.ts";
 import { askBuckets, askStreet, type Bucket } from "../queries.ts";
 import { isPowerCurrent } from "../situation.ts";
 import { energyOf, isKnown, isUnpriced, mergeSums, moneyOf, sharesOf } from "../sums.ts";
@@ -108,7 +109,7 @@ function today(live: Live, buckets: readonly Bucket[]): ComponentChildren {
 
 function money({ home }: Live, sums: PeriodSums): ComponentChildren {
   if (isUnpriced(home, sums)) return null;
-  const { earned, paid, saved, supplier } = moneyOf(sums, minorUnit);
+  const { earned, paid, saved, supplier } = moneyOf(sums, minorUnit());
   const text = (micro: number) => `${amount(micro)} ${unitWord()}`.trim();
   return (
     <div class="money">

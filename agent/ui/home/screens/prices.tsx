@@ -3,13 +3,14 @@
 import type { ComponentChildren } from "preact";
 import type { DayPricesView } from "../../../api/household/now.ts";
 import type { PriceName } from "../../../core/membership/tariff.ts";
+import { clock, currency, price } from "../../shared/format.ts";
 import { quiet } from "../../shared/formControls.tsx";
 import { startOf } from "../calendar.ts";
 import { priceLines } from "../charts/priceLines.tsx";
 import { row, section, table, withColourKey } from "../components.tsx";
 import { averagePrice, type PriceDay, priceDay, type Span } from "../dayPrices.ts";
 import type { Live } from "../live.ts";
-import { clock, currency, hourText, price, shortDay, t } from "../messages.ts";
+import { hourText, shortDay, t } from "../messages.ts";
 import { ask } from "../queries.ts";
 import { change, view } from "../view.ts";
 
@@ -48,7 +49,7 @@ export function prices(live: Live): ComponentChildren {
     ),
     Boolean(fee) && quiet(t.prices.fee(price(fee ?? 0, DIGITS))),
     known.credit !== undefined && quiet(t.prices.credit(known.credit)),
-    currency === null && quiet(t.prices.inUnits),
+    currency.value === null && quiet(t.prices.inUnits),
     hasLines && byHour(day, names),
     <a class="aside" href="#/prices">
       {t.prices.change}

@@ -3,11 +3,12 @@
 import type { ComponentChildren } from "preact";
 import type { AccessView, InquiryView, ReaderView, RecordsOrder } from "../../../api/records.ts";
 import { askHousehold } from "../../gateway.ts";
+import { dateText, isolateName } from "../../shared/format.ts";
 import { button, quiet } from "../../shared/formControls.tsx";
 import { section } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { LastEvent } from "../live.ts";
-import { age, dateText, isolateName, t } from "../messages.ts";
+import { age, t } from "../messages.ts";
 import { submit } from "../submit.ts";
 import { redraw } from "../view.ts";
 

@@ -6,13 +6,14 @@
 import type { ComponentChildren } from "preact";
 import type { BylawsView, MotionView, ProposalView, VotesView } from "../../../api/votes.ts";
 import { post } from "../../gateway.ts";
+import { clock, currency, price } from "../../shared/format.ts";
 import { button, choice, faultText, form, quiet } from "../../shared/formControls.tsx";
 import { language } from "../../shared/locale.ts";
 import { startOf } from "../calendar.ts";
 import { columns, lead, section, submitButton, title, typedField } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type Live } from "../live.ts";
-import { clock, currency, price, shortDay, t } from "../messages.ts";
+import { shortDay, t } from "../messages.ts";
 import { ask } from "../queries.ts";
 import type { VoteTexts } from "../texts/enVotes.ts";
 import { change, rights, view } from "../view.ts";
@@ -130,7 +131,7 @@ function proposing(council: VotesView): ComponentChildren {
         (chosen) => change({ typed: { what: chosen } }),
       ),
       offered === null
-        ? typedField({ id: "value", label: `${labelFor(what)} (${currency ?? t.coins})` })
+        ? typedField({ id: "value", label: `${labelFor(what)} (${currency.value ?? t.coins})` })
         : choice(
             "value",
             labelFor(what),

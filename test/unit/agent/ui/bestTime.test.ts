@@ -15,6 +15,7 @@ const { adviceText, bestTimeSection } = await import("../../../../agent/ui/bestT
 const { deviceStates } = await import("../../../../agent/ui/home/deviceStates.ts");
 const { noticeOf } = await import("../../../../agent/ui/home/notices.tsx");
 const { situationOf } = await import("../../../../agent/ui/home/situation.ts");
+const { price } = await import("../../../../agent/ui/shared/format.ts");
 const messages = await import("../../../../agent/ui/home/messages.ts");
 await messages.loadTexts();
 const texts = messages.t.best;
@@ -236,7 +237,7 @@ function screenOf(one: Case) {
     })),
   };
   const outlook = outlookOf({ ...situationOf(live, false), forecast, prices });
-  const page = { texts, chosen: 0, choose: () => {}, price: messages.price };
+  const page = { texts, chosen: 0, choose: () => {}, price };
   return {
     outlook,
     sentence: adviceText(outlook, texts),

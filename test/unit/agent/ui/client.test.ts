@@ -71,7 +71,10 @@ test("every code that a step may fail with has a message", async () => {
 
 /** @source WCAG 2.2, 1.4.3: 4.5 to 1 for text */
 test("text has enough contrast in the light and the dark theme", async () => {
-  const css = await readFile(new URL("../../../../agent/ui/style.css", import.meta.url), "utf8");
+  const css = await readFile(
+    new URL("../../../../agent/ui/shared/styles/style.css", import.meta.url),
+    "utf8",
+  );
   const palettes = [...css.matchAll(/:root \{([^}]*)\}/g)].map(([, body = ""]) =>
     Object.fromEntries(
       [...body.matchAll(/--([\w-]+): (#[0-9a-f]{3,6});/g)].map(([, name, colour]) => [name, colour]),

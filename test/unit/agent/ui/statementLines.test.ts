@@ -15,7 +15,7 @@ async function moneyScreen() {
     const messages = await import("../../../../agent/ui/home/messages.ts");
     await messages.loadTexts();
     await (await import("../../../../agent/ui/home/laterTexts.ts")).loadLaterTexts();
-    messages.setCurrency("EUR");
+    (await import("../../../../agent/ui/shared/format.ts")).currency.value = "EUR";
     return await import("../../../../agent/ui/home/screens/money.tsx");
   } finally {
     if (original === undefined) Reflect.deleteProperty(globalThis, "navigator");

@@ -1,7 +1,7 @@
 /** Draws the plot of a chart over time. Horizontal positions are percentages, so that text keeps its size at any width. */
 
 import type { ComponentChildren, SVGAttributes } from "preact";
-import { number } from "../../../../ui/home/messages.ts";
+import { number } from "../../../../ui/shared/format.ts";
 import { tickStep } from "../../../../ui/shared/tickStep.ts";
 import { localTime, time } from "../times.ts";
 import { areaPath, type Column, type Extents, extentsOf, linePath, type TimeChart } from "./series.ts";

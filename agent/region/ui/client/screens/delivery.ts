@@ -1,7 +1,7 @@
 /** Shows the asked, promised and delivered energy of one feed-in request, by quarter hour, by area and by street. */
 
 import type { ComponentChildren } from "preact";
-import { amount } from "../../../../ui/home/messages.ts";
+import { amount } from "../../../../ui/shared/format.ts";
 import { quiet } from "../../../../ui/shared/formControls.tsx";
 import type { DeliveryFigures, DeliveryPoint, DeliveryReport } from "../../../steering/api.ts";
 import type { Series } from "../charts/series.ts";

@@ -1,7 +1,7 @@
 /** Shows an area's monthly statement of the exchange between its streets. */
 
 import type { ComponentChildren } from "preact";
-import { amount } from "../../../../ui/home/messages.ts";
+import { amount } from "../../../../ui/shared/format.ts";
 import { quiet } from "../../../../ui/shared/formControls.tsx";
 import type { AreaStatementPage, MonthList, StreetLines } from "../../../exchange/exchangeApi.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";

@@ -3,7 +3,7 @@
 import type { ComponentChildren } from "preact";
 import type { StatementHeading } from "../../../../core/exchange/statement.ts";
 import { PROVENANCES, type Provenance } from "../../../../core/market/provenance.ts";
-import { amount } from "../../../../ui/home/messages.ts";
+import { amount } from "../../../../ui/shared/format.ts";
 import { quiet } from "../../../../ui/shared/formControls.tsx";
 import type { StatementLine, StreetStatement } from "../../../exchange/exchangeApi.ts";
 import type { Role } from "../../../region.ts";

@@ -1,7 +1,7 @@
 /** One street's condition and identifiers, and the evidence of its forks. */
 
 import type { ComponentChildren } from "preact";
-import { number } from "../../../../ui/home/messages.ts";
+import { number } from "../../../../ui/shared/format.ts";
 import { quiet } from "../../../../ui/shared/formControls.tsx";
 import type { Fork, ForkEvidence, Street } from "../../../streets/streetsApi.ts";
 import { backLink, facts, head, section, tiles, userText } from "../components.tsx";

@@ -1,7 +1,7 @@
 /** Says what is wrong with a street, and what its GridAdmin can do. */
 
 import type { ComponentChildren } from "preact";
-import { age } from "../../../../ui/home/messages.ts";
+import { ago } from "../../../../ui/shared/format.ts";
 import type { Filter, Street } from "../../../streets/streetsApi.ts";
 import { badge } from "../components.tsx";
 import { count } from "../measures.ts";
@@ -81,5 +81,5 @@ export function advice({ id }: Street, problem: Problem): ComponentChildren {
 }
 
 function ageOf(at: string): string {
-  return age(Math.max(1, (nowMs() - Date.parse(at)) / 1_000));
+  return ago(Math.max(1, (nowMs() - Date.parse(at)) / 1_000));
 }
