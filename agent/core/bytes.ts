@@ -47,3 +47,8 @@ export function toHex(bytes: Uint8Array): string {
 export function fromHex(hex: string): Uint8Array {
   return hexToBytes(hex);
 }
+
+/** Formats bytes as two hexadecimal digits each, separated by spaces. */
+export function hexText(bytes: Uint8Array): string {
+  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join(" ");
+}

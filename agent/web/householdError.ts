@@ -1,6 +1,4 @@
 /** The errors with which the dashboard rejects a request. */
 import { AgentError } from "../core/errors.ts";
 
-export class HouseholdError extends AgentError<
-  "PAGE_PASSWORD_WEAK" | "PAGE_CODE_SPENT" | "PAGE_BUSY" | "PAGE_BOOKS_UNREADABLE"
-> {}
+export class HouseholdError extends AgentError<"PAGE_PASSWORD_WEAK" | "PAGE_CODE_SPENT"> {}

@@ -5,7 +5,6 @@
 
 import { randomBytes } from "node:crypto";
 import { isDeepStrictEqual } from "node:util";
-import { planFirstPrices, previewFirstPrices } from "../app/prices/planPrices.ts";
 import { Turns } from "../base/turns.ts";
 import {
   keepOwnDisplayName,
@@ -32,6 +31,7 @@ import { PageError } from "./pageError.ts";
 import type { PageModules } from "./pageModules.ts";
 import type { PageState, SealedInvitation, Sweep } from "./pageState.ts";
 import type { PageStore } from "./pageStore.ts";
+import { planFirstPrices, previewFirstPrices } from "./prices/planPrices.ts";
 import type { PricePreview } from "./prices/priceViews.ts";
 import type {
   CreateStreetRequest,

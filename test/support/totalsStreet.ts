@@ -1,13 +1,14 @@
 /** Random ledgers for the daily totals, and the readers of the totals on them. */
+
 import type { PeriodSums } from "../../agent/api/household/accounts.ts";
 import type { LedgerHead } from "../../agent/app/ledger/ownLedger.ts";
 import type { LedgerSource } from "../../agent/app/ledger/source.ts";
 import { LedgerQueries } from "../../agent/app/statements/ledgerQueries.ts";
 import { readDues } from "../../agent/app/statements/readDues.ts";
+import { readStatement } from "../../agent/app/statements/readStatement.ts";
 import { summaryView } from "../../agent/app/statements/summaryView.ts";
+import { withReadingProgress } from "../../agent/cli/ledger/readingProgress.ts";
 import type { Display } from "../../agent/cli/shared/terminal/progress.ts";
-import type { Terminal } from "../../agent/cli/shared/terminal/terminal.ts";
-import { readStatement } from "../../agent/cli/statement/readStatement.ts";
 import { duesByHousehold } from "../../agent/core/ledger/reports/dues.ts";
 import type { Period } from "../../agent/core/ledger/reports/statement.ts";
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
@@ -151,7 +152,7 @@ export class TotalsGateway {
     const calendar = { by, time: new LocalTime(zone), intervalMs: context.genesis.intervalMs };
     const partsOf = (period: Period) => periodsBy(by, calendar.time, period, calendar.intervalMs);
     const request = { member: this.#name, period: { from, to } as Period, partsOf, totals: this.files };
-    const read = await readStatement({ source, context }, request, {} as Terminal);
+    const read = await readStatement({ source, context }, request);
     return JSON.stringify([summaryView(read, { member: this.#name }, calendar), read.isPartial]);
   }
 
@@ -160,13 +161,8 @@ export class TotalsGateway {
     const { context, head, block } = this.source();
     const history = ledgerHistory(memoryStore(this.ledger.disk));
     const source = { kind: "store", head: async () => head, block, history } as LedgerSource;
-    const { dues, book, isWhole } = await readDues(
-      { source, context, files: this.files },
-      {
-        from,
-        to,
-      } as Period,
-      terminal,
+    const { dues, book, isWhole } = await withReadingProgress(terminal, "blocks", (progress) =>
+      readDues({ source, context, files: this.files }, { from, to } as Period, progress),
     );
     return [[...duesByHousehold(dues, book)], dues.payments, [...book.households.keys()], isWhole];
   }

@@ -40,6 +40,8 @@ export type AppErrorCode =
   | "FRAMES_DIFFER"
   | "MEMBER_UNKNOWN"
   | "LINE_UNKNOWN"
+  | "PAGE_BUSY"
+  | "PAGE_BOOKS_UNREADABLE"
   | ProofRefusal
   | "PROOF_NO_FACT"
   | "PROOF_TOO_LONG"

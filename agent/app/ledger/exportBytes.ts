@@ -1,10 +1,10 @@
 /** Encodes a range of a ledger in the export format. */
 
-import { encodeExportItem } from "../../cli/ledger/exportFile.ts";
 import { beginWalk } from "../../core/ledger/chain/rosterHistoryWalk.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Height } from "../../core/units.ts";
 import { readBlocks } from "./blocks.ts";
+import { encodeExportItem } from "./exportFormat.ts";
 import { certifiedBase, rosterHistoryOf } from "./prunedHistory.ts";
 import type { LedgerSource } from "./source.ts";
 

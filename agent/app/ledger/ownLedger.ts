@@ -2,6 +2,7 @@
  * Reads the street's ledger for the web UI through the agent. Pruned blocks are read from the statement
  * archives.
  */
+
 import type { LocalApi } from "../../api/endpoints.ts";
 import { LruCache } from "../../base/lruCache.ts";
 import type { VoterKey } from "../../core/consensus/certificate.ts";
@@ -23,7 +24,7 @@ import type { BlockReader } from "../../history/storedBlocks.ts";
 import { HeldChain } from "../../history/totals/heldChain.ts";
 import type { ArchiveRange } from "../../ports/archiveStore.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
-import { HouseholdError } from "../../web/householdError.ts";
+import { AppError } from "../failures/appError.ts";
 
 /** The block cache, in encoded bytes. It holds a day of a small street, or a few blocks of a large one. */
 const HELD_BLOCK_BYTES = 1_048_576;
@@ -196,6 +197,6 @@ export class OwnLedger {
   }
 }
 
-function unreadable(at: number): HouseholdError {
-  return new HouseholdError("PAGE_BOOKS_UNREADABLE", { height: at });
+function unreadable(at: number): AppError {
+  return new AppError("PAGE_BOOKS_UNREADABLE", { height: at });
 }

@@ -7,7 +7,6 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { BlockRange } from "../../api/blocks.ts";
 import type { LedgerHistory } from "../../api/history.ts";
-import type { CliDependencies } from "../../cli/shared/dependencies.ts";
 import type { GatewayPaths } from "../../config/settings/partialLoad.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Hash } from "../../core/hash.ts";
@@ -15,7 +14,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { type Height, height } from "../../core/units.ts";
 import type { FrameSet } from "../../ports/frameStore.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
-import type { LedgerReader } from "../dependencies.ts";
+import type { GatewayAccess, LedgerReader } from "../dependencies.ts";
 import { AppError } from "../failures/appError.ts";
 import { whileStarting } from "../failures/whileStarting.ts";
 
@@ -44,6 +43,9 @@ export type LedgerSource = {
   close(): Promise<void>;
 };
 
+/** Reports how much of a long read is done. */
+export type Progress = (done: number, total: number) => void;
+
 /** A source with the context of the street that its blocks belong to. */
 export type OpenLedger = { readonly source: LedgerSource; readonly context: LedgerContext };
 
@@ -61,7 +63,7 @@ export type SourceOrder = "store-first" | "agent-first";
 export async function openLedgerSource(
   places: GatewayPaths,
   order: SourceOrder,
-  dependencies: CliDependencies,
+  dependencies: GatewayAccess,
 ): Promise<LedgerSource> {
   return firstThatOpens(places, order, dependencies).catch(async (error: unknown) =>
     rethrow((await whileStarting(error, places.api.socket)) ?? error),
@@ -71,7 +73,7 @@ export async function openLedgerSource(
 async function firstThatOpens(
   places: GatewayPaths,
   order: SourceOrder,
-  dependencies: CliDependencies,
+  dependencies: GatewayAccess,
 ): Promise<LedgerSource> {
   if (order === "agent-first") {
     const source = agentSource(places, dependencies);
@@ -89,7 +91,7 @@ async function firstThatOpens(
   });
 }
 
-async function storeSource(places: GatewayPaths, dependencies: CliDependencies): Promise<LedgerSource> {
+async function storeSource(places: GatewayPaths, dependencies: GatewayAccess): Promise<LedgerSource> {
   const { dataDirectory } = places;
   if (!existsSync(join(dataDirectory, "ledger"))) throw new AppError("LEDGER_ABSENT", { dataDirectory });
   const reader = await dependencies.openLedger(dataDirectory);
@@ -108,7 +110,7 @@ async function storeSource(places: GatewayPaths, dependencies: CliDependencies):
   };
 }
 
-function agentSource(places: GatewayPaths, dependencies: CliDependencies): LedgerSource {
+function agentSource(places: GatewayPaths, dependencies: GatewayAccess): LedgerSource {
   const client = dependencies.agentClient(places.api.socket);
   return {
     kind: "agent",

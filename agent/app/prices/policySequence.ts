@@ -1,11 +1,11 @@
 /** Checks how the policies of a file follow those of a running street, before anything is signed. */
 
-import type { Signing } from "../../cli/shared/options/authority.ts";
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { KEEP_DAYS, type Policy } from "../../core/membership/policy.ts";
+import type { Signing } from "../admin/signingStreet.ts";
 import { AppError } from "../failures/appError.ts";
 import { refuseOldProtocol, tariffStreetAt } from "./runningStreet.ts";
 import { followerWarnings, moneyWarnings, policyBefore } from "./tariffWarnings.ts";

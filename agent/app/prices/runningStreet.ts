@@ -1,8 +1,8 @@
 /** Reads from a running gateway what a new policy must fit: the street's policies and its protocol version. */
 
-import type { Signing, SigningGateway } from "../../cli/shared/options/authority.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
+import type { Signing, SigningGateway } from "../admin/signingStreet.ts";
 import { AppError } from "../failures/appError.ts";
 import { expectedStreet, isUpgradeSigned, tariffStreetOf } from "./tariffStreet.ts";
 

@@ -11,7 +11,6 @@ import { SINCE } from "../../core/membership/contracts.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { PriceObstacle } from "../../web/prices/priceViews.ts";
 import { freeSequenceOf } from "../admin/submitChanges.ts";
 import { expectedStreet, isUpgradeSigned, tariffStreetOf, waitingTransactions } from "./tariffStreet.ts";
 
@@ -86,3 +85,6 @@ function obstacleOf(
   if (rules.inForce.edition >= SINCE.tariffs) return null;
   return isUpgradeSigned(rules.coming, waiting) ? "upgrade-waiting" : "needs-upgrade";
 }
+
+/** Why the web UI cannot change a street's prices. */
+export type PriceObstacle = "needs-upgrade" | "upgrade-waiting" | "separate-regulator";

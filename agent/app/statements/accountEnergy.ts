@@ -1,6 +1,5 @@
 /** Adds the energy of a site's flats to the statement of the account that held them. */
 
-import type { ReadStatement } from "../../cli/statement/readStatement.ts";
 import { readBillSettings } from "../../config/policy/billSettings.ts";
 import type { Environment } from "../../config/settings/environment.ts";
 import { greatest } from "../../core/integers.ts";
@@ -17,6 +16,7 @@ import { isIn } from "../billing/accounts/dailySummary.ts";
 import { settledPart } from "../billing/accounts/siteAccounts.ts";
 import { type ItemKind, sumOfKinds, type UsageItem, usageOf } from "../billing/accounts/usage.ts";
 import type { OpenLedger } from "../ledger/source.ts";
+import type { ReadStatement } from "./readStatement.ts";
 
 /**
  * Returns the statement with the energy that the account's bills show. An account has no meter of its own, so

@@ -3,7 +3,6 @@
  * blocks. Each block and each archive is read at most once, and this module keeps none of them in memory.
  */
 
-import type { WantedPeriod } from "../../cli/shared/options/period.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
 import type { OpenedArchive } from "../../core/ledger/reports/archive.ts";
 import { householdBalance, withArchive } from "../../core/ledger/reports/archive.ts";
@@ -298,3 +297,6 @@ class Household {
     return [...archive.keys].some((key) => this.keys.has(key));
   }
 }
+
+/** The intervals `[from, to)`. A null bound extends to that end of the ledger. */
+export type WantedPeriod = { readonly from: IntervalIndex | null; readonly to: IntervalIndex | null };

@@ -3,6 +3,7 @@
  * agent sees a single reader however many clients there are. Sums come from the agent's daily totals, or from
  * blocks where there are no totals.
  */
+
 import type { LinesView, PeriodSums, ProofView, StreetView, SumsView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import type { ForecastView } from "../../api/household/forecast.ts";
@@ -12,7 +13,7 @@ import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { HouseholdSums } from "../../history/totals/householdTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
-import { HouseholdError } from "../../web/householdError.ts";
+import { AppError } from "../failures/appError.ts";
 import { type LedgerApi, type LedgerHead, OwnLedger } from "../ledger/ownLedger.ts";
 import { OwnTotals } from "../ledger/ownTotals.ts";
 import { ownLines, ownProof } from "./ownLines.ts";
@@ -47,7 +48,7 @@ export type LedgerQueriesModules = {
 };
 
 /**
- * Queues history queries and caches their partial sums. Each query may throw `ApiError`, or `HouseholdError`
+ * Queues history queries and caches their partial sums. Each query may throw `ApiError`, or `AppError`
  * with `PAGE_BUSY` or `PAGE_BOOKS_UNREADABLE`.
  */
 export class LedgerQueries {
@@ -115,7 +116,7 @@ export class LedgerQueries {
   }
 
   async #inTurn<Answer>(read: (ledger: OwnLedger, untilMs: number) => Promise<Answer>): Promise<Answer> {
-    if (this.#waiting >= MAX_WAITING) throw new HouseholdError("PAGE_BUSY");
+    if (this.#waiting >= MAX_WAITING) throw new AppError("PAGE_BUSY");
     this.#waiting += 1;
     try {
       return await this.#turns.take(async () => read(await this.#followed(), performance.now() + TURN_MS));

@@ -1,6 +1,5 @@
 /** Adds up the dues of a period from the daily totals, and from the blocks that they do not cover. */
 
-import { type Display, withProgress } from "../../cli/shared/terminal/progress.ts";
 import { addToDues, type Dues, openDues } from "../../core/ledger/reports/dues.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { openStreetHistory, type StreetHistory, withBlock } from "../../core/ledger/reports/streetHistory.ts";
@@ -12,7 +11,7 @@ import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { AppError } from "../failures/appError.ts";
 import { heightReaching, readBlocks } from "../ledger/blocks.ts";
 import { firstState, prunedDetail } from "../ledger/prunedHistory.ts";
-import type { LedgerSource } from "../ledger/source.ts";
+import type { LedgerSource, Progress } from "../ledger/source.ts";
 
 export type DuesLedger = {
   readonly source: LedgerSource;
@@ -42,7 +41,7 @@ type Blocks = { readonly source: LedgerSource; readonly onBlock: (height: number
 export async function readDues(
   { source, context, files }: DuesLedger,
   period: Period,
-  terminal: Display = {},
+  progress?: Progress,
 ): Promise<ReadDues> {
   const head = await source.head();
   const begin = await firstState(head, source, context);
@@ -54,19 +53,17 @@ export async function readDues(
   const { block, history } = source;
   const chain = new HeldChain({ context, head, block, archives: [], archive: history.volume });
   // Finding the period's last block costs extra reads, and only the progress bar needs it.
-  const last = terminal.statusLine ? await heightReaching(source, head, period.to - 1) : head.height;
-  const task = { label: "Reading", total: Math.min(last, head.height) - begin.height, unit: "blocks" };
-  return withProgress(terminal, task, async (report) => {
-    const blocks = { source, onBlock: (at: number) => report(at - begin.height) };
-    let next = begin.height + 1;
-    for (const file of await accountFiles(files, chain, context)) {
-      const totals = file.last < next ? null : files.read<AccountTotals>(file);
-      if (totals !== null) next = await addDay(read, blocks, totals, next);
-      if (read.isWhole) return read;
-    }
-    await addBlocks(read, blocks, next, head.height);
-    return read;
-  });
+  const last = progress ? await heightReaching(source, head, period.to - 1) : head.height;
+  const total = Math.min(last, head.height) - begin.height;
+  const blocks = { source, onBlock: (at: number) => progress?.(at - begin.height, total) };
+  let next = begin.height + 1;
+  for (const file of await accountFiles(files, chain, context)) {
+    const totals = file.last < next ? null : files.read<AccountTotals>(file);
+    if (totals !== null) next = await addDay(read, blocks, totals, next);
+    if (read.isWhole) return read;
+  }
+  await addBlocks(read, blocks, next, head.height);
+  return read;
 }
 
 /**

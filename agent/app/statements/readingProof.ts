@@ -3,7 +3,6 @@
  * gateway stores them.
  */
 import type { MeterProof, ReadingProof } from "../../api/printed/statement.ts";
-import { keptFrames } from "../../cli/ledger/frames.ts";
 import type { Hash } from "../../core/hash.ts";
 import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
 import type { StreetHistory } from "../../core/ledger/reports/streetHistory.ts";
@@ -17,6 +16,7 @@ import {
   type SignedReading,
 } from "../../core/metering/reading.ts";
 import type { Verify } from "../../core/signature.ts";
+import { keptFrames } from "../ledger/frames.ts";
 import type { LedgerSource } from "../ledger/source.ts";
 
 /** The dependencies of {@link readingProof}. */

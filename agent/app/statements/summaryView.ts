@@ -3,10 +3,10 @@
  * day or month.
  */
 import type { SummaryView, Sums } from "../../api/printed/statement.ts";
-import type { ReadStatement } from "../../cli/statement/readStatement.ts";
 import { balanceChange } from "../../core/ledger/reports/statementSums.ts";
 import type { CalendarUnit } from "../../input/calendar.ts";
 import type { LocalTime } from "../../input/localTime.ts";
+import type { ReadStatement } from "./readStatement.ts";
 import { type Addressee, periodView, type SummedPeriod } from "./view.ts";
 
 type Calendar = { readonly by: CalendarUnit; readonly time: LocalTime; readonly intervalMs: number };

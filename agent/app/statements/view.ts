@@ -4,7 +4,6 @@
  */
 
 import type { PeriodView, StatementLineView, StatementView } from "../../api/printed/statement.ts";
-import type { ReadStatement } from "../../cli/statement/readStatement.ts";
 import { formatLineRef } from "../../core/ledger/reports/lineRef.ts";
 import { savedBy } from "../../core/ledger/reports/savings.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
@@ -13,6 +12,7 @@ import { balanceChange, energyOf, type RunningSums } from "../../core/ledger/rep
 import type { StreetHistory } from "../../core/ledger/reports/streetHistory.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
+import type { ReadStatement } from "./readStatement.ts";
 
 /** A statement whose lines come in batches, so that they are never all in memory. */
 export type StreamedStatement = Omit<StatementView, "lines"> & {

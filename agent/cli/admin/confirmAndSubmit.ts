@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import type { ChangeView } from "../../api/changes.ts";
 import { isBehindGap, listChanges } from "../../app/admin/readQueue.ts";
+import type { Signing, SigningGateway } from "../../app/admin/signingStreet.ts";
 import { submitChanges } from "../../app/admin/submitChanges.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
@@ -11,7 +12,6 @@ import { resolveAliases } from "../../core/membership/aliases.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { headBeforeSubmitting, reportOutcome } from "../gateway/submit.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import type { Signing, SigningGateway } from "../shared/options/authority.ts";
 import type { AgentFlags } from "../shared/options/gatewayFlags.ts";
 import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { waitingText } from "../shared/terminal/print.ts";

@@ -2,11 +2,13 @@
  * Loads the keys for a statement of the Regulator or the supplier. Neither can submit a transaction, so the
  * GridAdmin forwards the statement: in the same command, or later from the file that `--out` names.
  */
+
 import type { Command } from "commander";
+import type { Signing } from "../../app/admin/signingStreet.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { hasOneKey, type Signing } from "../shared/options/authority.ts";
+import { hasOneKey } from "../shared/options/authority.ts";
 import { adminKeyPlace, loadAdminKey, withAdminKey } from "./adminKey.ts";
 import { withSubmitOptions } from "./confirmAndSubmit.ts";
 import { type AdminFlags, type AdminSigning, withAdmin } from "./signing.ts";

@@ -1,6 +1,7 @@
 /** `edso admin policy|issue`: deploys a policy that the Regulator has signed, and issues ledger units. */
 
 import { Command } from "commander";
+import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { replacementLines } from "../../app/prices/policySequence.ts";
 import { fromHex } from "../../core/bytes.ts";
@@ -11,7 +12,7 @@ import { cborSignedPolicy, isWeekly, type Policy, policyHash } from "../../core/
 import { validatePolicyForm } from "../../core/membership/validatePolicy.ts";
 import { microCoins } from "../../core/units.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { hasOneKey, type Signing } from "../shared/options/authority.ts";
+import { hasOneKey } from "../shared/options/authority.ts";
 import { readSignedPolicy } from "../shared/options/signedInputFiles.ts";
 import { coinsOption } from "../shared/options/values.ts";
 import { termLines } from "../shared/prices/tariffLines.ts";

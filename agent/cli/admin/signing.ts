@@ -2,7 +2,9 @@
  * The common steps of every GridAdmin transaction. Through a running gateway, a command shows the transaction,
  * asks for confirmation, signs and submits it. With `--out`, it writes the signed transaction to a file.
  */
+
 import type { Command } from "commander";
+import type { Signing } from "../../app/admin/signingStreet.ts";
 import { signTransaction } from "../../app/admin/submitChanges.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
@@ -15,7 +17,6 @@ import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   checkedKeys,
   hasOneKey,
-  type Signing,
   type SigningFlags,
   signingOf,
   withStreetOptions,

@@ -5,6 +5,7 @@
 
 import type { AppErrorCode } from "../../app/failures/appError.ts";
 import { AppError } from "../../app/failures/appError.ts";
+import type { ExportItem } from "../../app/ledger/exportFormat.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import type { CertifiedState } from "../../core/ledger/chain/certifiedState.ts";
 import { proveState } from "../../core/ledger/chain/certifiedState.ts";
@@ -21,7 +22,6 @@ import type { Verdict } from "../../core/verdict.ts";
 import { accept, reject } from "../../core/verdict.ts";
 import type { StoredBlock, StoredChange } from "../../ports/ledgerStore.ts";
 import type { Display } from "../shared/terminal/progress.ts";
-import type { ExportItem } from "./exportFile.ts";
 import { readExportFile } from "./exportFile.ts";
 
 /**

@@ -25,6 +25,7 @@ import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { dateAt, isDate, laterDate, periodOfDate } from "../../input/calendar.ts";
 import type { LocalTime } from "../../input/localTime.ts";
 import { withLedger } from "../ledger/ledger.ts";
+import { withReadingProgress } from "../ledger/readingProgress.ts";
 import { type StreetTerms, streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
@@ -86,7 +87,9 @@ async function duesView(
   const { currency, state, context } = ledger;
   const { intervalMs } = context.genesis;
   const period = periodOfDate(time, month, intervalMs);
-  const { dues, book, isWhole } = await readDues(ledger, period, terminal);
+  const { dues, book, isWhole } = await withReadingProgress(terminal, "blocks", (progress) =>
+    readDues(ledger, period, progress),
+  );
   const nameOf = (account: AccountId) => book.households.get(account as MemberId)?.name ?? account;
   const placeOf = (account: AccountId) => `${isNamedAccount(account) ? 1 : 0}${nameOf(account)}`;
   const accounts = [...duesByHousehold(dues, book)]

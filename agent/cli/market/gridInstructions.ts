@@ -2,8 +2,10 @@
  * `edso regulator supplier|request-feed-in` and `edso supplier state`: sign grid instructions, which the
  * GridAdmin then submits to the street.
  */
+
 import { Command } from "commander";
 import type { InstructionView } from "../../api/printed/grid.ts";
+import type { SigningStreet } from "../../app/admin/signingStreet.ts";
 import { freeSequenceOf } from "../../app/admin/submitChanges.ts";
 import {
   type PeriodTable,
@@ -35,13 +37,7 @@ import {
 import { instructionDecision } from "../admin/instruction.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import {
-  checkedKeys,
-  publicKeyOption,
-  type SigningStreet,
-  streetOf,
-  withStreetOptions,
-} from "../shared/options/authority.ts";
+import { checkedKeys, publicKeyOption, streetOf, withStreetOptions } from "../shared/options/authority.ts";
 import { timeOf } from "../shared/options/period.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";

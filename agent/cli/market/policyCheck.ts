@@ -1,6 +1,7 @@
 /** `edso policy check|sign`: compiles a policy file, shows how it was understood, and signs it. */
 
 import { Command } from "commander";
+import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import {
   compilePolicy,
@@ -33,7 +34,7 @@ import {
 import { policyDecision } from "../admin/money.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { checkedKeys, type Signing, signingOf } from "../shared/options/authority.ts";
+import { checkedKeys, signingOf } from "../shared/options/authority.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";

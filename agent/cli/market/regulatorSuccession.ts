@@ -2,7 +2,9 @@
  * `edso regulator successor|take-over`: signs key succession statements for the Regulator's key, which the
  * GridAdmin then submits to the street.
  */
+
 import { Command } from "commander";
+import type { Signing } from "../../app/admin/signingStreet.ts";
 import { toHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { cborStep } from "../../core/membership/successionStatement.ts";
@@ -20,7 +22,6 @@ import type { CliDependencies } from "../shared/dependencies.ts";
 import {
   checkedKeys,
   publicKeyOption,
-  type Signing,
   signingOf,
   signSuccession,
   stepText,

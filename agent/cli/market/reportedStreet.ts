@@ -8,6 +8,7 @@ import { headerAt, heightReaching, keptState, readBlocks, snapshotBefore } from 
 import { withLaterHouseholds } from "../../app/ledger/laterHouseholds.ts";
 import { firstState } from "../../app/ledger/prunedHistory.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
+import type { WantedPeriod } from "../../app/statements/householdLedger.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import type { BlockHeader } from "../../core/ledger/blocks/block.ts";
@@ -39,7 +40,6 @@ import { laterInterval } from "../../core/metering/interval.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import type { WantedPeriod } from "../shared/options/period.ts";
 import { withProgressOver } from "../shared/terminal/progress.ts";
 
 /** The report for a period, with the two notices that can accompany it. */

@@ -6,13 +6,13 @@
 import { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
 import { type OpenLines, openLines, withBorrowedLines } from "../../app/meters/lines.ts";
+import { hexText } from "../../core/bytes.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { WireFrame } from "../../ports/commissioning.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { pause, type Terminal, untilInterrupted } from "../shared/terminal/terminal.ts";
-import { hexText } from "../shared/terminal/text.ts";
 import { lineOf, type MeterFlags, type SelectedMeter, selectedMeters, withMeter } from "./target.ts";
 
 type MonitorFlags = MeterFlags & {

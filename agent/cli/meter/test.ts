@@ -7,12 +7,13 @@ import { AppError, usageError } from "../../app/failures/appError.ts";
 import { lineSettings } from "../../app/meters/failure.ts";
 import { withBorrowedLines } from "../../app/meters/lines.ts";
 import { adviceOf, type Tested, testWire } from "../../app/meters/testWire.ts";
+import { hexText } from "../../core/bytes.ts";
 import type { LineTestReport, WireBytes, WireTry } from "../../ports/commissioning.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { untilInterrupted } from "../shared/terminal/terminal.ts";
-import { hexText, wrapped } from "../shared/terminal/text.ts";
+import { wrapped } from "../shared/terminal/text.ts";
 import {
   refuseArrangement,
   refuseWrongSigns,

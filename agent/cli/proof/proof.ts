@@ -6,7 +6,7 @@
 import { Command } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { gatherProof } from "../../app/proofs/gatherProof.ts";
-import { householdLedger } from "../../app/statements/householdLedger.ts";
+import { householdLedger, type WantedPeriod } from "../../app/statements/householdLedger.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { checkProofIn } from "../../core/ledger/proofs/checkProof.ts";
 import { readProof } from "../../core/ledger/proofs/proofFile.ts";
@@ -24,7 +24,6 @@ import {
   intervalOption,
   type PeriodFlags,
   timeOf,
-  type WantedPeriod,
   wantedPeriod,
   withPeriod,
 } from "../shared/options/period.ts";

@@ -7,7 +7,6 @@ import { missingBlockError, readBlocks, snapshotBefore } from "../../app/ledger/
 import { withLaterHouseholds } from "../../app/ledger/laterHouseholds.ts";
 import { archiveError, archivesUpTo, firstState, readArchive } from "../../app/ledger/prunedHistory.ts";
 import type { LedgerSource } from "../../app/ledger/source.ts";
-import { explainedText } from "../../app/statements/explainedLine.ts";
 import { type PricingTerms, pricingOf } from "../../app/statements/pricing.ts";
 import { readingProof } from "../../app/statements/readingProof.ts";
 import { statementLineView } from "../../app/statements/view.ts";
@@ -41,6 +40,7 @@ import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { nameOf } from "../shared/options/gatewayOption.ts";
 import { timeOf } from "../shared/options/period.ts";
 import { wrapped } from "../shared/terminal/text.ts";
+import { explainedText } from "./explainedLine.ts";
 
 type Flags = GatewayFlags & { readonly json?: boolean; readonly timeZone?: string };
 

@@ -6,6 +6,8 @@
 import { Command, Option } from "commander";
 import type { SummaryView } from "../../api/printed/statement.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
+import type { WantedPeriod } from "../../app/statements/householdLedger.ts";
+import { type ReadStatement, readStatement } from "../../app/statements/readStatement.ts";
 import { summaryView } from "../../app/statements/summaryView.ts";
 import { type StreamedStatement, statementJson, statementView } from "../../app/statements/view.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
@@ -17,19 +19,13 @@ import { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { type CalendarUnit, dateAt, periodOfDate, periodsBy } from "../../input/calendar.ts";
 import type { LocalTime } from "../../input/localTime.ts";
 import { withLedger } from "../ledger/ledger.ts";
+import { withReadingProgress } from "../ledger/readingProgress.ts";
 import { streetTerms, warnOfNoPrices } from "../ledger/streetTerms.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { type CsvFlags, separatorOf, withCsv } from "../shared/options/csvOption.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { nameOf, placesOf } from "../shared/options/gatewayOption.ts";
-import {
-  type PeriodFlags,
-  timeOf,
-  type WantedPeriod,
-  wantedPeriod,
-  withPeriod,
-} from "../shared/options/period.ts";
-import { type ReadStatement, readStatement } from "./readStatement.ts";
+import { type PeriodFlags, timeOf, wantedPeriod, withPeriod } from "../shared/options/period.ts";
 import { summaryCsv, summaryText } from "./summaryText.ts";
 import { statementCsv, statementText } from "./text.ts";
 
@@ -69,7 +65,9 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
       flags.summary === true ? (period: Period) => periodsBy(by, time, period, intervalMs) : null;
     const period = periodOf(flags, time, context.genesis);
     const totals = new TotalsFiles(placesOf(flags, dependencies).dataDirectory);
-    const lines = await readStatement({ source, context }, { member, period, partsOf, totals }, terminal);
+    const lines = await withReadingProgress(terminal, "intervals", (progress) =>
+      readStatement({ source, context }, { member, period, partsOf, totals }, progress),
+    );
     const read = await withEnergy(lines, { source, context }, flags, dependencies);
     const view = statementView(read, household, intervalMs);
     if (read.isPartial)

@@ -1,6 +1,7 @@
 /** Changes the tariff of a running street: plans the policy, shows it, asks, signs and submits it. */
 
 import type { Command } from "commander";
+import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { MAX_POLICY_BYTES, signedBytes } from "../../app/prices/compilePolicy.ts";
 import { refuseOldProtocol, tariffStreetAt } from "../../app/prices/runningStreet.ts";
@@ -16,7 +17,7 @@ import {
 } from "../admin/forwarding.ts";
 import { regulatorOf, signDecision } from "../admin/signing.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import { type Signing, signingOf } from "../shared/options/authority.ts";
+import { signingOf } from "../shared/options/authority.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { plannedTariff } from "../shared/prices/priceOptions.ts";
 import { planLines } from "../shared/prices/tariffLines.ts";

@@ -1,6 +1,8 @@
 /** `edso tariff dated`: lets prices follow a market, and names the gateway that publishes the market's prices. */
+
 import { Command, Option } from "commander";
 import type { StatusView } from "../../api/status.ts";
+import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { type DatedFlags, requestedTerms } from "../../app/prices/datedTerms.ts";
 import { policyBefore } from "../../app/prices/tariffWarnings.ts";
@@ -10,7 +12,6 @@ import { sortedByStart } from "../../core/market/policy.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { nearest } from "../../input/nearest.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
-import type { Signing } from "../shared/options/authority.ts";
 import { agentOf } from "../shared/options/gatewayOption.ts";
 import { changeTariff, type TariffSigningFlags, withTariffSigning } from "./changeTariff.ts";
 

@@ -1,10 +1,11 @@
 /** What the user can do on the accounts screens. Each action runs alone, and leaves its outcome in the state. */
+
+import { boundPassphrase } from "../../api/boundPassphrase.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { Progress } from "../../app/billing/accounting.ts";
 import type { ChangeRequest, DownloadRequest } from "../../web/accounts/accountsRequests.ts";
 import type { AccountsState, Download, Review } from "../../web/accounts/accountsViews.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { boundPassphrase } from "../../web/prices/boundPassphrase.ts";
 import { act, askHousehold, askOwnerState, encryptForGateway } from "../gateway.ts";
 import { keyFileText } from "../keyFile.ts";
 import { ACCOUNTS_API, type Finished, Refused, refusalOf, resultOf, runJob, withUpload } from "./jobs.ts";

@@ -2,8 +2,9 @@
  * The state of the form for changing prices, and its requests to the gateway. The list of changes shares its
  * sign-in and its key fields. Nothing in it is stored.
  */
+
+import { boundPassphrase } from "../../api/boundPassphrase.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { boundPassphrase } from "../../web/prices/boundPassphrase.ts";
 import type { ChangePreview, PricesState } from "../../web/prices/priceViews.ts";
 import type { TypedTariff } from "../../web/requestSchemas.ts";
 import { type Answer, act, askOwnerState, askPrices, encryptForGateway } from "../gateway.ts";

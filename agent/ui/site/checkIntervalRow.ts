@@ -1,4 +1,6 @@
 /** Verifies one row of a tenant's day in the browser, starting from the genesis. Loaded on demand. */
+
+import { type IntervalRow, intervalRowOf, lateRowOf } from "../../app/statements/intervalRow.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
 import { decode } from "../../core/codec.ts";
 import type { Block, BlockHeader } from "../../core/ledger/blocks/block.ts";
@@ -15,12 +17,7 @@ import { costOf, worthOf } from "../../core/market/settle.ts";
 import { encodeReading } from "../../core/metering/reading.ts";
 import { latePeriodOf } from "../../core/site/tenancy.ts";
 import { wh } from "../../core/units.ts";
-import {
-  type IntervalRow,
-  type IntervalRowProof,
-  intervalRowOf,
-  lateRowOf,
-} from "../../web/site/siteViews.ts";
+import type { IntervalRowProof } from "../../web/site/siteViews.ts";
 
 /** The result of verifying a row. Checks that do not apply are omitted. */
 export type CheckedIntervalRow = {

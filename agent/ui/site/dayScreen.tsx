@@ -2,7 +2,8 @@
 
 import type { ComponentChildren } from "preact";
 import type { BillMessages } from "../../app/billing/bills/billMessages.ts";
-import type { DayView, IntervalRow, IntervalRowProof, ReadProgress } from "../../web/site/siteViews.ts";
+import type { IntervalRow } from "../../app/statements/intervalRow.ts";
+import type { DayView, IntervalRowProof, ReadProgress } from "../../web/site/siteViews.ts";
 import { askSite } from "../gateway.ts";
 import type { CheckedIntervalRow } from "./checkIntervalRow.ts";
 import { tableOf, tableRow, withNote } from "./parts.tsx";

@@ -1,9 +1,10 @@
 /** Makes reviewed changes, one at a time, after checking the password or the key that confirms them. */
+
+import { passphraseFor } from "../../api/boundPassphrase.ts";
 import type { Progress } from "../../app/billing/accounting.ts";
 import { hasStoredAdminKeys } from "../../config/stored/siteFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { PageParts } from "../pageParts.ts";
-import { passphraseFor } from "../prices/boundPassphrase.ts";
 import type { AccountingTurns } from "./accountingTurns.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { CommitRequest } from "./accountsRequests.ts";

@@ -5,6 +5,7 @@
  */
 import { type Context, Hono } from "hono";
 import * as z from "zod";
+import { passphraseFor } from "../../api/boundPassphrase.ts";
 import { type ChangeView, changeIds } from "../../api/changes.ts";
 import { ChangeError } from "../../app/admin/changeError.ts";
 import { planSigningAgain } from "../../app/admin/signAgain.ts";
@@ -16,7 +17,6 @@ import { GRID_ADMIN, transactionId } from "../../core/ledger/state/transaction.t
 import { AccountsError } from "../accounts/accountsError.ts";
 import { withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
-import { passphraseFor } from "../prices/boundPassphrase.ts";
 import { isOwner, ownerOrInstaller } from "../prices/priceRoutes.ts";
 import { signPricesRequest } from "../requestSchemas.ts";
 import { type ChangeList, contentOf, type SigningReview } from "./changeViews.ts";

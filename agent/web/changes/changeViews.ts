@@ -1,12 +1,12 @@
 /** Describes signed changes as data, so that the browser can show them in its own language. */
 import type { ChangeView } from "../../api/changes.ts";
-import { summaryOf } from "../../app/prices/planPrices.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
 import { knownPlainName } from "../../core/membership/aliases.ts";
 import type { GenesisBody, GridMode } from "../../core/membership/genesis.ts";
 import { type AccountStep, CASH } from "../../core/site/accountSteps.ts";
 import { LocalTime } from "../../input/localTime.ts";
+import { summaryOf } from "../prices/planPrices.ts";
 import type { PriceSummary } from "../prices/priceViews.ts";
 
 /** One effect of a change. `subject` names a home, an account or a proposal, and `micro` is an amount of money. */

@@ -1,7 +1,7 @@
 /** The server side of the form for changing prices. It shows the prices, previews a change, and signs it. */
 
+import { passphraseFor } from "../../api/boundPassphrase.ts";
 import { submitChanges } from "../../app/admin/submitChanges.ts";
-import { planPrices, previewOf, summaryOf } from "../../app/prices/planPrices.ts";
 import { planTariff } from "../../app/prices/planTariff.ts";
 import { type PriceModules, readStreetPrices, type StreetPrices } from "../../app/prices/streetPrices.ts";
 import { bylawWarnings } from "../../app/prices/tariffWarnings.ts";
@@ -13,7 +13,7 @@ import { isTimeZone, LocalTime } from "../../input/localTime.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { PageError } from "../pageError.ts";
 import type { SignPricesRequest, TypedTariff } from "../requestSchemas.ts";
-import { passphraseFor } from "./boundPassphrase.ts";
+import { planPrices, previewOf, summaryOf } from "./planPrices.ts";
 import type { ChangePreview, PricesState } from "./priceViews.ts";
 
 /**

@@ -1,4 +1,6 @@
 /** The prices as they are sent to the browser. Amounts are micro-units, written as decimal integers. */
+
+import type { PriceObstacle } from "../../app/prices/streetPrices.ts";
 import type { TariffWarning } from "../../app/prices/tariffWarnings.ts";
 import type { GridMode } from "../../core/membership/genesis.ts";
 import type { PriceName, SupplierPayer } from "../../core/membership/tariff.ts";
@@ -43,9 +45,6 @@ export type ChangePreview = PricePreview & {
   readonly start: number;
   readonly hash: string;
 };
-
-/** Why the web UI cannot change a street's prices. */
-export type PriceObstacle = "needs-upgrade" | "upgrade-waiting" | "separate-regulator";
 
 /** What the form for changing prices starts from. */
 export type PricesState = {

@@ -2,10 +2,12 @@
  * Lists an account's intervals and builds the proof of one. Neither reveals anything about a neighbour or
  * about a previous or later tenant.
  */
+
 import { holdersAt, type LateShare, lateShares } from "../../app/billing/accounts/balances.ts";
 import type { Bookkeeper, SiteLedger } from "../../app/billing/accounts/bookkeeper.ts";
 import { isIn } from "../../app/billing/accounts/dailySummary.ts";
 import { ALL_TIME, pointName, type SiteAccounts } from "../../app/billing/accounts/siteAccounts.ts";
+import { type IntervalRow, intervalRowOf, lateRowOf } from "../../app/statements/intervalRow.ts";
 import { toHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { bodyPaths } from "../../core/ledger/blocks/bodyTree.ts";
@@ -18,13 +20,7 @@ import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { MAIN_METERING_POINT } from "../../core/membership/meteringPoints.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
 import { height } from "../../core/units.ts";
-import {
-  type DayView,
-  type IntervalRow,
-  type IntervalRowProof,
-  intervalRowOf,
-  lateRowOf,
-} from "./siteViews.ts";
+import type { DayView, IntervalRowProof } from "./siteViews.ts";
 
 /**
  * Returns the account's intervals and late energy for one day, in chronological order.

@@ -1,18 +1,11 @@
-/**
- * The data that the site's web UI receives. The browser recomputes an interval with {@link intervalRowOf} to
- * verify it.
- */
+/** The data that the site's web UI receives. */
 
 import type { DisconnectionView } from "../../api/disconnections.ts";
 import type { ForecastView } from "../../api/household/forecast.ts";
 import type { DayPricesView, NowView } from "../../api/household/now.ts";
 import type { Bill, CrossCheck, Figures, SiteAccountsView } from "../../api/printed/bills.ts";
-import { addToTallies, sumOf, type Tallies, type TallyKind } from "../../app/billing/accounts/tally.ts";
-import type { Period } from "../../core/ledger/reports/statement.ts";
-import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
+import type { IntervalRow } from "../../app/statements/intervalRow.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
-import type { MemberId } from "../../core/membership/address.ts";
-import type { LatePeriod } from "../../core/site/tenancy.ts";
 
 /** Sent instead of a view while the blocks are still being added up. */
 export type ReadProgress = { readonly readPercent: number };
@@ -72,19 +65,6 @@ export type HousePageView = PeriodFrame & {
   readonly check: CrossCheck;
 };
 
-/** One interval of one metering point, or a period that was settled late. */
-export type IntervalRow = Period & {
-  readonly point: MemberId;
-  readonly height: number;
-  readonly isLate: boolean;
-  readonly meteredWh: number;
-  readonly gapWh: number;
-  readonly localWh: number;
-  readonly supplierWh: number;
-  /** The cost of the energy. */
-  readonly microCoins: number;
-};
-
 export type DayView = {
   readonly style: Bill["style"];
   readonly intervalMs: number;
@@ -100,40 +80,3 @@ export type IntervalRowProof = {
     readonly path: readonly (readonly [isLeft: boolean, hash: string])[];
   } | null;
 };
-
-/** Computes a metering point's figures for one interval. Returns null if the point had no reading. */
-export function intervalRowOf(settled: SettledInterval, height: number, point: MemberId): IntervalRow | null {
-  const tallies: Tallies = {};
-  addToTallies(tallies, { ...settled, charges: [] });
-  const { sums = {}, runs: [run] = [] } = tallies[point] ?? {};
-  const whOf = (kind: TallyKind) => Number(sums[kind]?.wh ?? 0n);
-  const energy = {
-    meteredWh: whOf("metered"),
-    gapWh: whOf("gap"),
-    localWh: whOf("local"),
-    supplierWh: whOf("supplier"),
-  };
-  const microCoins = Number(-sumOf(Object.values(sums)).amount);
-  return run === undefined
-    ? null
-    : { from: run.from, to: run.to, point, height, isLate: false, ...energy, microCoins };
-}
-
-export function lateRowOf(
-  { from, to, wh, amount }: LatePeriod,
-  height: number,
-  point: MemberId,
-): IntervalRow {
-  return {
-    from,
-    to,
-    point,
-    height,
-    isLate: true,
-    meteredWh: Number(wh),
-    gapWh: 0,
-    localWh: 0,
-    supplierWh: 0,
-    microCoins: Number(-amount),
-  };
-}

@@ -3,12 +3,12 @@
 import { randomBytes } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { boundPassphrase } from "../../../agent/api/boundPassphrase.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { IntervalIndex } from "../../../agent/core/units.ts";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
-import { boundPassphrase } from "../../../agent/web/prices/boundPassphrase.ts";
 import type { ChangePreview, PricesState } from "../../../agent/web/prices/priceViews.ts";
 import type { TypedTariff } from "../../../agent/web/requestSchemas.ts";
 import { fakeHome } from "../../support/fakeFounding.ts";

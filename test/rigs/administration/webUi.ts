@@ -1,11 +1,11 @@
 /** Runs a gateway's web UI, and sends the requests that the owner's browser sends. */
 import { randomBytes } from "node:crypto";
 import { readFile } from "node:fs/promises";
+import { boundPassphrase } from "../../../agent/api/boundPassphrase.ts";
 import type { BillsPreview } from "../../../agent/app/billing/accountingViews.ts";
 import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
-import { boundPassphrase } from "../../../agent/web/prices/boundPassphrase.ts";
 import type { TypedTariff } from "../../../agent/web/requestSchemas.ts";
 import type { MemoryStreet } from "../../support/memoryStreet.ts";
 import { householdIn, type PageWorld, withPage } from "../../support/pageWorld.ts";

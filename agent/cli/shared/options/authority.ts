@@ -5,16 +5,14 @@
  */
 
 import type { Command } from "commander";
-import type { LocalApi } from "../../../api/endpoints.ts";
-import type { StreetInfoView } from "../../../api/streetInfo.ts";
+import type { Signing, SigningStreet } from "../../../app/admin/signingStreet.ts";
 import { freeSequenceOf } from "../../../app/admin/submitChanges.ts";
 import { AppError, usageError } from "../../../app/failures/appError.ts";
 import { waitingTransactions } from "../../../app/prices/tariffStreet.ts";
 import { readGenesisLayers } from "../../../config/stored/genesisFile.ts";
 import { parseStreetInfo, readStreetInfo, type StreetInfo } from "../../../config/stored/streetInfoFile.ts";
 import { fromHex, toHex } from "../../../core/bytes.ts";
-import { chainContext, type LedgerContext } from "../../../core/ledger/state/context.ts";
-import type { Transaction } from "../../../core/ledger/state/transaction.ts";
+import { chainContext } from "../../../core/ledger/state/context.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import {
   type Authority,
@@ -36,29 +34,6 @@ export type SigningFlags = AgentFlags & {
   readonly sequence?: string;
   readonly out?: string;
 };
-
-/** The running gateway through which a command signs. */
-export type SigningGateway = {
-  readonly agent: LocalApi;
-  readonly streetInfo: StreetInfoView;
-  /** The GridAdmin's transactions that are waiting for a block, in order. */
-  readonly waiting: readonly Transaction[];
-  /** Null if the gateway was selected by `--socket` and `--genesis`. */
-  readonly dataDirectory: string | null;
-};
-
-/** The street for which something is signed. */
-export type SigningStreet = {
-  readonly context: LedgerContext;
-  readonly charter: StreetInfo;
-  /** Encrypted copies of the name directory's key, one of which the signer may be able to decrypt. */
-  readonly sealed: readonly (Uint8Array | undefined)[];
-  /** Null when signing offline. */
-  readonly gateway: SigningGateway | null;
-};
-
-/** The street, and the first sequence number of the GridAdmin that is neither used nor waiting. */
-export type Signing = SigningStreet & { readonly sequence: number };
 
 /** The option that numbers what is signed offline, with the value that it was given. */
 export type NumberOption = { readonly name: string; readonly value: string | undefined };

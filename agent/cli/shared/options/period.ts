@@ -1,6 +1,7 @@
 /** The period of a report: `--from`, `--to`, and the time zone in which days start. */
 import type { Command } from "commander";
 import { usageError } from "../../../app/failures/appError.ts";
+import type { WantedPeriod } from "../../../app/statements/householdLedger.ts";
 import type { GenesisBody } from "../../../core/membership/genesis.ts";
 import { type IntervalIndex, intervalIndex } from "../../../core/units.ts";
 import { dateAt, firstOfDate, intervalFrom, isDate, laterDate } from "../../../input/calendar.ts";
@@ -27,9 +28,6 @@ const FORMS =
 
 /** Options that {@link withPeriod} adds. */
 export type PeriodFlags = { readonly from?: string; readonly to?: string; readonly timeZone?: string };
-
-/** The intervals `[from, to)`. A null bound extends to that end of the ledger. */
-export type WantedPeriod = { readonly from: IntervalIndex | null; readonly to: IntervalIndex | null };
 
 type Intervals = Pick<GenesisBody, "intervalMs" | "firstInterval">;
 

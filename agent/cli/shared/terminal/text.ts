@@ -86,11 +86,6 @@ export function spentOn({ paid, fee, carbon }: Readonly<Record<"paid" | "fee" | 
   return `${BigInt(paid) + BigInt(fee) + BigInt(carbon)}`;
 }
 
-/** Formats bytes as two hexadecimal digits each, separated by spaces. */
-export function hexText(bytes: Uint8Array): string {
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join(" ");
-}
-
 /** Splits a line before each run of spaces, except within a span in backticks that fits into `width`. */
 function wordsOf(line: string, width: number): readonly string[] {
   return (line.match(/ *(?:`[^`]*`|[^ ])+/g) ?? []).flatMap((word) =>

@@ -1,7 +1,6 @@
 /** What the price forms compute in the browser: suggestions, requests, and the lines of a weekly price. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { summaryOf } from "../../../../agent/app/prices/planPrices.ts";
 import { isCurrency } from "../../../../agent/input/writtenAmount.ts";
 import { CURRENCIES, suggestedCurrency } from "../../../../agent/ui/prices/currencies.ts";
 import {
@@ -14,6 +13,7 @@ import {
 import { weekLines } from "../../../../agent/ui/prices/weekLines.ts";
 import { dePrices } from "../../../../agent/ui/texts/dePrices.ts";
 import { enPrices } from "../../../../agent/ui/texts/enPrices.ts";
+import { summaryOf } from "../../../../agent/web/prices/planPrices.ts";
 import type { PriceSummary } from "../../../../agent/web/prices/priceViews.ts";
 import { euroPolicy } from "../../../support/testTariff.ts";
 

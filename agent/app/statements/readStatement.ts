@@ -2,24 +2,8 @@
  * Adds up a household's period while it is being read. Memory use grows with the number of days listed, not
  * with the number of lines.
  */
+
 import type { NeighbourView } from "../../api/printed/statement.ts";
-import type { OpenLedger } from "../../app/ledger/source.ts";
-import {
-  type HouseholdLedger,
-  type HouseholdQuery,
-  householdLedger,
-  type OwnFacts,
-  type Reader,
-  type Run,
-} from "../../app/statements/householdLedger.ts";
-import { neighbourViews } from "../../app/statements/neighbourViews.ts";
-import {
-  appendPart,
-  type DatedSums,
-  type PartsOf,
-  type SummedDays,
-  summedDays,
-} from "../../app/statements/summedDays.ts";
 import { addExchange, addToNeighbours, type NeighbourSums } from "../../core/ledger/reports/neighbourSums.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import {
@@ -34,10 +18,19 @@ import { isSiteAccount } from "../../core/market/siteAccount.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { gapsIn } from "../../history/totals/gaps.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
-import type { WantedPeriod } from "../shared/options/period.ts";
-import { withProgress } from "../shared/terminal/progress.ts";
-import type { Terminal } from "../shared/terminal/terminal.ts";
+import type { OpenLedger, Progress } from "../ledger/source.ts";
+import {
+  type HouseholdLedger,
+  type HouseholdQuery,
+  householdLedger,
+  type OwnFacts,
+  type Reader,
+  type Run,
+  type WantedPeriod,
+} from "./householdLedger.ts";
 import { LineSpool } from "./lineSpool.ts";
+import { neighbourViews } from "./neighbourViews.ts";
+import { appendPart, type DatedSums, type PartsOf, type SummedDays, summedDays } from "./summedDays.ts";
 
 /** The result of reading a household's period. */
 export type ReadStatement = HouseholdLedger & {
@@ -62,7 +55,7 @@ export type StatementRequest = {
 };
 
 /**
- * Reads and adds up a statement, and shows the progress on the terminal. If the daily totals turn out to be
+ * Reads and adds up a statement, and reports the progress in intervals. If the daily totals turn out to be
  * unusable, it reads again without them.
  *
  * @throws AppError as {@link householdLedger}
@@ -70,20 +63,12 @@ export type StatementRequest = {
 export async function readStatement(
   ledger: OpenLedger,
   request: StatementRequest,
-  terminal: Terminal,
+  progress: Progress = () => {},
 ): Promise<ReadStatement> {
-  const task = { label: "Reading", total: 0, unit: "intervals" };
-  const read = await withProgress(terminal, task, async (report) => {
-    const reader = new StatementReader(ledger, request, (done, total) => {
-      task.total = total;
-      report(done);
-    });
-    return reader.statement(await householdLedger(ledger, request.member, request.period, reader));
-  });
-  return read ?? readStatement(ledger, { ...request, totals: null }, terminal);
+  const reader = new StatementReader(ledger, request, progress);
+  const read = reader.statement(await householdLedger(ledger, request.member, request.period, reader));
+  return read ?? readStatement(ledger, { ...request, totals: null }, progress);
 }
-
-type Progress = (done: number, total: number) => void;
 
 /** Combines the days from the daily totals with the runs of blocks around them. */
 class StatementReader implements Reader {

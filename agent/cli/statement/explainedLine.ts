@@ -1,11 +1,11 @@
 /** Formats the result of `edso explain` as text. */
 
 import type { ExplainedLine, FramesVerdict, MeterProof, ReadingProof } from "../../api/printed/statement.ts";
-import { frameText } from "../../cli/ledger/frames.ts";
 import { coinsText, unitName } from "../../core/market/coins.ts";
 import { paymentText } from "../../core/market/payment.ts";
 import { isNeverRead } from "../../core/metering/generatorBase.ts";
 import { wh } from "../../core/units.ts";
+import { frameText } from "../ledger/framesText.ts";
 
 const FRAMES: Readonly<Record<FramesVerdict, string>> = {
   equal: "stored here; their SHA-256 matches the signed reading",

@@ -1,14 +1,14 @@
 /** Plans the prices that were typed into the web UI, and describes policies for the browser. */
 
+import { planTariff, type TariffPlan } from "../../app/prices/planTariff.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { PRICE_NAMES, type WeeklyPrices } from "../../core/membership/tariff.ts";
 import { intervalIndex } from "../../core/units.ts";
 import type { NewStreet } from "../../ports/founding.ts";
-import { PageError } from "../../web/pageError.ts";
-import type { PricePreview, PriceSummary } from "../../web/prices/priceViews.ts";
-import type { TermsRequest, TypedTariff } from "../../web/requestSchemas.ts";
-import { planTariff, type TariffPlan } from "./planTariff.ts";
+import { PageError } from "../pageError.ts";
+import type { TermsRequest, TypedTariff } from "../requestSchemas.ts";
+import type { PricePreview, PriceSummary } from "./priceViews.ts";
 
 /** The interval of a street whose settings name none. */
 const USUAL_INTERVAL_SECONDS = 900;

@@ -4,12 +4,8 @@
  */
 
 import type { FramesView, FrameView } from "../../api/printed/ledger.ts";
-import { AppError } from "../../app/failures/appError.ts";
-import { headerAt, readBlocks } from "../../app/ledger/blocks.ts";
-import { isFinal, snapshotAt } from "../../app/ledger/lateReadings.ts";
-import { prunedDetail } from "../../app/ledger/prunedHistory.ts";
-import type { LedgerSource } from "../../app/ledger/source.ts";
 import { readOwnEnrolment } from "../../config/stored/ownEnrolment.ts";
+import { hexText } from "../../core/bytes.ts";
 import type { Hash } from "../../core/hash.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { type MemberId, memberIdOf } from "../../core/membership/address.ts";
@@ -20,7 +16,11 @@ import type { Measured } from "../../core/metering/reading.ts";
 import type { Height, IntervalIndex } from "../../core/units.ts";
 import { firstBlockReaching } from "../../history/storedBlocks.ts";
 import type { KeptFrame } from "../../ports/frameStore.ts";
-import { hexText } from "../shared/terminal/text.ts";
+import { AppError } from "../failures/appError.ts";
+import { headerAt, readBlocks } from "./blocks.ts";
+import { isFinal, snapshotAt } from "./lateReadings.ts";
+import { prunedDetail } from "./prunedHistory.ts";
+import type { LedgerSource } from "./source.ts";
 
 type Signed = { readonly height: Height; readonly content: Measured };
 
@@ -70,26 +70,6 @@ export async function keptFrames(
   return { framesHash, equal: framesHash === signedFramesHash, frames: found.frames.map(frameView) };
 }
 
-export function framesText(view: FramesView): string {
-  const verdict = view.equal ? "matches" : "does NOT match";
-  return [
-    `interval ${view.interval}, block ${view.height}`,
-    ...view.frames.flatMap(frameText),
-    `SHA-256 of ${view.frames.length} responses: ${view.framesHash}`,
-    `${verdict} the hash in the signed reading: ${view.signedFramesHash}`,
-    "",
-  ].join("\n");
-}
-
-export function frameText(frame: FrameView): readonly string[] {
-  const { boundary, meter, unit, receivedAt, request, response } = frame;
-  return [
-    `  ${boundary} · meter ${meter} · unit ${numberText(unit)} · function ${numberText(frame.function)} · ${receivedAt}`,
-    `    request   ${request}`,
-    `    response  ${response}`,
-  ];
-}
-
 /**
  * Finds this gateway's measured reading for an interval. The search runs forward from the block that settled
  * the interval, because a late reading is in a later block and no reading is in an earlier one.
@@ -136,8 +116,4 @@ function frameView({ boundary, meter, receivedAtMs, request, response }: KeptFra
     request: hexText(request),
     response: hexText(response),
   };
-}
-
-function numberText(value: number | null): string {
-  return value === null ? "unknown" : String(value);
 }
