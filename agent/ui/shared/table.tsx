@@ -1,6 +1,6 @@
 /** A table whose first column names its rows. */
 
-import type { ComponentChildren, VNode } from "preact";
+import { type ComponentChildren, Fragment, type VNode } from "preact";
 
 export type Column<Row> = {
   readonly heading?: string;
@@ -18,10 +18,20 @@ export type TableProps<Row> = {
   rowKey?(row: Row): string;
   /** On a phone, each row of a list becomes a block of labelled values. */
   readonly isList?: boolean;
+  readonly class?: string;
+  /** Returns further rows that follow a row. */
+  after?(row: Row): ComponentChildren;
 };
 
 /** The table has a head if a column has a heading, and a foot if a column has one. */
-export function Table<Row>({ columns, rows, rowKey, isList = false }: TableProps<Row>): VNode {
+export function Table<Row>({
+  columns,
+  rows,
+  rowKey,
+  isList = false,
+  after,
+  ...table
+}: TableProps<Row>): VNode {
   const cells = (contentOf: (column: Column<Row>) => ComponentChildren) =>
     columns.map((column, at) => {
       const content = contentOf(column);
@@ -33,7 +43,7 @@ export function Table<Row>({ columns, rows, rowKey, isList = false }: TableProps
       );
     });
   return (
-    <table class={isList ? "list" : undefined}>
+    <table class={isList ? "list" : table.class}>
       {columns.some(({ heading }) => heading !== undefined) && (
         <thead>
           <tr>
@@ -47,7 +57,10 @@ export function Table<Row>({ columns, rows, rowKey, isList = false }: TableProps
       )}
       <tbody>
         {rows.map((row) => (
-          <tr key={rowKey?.(row)}>{cells(({ cell }) => cell(row))}</tr>
+          <Fragment key={rowKey?.(row)}>
+            <tr>{cells(({ cell }) => cell(row))}</tr>
+            {after?.(row)}
+          </Fragment>
         ))}
       </tbody>
       {columns.some(({ foot }) => foot !== undefined) && (
