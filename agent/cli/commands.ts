@@ -144,7 +144,7 @@ const MONEY: Rows = {
   pay: {
     summary: "import payments from a bank file",
     load: async (base) =>
-      (await import("./site/accounts/importPayments.ts")).importPaymentsCommand(await withVerify(base)),
+      (await import("./site/accounts/pay.ts")).importPaymentsCommand(await withVerify(base)),
   },
   sepa: {
     summary: "create SEPA files for direct debits and payouts",

@@ -1,14 +1,24 @@
 /**
- * The operations in which a site and a street differ when the month's accounts are done in the web UI. Each
- * implements them with the functions that its commands use. Everything else, such as reading a bank file or
- * writing a PDF, is the same for both and builds on these operations.
+ * The operations in which the accounts of a site and of a street differ. Everything else, such as reading a bank
+ * file or writing a PDF, is the same for both and builds on them. Commands and routes call the same operations.
  */
 
+import type { TransactionView } from "../../api/governance.ts";
+import type { Bill } from "../../api/printed/bills.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
+import type { Tenants } from "../../config/stored/tenantsFile.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import { dateAt } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import type { Identity } from "../../ports/signer.ts";
-import type { AccountsOverview, BillsPreview, MovesPreview } from "./accountingViews.ts";
-import type { BillDocument, BillPayment } from "./document/billDocument.ts";
-import type { ImportTerms, PaymentBooking } from "./payments/importPlan.ts";
+import type { AccountsOverview } from "./accountingViews.ts";
+import type { OpenAccounts } from "./accounts/openAccounts.ts";
+import type { BillOrder, BillsPlan } from "./bills/billsPlan.ts";
+import type { BillDocument } from "./document/billDocument.ts";
+import type { ImportPlan, ImportTerms } from "./payments/importPlan.ts";
+import type { SepaClaim } from "./sepa/planSepa.ts";
+import type { StreetAccounts } from "./street/streetAccounts.ts";
 
 /** A file that the user has uploaded, or will download. */
 export type NamedFile = { readonly name: string; readonly bytes: Uint8Array };
@@ -30,40 +40,47 @@ export type Progress = {
 export type Plan<Preview> = {
   readonly preview: Preview;
   /**
-   * Makes the change, without waiting for the block that contains its last transaction.
+   * Makes the change and returns its transactions, without waiting for their block.
    *
-   * @param admin returns the GridAdmin's keys; a change that signs nothing does not call it
+   * @param signer returns the keys. It is called before anything is stored, and only if there is something to sign.
    */
-  commit(admin: () => Promise<Identity>): Promise<void>;
+  commit(signer: () => Promise<Identity>): Promise<readonly TransactionView[]>;
 };
 
-/** One move that is entered by hand. `to` is an account number, or `vacant`. */
-export type TypedMove = Readonly<Record<"flat" | "to" | "on" | "name" | "address" | "register", string>>;
+/** A plan that changes only this gateway's files. */
+export type LocalPlan<Preview> = { readonly preview: Preview; commit(): Promise<void> };
 
-/** An account's newest issued bill, and all of the account's payments up to now. */
-export type AccountClaim = { readonly bill: BillDocument; readonly payments: readonly BillPayment[] };
+/** A plan that can describe each step that it puts on the ledger. */
+export type LedgerPlan<Preview> = Plan<Preview> & { stepTexts(): readonly string[] };
 
 /** The accounts at the ledger's head, including the transactions that are waiting for a block. */
-export type Accounting = {
+export type Accounting = (
+  | { readonly kind: "site"; readonly site: OpenAccounts }
+  | { readonly kind: "street"; readonly street: StreetAccounts }
+) & {
+  readonly dataDirectory: string;
   readonly settings: BillSettings;
-  overview(): Promise<AccountsOverview>;
-  claims(): Promise<readonly AccountClaim[]>;
-  planBills(days: Days, corrects: boolean): Promise<Plan<BillsPreview>>;
-  /**
-   * Returns the bills of a period that are issued and not replaced, or the drafts of its new bills. There are no
-   * issued bills while one of them is waiting for its block.
-   */
-  bills(days: Days, standing: "issued" | "draft", corrects: boolean): Promise<readonly BillDocument[]>;
+  readonly tenants: Tenants;
+  /** Every account that has a recipient, so not a site's own account. */
+  readonly recipients: readonly SiteAccount[];
+  overview(): AccountsOverview;
+  claims(): Promise<readonly SepaClaim[]>;
+  periodOf(days: Days): Period;
+  planBills(order: BillOrder): Promise<BillsPlan>;
+  /** Returns a period's bills that are issued and not replaced, or none while one is waiting for its block. */
+  issuedBills(period: Period): Promise<readonly BillDocument[]>;
   /** Returns an issued bill, also one that was replaced, or null if there is none with that number. */
-  bill(number: number): Promise<BillDocument | null>;
+  bill(number: number, options?: { readonly mayBeWaiting: boolean }): Promise<BillDocument | null>;
+  document(bill: Bill): Promise<BillDocument>;
   importTerms(): Promise<ImportTerms>;
-  /** Posts payments in their order. It resolves when all are submitted, which can take several blocks. */
-  book(bookings: readonly (PaymentBooking & { readonly id: string })[], admin: Identity): Promise<void>;
-  /** Plans a site's moves. */
-  planMoves?(moves: TypedMove | NamedFile, dates?: "dmy" | "mdy"): Promise<Plan<MovesPreview>>;
-  /** Ends the membership of a street's household, which keeps its account. */
-  moveOut?(account: string, admin: Identity): Promise<void>;
+  /**
+   * Plans to post payments in their order.
+   *
+   * @param store saves what must be on disk before they reach the ledger
+   */
+  planPayments(bookings: ImportPlan["bookings"], store?: () => Promise<void>): LedgerPlan<null>;
 };
 
-/** Reads the accounts. The web UI calls it once for each request, and never for two requests at a time. */
-export type OpenAccounting = () => Promise<Accounting>;
+export function todayOf({ settings }: Pick<Accounting, "settings">): string {
+  return dateAt(new LocalTime(settings.timeZone), Date.now());
+}

@@ -6,6 +6,7 @@
 import type { CrossCheck } from "../../api/printed/bills.ts";
 import type { SepaOrder } from "../../api/printed/sepa.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
+import type { LowerTolerance } from "../admin/lowerTolerance.ts";
 import type { Statement } from "./bank/statement.ts";
 import type { PaymentBooking, PlannedRow } from "./payments/importPlan.ts";
 import type { SepaPlan } from "./sepa/planSepa.ts";
@@ -52,6 +53,10 @@ export type BillsPreview = {
   };
   /** The metering points or homes whose readings for the period are incomplete. */
   readonly unread: readonly string[];
+  /** The accounts whose new bills would name no recipient. */
+  readonly unnamed: readonly string[];
+  /** True if a street's gateway has no bills for the time before, so that it may use their numbers again. */
+  readonly lacksEarlierBills: boolean;
 };
 
 export type MovesPreview = {
@@ -124,4 +129,11 @@ export type PaymentPreview = {
 
 export type SepaPreview = Pick<SepaPlan, "skipped" | "warnings"> & {
   readonly items: readonly (Pick<SepaOrder, "account" | "cents" | "date"> & { readonly iban: string })[];
+};
+
+export type MoveOutPreview = {
+  readonly account: string;
+  /** True if the household has open gaps, whose energy the move-out leaves unsettled. */
+  readonly hasOpenGaps: boolean;
+  readonly lowerTolerance: LowerTolerance | null;
 };

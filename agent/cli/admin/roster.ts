@@ -1,6 +1,7 @@
 /** `edso admin admit|revoke|rekey|reinstate`: signs a change to the roster. */
+
 import { Command } from "commander";
-import { maxFaulty } from "../../core/consensus/quorum.ts";
+import { toleranceWithout } from "../../app/admin/lowerTolerance.ts";
 import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../core/membership/rosterDelta.ts";
@@ -100,7 +101,7 @@ async function signChange(
     ],
     outcome: "it takes effect two blocks after it is included, or, with member voting, after it is approved",
   });
-  if (change.kind === "revoke" && signing.flags.json !== true) warnOfLowerTolerance(signing);
+  if (change.kind === "revoke" && signing.flags.json !== true) warnOfLowerTolerance(signing, change.member);
 }
 
 function enrolmentLines({ body }: Enrolment): readonly string[] {
@@ -116,12 +117,12 @@ function enrolmentLines({ body }: Enrolment): readonly string[] {
 }
 
 /** Warns if removing a voter lowers the number of Byzantine gateways that the street tolerates. */
-function warnOfLowerTolerance({ charter, terminal }: AdminSigning): void {
-  const before = charter.members.filter(({ isVoter }) => isVoter).length;
-  if (before < 2 || maxFaulty(before - 1) >= maxFaulty(before)) return;
+function warnOfLowerTolerance({ charter, terminal }: AdminSigning, member: string): void {
+  const lower = toleranceWithout(charter.members, member);
+  if (lower === null) return;
   terminal.error(
     wrapped(
-      `edso: warning: according to ${charter.source}, the number of faulty or malicious gateways that the street tolerates falls from ${maxFaulty(before)} (${before} voters) to ${maxFaulty(before - 1)} (${before - 1} voters)\n`,
+      `edso: warning: according to ${charter.source}, the number of faulty or malicious gateways that the street tolerates falls from ${lower.before} (${lower.voters} voters) to ${lower.after} (${lower.voters - 1} voters)\n`,
       terminal.columns,
     ),
   );

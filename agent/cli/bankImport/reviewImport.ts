@@ -1,11 +1,12 @@
 /** Reads a bank file, asks about its doubtful rows, and shows what would be recorded. The caller signs it. */
 
 import type { BankImportView } from "../../api/printed/bankImport.ts";
+import type { Accounting, LedgerPlan } from "../../app/billing/accounting.ts";
 import { MAX_STATEMENT_BYTES } from "../../app/billing/bank/statement.ts";
 import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/billing/payments/importPlan.ts";
-import { checkDigest, planImport } from "../../app/billing/payments/planImport.ts";
+import { checkDigest } from "../../app/billing/payments/planImport.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
-import { type Answers, keepBankImport, readBankImports, SKIP } from "../../config/stored/bankImportsFile.ts";
+import { type Answers, SKIP } from "../../config/stored/bankImportsFile.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { isYes } from "../shared/terminal/confirm.ts";
@@ -27,19 +28,15 @@ const MAX_ATTEMPTS = 3;
 
 export type ImportRequest = {
   readonly path: string;
-  readonly dataDirectory: string;
+  readonly accounting: Pick<Accounting, "dataDirectory" | "importTerms" | "planPayments">;
   readonly flags: ImportFlags;
   readonly terminal: Terminal;
-  readonly terms: ImportTerms;
   readonly accountText: ImportStyle["accountText"];
 };
 
-export type ReviewedImport = {
-  readonly plan: ImportPlan;
-  readonly view: BankImportView;
-  /** Keeps the mapping and the answers. Call it after the user's consent and before signing. */
-  keep(): Promise<void>;
-};
+export type ReviewedImport = { readonly plan: LedgerPlan<ImportPlan>; readonly view: BankImportView };
+
+type Asking = { readonly terminal: Terminal; readonly terms: ImportTerms };
 
 /**
  * Plans an import and prints it. With `--json`, only what is not recorded is printed, on standard error.
@@ -48,28 +45,24 @@ export type ReviewedImport = {
  * @throws FileError as `readInputFile`; whatever `readStatement`, `planImport` and `checkDigest` throw
  */
 export async function reviewImport(request: ImportRequest): Promise<ReviewedImport> {
-  const { path, dataDirectory, flags, terminal, terms, accountText } = request;
+  const { path, accounting, flags, terminal, accountText } = request;
   const [mapping, given] = [mappingOf(flags), answersOf(flags)];
-  const [bytes, kept] = [
-    await readInputFile(path, MAX_STATEMENT_BYTES),
-    await readBankImports(dataDirectory),
-  ];
-  const { readStatement } = await import("../../app/billing/bank/readStatement.ts");
-  const { currency, digits } = terms;
-  const options = { name: path, currency, dateOrder: flags.dates, mapping, keptMappings: kept.mappings };
-  const [statement, style] = [readStatement(bytes, options), { currency, digits, accountText }];
+  const file = { name: path, bytes: await readInputFile(path, MAX_STATEMENT_BYTES) };
+  const { openBankImport } = await import("../../app/billing/payments/bankImport.ts");
+  const options = { dateOrder: flags.dates, mapping };
+  const { statement, terms, plan: planWith } = await openBankImport(accounting, file, options);
+  const style = { currency: terms.currency, digits: terms.digits, accountText };
   const show = (lines: readonly string[]) => {
     if (flags.json === true) terminal.error(lines.map((line) => `edso: ${escapeControls(line)}\n`).join(""));
     else terminal.out(wrapped(lines.map((line) => `${escapeControls(line)}\n`).join(""), terminal.columns));
   };
-  const planWith = (answers: Answers) =>
-    planImport(statement, { ...terms, answers, keptAnswers: kept.answers });
   const first = planWith(given);
   show(statementLines(statement, terms.ownIban));
   const mayAsk = terminal.isAttended === true && !(flags.yes || flags.json || flags.preview || flags.expect);
-  const typed = mayAsk ? await askQuestions(first, request, style) : {};
+  const typed = mayAsk ? await askQuestions(first.preview, { terminal, terms }, style) : {};
   const answers = { ...given, ...typed };
-  const plan = Object.keys(typed).length === 0 ? first : planWith(answers);
+  const planned = Object.keys(typed).length === 0 ? first : planWith(answers);
+  const plan = planned.preview;
   if (flags.expect !== undefined) checkDigest(plan, flags.expect);
   if (flags.json === true) show(remainderLines(plan, style));
   else show([...bookingTable(plan, style), ...remainderLines(plan, style), summaryLine(plan, style)]);
@@ -77,18 +70,10 @@ export async function reviewImport(request: ImportRequest): Promise<ReviewedImpo
     show([
       `this was a preview; to record exactly these payments, replace --preview with --expect ${plan.digest}`,
     ]);
-  return {
-    plan,
-    view: importView(statement, plan),
-    keep: () => keepBankImport(dataDirectory, statement, answers),
-  };
+  return { plan: planned, view: importView(statement, plan) };
 }
 
-async function askQuestions(
-  { rows }: ImportPlan,
-  request: ImportRequest,
-  style: ImportStyle,
-): Promise<Answers> {
+async function askQuestions({ rows }: ImportPlan, request: Asking, style: ImportStyle): Promise<Answers> {
   const answers: Record<string, string> = {};
   for (const row of rows) {
     if (row.kind !== "question") continue;
@@ -102,7 +87,7 @@ async function askQuestions(
 
 async function askAbout(
   { candidates }: PlannedRow & { readonly kind: "question" },
-  { terminal, terms }: ImportRequest,
+  { terminal, terms }: Asking,
 ): Promise<string | null> {
   const only = candidates.length === 1 ? candidates[0] : undefined;
   const choices = `${only === undefined ? "" : `y for ${only}, `}an account, n to leave it out, Enter to decide later, q for no more questions`;

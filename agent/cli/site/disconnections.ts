@@ -29,11 +29,9 @@ import {
   type AccountsSession,
   accountsSubcommand,
   amountText,
-  confirmedSigner,
-  partyText,
-  printLines,
   withAccountsSession,
 } from "./accounts/accountsSession.ts";
+import { partyText, printLines } from "./accounts/session.ts";
 
 export function disconnectionsCommand(dependencies: CliDependencies): Command {
   return withAgentOptions(
@@ -94,7 +92,7 @@ async function signAct(
     description,
     `account ${partyText(session, account)}, balance ${amountText(session, balanceOf(siteAccounts.state.money, account))}`,
   ]);
-  await submitContents(session, [{ kind: "cut", act }], await confirmedSigner(session));
+  await submitContents(session, [{ kind: "cut", act }], await session.signer());
   const view: SiteStepsView = { schema: "edso.site-steps/1", steps: [description], sequences: [sequence] };
   session.dependencies.terminal.out(
     session.flags.json === true ? `${JSON.stringify(view)}\n` : `signed (transaction ${sequence})\n`,

@@ -16,7 +16,8 @@ import { intervalIndex } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
-import { centsText, type StreetSession, withStreetSession } from "./streetSession.ts";
+import { centsText, printLines } from "../site/accounts/session.ts";
+import { type StreetSession, withStreetSession } from "./streetSession.ts";
 
 /** A street's bill has a few dozen lines and payments. */
 const MAX_BILL_BYTES = 1_048_576;
@@ -31,7 +32,8 @@ export function checkBillCommand(dependencies: BaseDependencies): Command {
     );
 }
 
-async function check({ street: own, show }: StreetSession, path: string): Promise<void> {
+async function check(session: StreetSession, path: string): Promise<void> {
+  const own = session.street;
   const bill = billIn(await readInputFile(path, MAX_BILL_BYTES), own);
   if (bill === null) throw new TreasuryError("BILL_DIFFERS", { why: `${path} is not a bill of this street` });
   const street = { ...own, settings: { ...own.settings, digits: bill.style.digits } };
@@ -61,9 +63,9 @@ async function check({ street: own, show }: StreetSession, path: string): Promis
     differing.push("payments since");
   if (differing.length > 0)
     throw new TreasuryError("BILL_DIFFERS", { why: `these differ from the ledger: ${differing.join(", ")}` });
-  show([
+  printLines(session, [
     `the bill for account ${household.account} (${household.name}) matches the ledger`,
-    `total ${centsText(street, bill.figures.totalCents)}, balance at the end of the period ${centsText(street, bill.figures.dueCents)}`,
+    `total ${centsText(street.settings, bill.figures.totalCents)}, balance at the end of the period ${centsText(street.settings, bill.figures.dueCents)}`,
   ]);
 }
 

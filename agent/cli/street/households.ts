@@ -1,17 +1,16 @@
 /** `edso street households` lists the accounts, and `edso street recipient` sets whom their bills are addressed to. */
 
-import { randomBytes } from "node:crypto";
 import { Command, Option } from "commander";
-import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
-import { streetOverview } from "../../app/billing/street/streetAccounting.ts";
+import { planRecipients } from "../../app/billing/recipients.ts";
 import { householdOf } from "../../app/billing/street/streetAccounts.ts";
-import { usageError } from "../../app/failures/appError.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
-import { changeTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
+import { readTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { figureTable } from "../shared/terminal/text.ts";
-import { centsText, type StreetSession, withStreetSession } from "./streetSession.ts";
+import { tenantOptions } from "../site/accounts/optionValues.ts";
+import { centsText, printLines } from "../site/accounts/session.ts";
+import { type StreetSession, withStreetSession } from "./streetSession.ts";
 
 type RecipientFlags = GatewayFlags & {
   readonly name?: string;
@@ -46,46 +45,35 @@ export function recipientCommand(dependencies: BaseDependencies): Command {
     );
 }
 
-function list({ street, show }: StreetSession): void {
-  const rows = streetOverview(street).accounts.map(({ account, stays, billedTo, dueCents }) => [
-    account,
-    stays.map(({ point }) => point).join(),
-    street.tenants[account as keyof Tenants]?.name ?? "",
-    stays.map(({ from, to }) => `${from} to ${to ?? "…"}`).join(),
-    billedTo ?? "",
-    ...[dueCents, -dueCents].map((cents) => (cents > 0 ? centsText(street, cents) : "")),
-  ]);
-  show(figureTable(["account", "home", "recipient", "member", "billed until", "owes", "credit"], rows, 5));
+function list(session: StreetSession): void {
+  const { street, accounting } = session;
+  const rows = accounting
+    .overview()
+    .accounts.map(({ account, stays, billedTo, dueCents }) => [
+      account,
+      stays.map(({ point }) => point).join(),
+      street.tenants[account as keyof Tenants]?.name ?? "",
+      stays.map(({ from, to }) => `${from} to ${to ?? "…"}`).join(),
+      billedTo ?? "",
+      ...[dueCents, -dueCents].map((cents) => (cents > 0 ? centsText(street.settings, cents) : "")),
+    ]);
+  printLines(
+    session,
+    figureTable(["account", "home", "recipient", "member", "billed until", "owes", "credit"], rows, 5),
+  );
 }
 
-async function changeRecipient(
-  { street, show }: StreetSession,
-  typed: string,
-  { name, address, forget }: RecipientFlags,
-): Promise<void> {
+async function changeRecipient(session: StreetSession, typed: string, flags: RecipientFlags): Promise<void> {
+  const { street, accounting } = session;
   const { account, name: home } = householdOf(street, typed);
-  const wanted = {
-    ...(name !== undefined && { name: textOption("--name", name) }),
-    ...(address !== undefined && { address: textOption("--address", address) }),
-  };
-  const { [account]: recipient } =
-    forget || Object.keys(wanted).length > 0
-      ? await changeTenants(
-          street.modules.dataDirectory,
-          new Map([[account, forget ? null : wanted]]),
-          randomBytes,
-        )
-      : street.tenants;
-  show([
+  const tenant = flags.forget ? null : tenantOptions(flags);
+  if (tenant === null || Object.keys(tenant).length > 0)
+    await (await planRecipients(accounting, [[account, { tenant }]])).commit();
+  const { [account]: recipient } = await readTenants(accounting.dataDirectory);
+  printLines(session, [
     `account  ${account}`,
     `home     ${home}`,
     `name     ${recipient?.name ?? ""}`,
     `address  ${recipient?.address ?? ""}`,
   ]);
-}
-
-function textOption(option: string, text: string): string {
-  const read = parseTenantText(text);
-  if ("value" in read) return read.value;
-  throw usageError(`${option}: ${read.message}`, read.fix);
 }

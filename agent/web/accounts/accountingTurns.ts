@@ -1,5 +1,5 @@
 import { readQueue } from "../../app/admin/readQueue.ts";
-import type { Accounting, OpenAccounting } from "../../app/billing/accounting.ts";
+import type { Accounting } from "../../app/billing/accounting.ts";
 import type { Bookkeeper } from "../../app/billing/accounts/bookkeeper.ts";
 import { openAccounts } from "../../app/billing/accounts/openAccounts.ts";
 import { siteAccounting } from "../../app/billing/accounts/siteAccounting.ts";
@@ -11,7 +11,6 @@ import type { Report } from "./jobs.ts";
 export class AccountingTurns {
   readonly #modules: PageModules;
   readonly #queries: SiteQueries;
-  #street: { readonly keeper: Bookkeeper; readonly open: OpenAccounting } | null = null;
   #logged: ReadonlySet<string> = new Set();
 
   constructor(modules: PageModules, queries: SiteQueries) {
@@ -30,7 +29,7 @@ export class AccountingTurns {
         .catch((error) =>
           isAgentError(error) && error.code === "BOOKS_NO_SITE" ? null : Promise.reject(error),
         );
-      if (read === null) return act(await (await this.#streetOf(keeper))());
+      if (read === null) return act(await this.#streetOf(keeper));
       for (const { id, sequence } of queue.refused)
         if (!this.#logged.has(id)) logger.warn("page.accounts.lost", { sequence });
       this.#logged = new Set(queue.refused.map(({ id }) => id));
@@ -38,21 +37,10 @@ export class AccountingTurns {
     });
   }
 
-  /** The keeper is replaced whenever the ledger's context changes, and the street's reader with it. */
-  async #streetOf(keeper: Bookkeeper): Promise<OpenAccounting> {
-    if (this.#street?.keeper !== keeper) {
-      const { streetAccounting } = await import("../../app/billing/street/streetAccounting.ts");
-      const { context, dataDirectory } = keeper.place;
-      const agent = this.#modules.accounts.agent();
-      const open = streetAccounting({
-        ledger: keeper.ledger,
-        agent,
-        context,
-        dataDirectory,
-        env: process.env,
-      });
-      this.#street = { keeper, open };
-    }
-    return this.#street.open;
+  async #streetOf({ ledger, place }: Bookkeeper): Promise<Accounting> {
+    const { streetAccounting } = await import("../../app/billing/street/streetAccounting.ts");
+    const { readStreetAccounts } = await import("../../app/billing/street/streetAccounts.ts");
+    const agent = this.#modules.accounts.agent();
+    return streetAccounting(await readStreetAccounts({ ...place, ledger, agent, env: process.env }));
   }
 }

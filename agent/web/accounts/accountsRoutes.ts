@@ -100,14 +100,14 @@ function serveJobs(app: Hono, parts: PageParts, { jobs, turns, sources }: JobPar
     return review;
   });
   serve("/download", downloadRequest, async (asked, report, id): Promise<Download> => {
-    const write = await turns.take(report, (open) => prepareDownload(open, asked, dataDirectory));
+    const write = await turns.take(report, (open) => prepareDownload(open, asked));
     report({ stage: "writing", percent: null });
     const { name, bytes, warnings } = await write();
     jobs.files.set(id, { name, bytes }, bytes.length);
     return { name, warnings };
   });
   serve("/tenant-code", accountRequest, ({ account }, report) =>
-    turns.take(report, (open) => replaceTenantCode(open, dataDirectory, account)),
+    turns.take(report, (open) => replaceTenantCode(open, account)),
   );
   serve("/sepa-cancel", batchRequest, async ({ id }) => void (await cancelBatch(dataDirectory, id)));
   serveCommit(app, jobs, changes);

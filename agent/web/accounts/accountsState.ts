@@ -1,21 +1,19 @@
 /** Builds the state that the accounts screens show, and replaces tenant codes. */
-import { randomBytes } from "node:crypto";
+
 import type { SepaBatch } from "../../api/printed/sepa.ts";
-import type { Accounting } from "../../app/billing/accounting.ts";
+import { type Accounting, todayOf } from "../../app/billing/accounting.ts";
 import { siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
 import { centsIn } from "../../app/billing/document/billDocument.ts";
 import { EntryError } from "../../app/billing/entryError.ts";
+import { newTenantCode, planRecipients } from "../../app/billing/recipients.ts";
 import { readBatches } from "../../app/billing/sepa/batchFiles.ts";
 import { openAmount, type SepaClaim } from "../../app/billing/sepa/planSepa.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
 import { NO_BANK_DETAILS, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { hasStoredAdminKeys } from "../../config/stored/siteFiles.ts";
-import { changeTenants, readTenants } from "../../config/stored/tenantsFile.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
-import { SHORT_CODE_BYTES, shortCodeOf, showShortCode } from "../../core/membership/shortCode.ts";
-import { dateAt } from "../../input/calendar.ts";
-import { LocalTime } from "../../input/localTime.ts";
+import { showShortCode } from "../../core/membership/shortCode.ts";
 import type { PageModules } from "../pageModules.ts";
 import { refusalOf } from "./accountsError.ts";
 import type { AccountState, AccountsState } from "./accountsViews.ts";
@@ -27,8 +25,8 @@ export async function accountsState(
   accounting: Accounting,
   { dataDirectory, site }: PageModules,
 ): Promise<Omit<AccountsState, "changing">> {
-  const [{ settings }, overview] = [accounting, await accounting.overview()];
-  const [tenants, banks] = [await readTenants(dataDirectory), await readBankDetails(dataDirectory)];
+  const [{ settings, tenants }, overview] = [accounting, accounting.overview()];
+  const banks = await readBankDetails(dataDirectory);
   // A damaged file must not hide the screens on which the manager can repair its effects.
   const damage: unknown[] = [];
   const orNone = (error: unknown): readonly never[] => {
@@ -64,32 +62,20 @@ export async function accountsState(
   };
 }
 
-export function todayOf({ settings }: Accounting): string {
-  return dateAt(new LocalTime(settings.timeZone), Date.now());
-}
-
 /**
  * Checks that an account exists.
  *
  * @throws EntryError `ENTRY_INVALID`
  */
-export async function existingAccount(accounting: Accounting, account: string): Promise<SiteAccount> {
-  if ((await accounting.overview()).accounts.some((one) => one.account === account))
-    return account as SiteAccount;
+export function existingAccount({ recipients }: Accounting, typed: string): SiteAccount {
+  const account = recipients.find((one) => one === typed);
+  if (account !== undefined) return account;
   throw new EntryError("ENTRY_INVALID", { field: "account" });
 }
 
-export async function replaceTenantCode(
-  accounting: Accounting,
-  dataDirectory: string,
-  typed: string,
-): Promise<void> {
-  const code = shortCodeOf(randomBytes(SHORT_CODE_BYTES));
-  await changeTenants(
-    dataDirectory,
-    new Map([[await existingAccount(accounting, typed), { code }]]),
-    randomBytes,
-  );
+export async function replaceTenantCode(accounting: Accounting, typed: string): Promise<void> {
+  const change = { tenant: { code: newTenantCode() } };
+  await (await planRecipients(accounting, [[existingAccount(accounting, typed), change]])).commit();
 }
 
 function billState(claim: SepaClaim): AccountState["bill"] {

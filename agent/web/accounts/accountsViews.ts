@@ -5,6 +5,7 @@ import type {
   AccountsOverview,
   BillsPreview,
   ImportPreview,
+  MoveOutPreview,
   MovesPreview,
   PaymentPreview,
   SepaPreview,
@@ -67,7 +68,7 @@ export type Previews = {
   readonly payment: PaymentPreview;
   readonly move: MovesPreview;
   readonly moves: MovesPreview;
-  readonly "move-out": { readonly account: string };
+  readonly "move-out": MoveOutPreview;
   readonly sepa: SepaPreview;
   readonly recipient: null;
   readonly details: null;

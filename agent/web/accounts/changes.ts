@@ -56,7 +56,9 @@ export class Changes {
       if (plan.digest !== asked.digest) throw new AccountsError("PAGE_REVIEW_OUTDATED");
       if (plan.needsPassword && proof.kind !== "password") throw new AccountsError("PAGE_PASSWORD_WRONG");
       report({ stage: "signing", percent: null });
-      await plan.commit(() => this.#adminOf(proof));
+      // A change that turns out to sign nothing can still store answers or names, so it needs the proof too.
+      const admin = plan.signs ? await this.#adminOf(proof) : null;
+      await plan.commit(async () => admin ?? this.#adminOf(proof));
       this.#parts.modules.logger.info("page.accounts.changed", {
         kind: asked.change.kind,
         digest: asked.digest,

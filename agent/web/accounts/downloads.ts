@@ -1,17 +1,18 @@
 /** Writes the files that the accounts screens offer. The PDF library is loaded on first use. */
-import type { Accounting, NamedFile } from "../../app/billing/accounting.ts";
-import { nullIfLost } from "../../app/billing/bills/billFiles.ts";
+
+import { type Accounting, type NamedFile, todayOf } from "../../app/billing/accounting.ts";
+import { BillingError } from "../../app/billing/billingError.ts";
+import { asDrafts } from "../../app/billing/bills/billsPlan.ts";
 import type { BillDocument } from "../../app/billing/document/billDocument.ts";
 import { billExports, billFileName, separatorOf } from "../../app/billing/document/billExports.ts";
 import { bookkeepingCsv, replacedBills } from "../../app/billing/document/bookkeepingCsv.ts";
 import { zipFile } from "../../app/billing/document/zipFile.ts";
 import { batchNamed, readBatches } from "../../app/billing/sepa/batchFiles.ts";
-import { sepaXml } from "../../app/billing/sepa/sepaXml.ts";
+import { sepaFile } from "../../app/billing/sepa/sepaFile.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { laterDate } from "../../input/calendar.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { DownloadRequest } from "./accountsRequests.ts";
-import { todayOf } from "./accountsState.ts";
 
 export type WrittenFile = NamedFile & { readonly warnings: readonly string[] };
 
@@ -24,11 +25,13 @@ export type WrittenFile = NamedFile & { readonly warnings: readonly string[] };
 export async function prepareDownload(
   accounting: Accounting,
   asked: DownloadRequest,
-  dataDirectory: string,
 ): Promise<() => Promise<WrittenFile>> {
+  const { dataDirectory } = accounting;
   if (asked.kind === "sepa") {
-    const batch = batchNamed(await readBatches(dataDirectory), asked.id);
-    return async () => ({ name: `${batch.id}.xml`, bytes: Buffer.from(sepaXml(batch)), warnings: [] });
+    const file = sepaFile(batchNamed(await readBatches(dataDirectory), asked.id));
+    if (file === null)
+      throw new BillingError("SEPA_FILE_UNKNOWN", { why: `SEPA file ${asked.id} is cancelled` });
+    return async () => ({ ...file, warnings: [] });
   }
   const bills = await billsOf(accounting, asked);
   const [first] = bills;
@@ -36,7 +39,7 @@ export async function prepareDownload(
   if (asked.kind === "bill" || asked.kind === "drafts") return () => pdfOf(billFileName(first), bills);
   const span = `${asked.days.from}-to-${laterDate(asked.days.to, -1)}`;
   if (asked.kind === "pdf") return () => pdfOf(`bills-${span}`, bills);
-  const replaced = await replacedBills(bills, (number) => accounting.bill(number).catch(nullIfLost));
+  const replaced = await replacedBills(bills, accounting);
   const separator = separatorOf(first.style);
   if (asked.kind === "bookkeeping") {
     const bytes = Buffer.from(bookkeepingCsv([...replaced, ...bills], separator));
@@ -58,10 +61,11 @@ async function billsOf(
   asked: Exclude<DownloadRequest, { kind: "sepa" }>,
 ): Promise<readonly BillDocument[]> {
   if (asked.kind === "bill") return [(await accounting.bill(asked.number)) ?? []].flat();
-  if (asked.kind !== "drafts") return accounting.bills(asked.days, "issued", false);
-  return (await accounting.bills(asked.days, "draft", asked.corrects)).filter(
-    ({ account }) => account === asked.account,
-  );
+  const period = accounting.periodOf(asked.days);
+  if (asked.kind !== "drafts") return accounting.issuedBills(period);
+  const drafts = asDrafts(await accounting.planBills({ period, corrects: asked.corrects }));
+  const own = drafts.filter(({ standing, bill }) => standing === "new" && bill.account === asked.account);
+  return Promise.all(own.map(({ bill }) => accounting.document(bill)));
 }
 
 async function pdfOf(name: string, bills: readonly BillDocument[]): Promise<WrittenFile> {

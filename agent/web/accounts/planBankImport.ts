@@ -1,4 +1,4 @@
-/** Plans the import of an uploaded bank file. It is loaded on demand, because it brings the XML parser. */
+/** Shows the import of an uploaded bank file in pages. It is loaded on demand, because it brings the XML parser. */
 
 import type { Accounting } from "../../app/billing/accounting.ts";
 import {
@@ -7,12 +7,10 @@ import {
   ROWS_PER_PAGE,
   type RowGroup,
 } from "../../app/billing/accountingViews.ts";
-import { readStatement } from "../../app/billing/bank/readStatement.ts";
 import { centsOf } from "../../app/billing/bills/figures.ts";
+import { openBankImport } from "../../app/billing/payments/bankImport.ts";
 import type { PlannedRow } from "../../app/billing/payments/importPlan.ts";
-import { planImport } from "../../app/billing/payments/planImport.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
-import { keepBankImport, readBankImports } from "../../config/stored/bankImportsFile.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
 
@@ -24,17 +22,11 @@ export async function planBankImport(
   { upload, mapping, answers, pages }: Extract<ChangeRequest, { kind: "import" }>,
   sources: ChangeSources,
 ): Promise<PlannedChange> {
-  const [{ name, bytes }, { settings }] = [sources.upload(upload), accounting];
-  const kept = await readBankImports(sources.dataDirectory);
-  const statement = readStatement(bytes, {
-    name,
-    currency: settings.currency,
-    mapping,
-    keptMappings: kept.mappings,
-    maxBytes: MAX_UNPACKED_BYTES,
-  });
-  const terms = { ...(await accounting.importTerms()), answers, keptAnswers: kept.answers };
-  const { rows, bookings, digest } = planImport(statement, terms);
+  const { settings } = accounting;
+  const options = { mapping, maxBytes: MAX_UNPACKED_BYTES };
+  const { statement, plan } = await openBankImport(accounting, sources.upload(upload), options);
+  const { preview: planned, commit } = plan(answers);
+  const { rows, bookings, digest } = planned;
   const group = (wanted: RowGroup) => {
     const all = rows.filter((row) => groupOf(row) === wanted);
     const page = Math.max(0, Math.min(pages?.[wanted] ?? 0, Math.ceil(all.length / ROWS_PER_PAGE) - 1));
@@ -46,7 +38,7 @@ export async function planBankImport(
       bookings.reduce((sum, { amount }) => (amount * sign > 0n ? sum + amount * sign : sum), 0n),
       settings,
     );
-  const { format, columns, isBalanceChecked, guessedEncoding, layout, mapping: applied } = statement;
+  const { format, columns, isBalanceChecked, guessedEncoding, mapping: applied } = statement;
   const preview: ImportPreview = {
     ...{ format, columns, isBalanceChecked, guessedEncoding, mapping: applied },
     groups: {
@@ -59,11 +51,6 @@ export async function planBankImport(
     inCents: total(1n),
     outCents: total(-1n),
     unanswered: rows.filter(({ kind }) => kind === "question").length,
-  };
-  const commit: PlannedChange["commit"] = async (admin) => {
-    const signer = await admin();
-    await keepBankImport(sources.dataDirectory, { layout, mapping: applied }, answers);
-    await accounting.book(bookings, signer);
   };
   return { preview, digest, signs: true, needsPassword: false, commit };
 }

@@ -1,20 +1,26 @@
-/** Plans each kind of change that the accounts screens can make. */
+/** Parses each kind of change that the accounts screens can make, and turns its plan into a review. */
 
-import type { Accounting, Plan } from "../../app/billing/accounting.ts";
-import type { PaymentPreview, SepaPreview } from "../../app/billing/accountingViews.ts";
-import { centsOf, microCoinsPerCent } from "../../app/billing/bills/figures.ts";
+import type { Accounting, LocalPlan, NamedFile, Plan } from "../../app/billing/accounting.ts";
+import type { MovesPreview, SepaPreview } from "../../app/billing/accountingViews.ts";
+import type { OpenAccounts } from "../../app/billing/accounts/openAccounts.ts";
+import { centsOf } from "../../app/billing/bills/figures.ts";
 import { EntryError, entered } from "../../app/billing/entryError.ts";
-import { readBatches, saveBatch } from "../../app/billing/sepa/batchFiles.ts";
-import { planSepa } from "../../app/billing/sepa/planSepa.ts";
+import { parseMoveList } from "../../app/billing/moves/moveList.ts";
+import { planTenancies } from "../../app/billing/moves/planMoves.ts";
+import { typedMove } from "../../app/billing/moves/typedMove.ts";
+import { planPayment, type TypedPayment } from "../../app/billing/payments/planPayment.ts";
+import { planSepaFile } from "../../app/billing/sepa/sepaFile.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
-import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { hashOf } from "../../core/hash.ts";
-import { amountReader } from "../../input/valueParsers.ts";
+import { listAsCsv } from "../../input/listFile.ts";
+import { amountReader, type DateOrder } from "../../input/valueParsers.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { existingAccount } from "./accountsState.ts";
 import { planDetails, planRecipient } from "./planDetails.ts";
 import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
+
+type AnyPlan = Pick<PlannedChange, "preview" | "commit"> & { readonly needsPassword?: boolean };
 
 /**
  * Plans a change without making it.
@@ -26,31 +32,36 @@ export async function planChange(
   change: ChangeRequest,
   sources: ChangeSources,
 ): Promise<PlannedChange> {
-  const reviewed = (plan: Plan<unknown>, signs = true) => reviewOf(change, plan, signs);
-  const { planMoves = notOffered, moveOut = notOffered } = accounting;
+  const reviewed = (plan: AnyPlan, signs = true) => reviewOf(change, plan, signs);
   switch (change.kind) {
     case "bills": {
-      const plan = await accounting.planBills(change.days, change.corrects);
+      const plan = await accounting.planBills({
+        period: accounting.periodOf(change.days),
+        corrects: change.corrects,
+      });
       const commit = missingSettings(accounting.settings).length === 0 ? plan.commit : notOffered;
-      // Only a site records its bills on the ledger.
-      return reviewed({ ...plan, commit }, (await accounting.overview()).kind === "site");
+      return reviewed({ ...plan, commit }, plan.onLedger !== null);
     }
     case "import":
       return (await import("./planBankImport.ts")).planBankImport(accounting, change, sources);
     case "payment":
-      return reviewed(await planPayment(accounting, change));
+      return reviewed(await planPayment(accounting, typedPayment(accounting, change)));
     case "move":
-      return reviewed(await planMoves(change.move));
     case "moves":
-      return reviewed(await planMoves(sources.upload(change.upload), change.dates));
+      return accounting.kind === "site"
+        ? reviewed(await movesPlan(accounting.site, change, sources))
+        : notOffered();
     case "move-out": {
-      const account = await existingAccount(accounting, change.account);
-      return reviewed({ preview: { account }, commit: async (admin) => moveOut(account, await admin()) });
+      const account = existingAccount(accounting, change.account);
+      const { planMoveOut } = await import("../../app/billing/moves/planMoveOut.ts");
+      return accounting.kind === "street"
+        ? reviewed(await planMoveOut(accounting.street, account))
+        : notOffered();
     }
     case "sepa":
-      return reviewed(await planSepaFile(accounting, change.order, sources.dataDirectory), false);
+      return reviewed(await sepaPlan(accounting, change.order), false);
     case "recipient":
-      return reviewed(await planRecipient(accounting, change, sources), false);
+      return reviewed(await planRecipient(accounting, change), false);
     case "details":
       return reviewed(await planDetails(accounting, change.details, sources), false);
     default:
@@ -58,62 +69,58 @@ export async function planChange(
   }
 }
 
-function reviewOf(change: ChangeRequest, plan: Plan<unknown>, signs: boolean): PlannedChange {
+function reviewOf(
+  change: ChangeRequest,
+  { preview, commit, needsPassword = false }: AnyPlan,
+  signs: boolean,
+): PlannedChange {
   const { upload: _, ...asked } = { upload: null, ...change };
-  const digest = hashOf(Buffer.from(JSON.stringify([asked, plan.preview])));
-  return { needsPassword: false, ...plan, signs, digest };
+  const digest = hashOf(Buffer.from(JSON.stringify([asked, preview])));
+  return { preview, commit, needsPassword, signs, digest };
 }
 
 function notOffered(): never {
   throw new AccountsError("PAGE_NOT_NOW");
 }
 
-async function planPayment(
+function typedPayment(
   accounting: Accounting,
   { account, amount: typed, direction, date }: Extract<ChangeRequest, { kind: "payment" }>,
-): Promise<Plan<PaymentPreview>> {
-  const [{ settings }, { earlier, days }] = [accounting, await accounting.importTerms()];
-  await existingAccount(accounting, account);
-  const size = entered("amount", amountReader([], settings.currency)(typed));
-  if (size <= 0n || size % microCoinsPerCent(settings) !== 0n)
-    throw new EntryError("ENTRY_INVALID", { field: "amount" });
-  if (date < days[0] || date > days[1])
-    throw new EntryError("ENTRY_INVALID", {
-      field: "date",
-      why: `the date must be from ${days[0]} to ${days[1]}`,
-    });
-  const [kind, amount] = direction === "in" ? (["payment", size] as const) : (["refund", -size] as const);
-  const repeats = earlier.filter(
-    (one) => one.account === account && one.date === date && one.amount === amount,
-  ).length;
-  return {
-    preview: { account, date, cents: centsOf(amount, settings), repeats },
-    commit: async (admin) =>
-      accounting.book([{ id: "typed", kind, account, date, amount, fee: 0n, reverses: null }], await admin()),
-  };
+): TypedPayment {
+  existingAccount(accounting, account);
+  const size = entered("amount", amountReader([], accounting.settings.currency)(typed));
+  if (size <= 0n) throw new EntryError("ENTRY_INVALID", { field: "amount" });
+  return { account, date, amount: direction === "in" ? size : -size };
 }
 
-async function planSepaFile(
-  accounting: Accounting,
-  kind: "debit" | "payout",
-  dataDirectory: string,
-): Promise<Plan<SepaPreview>> {
-  const { batch, skipped, warnings } = planSepa({
-    kind,
-    claims: await accounting.claims(),
-    settings: accounting.settings,
-    bankDetails: await readBankDetails(dataDirectory),
-    batches: await readBatches(dataDirectory),
-    nowMs: Date.now(),
-  });
+async function movesPlan(
+  site: OpenAccounts,
+  change: Extract<ChangeRequest, { kind: "move" | "moves" }>,
+  sources: ChangeSources,
+): Promise<Plan<MovesPreview>> {
+  const listIn = async ({ name, bytes }: NamedFile, dates: DateOrder | undefined) =>
+    parseMoveList(site.siteAccounts, name, await listAsCsv(name, bytes), dates);
+  const list = change.kind === "moves" ? await listIn(sources.upload(change.upload), change.dates) : null;
+  const typed = change.kind === "move" ? typedMove(site.siteAccounts, change.move, entered) : null;
+  const plan = entered("account", await planTenancies(site, list?.moves ?? (typed === null ? [] : [typed])));
+  const { rows, details, backdated } = plan.preview;
+  const preview: MovesPreview = {
+    report: list && { columns: list.columns, guessedEncoding: list.guessedEncoding },
+    moves: rows,
+    details,
+    backdated: backdated.map(({ account, amount }) => ({ account, cents: centsOf(-amount, site.settings) })),
+  };
+  return { preview, commit: plan.commit };
+}
+
+async function sepaPlan(accounting: Accounting, kind: "debit" | "payout"): Promise<LocalPlan<SepaPreview>> {
+  const { preview, commit } = await planSepaFile(accounting, { kind });
+  const { batch, skipped, warnings } = preview;
   const items = (batch?.orders ?? []).map(({ account, party, cents, date }) => ({
     account,
     iban: party.iban,
     cents,
     date,
   }));
-  return {
-    preview: { items, skipped, warnings },
-    commit: () => (batch === null ? notOffered() : saveBatch(dataDirectory, batch)),
-  };
+  return { preview: { items, skipped, warnings }, commit: batch === null ? notOffered : commit };
 }

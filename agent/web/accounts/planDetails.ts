@@ -4,28 +4,21 @@
  *
  * @source docs/reference/web-ui.md, "Accounts"
  */
-import { randomBytes } from "node:crypto";
-import type { Accounting, Plan } from "../../app/billing/accounting.ts";
+
+import { type Accounting, type LocalPlan, todayOf } from "../../app/billing/accounting.ts";
 import { siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
 import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
 import { EntryError, entered } from "../../app/billing/entryError.ts";
+import { planRecipients } from "../../app/billing/recipients.ts";
 import { type BillingDetails, planBillingDetails } from "../../config/policy/billingDetails.ts";
-import {
-  changeBankDetails,
-  checkBankDetails,
-  NO_BANK_DETAILS,
-  readBankDetails,
-} from "../../config/stored/bankDetailsFile.ts";
-import { changeTenants } from "../../config/stored/tenantsFile.ts";
+import { checkBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { ConfigError } from "../../input/configError.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
-import { existingAccount, todayOf } from "./accountsState.ts";
+import { existingAccount } from "./accountsState.ts";
 import type { Review } from "./accountsViews.ts";
 import type { ChangeSources } from "./plannedChange.ts";
 
-type DetailsPlan = Plan<null> & Pick<Review, "needsPassword">;
-
-const BANK_FIELDS = ["holder", "iban", "bic", "mandateId", "mandateDate"] as const;
+type DetailsPlan = LocalPlan<null> & Pick<Review, "needsPassword">;
 
 /**
  * Plans a change to a recipient's name, address and bank details.
@@ -35,9 +28,8 @@ const BANK_FIELDS = ["holder", "iban", "bic", "mandateId", "mandateDate"] as con
 export async function planRecipient(
   accounting: Accounting,
   { account: typed, recipient: { name, address, ...bank } }: Extract<ChangeRequest, { kind: "recipient" }>,
-  { dataDirectory }: ChangeSources,
 ): Promise<DetailsPlan> {
-  const account = await existingAccount(accounting, typed);
+  const account = existingAccount(accounting, typed);
   const tenant = {
     name: entered("name", parseTenantText(name)),
     address: entered("address", parseTenantText(address)),
@@ -45,13 +37,8 @@ export async function planRecipient(
   const checked = checkBankDetails(undefined, bank, todayOf(accounting));
   if (checked.kind === "reject")
     throw new EntryError("ENTRY_INVALID", { field: checked.field, why: checked.why });
-  const before = (await readBankDetails(dataDirectory))[account] ?? NO_BANK_DETAILS;
-  const commit = async () => {
-    await changeTenants(dataDirectory, new Map([[account, tenant]]), randomBytes);
-    await changeBankDetails(dataDirectory, new Map([[account, checked.value]]));
-  };
-  const needsPassword = BANK_FIELDS.some((field) => checked.value[field] !== before[field]);
-  return { preview: null, needsPassword, commit };
+  const { preview, commit } = await planRecipients(accounting, [[account, { tenant, bank: checked.value }]]);
+  return { preview: null, needsPassword: preview.redirectsMoney, commit };
 }
 
 /**

@@ -1,10 +1,11 @@
 /** What planning a change needs, and what it returns. */
 
-import type { NamedFile, Plan } from "../../app/billing/accounting.ts";
+import type { NamedFile } from "../../app/billing/accounting.ts";
+import type { Identity } from "../../ports/signer.ts";
 import type { PageModules } from "../pageModules.ts";
 import type { Review } from "./accountsViews.ts";
 
-export type PlannedChange = Review & Plan<unknown>;
+export type PlannedChange = Review & { commit(signer: () => Promise<Identity>): Promise<unknown> };
 export type ChangeSources = {
   readonly dataDirectory: string;
   readonly site: PageModules["site"];

@@ -9,7 +9,8 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
 import { withRoundingShare } from "../../../agent/app/billing/bills/runRounding.ts";
-import { billsPreview, streetAccounting } from "../../../agent/app/billing/street/streetAccounting.ts";
+import { streetAccounting, streetCheck } from "../../../agent/app/billing/street/streetAccounting.ts";
+import { readStreetAccounts } from "../../../agent/app/billing/street/streetAccounts.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { headStateOf } from "../../support/agedStreet.ts";
 import { BilledStreet, hourAt, memberIdOfKey } from "../../support/billedStreet.ts";
@@ -155,7 +156,7 @@ test("a difference between the bills and the ledger does not pass as rounding", 
   const ledgerCents = Math.round(100 * Number(/other accounts +(\S+)/.exec(out)?.[1]));
   const missingFrom = (some: readonly Bill[]) => {
     const planned = some.map((bill) => ({ standing: "issued" as const, bill }));
-    const { check } = billsPreview({ bills: planned, ledgerCents, unread: [] }, { digits: 2 });
+    const check = streetCheck({ bills: planned, ledgerCents }, { digits: 2 });
     return check.ledgerCents + check.billRoundingCents - check.billedCents;
   };
   const left = issued[0]?.figures.totalCents ?? 0;
@@ -264,8 +265,11 @@ test("of two plans for the same numbers, only the first is issued", async () => 
   const [agent, dataDirectory] = [agentClient(join(root, "b", "agent.sock")), join(root, "b")];
   await writeFile(join(dataDirectory, "bill.yaml"), "issuer: Test Street Association\n");
   const ledger = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
-  const open = streetAccounting({ ledger, agent, context: street.street.context, dataDirectory, env: {} });
-  const planned = async (from: string, to: string) => (await open()).planBills({ from, to }, false);
+  const open = streetAccounting(
+    await readStreetAccounts({ ledger, agent, context: street.street.context, dataDirectory, env: {} }),
+  );
+  const planned = async (from: string, to: string) =>
+    open.planBills({ period: open.periodOf({ from, to }), corrects: false });
   const [first, second] = [
     await planned("2026-03-29", "2026-03-31"),
     await planned("2026-03-31", "2026-04-01"),

@@ -3,22 +3,27 @@
  * these functions.
  */
 
+import type { LocalApi } from "../../../api/endpoints.ts";
 import type { TransactionView } from "../../../api/governance.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { readTenants, type Tenants } from "../../../config/stored/tenantsFile.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
-import { type AccountStep, MAX_STEPS } from "../../../core/site/accountSteps.ts";
+import { currencyOf } from "../../../core/market/policy.ts";
+import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site/accountSteps.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import { type AdminQueue, queueAfter } from "../../admin/readQueue.ts";
 import { type SubmittingAgent, submitChanges } from "../../admin/submitChanges.ts";
+import type { LedgerPlan } from "../accounting.ts";
 import { BillingError } from "../billingError.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
-import { type SiteAccounts, withSteps } from "./siteAccounts.ts";
+import { pointName, type SiteAccounts, withSteps } from "./siteAccounts.ts";
 
 /** A site's accounts, with everything that a change to them needs. */
 export type OpenAccounts = {
   readonly keeper: Bookkeeper;
-  readonly agent: SubmittingAgent;
+  readonly agent: SubmittingAgent & Pick<LocalApi, "status" | "dso" | "charter">;
+  /** True if the cashier signs instead of the GridAdmin. */
+  readonly byCashier?: boolean;
   readonly refused: AdminQueue["refused"];
   /** The accounts, including the steps that are still waiting for a block. */
   readonly siteAccounts: SiteAccounts;
@@ -51,24 +56,43 @@ export async function openAccounts(
   return { keeper, agent, refused: queue.refused, siteAccounts, nextSequence, settings, tenants };
 }
 
+export type StepsPlan<Preview> = LedgerPlan<Preview> & { readonly steps: readonly AccountStep[] };
+
 /**
- * Signs the steps in as many transactions as they need, submits them, and returns them.
+ * Plans to sign the steps in as many transactions as they need.
  *
- * @throws BillingError `BOOKS_BUSY`; ApiError
+ * @param store saves what must be on disk before the steps reach the ledger
  */
-export function submitSteps(
-  open: OpenAccounts,
+export function planSteps<Preview>(
+  site: OpenAccounts,
   steps: readonly AccountStep[],
-  signer: Identity,
-  byCashier = false,
-): Promise<readonly TransactionView[]> {
+  preview: Preview,
+  store?: () => Promise<unknown>,
+): StepsPlan<Preview> {
+  const { siteAccounts, byCashier = false } = site;
   const contents: TransactionContent[] = [];
   for (let done = 0; done < steps.length; done += MAX_STEPS)
     contents.push({ kind: "accounts", byCashier, steps: steps.slice(done, done + MAX_STEPS) });
-  return submitContents(open, contents, signer);
+  return {
+    preview,
+    steps,
+    stepTexts: () =>
+      steps.map((step) =>
+        accountStepText(step, (point) => pointName(siteAccounts, point), currencyOf(siteAccounts.state)),
+      ),
+    commit: async (signer) => {
+      const keys = steps.length === 0 ? null : await signer();
+      await store?.();
+      return keys === null ? [] : submitContents(site, contents, keys);
+    },
+  };
 }
 
-/** Like {@link submitSteps}, for whole transactions. */
+/**
+ * Signs and submits transactions, and returns them.
+ *
+ * @throws BillingError `BOOKS_BUSY`; ApiError
+ */
 export function submitContents(
   { keeper, agent, nextSequence: sequence }: OpenAccounts,
   contents: readonly TransactionContent[],

@@ -1,54 +1,63 @@
-/** A site's side of the operations that the web UI offers to its manager. */
+/** A site's side of the accounting operations. */
 
-import { randomBytes } from "node:crypto";
-import { changeTenants } from "../../../config/stored/tenantsFile.ts";
+import type { Bill } from "../../../api/printed/bills.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
-import { HOUSE } from "../../../core/market/siteAccount.ts";
+import { HOUSE, isTenant } from "../../../core/market/siteAccount.ts";
 import type { Gap } from "../../../core/metering/coverage.ts";
 import { holderAt } from "../../../core/site/tenancy.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import { dateAt, firstOfDate } from "../../../input/calendar.ts";
-import { listAsCsv } from "../../../input/listFile.ts";
-import type { DateOrder } from "../../../input/valueParsers.ts";
-import type { Identity } from "../../../ports/signer.ts";
+import { untilDecided } from "../../admin/awaitOutcome.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
-import type { Accounting, Days, NamedFile, Plan, TypedMove } from "../accounting.ts";
-import type { AccountsOverview, BillsPreview, MovesPreview } from "../accountingViews.ts";
-import { saveBill } from "../bills/billFiles.ts";
-import { centsOf } from "../bills/figures.ts";
+import type { Accounting } from "../accounting.ts";
+import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
+import { BillingError } from "../billingError.ts";
+import { itemsCsv } from "../bills/billCsv.ts";
+import { billHash, saveBill } from "../bills/billFiles.ts";
+import { assertIssuable, type BillOrder, type BillsPlan, summariseBills } from "../bills/billsPlan.ts";
 import { crossCheck } from "../bills/invoice.ts";
 import { flatsOf, overviewOf } from "../bills/overview.ts";
 import { planBills } from "../bills/planBills.ts";
 import { loadBillDocument, siteClaims, siteDocumentOf } from "../bills/siteDocuments.ts";
-import { type BillDocument, openCents } from "../document/billDocument.ts";
-import { entered } from "../entryError.ts";
-import { parseMoveList } from "../moves/moveList.ts";
-import { previewMoves } from "../moves/movePreview.ts";
-import { planMoves } from "../moves/planMoves.ts";
-import { typedMove } from "../moves/typedMove.ts";
+import { separatorOf } from "../document/billExports.ts";
 import { paymentSteps, siteImportTerms } from "../payments/sitePayments.ts";
-import { type OpenAccounts, submitSteps } from "./openAccounts.ts";
-import { ALL_TIME, accountsOf, eventsOf, pointName, settledPart } from "./siteAccounts.ts";
-import { settledWhole } from "./typedValues.ts";
+import { type OpenAccounts, planSteps } from "./openAccounts.ts";
+import { ALL_TIME, accountsOf, eventsOf, pointName, type SiteAccounts, settledPart } from "./siteAccounts.ts";
+import { knownAccount, settledWhole } from "./typedValues.ts";
 
 export function siteAccounting(site: OpenAccounts): Accounting {
   const { keeper, siteAccounts, settings, tenants } = site;
-  const { dataDirectory } = keeper.place;
+  const [{ dataDirectory }, { time, genesis, since }] = [keeper.place, siteAccounts];
+  const document = (bill: Bill) => siteDocumentOf(dataDirectory, siteAccounts, bill);
   return {
-    settings,
-    overview: async () => overview(site),
+    kind: "site",
+    ...{ site, dataDirectory, settings, tenants, document },
+    recipients: accountsOf(siteAccounts).filter(isTenant),
+    overview: () => overview(site),
     claims: () => siteClaims(keeper, siteAccounts, settings),
-    planBills: (days, corrects) => billsPlan(site, days, corrects),
-    bills: (days, standing, corrects) => documents(site, days, standing, corrects),
-    bill: async (number) => {
-      const entry = eventsOf(siteAccounts, "bill").find((one) => one.number === number);
-      return entry && isInBlock(site, number) ? loadBillDocument(dataDirectory, siteAccounts, entry) : null;
+    periodOf: ({ from, to }) => ({
+      from: intervalIndex(Math.max(since, firstOfDate(time, from, genesis.intervalMs))),
+      to: firstOfDate(time, to, genesis.intervalMs),
+    }),
+    planBills: (order) => billsPlan(site, order),
+    issuedBills: async (period) => {
+      const { bills, preview } = await billsPlan(site, { period, corrects: false });
+      // A file without the bills that are still waiting would look complete.
+      if (preview.bills.some(({ standing }) => standing === "waiting")) return [];
+      return Promise.all(
+        bills.filter(({ standing }) => standing !== "new").map(({ bill }) => document(bill)),
+      );
     },
-    importTerms: () => siteImportTerms({ dataDirectory, siteAccounts, tenants, settings, nowMs: Date.now() }),
-    book: async (bookings, admin) =>
-      void (await submitSteps(site, paymentSteps(siteAccounts, bookings), admin)),
-    planMoves: (moves, dates) => movesPlan(site, moves, dates),
+    bill: async (number, options) => {
+      const entry = eventsOf(siteAccounts, "bill").find((one) => one.number === number);
+      return entry && (options?.mayBeWaiting || number <= lastIssued(site))
+        ? loadBillDocument(dataDirectory, siteAccounts, entry)
+        : null;
+    },
+    importTerms: () => siteImportTerms(site),
+    planPayments: (bookings, store) => planSteps(site, paymentSteps(siteAccounts, bookings), null, store),
   };
 }
 
@@ -76,103 +85,64 @@ function overview({
   };
 }
 
-async function plannedBills(
-  { keeper, siteAccounts, settings, tenants }: OpenAccounts,
-  days: Days,
-  corrects: boolean,
-) {
-  const { time, genesis, since } = siteAccounts;
-  const period = settledWhole(siteAccounts, {
-    from: intervalIndex(Math.max(since, firstOfDate(time, days.from, genesis.intervalMs))),
-    to: firstOfDate(time, days.to, genesis.intervalMs),
-  });
-  const request = { accounts: accountsOf(siteAccounts), period, settings, tenants, corrects };
-  return { period, ...(await planBills(keeper, siteAccounts, { ...request, nowMs: Date.now() })) };
-}
-
-async function billsPlan(site: OpenAccounts, days: Days, corrects: boolean): Promise<Plan<BillsPreview>> {
-  const { keeper, siteAccounts, settings } = site;
-  const { bills, steps, usage, period } = await plannedBills(site, days, corrects);
+async function billsPlan(site: OpenAccounts, order: BillOrder): Promise<BillsPlan> {
+  const { keeper, siteAccounts, settings, tenants } = site;
+  const accounts = [
+    ...new Set(order.named?.map((text) => knownAccount(site, text)) ?? accountsOf(siteAccounts)),
+  ];
+  const period = settledWhole(siteAccounts, order.period);
+  const request = { accounts, period, settings, tenants, corrects: order.corrects, nowMs: Date.now() };
+  const { bills: planned, steps, usage } = await planBills(keeper, siteAccounts, request);
+  const bills = planned.map(({ standing, bill }) => ({ standing, bill }));
   const check = crossCheck(
     usage,
     bills.map(({ bill }) => bill.figures),
     settings,
   );
-  const isOpen = ({ from, to, before }: Gap) => before !== null && from < period.to && to >= period.from;
   const preview: BillsPreview = {
-    bills: bills.map(
-      ({ standing, bill: { number, corrects, account, letter, figures, paymentsSince = [] } }) => ({
-        standing: standing !== "new" && !isInBlock(site, number) ? "waiting" : standing,
-        ...{ number: number ?? 0, corrects, account, name: letter.name },
-        wh: figures.meteredWh + figures.gapWh,
-        totalCents: figures.totalCents,
-        openCents: openCents({ dueCents: figures.dueCents, paymentsSince }),
-      }),
-    ),
+    ...summariseBills(bills, lastIssued(site)),
     check: { ...check, ledgerCents: check.supplierCents + check.leviesCents + check.tradeRoundingCents },
-    unread: [...siteAccounts.points.keys()]
-      .filter((point) => siteAccounts.state.members.get(point)?.coverage.gaps.some(isOpen))
-      .map((point) => pointName(siteAccounts, point)),
+    unread: unreadIn(siteAccounts, period),
+    lacksEarlierBills: false,
   };
-  const commit = async (admin: () => Promise<Identity>) => {
-    const signer = await admin();
+  const { commit } = planSteps(site, steps, preview, async () => {
+    if (!order.mayOmitIssuer) assertIssuable(site);
     for (const { standing, bill } of bills)
       if (standing === "new") await saveBill(keeper.place.dataDirectory, bill);
-    await submitSteps(site, steps, signer);
-  };
-  return { preview, commit };
-}
-
-async function documents(
-  site: OpenAccounts,
-  days: Days,
-  wanted: "issued" | "draft",
-  corrects: boolean,
-): Promise<readonly BillDocument[]> {
-  const { bills } = await plannedBills(site, days, corrects);
-  const chosen = bills.flatMap(({ standing, bill }) => {
-    if (wanted === "draft") return standing === "new" ? [{ ...bill, number: null }] : [];
-    return standing === "new" ? [] : [bill];
   });
-  // A file without the bills that are still waiting would look complete.
-  if (wanted === "issued" && chosen.some(({ number }) => !isInBlock(site, number))) return [];
-  return Promise.all(
-    chosen.map((bill) => siteDocumentOf(site.keeper.place.dataDirectory, site.siteAccounts, bill)),
-  );
+  const onLedger: BillsPlan["onLedger"] = {
+    steps,
+    check,
+    itemsOf: (index) => itemsCsv(siteAccounts, planned[index]?.items ?? [], separatorOf(settings)),
+    untilIssued: (submitted, onWait) => untilIssued(site, bills, submitted.length, onWait),
+  };
+  return { preview, commit, bills, onLedger };
 }
 
-async function movesPlan(
-  site: OpenAccounts,
-  asked: TypedMove | NamedFile,
-  dates: DateOrder | undefined,
-): Promise<Plan<MovesPreview>> {
-  const { keeper, siteAccounts, tenants, settings } = site;
-  const list =
-    "bytes" in asked
-      ? parseMoveList(siteAccounts, asked.name, await listAsCsv(asked.name, asked.bytes), dates)
-      : null;
-  const typed = "bytes" in asked ? null : typedMove(siteAccounts, asked, entered);
-  const moves = list?.moves ?? (typed === null ? [] : [typed]);
-  const steps = await planMoves(keeper, siteAccounts, moves);
-  const { rows, details, backdated, named } = entered(
-    "account",
-    previewMoves(siteAccounts, steps, moves, tenants),
-  );
-  const preview: MovesPreview = {
-    report: list && { columns: list.columns, guessedEncoding: list.guessedEncoding },
-    moves: rows,
-    details,
-    backdated: backdated.map(({ account, amount }) => ({ account, cents: centsOf(-amount, settings) })),
-  };
-  const commit = async (admin: () => Promise<Identity>) => {
-    const signer = await admin();
-    await changeTenants(keeper.place.dataDirectory, named, randomBytes);
-    await submitSteps(site, steps, signer);
-  };
-  return { preview, commit };
+async function untilIssued(
+  { keeper, agent, siteAccounts, nextSequence }: OpenAccounts,
+  bills: BillsPlan["bills"],
+  transactions: number,
+  onWait: (atMostMs: number) => void,
+): Promise<void> {
+  const sequence = nextSequence + transactions - 1;
+  if (sequence > lastSequence(siteAccounts.state, GRID_ADMIN)) {
+    onWait(siteAccounts.genesis.intervalMs);
+    await untilDecided(agent, sequence);
+  }
+  const taken = new Set(eventsOf(await keeper.read(), "bill").map(({ hash }) => hash));
+  if (bills.some(({ bill }) => !taken.has(billHash(bill))))
+    throw new BillingError("BOOKS_BUSY", { sequence: nextSequence });
 }
 
-/** A bill is handed out only once a block has its hash under its number. */
-function isInBlock({ siteAccounts }: OpenAccounts, number: number | null): boolean {
-  return number !== null && number <= (siteAccounts.state.accounts?.bills ?? 0);
+function unreadIn(siteAccounts: SiteAccounts, period: Period): readonly string[] {
+  const isOpen = ({ from, to, before }: Gap) => before !== null && from < period.to && to >= period.from;
+  return [...siteAccounts.points.keys()]
+    .filter((point) => siteAccounts.state.members.get(point)?.coverage.gaps.some(isOpen))
+    .map((point) => pointName(siteAccounts, point));
+}
+
+/** Returns the highest number under which a block has a bill's hash. */
+function lastIssued({ siteAccounts }: OpenAccounts): number {
+  return siteAccounts.state.accounts?.bills ?? 0;
 }

@@ -7,6 +7,8 @@
 import { type CsvCell, type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import type { Accounting } from "../accounting.ts";
+import { nullIfLost } from "../bills/billFiles.ts";
 import { type BillDocument, isCreditNote } from "./billDocument.ts";
 
 const HEADINGS = [
@@ -31,18 +33,17 @@ export function bookkeepingCsv(bills: readonly BillDocument[], separator: CsvSep
 /**
  * Returns the bills that corrections have replaced, back to the first of each. An export of a whole period needs
  * them, because it would otherwise reverse amounts that it never books.
- *
- * @param issued returns the bill with a number, or null if its file is lost
+ * A bill whose file is lost is left out.
  */
 export async function replacedBills(
   bills: readonly BillDocument[],
-  issued: (number: number) => Promise<BillDocument | null>,
+  accounting: Pick<Accounting, "bill">,
 ): Promise<readonly BillDocument[]> {
   const replaced: BillDocument[] = [];
   for (const newest of bills.filter(({ number }) => number !== null)) {
     let bill: BillDocument | null = newest;
     while (bill?.replaces) {
-      bill = await issued(Number(bill.replaces.number));
+      bill = await accounting.bill(Number(bill.replaces.number), { mayBeWaiting: true }).catch(nullIfLost);
       if (bill !== null) replaced.push(bill);
     }
   }

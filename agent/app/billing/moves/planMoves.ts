@@ -3,12 +3,32 @@
  *
  * @source docs/guides/administrator/tenants.md, "Record a move"
  */
+
+import { randomBytes } from "node:crypto";
+import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import type { Tenancy } from "../../../core/site/tenancy.ts";
+import type { Parsed } from "../../../input/valueParsers.ts";
 import { moveBookings } from "../accounts/balances.ts";
 import type { Bookkeeper } from "../accounts/bookkeeper.ts";
+import { type OpenAccounts, planSteps, type StepsPlan } from "../accounts/openAccounts.ts";
 import { eventsOf, pointName, type SiteAccounts, withSteps } from "../accounts/siteAccounts.ts";
 import { BillingError } from "../billingError.ts";
+import { type MovesDescription, previewMoves } from "./movePreview.ts";
+import type { Move } from "./typedMove.ts";
+
+/** Plans moves, and to store their tenants' details. It refuses moves that give one account to two people. */
+export async function planTenancies(
+  site: OpenAccounts,
+  moves: readonly Move[],
+): Promise<Parsed<StepsPlan<MovesDescription>>> {
+  const { keeper, siteAccounts, tenants } = site;
+  const steps = await planMoves(keeper, siteAccounts, moves);
+  const preview = previewMoves(siteAccounts, steps, moves, tenants);
+  if (!("value" in preview)) return preview;
+  const store = () => changeTenants(keeper.place.dataDirectory, preview.value.named, randomBytes);
+  return { value: planSteps(site, steps, preview.value, store) };
+}
 
 /**
  * Returns a tenancy step for each new move, followed by the postings that correct what the ledger charged to

@@ -1,64 +1,38 @@
 /** Connects the import of payments to a site's accounts. */
 
-import type { BillSettings } from "../../../config/policy/billSettings.ts";
-import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
-import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import { isSiteAccount, isTenant, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { type AccountStep, bookingPostings, CASH } from "../../../core/site/accountSteps.ts";
 import type { IntervalIndex } from "../../../core/units.ts";
 import { dateAt, intervalFrom, laterDate } from "../../../input/calendar.ts";
+import { todayOf } from "../accounting.ts";
 import { bookingOf } from "../accounts/balances.ts";
+import type { OpenAccounts } from "../accounts/openAccounts.ts";
 import { ALL_TIME, accountsOf, eventsOf, type SiteAccounts, settledPart } from "../accounts/siteAccounts.ts";
-import { loadBill } from "../bills/billFiles.ts";
-import { microCoinsPerCent } from "../bills/figures.ts";
 import { currentBills } from "../bills/planBills.ts";
-import { openCents } from "../document/billDocument.ts";
-import { paymentReference } from "../paymentReference.ts";
-import type { EarlierPayment, ImportTerms, PayerAccount, PaymentBooking } from "./importPlan.ts";
+import type { EarlierPayment, ImportTerms, PaymentBooking } from "./importPlan.ts";
+import { payerTerms } from "./payerTerms.ts";
 
 /**
  * Tenants may pay in advance up to this many days before a site starts. An earlier date is treated as a typo.
  */
 const DAYS_BEFORE_SITE = 366;
 
-export type SiteImport = {
-  readonly dataDirectory: string;
-  readonly siteAccounts: SiteAccounts;
-  readonly tenants: Tenants;
-  readonly settings: BillSettings;
-  readonly nowMs: number;
-};
-
 /** Collects the tenants' accounts with their newest bills, and the payments that the ledger already has. */
-export async function siteImportTerms(site: SiteImport): Promise<ImportTerms> {
-  const { dataDirectory, siteAccounts, tenants, settings, nowMs } = site;
-  const { time, genesis } = siteAccounts;
-  const [chainId, bankDetails] = [chainIdOf(genesis), await readBankDetails(dataDirectory)];
-  const accounts: PayerAccount[] = [];
-  for (const id of accountsOf(siteAccounts).filter(isTenant)) {
-    const entry = currentBills(siteAccounts, id).at(-1);
-    const bill = entry === undefined ? null : await loadBill(dataDirectory, entry);
-    const asked =
-      bill === null ? [] : [openCents({ ...bill.figures, paymentsSince: bill.paymentsSince ?? [] })];
-    accounts.push({
-      id,
-      names: [tenants[id]?.name, bankDetails[id]?.holder].flatMap((name) => name || []),
-      references: [paymentReference(chainId, id)],
-      numbers: [id],
-      openBills: asked.map((cents) => ({
-        number: `${entry?.number}`,
-        amount: BigInt(cents) * microCoinsPerCent(settings),
-      })),
-    });
-  }
+export async function siteImportTerms(site: OpenAccounts): Promise<ImportTerms> {
+  const { keeper, siteAccounts } = site;
+  const payers = { ...site, ...keeper.place, recipients: accountsOf(siteAccounts).filter(isTenant) };
   return {
-    accounts,
-    earlier: earlierPayments(siteAccounts),
-    currency: settings.currency,
-    digits: settings.digits,
-    ownIban: settings.iban || null,
-    days: [earliestPaymentDate(siteAccounts), dateAt(time, nowMs)],
+    ...(await payerTerms(payers, chainIdOf(siteAccounts.genesis), (id) => currentBills(siteAccounts, id))),
+    ...sitePaymentTerms(site),
+  };
+}
+
+/** Returns the payments that the ledger already has, and the days that a new one may have. */
+export function sitePaymentTerms(site: OpenAccounts): Pick<ImportTerms, "earlier" | "days"> {
+  return {
+    earlier: earlierPayments(site.siteAccounts),
+    days: [earliestPaymentDate(site.siteAccounts), todayOf(site)],
   };
 }
 
@@ -66,7 +40,7 @@ export async function siteImportTerms(site: SiteImport): Promise<ImportTerms> {
  * Returns the first day that a payment may have. A payment from before the stored accounts start is not
  * accepted, because there is no way to tell whether it was already recorded.
  */
-export function earliestPaymentDate(siteAccounts: SiteAccounts): string {
+function earliestPaymentDate(siteAccounts: SiteAccounts): string {
   const { time, genesis, since } = siteAccounts;
   const begin = dateAt(time, settledPart(siteAccounts, ALL_TIME).from * genesis.intervalMs);
   return laterDate(begin, since === 0 ? -DAYS_BEFORE_SITE : 1);

@@ -1,13 +1,13 @@
 /** Issues a street's bills, and reads them back. */
 
 import type { Bill, BillsView } from "../../../api/printed/bills.ts";
-import { BILL_FILE_NAME, missingSettings } from "../../../config/policy/billSettings.ts";
 import { addIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import { billHash, billLostError, loadBill, saveBill } from "../bills/billFiles.ts";
+import { assertIssuable } from "../bills/billsPlan.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import type { SepaClaim } from "../sepa/planSepa.ts";
 import { isHeld } from "./periodCharges.ts";
@@ -20,15 +20,6 @@ export function currentBillsOf({ issued }: StreetAccounts, account: SiteAccount)
   const own = issued.filter((bill) => bill.account === account);
   const replaced = new Set(own.map(({ corrects }) => corrects));
   return own.filter(({ number }) => !replaced.has(number)).sort((one, other) => one.from - other.from);
-}
-
-/** Throws `BILL_NO_ISSUER` unless bills would name their issuer and their currency. */
-export function assertIssuable({ settings }: StreetAccounts): void {
-  const missing = missingSettings(settings);
-  if (missing.length > 0)
-    throw new TreasuryError("BILL_NO_ISSUER", {
-      why: `${BILL_FILE_NAME} has no ${missing.join(" and no ")}`,
-    });
 }
 
 /**

@@ -1,35 +1,46 @@
-/** A street's side of the operations with which the web UI does the month's accounts. */
+/** A street's side of the accounting operations. */
 
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { transactionText } from "../../../core/ledger/reports/transactionText.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { dateAt, firstOfDate } from "../../../input/calendar.ts";
-import type { Signer } from "../../../ports/signer.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
-import type { Accounting, Days, OpenAccounting } from "../accounting.ts";
+import type { Accounting, Days, LedgerPlan } from "../accounting.ts";
 import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
 import { totalOf } from "../accounts/tally.ts";
+import { type BillOrder, type BillsPlan, summariseBills } from "../bills/billsPlan.ts";
 import { documentOf } from "../bills/documentOf.ts";
-import { openCents } from "../document/billDocument.ts";
 import { currentBillsOf, issuedBill, issueStreetBills, streetClaims } from "./issuedBills.ts";
 import { planStreetBills, type StreetBillPlan } from "./planStreetBills.ts";
-import {
-  balanceWithWaiting,
-  householdOf,
-  readStreetAccounts,
-  type StreetAccounts,
-  type StreetModules,
-} from "./streetAccounts.ts";
+import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAccounts.ts";
 import { paymentContents, streetImportTerms } from "./streetImport.ts";
 import { owedCents } from "./streetPayments.ts";
 import { assertCurrent, submitPlanned } from "./submitPlanned.ts";
 
-export function streetAccounting(modules: StreetModules): OpenAccounting {
-  return async () => accountingOf(await readStreetAccounts(modules));
+export function streetAccounting(street: StreetAccounts): Accounting {
+  const { modules, settings, tenants } = street;
+  return {
+    kind: "street",
+    ...{ street, dataDirectory: modules.dataDirectory, settings, tenants },
+    recipients: street.households.map(({ account }) => account),
+    overview: () => streetOverview(street),
+    claims: () => streetClaims(street),
+    periodOf: (days) => periodOf(street, days),
+    planBills: (order) => billsPlan(street, order),
+    issuedBills: (period) => issuedDocuments(street, period),
+    bill: async (number) => {
+      const entry = street.issued[number - 1];
+      return entry === undefined ? null : documentOf(await issuedBill(street, entry));
+    },
+    document: async (bill) => documentOf(bill),
+    importTerms: () => assertCurrent(street).then(() => streetImportTerms(street, Date.now())),
+    planPayments: (bookings, store) => paymentsPlan(street, paymentContents(street, bookings), store),
+  };
 }
 
 /** Lists the households with their balances. */
-export function streetOverview(street: StreetAccounts): AccountsOverview {
+function streetOverview(street: StreetAccounts): AccountsOverview {
   const { genesis, time, ledger, state, settings } = street;
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
   const accounts = street.households.map((household) => {
@@ -55,62 +66,56 @@ export function streetOverview(street: StreetAccounts): AccountsOverview {
   };
 }
 
-/** Summarises a plan of all households' bills, and compares their total with the ledger. */
-export function billsPreview(
-  { bills, ledgerCents, unread }: StreetBillPlan,
+/** Compares the total of all households' bills with the ledger. */
+export function streetCheck(
+  { bills, ledgerCents }: Omit<StreetBillPlan, "unread">,
   settings: Pick<BillSettings, "digits">,
-): BillsPreview {
+): BillsPreview["check"] {
   const billedCents = bills.reduce((sum, { bill }) => sum + bill.figures.totalCents, 0);
   // The rounding comes from the bills alone, so that a difference from the ledger cannot pass as rounding.
   const lines = bills.flatMap(({ bill }) => bill.figures.lines);
   const unroundedCents = owedCents(-totalOf(lines, ({ microCoins }) => BigInt(microCoins)), settings);
+  return { billedCents, ledgerCents, billRoundingCents: billedCents - unroundedCents, unbilledWh: 0 };
+}
+
+async function billsPlan(street: StreetAccounts, { named, period, corrects }: BillOrder): Promise<BillsPlan> {
+  const households = [...new Set(named?.map((text) => householdOf(street, text)) ?? street.households)];
+  const planned = await planStreetBills(street, { households, period, corrects, nowMs: Date.now() });
+  const { bills, unread } = planned;
+  const lacksEarlierBills = bills.some(
+    ({ standing, bill: { account, figures } }) =>
+      standing === "new" &&
+      figures.openingCents !== 0 &&
+      figures.fromMs === period.from * street.genesis.intervalMs &&
+      !street.issued.some((bill) => bill.account === account && bill.to === period.from),
+  );
   return {
-    bills: bills.map(
-      ({ standing, bill: { number, corrects, account, letter, figures, paymentsSince = [] } }) => ({
-        ...{ standing, number: number ?? 0, corrects, account, name: letter.name },
-        wh: figures.meteredWh,
-        totalCents: figures.totalCents,
-        openCents: openCents({ ...figures, paymentsSince }),
-      }),
-    ),
-    check: { billedCents, ledgerCents, billRoundingCents: billedCents - unroundedCents, unbilledWh: 0 },
-    unread,
+    preview: {
+      ...summariseBills(bills),
+      check: streetCheck(planned, street.settings),
+      unread,
+      lacksEarlierBills,
+    },
+    commit: () => issueStreetBills(street, bills).then(() => []),
+    bills,
+    onLedger: null,
   };
 }
 
-function accountingOf(street: StreetAccounts): Accounting {
-  const plan = (days: Days, corrects: boolean) =>
-    planStreetBills(street, { ...street, period: periodOf(street, days), corrects, nowMs: Date.now() });
-  const submit = async (contents: readonly TransactionContent[], admin: Signer) => {
-    await submitPlanned(street, contents, admin);
-  };
+function paymentsPlan(
+  street: StreetAccounts,
+  contents: readonly TransactionContent[],
+  store?: () => Promise<void>,
+): LedgerPlan<null> {
+  const nameOf = (member: string) => householdOf(street, member).name;
   return {
-    settings: street.settings,
-    overview: async () => streetOverview(street),
-    claims: () => streetClaims(street),
-    planBills: async (days, corrects) => {
-      const planned = await plan(days, corrects);
-      return {
-        preview: billsPreview(planned, street.settings),
-        commit: () => issueStreetBills(street, planned.bills),
-      };
+    preview: null,
+    stepTexts: () => contents.map((content) => transactionText(content, nameOf, street.settings.currency)),
+    commit: async (signer) => {
+      const keys = contents.length === 0 ? null : await signer();
+      await store?.();
+      return keys === null ? [] : submitPlanned(street, contents, keys);
     },
-    bills: async (days, standing, corrects) => {
-      if (standing === "issued") return issuedDocuments(street, periodOf(street, days));
-      const drafts = (await plan(days, corrects)).bills.filter((one) => one.standing === "new");
-      return drafts.map(({ bill }) => documentOf({ ...bill, number: null }));
-    },
-    bill: async (number) => {
-      const entry = street.issued[number - 1];
-      return entry === undefined ? null : documentOf(await issuedBill(street, entry));
-    },
-    importTerms: () => assertCurrent(street).then(() => streetImportTerms(street, Date.now())),
-    book: (bookings, admin) => submit(paymentContents(street, bookings), admin),
-    moveOut: (account, admin) =>
-      submit(
-        [{ kind: "roster", change: { kind: "revoke", member: householdOf(street, account).member } }],
-        admin,
-      ),
   };
 }
 

@@ -1,16 +1,12 @@
 /** Connects the import of payments to a street's accounts. */
 
-import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { REVERSAL_DAYS } from "../../../core/market/payment.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { microCoins } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
-import { loadBill } from "../bills/billFiles.ts";
-import { microCoinsPerCent } from "../bills/figures.ts";
-import { openCents } from "../document/billDocument.ts";
-import { paymentReference } from "../paymentReference.ts";
-import type { ImportPlan, ImportTerms, PayerAccount } from "../payments/importPlan.ts";
+import type { ImportPlan, ImportTerms } from "../payments/importPlan.ts";
+import { payerTerms } from "../payments/payerTerms.ts";
 import { currentBillsOf } from "./issuedBills.ts";
 import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
 import { datedReason, paymentsFrom } from "./streetPayments.ts";
@@ -23,11 +19,16 @@ const REVERSAL_MARGIN_DAYS = 2;
 
 /** Collects the households with their newest bills, and the payments that the ledger already has. */
 export async function streetImportTerms(street: StreetAccounts, nowMs: number): Promise<ImportTerms> {
-  const { time, genesis, settings, ledger } = street;
+  const { time, genesis, ledger, modules, households } = street;
+  const payers = {
+    ...street,
+    dataDirectory: modules.dataDirectory,
+    recipients: households.map(({ account }) => account),
+  };
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
   const posted = (await paymentsFrom(street, 0)).filter(({ kind }) => kind !== "credit");
   return {
-    accounts: await payerAccounts(street),
+    ...(await payerTerms(payers, chainIdOf(genesis), (account) => currentBillsOf(street, account))),
     earlier: posted.map(({ sequence, account, amount, date, interval }) => {
       return {
         id: `${sequence}`,
@@ -37,9 +38,6 @@ export async function streetImportTerms(street: StreetAccounts, nowMs: number): 
         isEntryDate: date === null || date >= dayOf(interval),
       };
     }),
-    currency: settings.currency,
-    digits: settings.digits,
-    ownIban: settings.iban || null,
     // A payment from before the stored blocks is not accepted, because it may already have been recorded.
     days: [
       laterDate(dayOf(ledger.base.nextInterval), ledger.base.height === 0 ? -DAYS_BEFORE_STREET : 1),
@@ -74,27 +72,4 @@ export function paymentContents(
       booksBack,
     };
   });
-}
-
-async function payerAccounts(street: StreetAccounts): Promise<readonly PayerAccount[]> {
-  const { modules, genesis, households, tenants, settings } = street;
-  const bankDetails = await readBankDetails(modules.dataDirectory);
-  const accounts: PayerAccount[] = [];
-  for (const { account: id } of households) {
-    const entry = currentBillsOf(street, id).at(-1);
-    const bill = entry === undefined ? null : await loadBill(modules.dataDirectory, entry);
-    const asked =
-      bill === null ? [] : [openCents({ ...bill.figures, paymentsSince: bill.paymentsSince ?? [] })];
-    accounts.push({
-      id,
-      names: [tenants[id]?.name, bankDetails[id]?.holder].flatMap((name) => name || []),
-      references: [paymentReference(chainIdOf(genesis), id)],
-      numbers: [id],
-      openBills: asked.map((cents) => ({
-        number: `${entry?.number}`,
-        amount: BigInt(cents) * microCoinsPerCent(settings),
-      })),
-    });
-  }
-  return accounts;
 }

@@ -6,25 +6,20 @@
 import { Command } from "commander";
 import type { TransactionView } from "../../../api/governance.ts";
 import type { SiteStepsView } from "../../../api/printed/bills.ts";
-import { untilDecided } from "../../../app/admin/awaitOutcome.ts";
 import { readQueue } from "../../../app/admin/readQueue.ts";
+import type { LedgerPlan } from "../../../app/billing/accounting.ts";
 import { Bookkeeper, siteTariff } from "../../../app/billing/accounts/bookkeeper.ts";
-import { type OpenAccounts, openAccounts, submitSteps } from "../../../app/billing/accounts/openAccounts.ts";
-import { pointName, type SiteAccounts } from "../../../app/billing/accounts/siteAccounts.ts";
-import { BillingError } from "../../../app/billing/billingError.ts";
+import { type OpenAccounts, openAccounts } from "../../../app/billing/accounts/openAccounts.ts";
+import { siteAccounting } from "../../../app/billing/accounts/siteAccounting.ts";
+import type { SiteAccounts } from "../../../app/billing/accounts/siteAccounts.ts";
 import { centsOf } from "../../../app/billing/bills/figures.ts";
 import { AppError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
-import type { LedgerSource } from "../../../app/ledger/source.ts";
-import { BILL_FILE_NAME, type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
+import { BILL_FILE_NAME, readBillSettings } from "../../../config/policy/billSettings.ts";
 import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import { equalBytes } from "../../../core/bytes.ts";
 import { holderOf } from "../../../core/ledger/state/successions.ts";
 import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
-import { lastSequence } from "../../../core/ledger/transactions/validateTransaction.ts";
-import { currencyOf } from "../../../core/market/policy.ts";
-import { isSiteAccount } from "../../../core/market/siteAccount.ts";
-import { type AccountStep, accountStepText } from "../../../core/site/accountSteps.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { Identity } from "../../../ports/signer.ts";
 import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
@@ -32,12 +27,12 @@ import { withLedger } from "../../ledger/ledger.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
 import { withGateway } from "../../shared/options/gatewayFlags.ts";
 import { agentOf, placesOf } from "../../shared/options/gatewayOption.ts";
-import { isConfirmed } from "../../shared/terminal/confirm.ts";
 import { print } from "../../shared/terminal/print.ts";
 import { withProgress } from "../../shared/terminal/progress.ts";
 import type { Terminal } from "../../shared/terminal/terminal.ts";
-import { wrapped } from "../../shared/terminal/text.ts";
+import { withStreetSession } from "../../street/streetSession.ts";
 import { loadSiteAdminKey } from "../stoppedGateway.ts";
+import { centsText, confirm, printLines, type Session } from "./session.ts";
 
 /** The options that {@link accountsSubcommand} adds. */
 export type AccountsFlags = GatewayFlags &
@@ -48,11 +43,7 @@ export type AccountsFlags = GatewayFlags &
   };
 
 /** The data and services that a command needs to work on a site's accounts. */
-export type AccountsSession = OpenAccounts & {
-  readonly flags: AccountsFlags;
-  readonly dependencies: CliDependencies;
-  readonly source: LedgerSource;
-};
+export type AccountsSession = OpenAccounts & Session & { readonly flags: AccountsFlags };
 
 /** Reading up to this many blocks is quick enough to need no notice. */
 const MANY_BLOCKS = 2_000;
@@ -89,48 +80,41 @@ export function withAccountsSession(
     const read = await readSiteAccounts(keeper, flags, terminal);
     for (const { id, what } of queue.refused)
       terminal.error(`edso: change ${id} had no effect; see \`edso changes\`: ${escapeControls(what)}\n`);
-    await work({
-      flags,
-      dependencies,
-      source,
-      ...(await openAccounts(read, queue, { keeper, agent, settings })),
-    });
+    const open = await openAccounts(read, queue, { keeper, agent, settings });
+    const site = { ...open, byCashier: flags.cashierKeys !== undefined };
+    const signer = async () => {
+      if (source.kind !== "agent") await agent.status();
+      return confirmedSigner(site, flags, dependencies);
+    };
+    await work({ ...site, flags, dependencies, accounting: siteAccounting(site), signer });
   });
 }
 
-/** Prints lines of text. It prints nothing with --json. */
-export function printLines({ flags, dependencies }: AccountsSession, lines: readonly string[]): void {
-  const { terminal } = dependencies;
-  if (flags.json !== true)
-    terminal.out(wrapped(lines.map((line) => `${escapeControls(line)}\n`).join(""), terminal.columns));
+/** Runs `work` on the accounts of the gateway's street or site. */
+export function withSession(
+  flags: AccountsFlags,
+  dependencies: CliDependencies,
+  work: (session: Session) => Promise<void>,
+): Promise<void> {
+  return withStreetSession(flags, dependencies, work, () => withAccountsSession(flags, dependencies, work));
 }
 
-/**
- * Shows a change, asks for confirmation once, signs and submits the steps, and prints the result.
- *
- * @param onConsent saves anything that must be on disk before the steps reach the ledger
- */
+/** Shows a plan, commits it after one confirmation, and prints the result. */
 export async function confirmAndSubmit(
   session: AccountsSession,
-  steps: readonly AccountStep[],
+  plan: LedgerPlan<unknown>,
   shown: readonly string[],
-  onConsent?: () => Promise<unknown>,
 ): Promise<void> {
   printLines(session, shown);
-  const submitted = await signAndSubmit(session, steps, onConsent);
-  print(session.flags, session.dependencies, stepsView(session, steps, submitted), submittedText);
+  const submitted = await plan.commit(session.signer);
+  print(session.flags, session.dependencies, stepsView(plan.stepTexts(), submitted), submittedText);
 }
 
 /** Describes the steps and the transactions that carry them, for `--json`. */
-export function stepsView(
-  { siteAccounts }: AccountsSession,
-  steps: readonly AccountStep[],
-  submitted: readonly TransactionView[],
-): SiteStepsView {
-  const [nameOf, currency] = [pointName.bind(null, siteAccounts), currencyOf(siteAccounts.state)];
+export function stepsView(steps: readonly string[], submitted: readonly TransactionView[]): SiteStepsView {
   return {
     schema: "edso.site-steps/1",
-    steps: steps.map((step) => accountStepText(step, nameOf, currency)),
+    steps: [...steps],
     sequences: submitted.map(({ sequence }) => sequence),
   };
 }
@@ -142,68 +126,25 @@ export function submittedText({ sequences }: SiteStepsView): string {
 }
 
 /**
- * Asks for confirmation, signs the steps, and submits them to the agent. Returns the submitted transactions.
- *
- * @throws BillingError `BOOKS_UNCONFIRMED`, `BOOKS_BUSY`; AppError `ADMIN_KEYS_OTHER`
- */
-export async function signAndSubmit(
-  session: AccountsSession,
-  steps: readonly AccountStep[],
-  onConsent?: () => Promise<unknown>,
-): Promise<readonly TransactionView[]> {
-  const signer = steps.length === 0 ? null : await confirmedSigner(session);
-  await onConsent?.();
-  if (signer === null) return [];
-  return submitSteps(session, steps, signer, session.flags.cashierKeys !== undefined);
-}
-
-/**
- * Waits until a block contains the GridAdmin's transaction with this sequence number.
- *
- * @throws ChangeError `TRANSACTION_UNSETTLED`
- */
-export async function untilSettled(session: AccountsSession, sequence: number): Promise<void> {
-  const { flags, dependencies, siteAccounts } = session;
-  if (sequence <= lastSequence(siteAccounts.state, GRID_ADMIN)) return;
-  const agent = agentOf(flags, dependencies);
-  printLines(session, [
-    `waiting up to ${Math.ceil(siteAccounts.genesis.intervalMs / 60_000)} min for the next block; if you press Ctrl-C, run the same command again to resume`,
-  ]);
-  await untilDecided(agent, sequence);
-}
-
-/**
  * Formats an amount as on a bill, without the currency.
  *
  * @param amount in millionths of a ledger unit
  */
-export function amountText({ settings }: AccountsSession, amount: bigint): string {
+export function amountText({ accounting: { settings } }: Session, amount: bigint): string {
   return centsText(settings, centsOf(amount, settings));
-}
-
-export function centsText({ digits }: BillSettings, cents: number): string {
-  return (cents / 10 ** digits).toFixed(digits);
-}
-
-/** Formats an account as its number followed by the tenant's name. */
-export function partyText({ tenants }: AccountsSession, party: string): string {
-  return `${party} ${(isSiteAccount(party) && tenants[party]?.name) || ""}`.trim();
 }
 
 /**
  * Loads the GridAdmin's or the cashier's keys, checks them against the ledger, and asks for confirmation
  * once.
  *
- * @throws as {@link signAndSubmit}
+ * @throws BillingError `BOOKS_UNCONFIRMED`; AppError `ADMIN_KEYS_OTHER`
  */
-export async function confirmedSigner({
-  flags,
-  dependencies,
-  siteAccounts,
-  keeper,
-  source,
-}: AccountsSession): Promise<Identity> {
-  if (source.kind !== "agent") await agentOf(flags, dependencies).status();
+async function confirmedSigner(
+  { siteAccounts, keeper }: OpenAccounts,
+  flags: AccountsFlags,
+  dependencies: CliDependencies,
+): Promise<Identity> {
   const given = flags.cashierKeys === undefined ? flags : { adminKeys: flags.cashierKeys };
   const { identity: signer, place } = await loadSiteAdminKey(given, keeper.place.dataDirectory, dependencies);
   const [whose, key] =
@@ -216,25 +157,6 @@ export async function confirmedSigner({
     });
   await confirm({ flags, dependencies }, "Sign this?");
   return signer;
-}
-
-/**
- * Asks a question, unless `--yes` has answered it.
- *
- * @throws BillingError `BOOKS_UNCONFIRMED`
- */
-export async function confirm(
-  {
-    flags,
-    dependencies,
-  }: {
-    readonly flags: Pick<AccountsFlags, "yes" | "json">;
-    readonly dependencies: Pick<CliDependencies, "terminal">;
-  },
-  question: string,
-): Promise<void> {
-  if (!(await isConfirmed(dependencies.terminal, question, flags)))
-    throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
 }
 
 /**

@@ -1,6 +1,8 @@
 /** `edso sepa details`: shows, changes and imports the bank details of the recipients of bills. */
 
 import { Command, Option } from "commander";
+import { type Accounting, todayOf } from "../../../app/billing/accounting.ts";
+import { planRecipients, type RecipientChange, recipientAccount } from "../../../app/billing/recipients.ts";
 import { parseBankDetailsList } from "../../../app/billing/sepa/bankDetailsList.ts";
 import { usageError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
@@ -8,23 +10,20 @@ import type { GatewayFlags } from "../../../config/settings/configPath.ts";
 import {
   type BankDetails,
   type BankDetailsByAccount,
-  changeBankDetails,
   checkBankDetails,
   NO_BANK_DETAILS,
   readBankDetails,
 } from "../../../config/stored/bankDetailsFile.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { inGroupsOfFour } from "../../../input/bankIdentifiers.ts";
-import { dateAt } from "../../../input/calendar.ts";
 import { readList } from "../../../input/listFile.ts";
-import { LocalTime } from "../../../input/localTime.ts";
 import type { DateOrder } from "../../../input/valueParsers.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
 import { withGateway } from "../../shared/options/gatewayFlags.ts";
 import { printColumns } from "../../shared/terminal/printColumns.ts";
 import { figureTable } from "../../shared/terminal/text.ts";
+import { withSession } from "./accountsSession.ts";
 import { datesOption } from "./optionValues.ts";
-import { type Recipients, recipientAccount, withRecipients } from "./recipients.ts";
 
 type Flags = GatewayFlags &
   Partial<BankDetails> & { readonly file?: string; readonly dates?: DateOrder; readonly forget?: boolean };
@@ -62,43 +61,37 @@ export function bankDetailsCommand(dependencies: CliDependencies): Command {
           "either an account number or --file is needed for a change, but not both",
           "see `edso sepa details --help`",
         );
-      return withRecipients(flags, dependencies, (recipients) =>
-        details(recipients, number, flags, dependencies),
+      return withSession(flags, dependencies, ({ accounting }) =>
+        details(accounting, number, flags, dependencies),
       );
     });
 }
 
 async function details(
-  recipients: Recipients,
+  accounting: Accounting,
   number: string | undefined,
   flags: Flags,
   { terminal }: CliDependencies,
 ): Promise<void> {
-  const { dataDirectory, accounts, settings } = recipients;
-  const [before, today] = [
-    await readBankDetails(dataDirectory),
-    dateAt(new LocalTime(settings.timeZone), Date.now()),
-  ];
-  const changes = new Map<string, BankDetails | null>();
+  const { dataDirectory, recipients: accounts } = accounting;
+  const [before, today] = [await readBankDetails(dataDirectory), todayOf(accounting)];
+  const changes = new Map<string, RecipientChange>();
   if (flags.file !== undefined) {
     const known = { accounts: new Set(accounts), before, today, order: flags.dates };
     const list = parseBankDetailsList(flags.file, await readList(flags.file), known);
     printColumns(terminal, list);
-    for (const [account, one] of list.details) changes.set(account, one);
+    for (const [account, bank] of list.details) changes.set(account, { bank });
   } else if (number !== undefined) {
-    const account = recipientAccount(recipients, number);
-    changes.set(account, flags.forget ? null : typedDetails(before[account], flags, today));
+    const account = recipientAccount(accounting, number);
+    changes.set(account, { bank: flags.forget ? null : typedDetails(before[account], flags, today) });
   }
-  const isChanged = [...changes].some(
-    ([account, one]) => JSON.stringify(one) !== JSON.stringify(before[account]),
-  );
-  const after = isChanged ? await changeBankDetails(dataDirectory, changes) : before;
+  await (await planRecipients(accounting, changes)).commit();
   const isList = number === undefined && flags.file === undefined;
   terminal.out(
     detailsTable(
-      recipients,
+      accounting,
       accounts.filter((account) => isList || changes.has(account)),
-      after,
+      await readBankDetails(dataDirectory),
     ),
   );
 }
@@ -116,7 +109,7 @@ function typedDetails(before: BankDetails | undefined, flags: Flags, today: stri
 }
 
 function detailsTable(
-  { tenants }: Recipients,
+  { tenants }: Accounting,
   accounts: readonly SiteAccount[],
   all: BankDetailsByAccount,
 ): string {

@@ -6,21 +6,13 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { balancesBefore, moveBookings } from "../../../app/billing/accounts/balances.ts";
-import { ALL_TIME } from "../../../app/billing/accounts/siteAccounts.ts";
+import { todayOf } from "../../../app/billing/accounting.ts";
 import { knownAccount, parseTenantText } from "../../../app/billing/accounts/typedValues.ts";
-import { usageOf } from "../../../app/billing/accounts/usage.ts";
-import { bookingKey } from "../../../app/billing/bills/accountPayments.ts";
-import { invoiceBookings, supplierReceived } from "../../../app/billing/bills/invoice.ts";
-import { earliestPaymentDate, noonOf } from "../../../app/billing/payments/sitePayments.ts";
+import { planCashier, planInvoice, planTransfer } from "../../../app/billing/payments/siteBookings.ts";
 import { usageError } from "../../../app/failures/appError.ts";
-import { changeBillTexts } from "../../../config/stored/billTextsFile.ts";
 import { isNamedAccount } from "../../../core/market/accounts.ts";
-import { shortCoins } from "../../../core/market/coins.ts";
-import { isTenant } from "../../../core/market/siteAccount.ts";
-import { type AccountStep, type Booking, CASH, type Party } from "../../../core/site/accountSteps.ts";
+import { type AccountStep, CASH } from "../../../core/site/accountSteps.ts";
 import { microCoins } from "../../../core/units.ts";
-import { dateAt } from "../../../input/calendar.ts";
 import { dateReader } from "../../../input/valueParsers.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
 import { figureTable } from "../../shared/terminal/text.ts";
@@ -30,10 +22,10 @@ import {
   accountsSubcommand,
   amountText,
   confirmAndSubmit,
-  partyText,
   withAccountsSession,
 } from "./accountsSession.ts";
-import { amountOption, CASHIER_KEYS, optionOf, settledPeriod, withSettledPeriod } from "./optionValues.ts";
+import { amountOption, CASHIER_KEYS, optionOf, periodOptions, withSettledPeriod } from "./optionValues.ts";
+import { partyText, type Session, warn } from "./session.ts";
 
 type Between = AccountsFlags & Readonly<Record<"from" | "to", string>>;
 type BookFlags = Between & { readonly on?: string; readonly text?: string };
@@ -59,17 +51,11 @@ export function invoiceCommand(dependencies: CliDependencies): Command {
     .argument("<amount>", "invoice total for the period, including tax, minus feed-in earnings")
     .action((sum: string, flags: Between) =>
       withAccountsSession(flags, dependencies, async (session) => {
-        const [period, invoice] = [settledPeriod(session, flags), amountOption(session, "amount", sum)];
-        const usage = usageOf(
-          await session.keeper.splitAt(session.siteAccounts, [period.from, period.to]),
-          period,
-        );
-        const [received, steps] = [
-          supplierReceived(usage),
-          invoiceBookings(usage, invoice, session.settings),
-        ];
-        const title = `invoice ${amountText(session, invoice)} - already charged ${amountText(session, received)} = ${amountText(session, invoice - received)} to allocate`;
-        await confirmAndSubmit(session, steps, [title, ...bookingLines(session, steps)]);
+        const [period, invoice] = [periodOptions(session, flags), amountOption(session, "amount", sum)];
+        const plan = await planInvoice(session, period, invoice);
+        const { charged } = plan.preview;
+        const title = `invoice ${amountText(session, invoice)} - already charged ${amountText(session, charged)} = ${amountText(session, invoice - charged)} to allocate`;
+        await confirmAndSubmit(session, plan, [title, ...bookingLines(session, plan.steps)]);
       }),
     );
 }
@@ -83,11 +69,7 @@ export function cashierCommand(dependencies: CliDependencies): Command {
       (flags: AccountsFlags & { readonly keys?: string; readonly daily?: string; readonly none?: boolean }) =>
         withAccountsSession(flags, dependencies, async (session) => {
           if (flags.none)
-            return confirmAndSubmit(
-              session,
-              [{ kind: "cashier", cashier: null }],
-              ["the cashier will be removed"],
-            );
+            return confirmAndSubmit(session, planCashier(session, null), ["the cashier will be removed"]);
           const daily = microCoins(amountOption(session, "--daily", flags.daily ?? "0"));
           if (flags.keys === undefined || daily <= 0n)
             throw usageError(
@@ -96,61 +78,34 @@ export function cashierCommand(dependencies: CliDependencies): Command {
             );
           if (!existsSync(flags.keys)) await dependencies.createKeys(flags.keys);
           const { publicKey: key } = await dependencies.loadIdentity(flags.keys);
-          await confirmAndSubmit(
-            session,
-            [{ kind: "cashier", cashier: { key, daily } }],
-            [`the keys in ${flags.keys} may record payments of up to ${amountText(session, daily)} per day`],
-          );
+          await confirmAndSubmit(session, planCashier(session, { key, daily }), [
+            `the keys in ${flags.keys} may record payments of up to ${amountText(session, daily)} per day`,
+          ]);
         }),
     );
 }
 
-async function book(session: AccountsSession, sum: string, flags: BookFlags): Promise<void> {
-  const { siteAccounts } = session;
+async function book(session: AccountsSession, sum: string, { on, ...flags }: BookFlags): Promise<void> {
   const party = (text: string) =>
     text === CASH || isNamedAccount(text) ? text : knownAccount(session, text);
   const [from, to] = [party(flags.from), party(flags.to)] as const;
-  const held = (account: Party) =>
-    account === CASH ? 0n : (balancesBefore(siteAccounts, ALL_TIME.to).get(account) ?? 0n);
-  const rest = () => (isTenant(from) ? held(from) : isTenant(to) ? -held(to) : 0n);
-  const amount = sum === "rest" ? rest() : amountOption(session, "amount", sum);
-  if (amount <= 0n || from === to)
-    throw usageError(
-      `cannot transfer ${shortCoins(amount)} from ${from} to ${to}`,
-      "use an amount above 0 and two different accounts; swap --from and --to for the opposite direction",
-    );
-  const reason = from === CASH ? "payment" : to === CASH ? "refund" : "other";
-  const [day, text] = [bookingDay(session, flags.on), optionOf("--text", parseTenantText(flags.text ?? ""))];
-  const booking: Booking = { reason, from, to, amount: microCoins(amount), at: noonOf(siteAccounts, day) };
-  const steps: readonly AccountStep[] = [
-    ...(sum === "rest" && !flags.cashierKeys ? moveBookings(siteAccounts) : []),
-    { kind: "book", ...booking },
-  ];
-  const shown = [
+  const amount = sum === "rest" ? sum : amountOption(session, "amount", sum);
+  const date = on === undefined ? todayOf(session) : optionOf("--on", dateReader([on])(on));
+  const text = optionOf("--text", parseTenantText(flags.text ?? ""));
+  const planned = planTransfer(session, { from, to, amount, date, text });
+  if (!("value" in planned)) throw usageError(planned.message, planned.fix);
+  const { preview, steps } = planned.value;
+  if (preview?.repeats) warn(session, [`the account already has a payment of this amount on ${date}`]);
+  if (preview?.isWholeCents === false && amount !== "rest")
+    warn(session, [`${sum} has more decimal places than a bill shows`]);
+  await confirmAndSubmit(session, planned.value, [
     ...bookingLines(session, steps),
-    `dated ${day}${text === "" ? "" : `, with the text "${text}"`}`,
-  ];
-  await confirmAndSubmit(session, steps, shown, () =>
-    changeBillTexts(session.keeper.place.dataDirectory, {
-      bookings: { [bookingKey(siteAccounts, booking)]: text },
-    }),
-  );
-}
-
-/** Parses `--on`. The day must lie between the start of the accounts and today, which is the default. */
-function bookingDay({ siteAccounts }: AccountsSession, typed: string | undefined): string {
-  const { time } = siteAccounts;
-  const today = dateAt(time, Date.now());
-  if (typed === undefined) return today;
-  const day = optionOf("--on", dateReader([typed])(typed));
-  const earliest = earliestPaymentDate(siteAccounts);
-  if (day < earliest || day > today)
-    throw usageError(`--on ${day} is outside the accounts`, `use a day from ${earliest} to today`);
-  return day;
+    `dated ${date}${text === "" ? "" : `, with the text "${text}"`}`,
+  ]);
 }
 
 /** Formats the transfers among the steps as a table. It has no lines if there are none. */
-export function bookingLines(session: AccountsSession, steps: readonly AccountStep[]): readonly string[] {
+export function bookingLines(session: Session, steps: readonly AccountStep[]): readonly string[] {
   const rows = steps.flatMap((step) =>
     step.kind === "book"
       ? [
@@ -165,5 +120,5 @@ export function bookingLines(session: AccountsSession, steps: readonly AccountSt
   );
   return rows.length === 0
     ? []
-    : figureTable(["reason", "from", "to", session.settings.currency ?? "units"], rows, 3);
+    : figureTable(["reason", "from", "to", session.accounting.settings.currency ?? "units"], rows, 3);
 }

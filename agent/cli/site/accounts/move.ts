@@ -3,15 +3,12 @@
  * moves.
  */
 
-import { randomBytes } from "node:crypto";
 import type { Command } from "commander";
 import { Option } from "commander";
 import { parseMoveList } from "../../../app/billing/moves/moveList.ts";
-import { previewMoves } from "../../../app/billing/moves/movePreview.ts";
-import { planMoves } from "../../../app/billing/moves/planMoves.ts";
+import { planTenancies } from "../../../app/billing/moves/planMoves.ts";
 import { type Move, type MoveTexts, typedMove } from "../../../app/billing/moves/typedMove.ts";
 import { usageError } from "../../../app/failures/appError.ts";
-import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import { readList } from "../../../input/listFile.ts";
 import { type DateOrder, dateReader } from "../../../input/valueParsers.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
@@ -23,14 +20,12 @@ import {
   type AccountsSession,
   accountsSubcommand,
   amountText,
-  confirm,
   confirmAndSubmit,
-  partyText,
-  printLines,
   stepsView,
   withAccountsSession,
 } from "./accountsSession.ts";
 import { datesOption, optionOf } from "./optionValues.ts";
+import { confirm, partyText, printLines } from "./session.ts";
 
 type Flags = AccountsFlags & MoveTexts & { readonly file?: string; readonly dates?: DateOrder };
 
@@ -70,11 +65,10 @@ export function moveCommand(dependencies: CliDependencies): Command {
 }
 
 async function move(session: AccountsSession, moves: readonly Move[]): Promise<void> {
-  const { siteAccounts, keeper, tenants } = session;
-  const steps = await planMoves(keeper, siteAccounts, moves);
-  const preview = previewMoves(siteAccounts, steps, moves, tenants);
-  if (!("value" in preview)) throw usageError(preview.message, preview.fix);
-  const { rows, details, backdated, named } = preview.value;
+  const planned = await planTenancies(session, moves);
+  if (!("value" in planned)) throw usageError(planned.message, planned.fix);
+  const plan = planned.value;
+  const { rows, details, backdated } = plan.preview;
   const cells = rows.map(({ flat, from, until, before, account, name, address, registerWh }) => {
     const remarks = [
       address,
@@ -83,7 +77,7 @@ async function move(session: AccountsSession, moves: readonly Move[]): Promise<v
     ];
     return [flat, from, partyText(session, before), `${account} ${name}`, remarks.filter(Boolean).join("; ")];
   });
-  const headings = ["flat", `from (${siteAccounts.time.zone})`, "old account", "new account", ""];
+  const headings = ["flat", `from (${session.siteAccounts.time.zone})`, "old account", "new account", ""];
   const shown = [
     ...(rows.length === 0 ? [] : textTable(headings, cells)),
     ...details.map(
@@ -94,13 +88,12 @@ async function move(session: AccountsSession, moves: readonly Move[]): Promise<v
         `backdated: ${account} ${amount > 0n ? `is credited ${amountText(session, amount)}` : `is charged ${amountText(session, -amount)}`}`,
     ),
   ];
-  const store = () => changeTenants(keeper.place.dataDirectory, named, randomBytes);
-  if (steps.length > 0 || details.length === 0) return confirmAndSubmit(session, steps, shown, store);
+  if (plan.steps.length > 0 || details.length === 0) return confirmAndSubmit(session, plan, shown);
   printLines(session, shown);
   await confirm(session, "Store these details?");
-  await store();
+  await plan.commit(session.signer);
   const stored = "stored the details; the moves were already recorded, so nothing was signed\n";
-  print(session.flags, session.dependencies, stepsView(session, [], []), () => stored);
+  print(session.flags, session.dependencies, stepsView([], []), () => stored);
 }
 
 async function movesIn(

@@ -5,11 +5,13 @@
 
 import type { Command } from "commander";
 import { Option } from "commander";
-import { intervalOf, settledWhole } from "../../../app/billing/accounts/typedValues.ts";
+import { intervalOf, parseTenantText } from "../../../app/billing/accounts/typedValues.ts";
 import { usageError } from "../../../app/failures/appError.ts";
+import type { Tenant } from "../../../config/stored/tenantsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { amountReader, DATE_ORDERS, type Parsed } from "../../../input/valueParsers.ts";
 import type { AccountsSession } from "./accountsSession.ts";
+import type { Session } from "./session.ts";
 
 export const CASHIER_KEYS = [
   "--cashier-keys <dir>",
@@ -31,25 +33,22 @@ export function withSettledPeriod(command: Command): Command {
     .requiredOption("--to <day>", "first day after the period");
 }
 
-/**
- * Parses `--from` and `--to`, and checks that the ledger has settled the period to its end.
- *
- * @throws BillingError `BILL_NOT_SETTLED`
- */
-export function settledPeriod(
-  { siteAccounts }: AccountsSession,
+/** Parses `--from` and `--to` in the time zone of the accounts. */
+export function periodOptions(
+  { accounting }: Session,
   flags: Readonly<Record<"from" | "to", string>>,
 ): Period {
+  const accounts = accounting.kind === "site" ? accounting.site.siteAccounts : accounting.street;
   const [from, to] = [
-    optionOf("--from", intervalOf(siteAccounts, flags.from)),
-    optionOf("--to", intervalOf(siteAccounts, flags.to)),
+    optionOf("--from", intervalOf(accounts, flags.from)),
+    optionOf("--to", intervalOf(accounts, flags.to)),
   ];
   if (to <= from)
     throw usageError(
       "--to must be later than --from",
       "the period ends before --to; for a single day, use the next day as --to",
     );
-  return settledWhole(siteAccounts, { from, to });
+  return { from, to };
 }
 
 export function datesOption(): Option {
@@ -57,4 +56,12 @@ export function datesOption(): Option {
     "--dates <order>",
     "order of day and month in the file, for ambiguous dates such as 01/02/2027",
   ).choices(DATE_ORDERS);
+}
+
+/** Parses `--name` and `--address`, as far as they are given. */
+export function tenantOptions({ name, address }: Partial<Pick<Tenant, "name" | "address">>): Partial<Tenant> {
+  return {
+    ...(name !== undefined && { name: optionOf("--name", parseTenantText(name)) }),
+    ...(address !== undefined && { address: optionOf("--address", parseTenantText(address)) }),
+  };
 }

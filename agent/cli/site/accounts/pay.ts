@@ -1,22 +1,37 @@
-/** `edso site pay`: imports tenants' payments from a bank file or a list. */
+/** `edso pay` and `edso site pay`: import payments from a bank file or a list. */
 
-import type { Command } from "commander";
-import { paymentSteps, siteImportTerms } from "../../../app/billing/payments/sitePayments.ts";
+import { Command } from "commander";
+import { untilApplied } from "../../../app/billing/street/submitPlanned.ts";
+import { usageError } from "../../../app/failures/appError.ts";
+import { withAdminKey } from "../../admin/adminKey.ts";
+import { type SubmitFlags, withSubmitOptions } from "../../admin/confirmAndSubmit.ts";
 import { type ImportFlags, withImportOptions } from "../../bankImport/importOptions.ts";
 import { reviewImport } from "../../bankImport/reviewImport.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
+import { withGateway } from "../../shared/options/gatewayFlags.ts";
 import { print } from "../../shared/terminal/print.ts";
 import {
   type AccountsFlags,
-  type AccountsSession,
   accountsSubcommand,
-  partyText,
-  signAndSubmit,
   stepsView,
   submittedText,
   withAccountsSession,
+  withSession,
 } from "./accountsSession.ts";
 import { CASHIER_KEYS } from "./optionValues.ts";
+import { partyText, printLines, type Session } from "./session.ts";
+
+type Flags = AccountsFlags & ImportFlags & SubmitFlags;
+
+export function importPaymentsCommand(dependencies: CliDependencies): Command {
+  return withImportOptions(withSubmitOptions(withAdminKey(withGateway(new Command()))))
+    .argument("<file>", "bank statement or list of payments, as CAMT, MT940, xlsx or CSV")
+    .option(...CASHIER_KEYS)
+    .option("--json", "print the result as JSON")
+    .action((path: string, flags: Flags) =>
+      withSession(flags, dependencies, (session) => pay(session, path, flags)),
+    );
+}
 
 export function payCommand(dependencies: CliDependencies): Command {
   return withImportOptions(accountsSubcommand("pay", "import payments from a bank file, skipping duplicates"))
@@ -28,20 +43,23 @@ export function payCommand(dependencies: CliDependencies): Command {
 }
 
 /** Shows the payments in a file, and signs them after one confirmation. */
-export async function pay(session: AccountsSession, path: string, flags: ImportFlags): Promise<void> {
-  const { siteAccounts, keeper, dependencies } = session;
-  const { dataDirectory } = keeper.place;
-  const { plan, view, keep } = await reviewImport({
-    path,
-    dataDirectory,
-    flags,
-    terminal: dependencies.terminal,
-    terms: await siteImportTerms({ ...session, dataDirectory, nowMs: Date.now() }),
-    accountText: (account) => partyText(session, account),
-  });
-  const steps = flags.preview === true ? [] : paymentSteps(siteAccounts, plan.bookings);
-  const submitted = flags.preview === true ? [] : await signAndSubmit(session, steps, keep);
-  print(flags, dependencies, { ...stepsView(session, steps, submitted), import: view }, (result) =>
-    flags.preview === true ? "" : submittedText(result),
-  );
+async function pay(session: Session, path: string, flags: Flags): Promise<void> {
+  const { accounting, dependencies } = session;
+  if (accounting.kind === "site" && flags.wait !== undefined)
+    throw usageError("--wait applies only to a street", "leave it out");
+  if (accounting.kind === "street" && flags.cashierKeys !== undefined)
+    throw usageError("a street has no cashier", "use --admin-key FILE");
+  const [{ terminal }, accountText] = [dependencies, (account: string) => partyText(session, account)];
+  const { plan, view } = await reviewImport({ path, accounting, flags, terminal, accountText });
+  if (flags.preview === true)
+    return print(flags, dependencies, { ...stepsView([], []), import: view }, () => "");
+  const submitted = await plan.commit(session.signer);
+  const result = { ...stepsView(plan.stepTexts(), submitted), import: view };
+  if (accounting.kind === "site" || flags.wait !== true || submitted.length === 0)
+    return print(flags, dependencies, result, submittedText);
+  printLines(session, [
+    "the gateway has stored the payments; if you press Ctrl-C, `edso changes` shows their outcome",
+  ]);
+  await untilApplied(accounting.street, submitted);
+  print(flags, dependencies, result, ({ sequences }) => `recorded (transaction ${sequences.join(", ")})\n`);
 }

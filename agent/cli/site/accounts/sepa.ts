@@ -3,26 +3,25 @@
 import { join } from "node:path";
 import { Command } from "commander";
 import type { SepaBatch, SepaFilesView, SepaPlanView } from "../../../api/printed/sepa.ts";
-import { BillingError } from "../../../app/billing/billingError.ts";
+import { type Accounting, todayOf } from "../../../app/billing/accounting.ts";
 import { centsIn } from "../../../app/billing/document/billDocument.ts";
-import { batchNamed, cancelBatch, readBatches, saveBatch } from "../../../app/billing/sepa/batchFiles.ts";
-import { planSepa, type SepaPlan } from "../../../app/billing/sepa/planSepa.ts";
-import { sepaXml } from "../../../app/billing/sepa/sepaXml.ts";
+import { recipientAccount } from "../../../app/billing/recipients.ts";
+import { batchNamed, cancelBatch, readBatches } from "../../../app/billing/sepa/batchFiles.ts";
+import type { SepaPlan } from "../../../app/billing/sepa/planSepa.ts";
+import { planSepaFile, sepaFile } from "../../../app/billing/sepa/sepaFile.ts";
 import { usageError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../../config/settings/configPath.ts";
-import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { readSiteAccount } from "../../../core/market/siteAccount.ts";
-import { dateAt, isDate } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
+import { isDate } from "../../../input/calendar.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
 import { withGateway } from "../../shared/options/gatewayFlags.ts";
 import { placesOf } from "../../shared/options/gatewayOption.ts";
-import { isConfirmed } from "../../shared/terminal/confirm.ts";
 import { print } from "../../shared/terminal/print.ts";
 import { figureTable, wrapped } from "../../shared/terminal/text.ts";
+import { withSession } from "./accountsSession.ts";
 import { bankDetailsCommand } from "./bankDetails.ts";
-import { type Recipients, recipientAccount, withRecipients } from "./recipients.ts";
+import { confirm } from "./session.ts";
 import { writePrivateFiles } from "./writeBills.ts";
 
 type Flags = GatewayFlags & {
@@ -53,13 +52,15 @@ function createCommand(kind: SepaBatch["kind"], description: string, dependencie
     .option("--retry", "also repeat orders that the bank has returned")
     .option("--json", "print the result as JSON")
     .action((named: readonly string[], flags: Flags) =>
-      withRecipients(flags, dependencies, async (recipients) => {
-        const plan = await planned(kind, recipients, named, flags);
+      withSession(flags, dependencies, async ({ accounting }) => {
+        const accounts = named.map((text) => recipientAccount(accounting, text));
+        const order = { kind, date: executionDay(accounting, flags), retry: flags.retry };
+        const { preview: plan, commit } = await planSepaFile(accounting, order, accounts);
         const { batch, skipped, warnings } = plan;
         let file: string | null = null;
         if (batch !== null && flags.out !== undefined) {
           await writePrivateFiles(flags.out, []);
-          await saveBatch(recipients.dataDirectory, batch);
+          await commit();
           file = await writeBatch(flags.out, batch);
         }
         const view: SepaPlanView = {
@@ -74,31 +75,10 @@ function createCommand(kind: SepaBatch["kind"], description: string, dependencie
     );
 }
 
-async function planned(
-  kind: SepaBatch["kind"],
-  recipients: Recipients,
-  named: readonly string[],
-  { on, retry }: Flags,
-): Promise<SepaPlan> {
-  const { dataDirectory, settings } = recipients;
-  const [nowMs, accounts] = [
-    Date.now(),
-    new Set<string>(named.map((text) => recipientAccount(recipients, text))),
-  ];
-  if (
-    on !== undefined &&
-    !(
-      on.length === "2027-01-31".length &&
-      isDate(on) &&
-      on >= dateAt(new LocalTime(settings.timeZone), nowMs)
-    )
-  )
-    throw usageError("--on is not a day from today on", "use a date such as 2027-01-31, or leave --on out");
-  const claims = (await recipients.claims()).filter(
-    ({ bill }) => accounts.size === 0 || accounts.has(bill.account),
-  );
-  const [bankDetails, batches] = [await readBankDetails(dataDirectory), await readBatches(dataDirectory)];
-  return planSepa({ kind, claims, settings, bankDetails, batches, nowMs, date: on, retry });
+function executionDay(accounting: Accounting, { on }: Flags): string | undefined {
+  if (on === undefined || (on.length === "2027-01-31".length && isDate(on) && on >= todayOf(accounting)))
+    return on;
+  throw usageError("--on is not a day from today on", "use a date such as 2027-01-31, or leave --on out");
 }
 
 function filesCommand(dependencies: CliDependencies): Command {
@@ -112,11 +92,6 @@ function filesCommand(dependencies: CliDependencies): Command {
       const one = name === undefined ? null : batchNamed(all, name);
       const lines = one ? [...orderLines(one)] : fileLines(all);
       if (flags.out !== undefined) {
-        if (one === null || one.orders.every(({ isCancelled }) => isCancelled))
-          throw usageError(
-            "--out needs the number of a file that is not cancelled",
-            "list the files with `edso sepa files`",
-          );
         lines.push(
           `wrote ${await writeBatch(flags.out, one)}; upload it only if the bank does not have it yet`,
         );
@@ -145,8 +120,7 @@ function cancelCommand(dependencies: CliDependencies): Command {
           dependencies,
         ),
       );
-      if (!(await isConfirmed(terminal, "Is it certain that the bank will not execute these?", flags)))
-        throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
+      await confirm({ flags, dependencies }, "Is it certain that the bank will not execute these?");
       await cancelBatch(dataDirectory, name, accounts);
       terminal.out(
         `cancelled; \`edso sepa ${batch.kind}s\` creates these orders again if the amounts are still open\n`,
@@ -154,10 +128,15 @@ function cancelCommand(dependencies: CliDependencies): Command {
     });
 }
 
-async function writeBatch(directory: string, batch: SepaBatch): Promise<string> {
-  const name = `${batch.id}.xml`;
-  await writePrivateFiles(directory, [{ name, content: sepaXml(batch) }]);
-  return join(directory, name);
+async function writeBatch(directory: string, batch: SepaBatch | null): Promise<string> {
+  const file = batch && sepaFile(batch);
+  if (file === null)
+    throw usageError(
+      "--out needs the number of a file that is not cancelled",
+      "list the files with `edso sepa files`",
+    );
+  await writePrivateFiles(directory, [{ name: file.name, content: file.bytes }]);
+  return join(directory, file.name);
 }
 
 function planLines(

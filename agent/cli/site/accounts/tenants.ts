@@ -3,29 +3,23 @@
  * gateway stores.
  */
 
-import { randomBytes } from "node:crypto";
 import { Command, Option } from "commander";
-import { knownAccount, parseTenantText } from "../../../app/billing/accounts/typedValues.ts";
+import { knownAccount } from "../../../app/billing/accounts/typedValues.ts";
 import { overviewOf } from "../../../app/billing/bills/overview.ts";
+import { newTenantCode, planRecipients } from "../../../app/billing/recipients.ts";
 import { usageError } from "../../../app/failures/appError.ts";
 import { escapeControls } from "../../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../../config/settings/configPath.ts";
-import { changeBankDetails } from "../../../config/stored/bankDetailsFile.ts";
-import { changeTenants } from "../../../config/stored/tenantsFile.ts";
+import { readTenants } from "../../../config/stored/tenantsFile.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
-import { SHORT_CODE_BYTES, shortCodeOf, showShortCode } from "../../../core/membership/shortCode.ts";
+import { showShortCode } from "../../../core/membership/shortCode.ts";
 import type { CliDependencies } from "../../shared/dependencies.ts";
 import { withGateway } from "../../shared/options/gatewayFlags.ts";
 import { print } from "../../shared/terminal/print.ts";
 import { figureTable } from "../../shared/terminal/text.ts";
-import {
-  type AccountsFlags,
-  type AccountsSession,
-  centsText,
-  printLines,
-  withAccountsSession,
-} from "./accountsSession.ts";
-import { optionOf } from "./optionValues.ts";
+import { type AccountsFlags, type AccountsSession, withAccountsSession } from "./accountsSession.ts";
+import { tenantOptions } from "./optionValues.ts";
+import { centsText, printLines } from "./session.ts";
 
 type Flags = GatewayFlags & {
   readonly name?: string;
@@ -78,27 +72,17 @@ export function tenantCommand(dependencies: CliDependencies): Command {
     );
 }
 
-async function change(
-  session: AccountsSession,
-  account: SiteAccount,
-  { name, address, newCode, forget }: Flags,
-): Promise<void> {
+async function change(session: AccountsSession, account: SiteAccount, flags: Flags): Promise<void> {
   if (account === HOUSE)
     throw usageError(
       "the house account has no tenant",
       "set its name with `issuer` in bill.yaml; sign in with the owner's password to see its account",
     );
-  const wanted = {
-    ...(name !== undefined && { name: optionOf("--name", parseTenantText(name)) }),
-    ...(address !== undefined && { address: optionOf("--address", parseTenantText(address)) }),
-    ...(newCode && { code: shortCodeOf(randomBytes(SHORT_CODE_BYTES)) }),
-  };
-  const { [account]: tenant } = await changeTenants(
-    session.keeper.place.dataDirectory,
-    new Map([[account, forget ? null : wanted]]),
-    randomBytes,
-  );
-  if (forget) await changeBankDetails(session.keeper.place.dataDirectory, new Map([[account, null]]));
+  const wanted = flags.forget
+    ? { tenant: null, bank: null }
+    : { tenant: { ...tenantOptions(flags), ...(flags.newCode && { code: newTenantCode() }) } };
+  await (await planRecipients(session.accounting, [[account, wanted]])).commit();
+  const { [account]: tenant } = await readTenants(session.accounting.dataDirectory);
   printLines(
     session,
     tenant === undefined

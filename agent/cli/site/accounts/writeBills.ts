@@ -2,15 +2,20 @@
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Bill } from "../../../api/printed/bills.ts";
+import type { Accounting } from "../../../app/billing/accounting.ts";
 import { billsCsv } from "../../../app/billing/bills/billCsv.ts";
 import { billJson } from "../../../app/billing/bills/billFiles.ts";
-import { documentOf } from "../../../app/billing/bills/documentOf.ts";
+import type { BillsPlan } from "../../../app/billing/bills/billsPlan.ts";
 import type { BillDocument } from "../../../app/billing/document/billDocument.ts";
-import { billExports, billFileName, type ExportFile } from "../../../app/billing/document/billExports.ts";
+import {
+  billExports,
+  billFileName,
+  type ExportFile,
+  separatorOf,
+} from "../../../app/billing/document/billExports.ts";
+import { replacedBills } from "../../../app/billing/document/bookkeepingCsv.ts";
 import { AppError } from "../../../app/failures/appError.ts";
-import type { BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
-import type { CsvSeparator } from "../../../core/ledger/reports/csv.ts";
+import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 
 /** Only the owner may read the files, because they contain personal data. */
 const PRIVATE = { file: 0o600, directory: 0o700 } as const;
@@ -18,28 +23,35 @@ const PRIVATE = { file: 0o600, directory: 0o700 } as const;
 /**
  * Writes each bill as PDF, HTML and JSON, and the files that cover all of them. Returns warnings for the user.
  *
- * @param replaced the earlier bills that the bookkeeping export also lists
+ * @param isAll true if these are all bills of a period, whose bookkeeping export also lists the replaced ones
  * @throws AppError `CLI_FILE_UNWRITABLE`
  */
 export async function writeBills(
   directory: string,
-  bills: readonly Bill[],
-  bankDetails: BankDetailsByAccount,
-  separator: CsvSeparator,
-  replaced: readonly BillDocument[],
-  documents: readonly BillDocument[] = bills.map((bill) => documentOf(bill)),
+  accounting: Accounting,
+  { bills, onLedger }: Pick<BillsPlan, "bills" | "onLedger">,
+  isAll: boolean,
 ): Promise<readonly string[]> {
+  const [documents, ownFiles]: [BillDocument[], ExportFile[]] = [[], []];
+  for (const [index, { standing, bill }] of bills.entries()) {
+    const document = await accounting.document(bill);
+    const name = billFileName(document);
+    documents.push(document);
+    if (onLedger && standing !== "outdated")
+      ownFiles.push({ name: `${name}.csv`, content: onLedger.itemsOf(index) });
+    if (bill.number !== null) ownFiles.push({ name: `${name}.json`, content: billJson(bill) });
+  }
+  const [bankDetails, separator] = [
+    await readBankDetails(accounting.dataDirectory),
+    separatorOf(accounting.settings),
+  ];
+  const replaced = isAll ? await replacedBills(documents, accounting) : [];
   const { files, warnings } = await billExports(documents, bankDetails, separator, replaced);
-  const asIssued = bills.flatMap((bill, index) => {
-    const document = documents[index];
-    return document && bill.number !== null
-      ? { name: `${billFileName(document)}.json`, content: billJson(bill) }
-      : [];
-  });
+  const all = bills.map(({ bill }) => bill);
   await writePrivateFiles(directory, [
-    ...asIssued,
+    ...ownFiles,
     ...files,
-    { name: "all.csv", content: billsCsv(bills, separator) },
+    { name: "all.csv", content: billsCsv(all, separator) },
   ]);
   return warnings;
 }

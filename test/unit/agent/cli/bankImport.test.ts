@@ -16,10 +16,12 @@ test("a terminal is asked about each weak match, except with --yes", () =>
     const typed = ["y", "99", "5", "n", "", "q"];
     const ask = async () => ({ text: typed.shift() ?? "y" });
     const terminal = { isAttended: true, out() {}, error() {}, ask } as unknown as Terminal;
+    const planPayments = () => ({ preview: null, stepTexts: () => [], commit: async () => [] });
+    const accounting = { dataDirectory, importTerms: async () => TERMS, planPayments };
     const review = async (yes: boolean) => {
-      const request = { path, dataDirectory, flags: { yes }, terminal, terms: TERMS, accountText: String };
+      const request = { path, accounting, flags: { yes }, terminal, accountText: String };
       const { plan } = await reviewImport(request);
-      return plan.rows.map((row) => (row.kind === "book" ? row.booking.account : row.kind));
+      return plan.preview.rows.map((row) => (row.kind === "book" ? row.booking.account : row.kind));
     };
     assert.equal(await review(true), Array(6).fill("question"));
     assert.equal(await review(false), ["0001", "0005", "skipped", "question", "question", "question"]);

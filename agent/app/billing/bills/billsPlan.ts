@@ -1,0 +1,77 @@
+/** What the plans for the bills of a site and of a street have in common. */
+
+import type { TransactionView } from "../../../api/governance.ts";
+import type { BillsView, CrossCheck } from "../../../api/printed/bills.ts";
+import { BILL_FILE_NAME, missingSettings } from "../../../config/policy/billSettings.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { HOUSE } from "../../../core/market/siteAccount.ts";
+import type { AccountStep } from "../../../core/site/accountSteps.ts";
+import type { Accounting, Plan } from "../accounting.ts";
+import type { BillsPreview } from "../accountingViews.ts";
+import { openCents } from "../document/billDocument.ts";
+import { TreasuryError } from "../street/treasuryError.ts";
+
+export type BillOrder = {
+  readonly period: Period;
+  /** Account numbers, or names of a street's homes, as they were typed. The default is all accounts. */
+  readonly named?: readonly string[] | undefined;
+  /** Whether to replace outdated bills. */
+  readonly corrects: boolean;
+  /** Whether a site may issue bills that name no issuer or no currency. A street never does. */
+  readonly mayOmitIssuer?: boolean;
+};
+
+export type BillsPlan = Plan<BillsPreview> & {
+  readonly bills: BillsView["bills"];
+  /** What only a site has, because it records its bills on the ledger. */
+  readonly onLedger: {
+    readonly steps: readonly AccountStep[];
+    readonly check: CrossCheck;
+    /** Returns the items of the bill at an index as CSV. */
+    itemsOf(index: number): string;
+    /**
+     * Waits until a block has each bill's hash under its number. No bill may be handed out before that.
+     *
+     * @throws BillingError `BOOKS_BUSY`; ChangeError `TRANSACTION_UNSETTLED`
+     */
+    untilIssued(submitted: readonly TransactionView[], onWait: (atMostMs: number) => void): Promise<void>;
+  } | null;
+};
+
+/** Summarises planned bills. A signed bill with a number above `lastIssued` is waiting for its block. */
+export function summariseBills(
+  planned: BillsView["bills"],
+  lastIssued = Number.POSITIVE_INFINITY,
+): Pick<BillsPreview, "bills" | "unnamed"> {
+  const bills: BillsPreview["bills"] = planned.map(
+    ({ standing, bill: { number, corrects, account, letter, figures, paymentsSince = [] } }) => ({
+      standing: standing !== "new" && (number ?? 0) > lastIssued ? "waiting" : standing,
+      ...{ number: number ?? 0, corrects, account, name: letter.name },
+      wh: figures.meteredWh + figures.gapWh,
+      totalCents: figures.totalCents,
+      openCents: openCents({ ...figures, paymentsSince }),
+    }),
+  );
+  const unnamed = bills.filter(
+    ({ standing, account, name }) => standing === "new" && account !== HOUSE && name === "",
+  );
+  return { bills, unnamed: [...new Set(unnamed.map(({ account }) => account))] };
+}
+
+/** Returns a plan's bills, without the numbers of those that are not issued yet. */
+export function asDrafts({ bills, preview }: BillsPlan): BillsView["bills"] {
+  return bills.map((one, index) =>
+    one.standing === "new" || preview.bills[index]?.standing === "waiting"
+      ? { ...one, bill: { ...one.bill, number: null } }
+      : one,
+  );
+}
+
+/** Throws `BILL_NO_ISSUER` unless bills would name their issuer and their currency. */
+export function assertIssuable({ settings }: Pick<Accounting, "settings">): void {
+  const missing = missingSettings(settings);
+  if (missing.length > 0)
+    throw new TreasuryError("BILL_NO_ISSUER", {
+      why: `${BILL_FILE_NAME} has no ${missing.join(" and no ")}`,
+    });
+}

@@ -1,0 +1,18 @@
+/** Plans to end the membership of a street's household, which keeps its account. */
+
+import { toleranceWithout } from "../../admin/lowerTolerance.ts";
+import type { Plan } from "../accounting.ts";
+import type { MoveOutPreview } from "../accountingViews.ts";
+import { householdOf, type StreetAccounts } from "../street/streetAccounts.ts";
+import { submitPlanned } from "../street/submitPlanned.ts";
+
+export async function planMoveOut(street: StreetAccounts, typed: string): Promise<Plan<MoveOutPreview>> {
+  const { account, member } = householdOf(street, typed);
+  const { members } = await street.modules.agent.charter();
+  const gaps = members.find(({ address }) => address === member)?.openGaps ?? [];
+  return {
+    preview: { account, hasOpenGaps: gaps.length > 0, lowerTolerance: toleranceWithout(members, member) },
+    commit: async (signer) =>
+      submitPlanned(street, [{ kind: "roster", change: { kind: "revoke", member } }], await signer()),
+  };
+}

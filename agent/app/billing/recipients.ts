@@ -1,0 +1,57 @@
+/** Changes what only this gateway stores about the recipients of bills. */
+
+import { randomBytes } from "node:crypto";
+import { type BankDetails, changeBankDetails, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
+import { changeTenants, type Tenant } from "../../config/stored/tenantsFile.ts";
+import { readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
+import { SHORT_CODE_BYTES, shortCodeOf } from "../../core/membership/shortCode.ts";
+import type { Accounting, LocalPlan } from "./accounting.ts";
+import { BillingError } from "./billingError.ts";
+
+/** A part that is null is deleted, and one that is missing stays as it is. */
+export type RecipientChange = {
+  /** A tenant that is not stored yet gets a tenant code. */
+  readonly tenant?: Partial<Tenant> | null;
+  /** A result of `checkBankDetails`. */
+  readonly bank?: BankDetails | null;
+};
+
+const PAYMENT_FIELDS = ["holder", "iban", "bic", "mandateId", "mandateDate"] as const;
+
+export async function planRecipients(
+  { dataDirectory }: Accounting,
+  changes: Iterable<readonly [string, RecipientChange]>,
+): Promise<LocalPlan<{ readonly redirectsMoney: boolean }>> {
+  const tenants = new Map<SiteAccount, Partial<Tenant> | null>();
+  const banks = new Map<string, BankDetails | null>();
+  for (const [account, { tenant, bank }] of changes) {
+    if (tenant !== undefined) tenants.set(account as SiteAccount, tenant);
+    if (bank !== undefined) banks.set(account, bank);
+  }
+  const before = banks.size === 0 ? {} : await readBankDetails(dataDirectory);
+  const differs = (field: keyof BankDetails) =>
+    [...banks].some(([account, bank]) => (bank?.[field] ?? "") !== (before[account]?.[field] ?? ""));
+  const redirectsMoney = PAYMENT_FIELDS.some(differs);
+  const commit = async () => {
+    if (tenants.size > 0) await changeTenants(dataDirectory, tenants, randomBytes);
+    if (redirectsMoney || differs("email")) await changeBankDetails(dataDirectory, banks);
+  };
+  return { preview: { redirectsMoney }, commit };
+}
+
+/** Draws a tenant code. Storing it ends the sessions of the old one. */
+export function newTenantCode(): Tenant["code"] {
+  return shortCodeOf(randomBytes(SHORT_CODE_BYTES));
+}
+
+/**
+ * Parses a recipient's account number.
+ *
+ * @throws BillingError `ACCOUNT_UNKNOWN`
+ */
+export function recipientAccount({ recipients }: Accounting, text: string): SiteAccount {
+  const account = recipients.find((one) => one === readSiteAccount(text));
+  if (account === undefined)
+    throw new BillingError("ACCOUNT_UNKNOWN", { why: `no recipient has the account ${text}` });
+  return account;
+}

@@ -1,0 +1,32 @@
+/** Creates SEPA files from the accounts, and hands them out. */
+
+import type { SepaBatch } from "../../../api/printed/sepa.ts";
+import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
+import type { Accounting, LocalPlan, NamedFile } from "../accounting.ts";
+import { readBatches, saveBatch } from "./batchFiles.ts";
+import { planSepa, type SepaPlan, type SepaRequest } from "./planSepa.ts";
+import { sepaXml } from "./sepaXml.ts";
+
+/** Plans a file for some accounts, or for all if none is given. Commit it before the file is handed out. */
+export async function planSepaFile(
+  accounting: Accounting,
+  order: Pick<SepaRequest, "kind" | "date" | "retry">,
+  accounts: readonly string[] = [],
+): Promise<LocalPlan<SepaPlan>> {
+  const { dataDirectory, settings } = accounting;
+  const claims = (await accounting.claims()).filter(
+    ({ bill }) => accounts.length === 0 || accounts.includes(bill.account),
+  );
+  const [bankDetails, batches] = [await readBankDetails(dataDirectory), await readBatches(dataDirectory)];
+  const preview = planSepa({ ...order, claims, settings, bankDetails, batches, nowMs: Date.now() });
+  const commit = async () => {
+    if (preview.batch !== null) await saveBatch(dataDirectory, preview.batch);
+  };
+  return { preview, commit };
+}
+
+/** Returns a batch's file, or null if it is cancelled, because a later file may contain its orders again. */
+export function sepaFile(batch: SepaBatch): NamedFile | null {
+  if (batch.orders.every(({ isCancelled }) => isCancelled)) return null;
+  return { name: `${batch.id}.xml`, bytes: Buffer.from(sepaXml(batch)) };
+}

@@ -1,0 +1,109 @@
+/** Formats a plan of bills for the terminal. */
+
+import type { CrossCheck } from "../../../api/printed/bills.ts";
+import type { BillsPreview } from "../../../app/billing/accountingViews.ts";
+import type { BillsPlan } from "../../../app/billing/bills/billsPlan.ts";
+import { openCents } from "../../../app/billing/document/billDocument.ts";
+import { BILL_FILE_NAME, type BillSettings, missingSettings } from "../../../config/policy/billSettings.ts";
+import { figureTable } from "../../shared/terminal/text.ts";
+import { bookingLines } from "./money.ts";
+import { centsText, partyText, type Session } from "./session.ts";
+
+/** Lists the bills and the notes on them. If they are all bills of the period, it reconciles their total. */
+export function billPlanLines(
+  session: Session,
+  { bills, preview, onLedger }: BillsPlan,
+  isAll: boolean,
+): readonly string[] {
+  const { settings } = session.accounting;
+  const check = onLedger ? siteCheckLines(settings, onLedger.check) : streetCheckLines(settings, preview);
+  return [
+    ...billLines(session, bills),
+    ...(isAll ? check : []),
+    ...bookingLines(session, onLedger?.steps ?? []),
+    ...notes(session, bills, preview).map((note) => `note: ${note}`),
+  ];
+}
+
+/** Names the settings that new bills would lack. They are issued all the same, as in earlier releases. */
+export function settingsWarnings(settings: BillSettings, bills: BillsPlan["bills"]): readonly string[] {
+  const missing = missingSettings(settings);
+  if (missing.length === 0 || bills.every(({ standing }) => standing !== "new")) return [];
+  const effects = missing.map((name) =>
+    name === "issuer" ? "name no issuer" : 'state their amounts in "units"',
+  );
+  return [
+    `${missing.join(" and ")} ${missing.length > 1 ? "are" : "is"} missing, so the bills ${effects.join(" and ")}; set ${missing.length > 1 ? "both" : "it"} in ${BILL_FILE_NAME} in the data directory before you issue bills, because an issued bill never changes`,
+  ];
+}
+
+function billLines(session: Session, bills: BillsPlan["bills"]): readonly string[] {
+  const { kind, settings } = session.accounting;
+  if (bills.length === 0) return [`no ${kind === "site" ? "usage, " : ""}charges or payments in this period`];
+  const onSite = (cell: string) => (kind === "site" ? [cell] : []);
+  const rows = bills.map(({ standing, bill: { number, corrects, account, figures, paymentsSince = [] } }) => [
+    `${number ?? "draft"}${corrects === null ? "" : ` (corrects ${corrects})`}${standing === "new" ? "" : `, ${standing}`}`,
+    partyText(session, account),
+    ...onSite(figures.stays.map(({ point }) => point).join(", ")),
+    kwhText(figures.meteredWh + figures.gapWh),
+    centsText(settings, figures.totalCents),
+    ...onSite(centsText(settings, figures.dueCents)),
+    centsText(settings, openCents({ ...figures, paymentsSince })),
+  ]);
+  const texts = ["bill", "account", ...onSite("flat")];
+  return figureTable([...texts, "kWh", "total", ...onSite("due"), "open"], rows, texts.length);
+}
+
+function siteCheckLines(settings: BillSettings, check: CrossCheck): readonly string[] {
+  const money = (name: string, cents: number) => [name, "", centsText(settings, cents)];
+  const rows = [
+    ["main meter, import minus export", kwhText(check.importedWh - check.exportedWh), ""],
+    ...(check.carriedWh === 0
+      ? []
+      : [["metering difference carried between periods", kwhText(-check.carriedWh), ""]]),
+    ...(check.unbilledWh === 0
+      ? []
+      : [["not settled in this period, or not billed", kwhText(-check.unbilledWh), ""]]),
+    money("supplier", check.supplierCents),
+    ...(check.leviesCents === 0 ? [] : [money("fees, carbon, imbalance", check.leviesCents)]),
+    ...(check.elsewhereCents === 0 ? [] : [money("not billed", check.elsewhereCents)]),
+    money("rounding of trades to millionths", check.tradeRoundingCents),
+    ...(check.billRoundingCents === 0 ? [] : [money("rounding of bills", check.billRoundingCents)]),
+    ["total of all bills", kwhText(check.billedWh), centsText(settings, check.billedCents)],
+  ];
+  return ["", ...figureTable(["", "kWh", settings.currency ?? "units"], rows), ""];
+}
+
+function streetCheckLines(settings: BillSettings, { check }: BillsPreview): readonly string[] {
+  const { ledgerCents, billRoundingCents, billedCents } = check;
+  const differenceCents = billedCents - ledgerCents - billRoundingCents;
+  const rows = [
+    ["supplier, fees and the street's other accounts", centsText(settings, ledgerCents)],
+    ...(differenceCents === 0 ? [] : [["not billed", centsText(settings, differenceCents)]]),
+    ...(billRoundingCents === 0 ? [] : [["rounding of bills", centsText(settings, billRoundingCents)]]),
+    ["total of all bills", centsText(settings, billedCents)],
+  ];
+  return ["", ...figureTable(["", settings.currency ?? "units"], rows), ""];
+}
+
+function notes(
+  { accounting }: Session,
+  bills: BillsPlan["bills"],
+  { unread, unnamed, lacksEarlierBills }: BillsPreview,
+): readonly string[] {
+  const command = accounting.kind === "site" ? "`edso site tenant`" : "`edso street recipient`";
+  return [
+    ...unread.map(
+      (name) => `some readings of ${name} are still missing; that energy will be billed when its outage ends`,
+    ),
+    unnamed.length > 0 && `no recipient is set for ${unnamed.join(", ")}; use ${command}`,
+    lacksEarlierBills &&
+      "this gateway has no bills for the time just before this period; if any were issued, first restore accounts/bills, or their numbers will be used again",
+    bills.some(({ standing }) => standing === "outdated") &&
+      "figures or recipients have changed since the outdated bills were issued; use --correct to replace them",
+  ].filter((note) => note !== false);
+}
+
+function kwhText(wh: number): string {
+  return (wh / 1_000).toFixed(3);
+}

@@ -1,0 +1,54 @@
+/** What the commands for the accounts of a site and of a street share: their output and their confirmation. */
+
+import type { Accounting } from "../../../app/billing/accounting.ts";
+import { BillingError } from "../../../app/billing/billingError.ts";
+import { householdOf } from "../../../app/billing/street/streetAccounts.ts";
+import { escapeControls } from "../../../app/failures/escapeControls.ts";
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { isSiteAccount } from "../../../core/market/siteAccount.ts";
+import type { Identity } from "../../../ports/signer.ts";
+import type { CliDependencies } from "../../shared/dependencies.ts";
+import { type ConfirmFlags, isConfirmed } from "../../shared/terminal/confirm.ts";
+import { wrapped } from "../../shared/terminal/text.ts";
+
+export type Session = {
+  readonly flags: ConfirmFlags;
+  readonly dependencies: CliDependencies;
+  readonly accounting: Accounting;
+  /** Loads the keys that the options name, checks them against the ledger, and asks for confirmation. */
+  signer(): Promise<Identity>;
+};
+
+/** The part of a session that needs no ledger. */
+type Dialogue = Pick<Session, "flags" | "dependencies">;
+
+/** Prints lines of text. It prints nothing with --json. */
+export function printLines({ flags, dependencies }: Dialogue, lines: readonly string[]): void {
+  const { terminal } = dependencies;
+  if (flags.json !== true)
+    terminal.out(wrapped(lines.map((line) => `${escapeControls(line)}\n`).join(""), terminal.columns));
+}
+
+export function warn({ dependencies }: Dialogue, warnings: readonly string[]): void {
+  for (const warning of warnings) dependencies.terminal.error(`edso: warning: ${escapeControls(warning)}\n`);
+}
+
+/**
+ * Asks a question, unless `--yes` has answered it.
+ *
+ * @throws BillingError `BOOKS_UNCONFIRMED`
+ */
+export async function confirm({ flags, dependencies }: Dialogue, question: string): Promise<void> {
+  if (!(await isConfirmed(dependencies.terminal, question, flags)))
+    throw new BillingError("BOOKS_UNCONFIRMED", { why: "the answer was not yes" });
+}
+
+export function centsText({ digits }: BillSettings, cents: number): string {
+  return (cents / 10 ** digits).toFixed(digits);
+}
+
+/** Formats an account as its number, its home if it is in a street, and its recipient's name. */
+export function partyText({ accounting }: Session, party: string): string {
+  const home = accounting.kind === "street" && householdOf(accounting.street, party).name;
+  return [party, home, isSiteAccount(party) && accounting.tenants[party]?.name].filter(Boolean).join(" ");
+}
