@@ -4,6 +4,7 @@
  * `#/gateway`, and the dashboard otherwise.
  */
 
+import { createElement, render } from "preact";
 import type { OwnerState } from "../web/owner/ownerState.ts";
 import { askOwnerState } from "./gateway.ts";
 import { loadStyle } from "./shared/loadStyle.ts";
@@ -12,6 +13,12 @@ import { language } from "./shared/locale.ts";
 type Part = "wizard" | "accounts" | "prices" | "changes" | "gateway" | "dashboard";
 
 const RETRY_MS = 2_000;
+const SETUP_PAGES = {
+  wizard: async () => (await import("./wizard/setupWizard.tsx")).SetupWizard,
+  prices: async () => (await import("./prices/changePrices.tsx")).PricesPage,
+  changes: async () => (await import("./changes/changesPage.tsx")).ChangesPage,
+  gateway: async () => (await import("./ownGateway/gatewayPage.tsx")).GatewayPage,
+};
 
 document.documentElement.lang = language;
 void open();
@@ -25,14 +32,10 @@ async function open(): Promise<void> {
     if ((location.hash !== "" || ["prices", "changes", "gateway"].includes(part)) && linkedPart() !== part)
       location.reload();
   });
-  if (part !== "dashboard" && part !== "accounts") await loadStyle("/setup.css");
-  if (part === "wizard") await import("./setupWizard.ts");
-  else if (part === "prices") (await import("./prices/changePrices.tsx")).openPrices(answer.value);
-  else if (part === "changes") (await import("./changes/changesPage.tsx")).openChanges(answer.value);
-  else if (part === "gateway") (await import("./ownGateway/gatewayPage.tsx")).openGateway();
-  else if (part === "accounts")
-    await (await import("./accounts/accountsPage.tsx")).openAccounts(answer.value);
-  else await (await import("./home/dashboard.tsx")).openDashboard(answer.value);
+  if (part === "accounts") return (await import("./accounts/accountsPage.tsx")).openAccounts(answer.value);
+  if (part === "dashboard") return (await import("./home/dashboard.tsx")).openDashboard(answer.value);
+  const [page] = await Promise.all([SETUP_PAGES[part](), loadStyle("/setup.css")]);
+  render(createElement(page, { owner: answer.value }), document.querySelector("main") ?? document.body);
 }
 
 function partOf({ isInStreet, isInstaller, right }: OwnerState): Part {

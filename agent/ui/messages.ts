@@ -1,6 +1,7 @@
 /** The setup wizard's texts in the user's language. */
-import { language } from "./shared/locale.ts";
+
+import { translated } from "./shared/translated.ts";
 import { de } from "./texts/de.ts";
 import { en, type Texts } from "./texts/en.ts";
 
-export const t: Texts = language === "de" ? de : en;
+export const t = translated<Texts>({ en, de });

@@ -1,30 +1,30 @@
-/** Turns the gateway's refusals into the texts of the setup wizard and of the form for changing prices. */
-import type { Refusal } from "./gateway.ts";
+/** Turns the gateway's refusals into the texts of the setup wizard and of the owner's pages. */
+
+import type { Answer, Refusal } from "./gateway.ts";
 import { t } from "./messages.ts";
+import type { Fault } from "./shared/action.ts";
 
-/** An error message, and the id of the field that it is about, if there is one. */
-export type Fault = { readonly text: string; readonly field?: string };
+/** An error message, with the refusal behind it if the gateway has answered. */
+export type GatewayFault = Fault & { readonly refusal?: Refusal };
 
-/** The fields of a tariff that a form can have. A refusal of any other field is shown above the button. */
-const FIELDS = [
-  "currency",
-  "timeZone",
-  "supplierSells",
-  "supplierBuys",
-  "trade",
-  "fee",
-  "creditLimit",
-  "from",
-];
+/** Returns why a request failed, or null if it succeeded. */
+export function faultOf(answer: Answer<unknown>): GatewayFault | null {
+  if (answer.kind === "done") return null;
+  return answer.kind === "lost"
+    ? { text: t.lost }
+    : { text: refusalText(answer.refusal), refusal: answer.refusal };
+}
 
-export function faultFor({ code, detail }: Refusal): Fault {
-  if (code === "PAGE_CODE_WRONG") return { text: t.code.wrong(Number(detail.triesLeft)) };
-  if (code === "PAGE_PASSWORD_WRONG") return { text: t.change.wrongPassword(Number(detail.triesLeft)) };
-  if (code === "PAGE_DOOR_CLOSED") return { text: t.code.closed(Number(detail.seconds)) };
-  const text =
-    t.refusals[code]?.replace("%", () => String(detail.fact)) ?? t.refused(String(detail.apiCode ?? code));
-  const field = code === "PAGE_PRICES_INVALID" ? FIELDS.find((name) => name === detail.field) : undefined;
-  if (field === undefined) return { text };
-  const { faults } = t.prices;
-  return { field, text: faults[`${field} ${detail.fault}`] ?? faults[String(detail.fault)] ?? text };
+/** Explains why code that is loaded on demand did not arrive. */
+export function throwUnreachable(cause: unknown): never {
+  throw new Error(t.lost, { cause });
+}
+
+export function refusalText({ code, detail }: Refusal): string {
+  if (code === "PAGE_CODE_WRONG") return t.code.wrong(Number(detail.triesLeft));
+  if (code === "PAGE_PASSWORD_WRONG") return t.change.wrongPassword(Number(detail.triesLeft));
+  if (code === "PAGE_DOOR_CLOSED") return t.code.closed(Number(detail.seconds));
+  return (
+    t.refusals[code]?.replace("%", () => String(detail.fact)) ?? t.refused(String(detail.apiCode ?? code))
+  );
 }

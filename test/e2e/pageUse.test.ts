@@ -140,6 +140,11 @@ test("the form for prices asks for a sign-in, shows errors at their fields, and 
     await tab.fill("Passphrase", "another passphrase");
     await tab.press("Sign and submit");
     await shows("The passphrase is incorrect", "passphrase");
+    // The end of the session discards the passphrase, but not the prices.
+    await tab.page.context().clearCookies();
+    await tab.does(["Setup code", OWN_CODE], "Sign in", "Review new prices");
+    assert.is(await tab.page.inputValue("#passphrase"), "");
+    await tab.selectFile("Admin key file", file("key.edso"));
     await tab.fill("Passphrase", KEY_PASSPHRASE);
     await street.pass(6, {});
     await tab.press("Sign and submit");
@@ -170,6 +175,12 @@ test("an invitation is read from its file, its refusal is explained, and no port
     await tab.sees("This invitation is for haus-7.");
     await tab.sees("Use the short name haus-7");
     assert.equal([codes, await flawsOf(tab)], [[INVITATION.replaceAll("-", "")], []]);
+    await tab.press("Use the short name haus-7");
+    await tab.sees("turn on a kettle");
+    await tab.press("Save and continue");
+    assert.is(await tab.page.inputValue("#invitation"), INVITATION);
+    await tab.does("Back", "Join with an invitation");
+    assert.is(await tab.page.inputValue("#invitation"), "");
   });
 });
 

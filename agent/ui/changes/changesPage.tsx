@@ -1,61 +1,117 @@
 /** The page at `#/changes`, which lists the signed changes, and dismisses refused ones or signs them again. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { ChangeList, ListedChange, SigningReview } from "../../web/changes/changeViews.ts";
-import type { OwnerState } from "../../web/owner/ownerState.ts";
 import { act, askHousehold } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { change, faultOf, isSignedIn, keyFor, load, start, state, whileBusy } from "../prices/changeState.ts";
-import { focusFault } from "../prices/priceFields.tsx";
-import { drawPage, generalFault, keyFields, signInScreen, title } from "../prices/signingParts.tsx";
-import { button, form, quiet } from "../shared/formControls.tsx";
+import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
+import { Title } from "../pageParts.tsx";
+import { SigningForm } from "../prices/signingForm.tsx";
+import { faultOf } from "../refusals.ts";
+import { useAction } from "../shared/action.ts";
+import { Button, FormFault } from "../shared/form.tsx";
 import { locale } from "../shared/locale.ts";
-import { contentRows, type Street, texts } from "./contentRows.tsx";
+import { ContentRows, type Street, texts } from "./contentRows.tsx";
 
 /** Changes of one kind and one day that have the same state and reason. */
 type Group = readonly [ListedChange, ...ListedChange[]];
 
+type ListProps = {
+  readonly street: Street;
+  onReview(ids: readonly string[]): void;
+  onDismiss(ids: readonly string[]): void;
+};
+
 const SECTIONS = ["refused", "doubled", "waiting", "applied", "closed"] as const;
+const POLL_MS = 3_000;
+const PAGE_TEXTS = { title: t.change.list, signInLead: texts.signIn, unavailable: texts.unavailable };
 
-let list: ChangeList | null = null;
-let review: SigningReview | null = null;
-let outcome = "";
-
-/** Starts the page. */
-export function openChanges(rights: OwnerState): void {
-  document.title = `${t.change.list} · edso`;
-  start(rights, () => drawPage(texts.unavailable, screen()), refresh);
+export function ChangesPage({ owner }: OwnerProps): VNode {
+  const read = () => askHousehold<ChangeList>("/page/v1/changes");
+  return (
+    <OwnerPage owner={owner} texts={PAGE_TEXTS} read={read} pauseMs={POLL_MS}>
+      {(page) => <Changes {...page} />}
+    </OwnerPage>
+  );
 }
 
-function screen(): ComponentChildren {
-  if (!isSignedIn(state)) return signInScreen(t.change.list, texts.signIn);
-  if (list === null) return [title(t.change.list), state.problem === null && quiet(t.busy)];
-  const street = { ...list, isSite: state.rights?.isSite === true };
-  if (review !== null) return reviewScreen(review, street);
-  const sections = SECTIONS.map((name) => {
-    const groups = groupsOf(street.changes.filter((one) => sectionOf(one) === name));
-    const cards = (name === "waiting" ? groups : groups.reverse()).map((group) => card(group, street));
+function Changes({ value, owner, send }: PageData<ChangeList>): VNode {
+  const { review, outcome, close, plan, dismiss, sign } = useDecisions(send);
+  const action = useAction();
+  const street = { ...value, isSite: owner.isSite === true };
+  // The button disappears, so the focus moves to the heading, above the outcome.
+  const run = (task: typeof plan) => (ids: readonly string[]) =>
+    action.run(() => task(ids)).then(() => document.querySelector("h1")?.focus());
+  if (review !== null) {
+    const { ids, hash, contents } = review;
+    const onSign = (key: object) => sign(ids, key);
     return (
-      <div>
-        {cards.length > 0 && (
-          <section>
-            <h2>{texts.sections[name]}</h2>
-            {cards}
-          </section>
-        )}
-      </div>
+      <SigningForm action={action} hash={hash} isSite={street.isSite} onSign={onSign} onBack={close}>
+        <Title text={texts.reviewTitle} />
+        <p class="lead">{contents.some(({ prices }) => prices) ? texts.replaces : texts.once}</p>
+        <div class="change">
+          <ContentRows contents={contents} street={{ ...street, hasAllTerms: true }} />
+        </div>
+      </SigningForm>
     );
-  });
-  return [
-    title(t.change.list),
-    quiet(list.changes.length === 0 ? texts.none : texts.lead),
-    quiet(state.rights?.right === "change" ? "" : texts.forInstallers),
-    <p role="status" class={outcome !== "" ? "right" : undefined}>
-      {outcome}
-    </p>,
-    generalFault(),
-    sections,
-  ];
+  }
+  return (
+    <>
+      <Title text={t.change.list} />
+      <p class="quiet">{value.changes.length === 0 ? texts.none : texts.lead}</p>
+      <p class="quiet">{owner.right !== "change" && texts.forInstallers}</p>
+      <p role="status" class={outcome && "right"}>
+        {outcome}
+      </p>
+      <FormFault action={action} />
+      {SECTIONS.map((name) => (
+        <Section key={name} name={name} street={street} onReview={run(plan)} onDismiss={run(dismiss)} />
+      ))}
+    </>
+  );
+}
+
+/** Dismisses, reviews and signs changes. It holds the open review, and the text about the last success. */
+function useDecisions(send: PageData<ChangeList>["send"]) {
+  const [review, setReview] = useState<SigningReview | null>(null);
+  const [outcome, setOutcome] = useState("");
+  const plan = async (ids: readonly string[]) => {
+    setOutcome("");
+    const answer = await act<SigningReview>("changes/review", { ids });
+    setReview(answer.kind === "done" ? answer.value : null);
+    return faultOf(answer);
+  };
+  const dismiss = async (ids: readonly string[]) => {
+    setOutcome("");
+    const { fault } = await send("changes/dismiss", { ids });
+    if (fault === null) setOutcome(texts.dismissed);
+    return fault;
+  };
+  const sign = async (ids: readonly string[], key: object) => {
+    const { fault, value } = await send("changes/sign", { ids, ...key });
+    if (fault?.refusal?.code === "PAGE_REVIEW_OUTDATED") return (await plan(ids)) ?? fault;
+    // The gateway may have signed even though its answer was lost.
+    const signed = value?.changes.filter((one) => one.isSignedAgain && one.isSeen).map(({ id }) => id);
+    if (fault !== null && (fault.refusal || !ids.every((id) => signed?.includes(id)))) return fault;
+    setReview(null);
+    setOutcome(texts.signed);
+    return null;
+  };
+  return { review, outcome, plan, dismiss, sign, close: () => setReview(null) };
+}
+
+function Section({ name, ...list }: ListProps & { readonly name: (typeof SECTIONS)[number] }): VNode | null {
+  const groups = groupsOf(list.street.changes.filter((one) => sectionOf(one) === name));
+  if (groups.length === 0) return null;
+  return (
+    <section>
+      <h2>{texts.sections[name]}</h2>
+      {(name === "waiting" ? groups : groups.reverse()).map((group) => (
+        <Card key={group[0].id} group={group} {...list} />
+      ))}
+    </section>
+  );
 }
 
 function sectionOf({ state, code, isSeen }: ListedChange): (typeof SECTIONS)[number] {
@@ -75,114 +131,58 @@ function groupsOf(changes: readonly ListedChange[]): Group[] {
   return [...groups.values()];
 }
 
-function card(group: Group, street: Street): ComponentChildren {
+function Card({ group, street, onReview, onDismiss }: ListProps & { readonly group: Group }): VNode {
   const [first, last = first] = [group[0], group.at(-1)];
-  const { id, kind, acceptedAt, expectedAt, height, canSignAgain } = first;
-  const [ids, isOpen] = [group.map((one) => one.id), ["refused", "doubled"].includes(sectionOf(first))];
-  const actions = (chosen: readonly string[], look: "plain" | "link") =>
+  const { kind, acceptedAt, expectedAt, height, canSignAgain } = first;
+  const [all, isOpen] = [group.map((one) => one.id), ["refused", "doubled"].includes(sectionOf(first))];
+  const buttons = (ids: readonly string[], look: "plain" | "link") =>
     (canSignAgain || isOpen) && (
       <p class="buttons">
-        {canSignAgain && button(texts.review(chosen.length), () => perform(() => plan(chosen)), look)}
-        {isOpen && button(texts.dismiss(chosen.length), () => perform(() => dismiss(chosen)), look)}
+        {canSignAgain && (
+          <Button kind={look} onClick={() => onReview(ids)}>
+            {texts.review(ids.length)}
+          </Button>
+        )}
+        {isOpen && (
+          <Button kind={look} onClick={() => onDismiss(ids)}>
+            {texts.dismiss(ids.length)}
+          </Button>
+        )}
       </p>
     );
+  const rowButtons = ({ id }: ListedChange) => group.length > 1 && buttons([id], "link");
   return (
-    <div class={isOpen ? "notice change caution" : "notice change"} key={id}>
+    <div class={isOpen ? "notice change caution" : "notice change"}>
       <h3>{texts.kinds[kind] ?? texts.other}</h3>
       <small>{texts.accepted(timeText(acceptedAt))}</small>
-      {expectedAt !== null && (
-        <p>{texts.expected(timeText(expectedAt), timeText(last.expectedAt ?? expectedAt))}</p>
-      )}
+      {expectedAt && <p>{texts.expected(timeText(expectedAt), timeText(last.expectedAt ?? expectedAt))}</p>}
       {first.state === "applied" && height !== null && <p>{texts.applied(height, last.height ?? height)}</p>}
-      {reason(first)}
-      {contentRows(group, street, (one) => group.length > 1 && actions([one.id], "link"))}
-      {actions(ids, "plain")}
+      <Reason {...first} />
+      <ContentRows contents={group} street={street} actions={rowButtons} />
+      {buttons(all, "plain")}
     </div>
   );
 }
 
-/** Renders the reason and the next step. A rare code has only the agent's English text. */
-function reason({
-  state,
-  code,
-  why,
-  next,
-  canSignAgain,
-  isSignedAgain,
-  isSeen,
-}: ListedChange): ComponentChildren {
+/** Shows the reason and the next step. A rare code has only the agent's English text. */
+function Reason({ state, code, why, next, canSignAgain, isSignedAgain, isSeen }: ListedChange): VNode | null {
   if (code === null) return null;
   const known = texts.reasons[code];
   const needsStep = known !== undefined && state === "refused" && code !== "CHANGE_OUTCOME_UNKNOWN";
   const repeated = texts.next[isSeen ? "done" : "none"];
   const step = isSignedAgain ? repeated : needsStep && texts.next[canSignAgain ? "sign" : "repeat"];
-  return [
-    known === undefined ? <p lang="en">{`${code}: ${why}; ${next}.`}</p> : <p>{known}</p>,
-    step && (
-      <p>
-        <b>{step}</b>
-      </p>
-    ),
-  ];
-}
-
-function reviewScreen(shown: SigningReview, street: Street): ComponentChildren {
-  return form(
-    () => void whileBusy(() => sign(shown)).then(() => focusFault(state.fault)),
-    title(texts.reviewTitle),
-    <p class="lead">{shown.contents.some(({ prices }) => prices) ? texts.replaces : texts.once}</p>,
-    <div class="change">{contentRows(shown.contents, { ...street, hasAllTerms: true })}</div>,
-    keyFields(street.isSite, () => closeReview("")),
+  return (
+    <>
+      {known === undefined ? <p lang="en">{`${code}: ${why}; ${next}.`}</p> : <p>{known}</p>}
+      {step && (
+        <p>
+          <b>{step}</b>
+        </p>
+      )}
+    </>
   );
 }
 
 function timeText(time: string): string {
   return new Date(time).toLocaleString(locale, { dateStyle: "medium", timeStyle: "short" });
-}
-
-function refresh(): Promise<void> {
-  return load(
-    () => askHousehold<ChangeList>("/page/v1/changes"),
-    (loaded) => {
-      list = loaded;
-    },
-  );
-}
-
-/** Runs an action of the list. Its button disappears, so the focus moves to the heading, above the outcome. */
-function perform(action: () => Promise<void>): void {
-  outcome = "";
-  void whileBusy(action).then(() => document.querySelector("h1")?.focus());
-}
-
-async function dismiss(ids: readonly string[]): Promise<void> {
-  const answer = await act("changes/dismiss", { ids });
-  if (answer.kind === "done") outcome = texts.dismissed;
-  else change({ fault: faultOf(answer) });
-  await refresh();
-}
-
-async function plan(ids: readonly string[]): Promise<void> {
-  const answer = await act<SigningReview>("changes/review", { ids });
-  review = answer.kind === "done" ? answer.value : null;
-  if (answer.kind !== "done") change({ keyFile: null, secrets: {}, fault: faultOf(answer) });
-}
-
-async function sign({ ids, hash }: SigningReview): Promise<void> {
-  const key = await keyFor(hash);
-  if (key === null) return;
-  const answer = await act("changes/sign", { ids, hash, ...key });
-  await refresh();
-  // The gateway may have signed even though its answer was lost.
-  const isSigned =
-    answer.kind === "lost" &&
-    ids.every((id) => list?.changes.some((one) => one.id === id && one.isSignedAgain && one.isSeen));
-  if (answer.kind === "done" || isSigned) return closeReview(texts.signed);
-  if (answer.kind === "refused" && answer.refusal.code === "PAGE_REVIEW_OUTDATED") await plan(ids);
-  change({ fault: state.fault ?? faultOf(answer) });
-}
-
-function closeReview(text: string): void {
-  [review, outcome] = [null, text];
-  change({ keyFile: null, secrets: {}, fault: null });
 }

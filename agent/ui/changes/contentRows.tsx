@@ -1,10 +1,10 @@
 /** Shows what signed changes do, in the list and in a review. */
 
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import type { ChangeContent, ChangeList } from "../../web/changes/changeViews.ts";
 import { t } from "../messages.ts";
-import { moneyText, priceRows, startText, summaryList, termRows } from "../prices/priceSummary.tsx";
-import { language } from "../shared/locale.ts";
+import { moneyText, priceRows, SummaryList, startText, termRows } from "../prices/priceSummary.tsx";
+import { translated } from "../shared/translated.ts";
 import { deChanges } from "../texts/deChanges.ts";
 import { enChanges } from "../texts/enChanges.ts";
 
@@ -14,20 +14,21 @@ export type Street = ChangeList & { readonly isSite: boolean; readonly hasAllTer
 /** A longer list is collapsed, so that a month's payments do not hide the other changes. */
 const MAX_OPEN_LINES = 5;
 
-export const texts = language === "de" ? deChanges : enChanges;
+export const texts = translated({ en: enChanges, de: deChanges });
 
 /** Renders one row for each change. `actions` returns the buttons of a row. */
-export function contentRows<Content extends ChangeContent>(
-  contents: readonly Content[],
-  street: Street,
-  actions: (content: Content) => ComponentChildren = () => null,
-): ComponentChildren {
+export function ContentRows<Content extends ChangeContent>(props: {
+  readonly contents: readonly Content[];
+  readonly street: Street;
+  actions?(content: Content): ComponentChildren;
+}): VNode {
+  const { contents, street, actions } = props;
   const rows = (
     <ul>
       {contents.map((one) => (
         <li>
-          {description(one, street)}
-          {actions(one)}
+          <Description {...one} street={street} />
+          {actions?.(one)}
         </li>
       ))}
     </ul>
@@ -39,19 +40,22 @@ export function contentRows<Content extends ChangeContent>(
     const total = lines.reduce((sum, { micro = 0 }) => sum + BigInt(micro), 0n);
     return total === 0n ? [] : [[texts.totals[kind], [moneyText(`${total}`, street.currency)]] as const];
   });
-  return [
-    totals.length > 0 && summaryList(totals),
-    <details>
-      <summary>{texts.show(count)}</summary>
-      {rows}
-    </details>,
-  ];
+  return (
+    <>
+      {totals.length > 0 && <SummaryList rows={totals} />}
+      <details>
+        <summary>{texts.show(count)}</summary>
+        {rows}
+      </details>
+    </>
+  );
 }
 
-function description({ what, lines, prices, reason }: ChangeContent, street: Street): ComponentChildren {
+function Description(props: ChangeContent & { readonly street: Street }): ComponentChildren {
+  const { what, lines, prices, reason, street } = props;
   if (prices !== undefined) {
     const rows = (street.hasAllTerms ? termRows : priceRows)(prices, street);
-    return [t.change.scheduled(startText(prices)), summaryList(rows)];
+    return [t.change.scheduled(startText(prices)), <SummaryList rows={rows} />];
   }
   if (lines === undefined) return <span lang="en">{what}</span>;
   return lines.map(({ kind, subject, micro }) => (

@@ -1,6 +1,6 @@
 /** The handover sheet: one printed page with everything that a household needs after the installer has left. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import { renderSVG } from "uqr";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
@@ -8,9 +8,12 @@ import { t } from "../messages.ts";
 import { locale } from "../shared/locale.ts";
 import { sheetAddresses } from "./sheetAddresses.ts";
 
-export function handoverSheet(view: GatewayView): ComponentChildren {
+type Props = { readonly view: GatewayView };
+
+export function HandoverSheet({ view }: Props): VNode {
   const { sheet } = t;
   const date = new Date().toLocaleDateString(locale, { dateStyle: "long" });
+  const ownerCodeText = view.ownerCode === null ? sheet.ownerCodeUsed : sheet.ownerCodeText;
   const roles: Readonly<Record<string, string>> = t.roles;
   return (
     <article class="sheet" aria-label={sheet.title}>
@@ -19,14 +22,10 @@ export function handoverSheet(view: GatewayView): ComponentChildren {
         {shownName(view.name, { [view.name]: view.displayName })}
       </h2>
       <p>{sheet.street(view.street, view.name)}</p>
-      {addressPart(view)}
+      <Addresses view={view} />
       <div class="codes">
-        {codePart(
-          sheet.ownerCode,
-          view.ownerCode,
-          view.ownerCode === null ? sheet.ownerCodeUsed : sheet.ownerCodeText,
-        )}
-        {codePart(sheet.setupCode, view.setupCode, sheet.setupCodeText)}
+        <Code title={sheet.ownerCode} code={view.ownerCode} text={ownerCodeText} />
+        <Code title={sheet.setupCode} code={view.setupCode} text={sheet.setupCodeText} />
       </div>
       <p class="quiet">{sheet.keep}</p>
       <h3>{t.settled.meters}</h3>
@@ -52,7 +51,7 @@ export function handoverSheet(view: GatewayView): ComponentChildren {
   );
 }
 
-function addressPart(view: GatewayView): ComponentChildren {
+function Addresses({ view }: Props): VNode {
   const [main = "", ...others] = sheetAddresses(view, location);
   const picture = `data:image/svg+xml,${encodeURIComponent(renderSVG(main, { border: 4 }))}`;
   return (
@@ -70,7 +69,7 @@ function addressPart(view: GatewayView): ComponentChildren {
   );
 }
 
-function codePart(title: string, code: string | null, text: string): ComponentChildren {
+function Code({ title, code, text }: Readonly<{ title: string; code: string | null; text: string }>): VNode {
   return (
     <div>
       <h3>{title}</h3>

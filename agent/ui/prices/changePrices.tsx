@@ -1,149 +1,164 @@
 /** The page at `#/prices`, on which the holder of the admin key reviews and signs new prices. */
 
-import type { ComponentChildren } from "preact";
-import type { OwnerState } from "../../web/owner/ownerState.ts";
-import type { PricesState } from "../../web/prices/priceViews.ts";
+import type { VNode } from "preact";
+import { useMemo, useState } from "preact/hooks";
+import type { ChangePreview, PricesState } from "../../web/prices/priceViews.ts";
+import type { TypedTariff } from "../../web/requestSchemas.ts";
+import { act, askPrices } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { button, field, form, notice, quiet } from "../shared/formControls.tsx";
-import { change, isSignedIn, preview, type Review, sign, start, state } from "./changeState.ts";
+import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
+import { LinkButton, Title } from "../pageParts.tsx";
+import { faultOf } from "../refusals.ts";
+import { type Action, type Fault, useAction } from "../shared/action.ts";
+import { Field } from "../shared/fields.tsx";
+import { Button, Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import {
-  amountField,
+  AmountField,
   BROWSER,
-  faultAt,
-  focusFault,
+  bindPrice,
+  PayerField,
+  PlaceFields,
+  PriceFields,
   type PriceForm,
-  payerField,
-  placeFields,
-  priceFields,
+  priceFault,
+  useFaultFocus,
 } from "./priceFields.tsx";
-import { fieldText, requestOf } from "./priceInput.ts";
-import { priceRows, startText, summaryList, termRows, warningList } from "./priceSummary.tsx";
-import { drawPage, generalFault, keyFields, signInScreen, submit, title } from "./signingParts.tsx";
+import { initialTexts, type PriceTexts, requestOf } from "./priceInput.ts";
+import { PriceWarnings, priceRows, SummaryList, startText, termRows } from "./priceSummary.tsx";
+import { SigningForm } from "./signingForm.tsx";
 
-/** Starts the page. */
-export function openPrices(rights: OwnerState): void {
-  document.title = `${t.change.title} · edso`;
-  start(rights, () => drawPage(t.change.unavailable, screen()));
+/** A change that the gateway has planned, with the request that it was planned from. */
+type Review = ChangePreview & { readonly tariff: TypedTariff; readonly isSigned?: boolean };
+
+type Props = PageData<PricesState> & Pick<PriceForm, "typed" | "onChange">;
+
+const POLL_MS = 3_000;
+const LIST_LINK = { kind: "link", href: "#/changes", text: t.change.list } as const;
+
+/** The typed prices are kept here, so that they are still there after a new sign-in. */
+export function PricesPage({ owner }: OwnerProps): VNode {
+  const [typed, setTyped] = useState<PriceTexts>({});
+  return (
+    <OwnerPage owner={owner} texts={t.change} read={() => askPrices(BROWSER.timeZone)} pauseMs={POLL_MS}>
+      {(page) => <Prices {...page} typed={typed} onChange={setTyped} />}
+    </OwnerPage>
+  );
 }
 
-function screen(): ComponentChildren {
-  const { prices, review } = state;
-  if (!isSignedIn(state)) return signInScreen(t.change.title, t.change.signInLead);
-  if (prices === null) return [title(t.change.title), state.problem === null && quiet(t.busy)];
-  if (review !== null) return state.isSigned ? signedScreen(prices, review) : reviewScreen(prices, review);
-  if (prices.obstacle === null) return editScreen(prices);
-  const obstacle = notice(t.change.impossible, <p>{t.change.obstacles[prices.obstacle]}</p>);
-  return [title(t.change.title), obstacle, pricesAndChanges(prices)];
-}
-
-function editScreen(prices: PricesState): ComponentChildren {
-  const { initial, typed, fault } = state;
-  const { mode, isSite, replaced: before } = prices;
-  const input: PriceForm = {
-    ...{ mode, isSite, before, initial, typed, fault, locale: BROWSER.locale },
-    onInput: (name, text) => change({ typed: { ...typed, [name]: text }, fault: null }),
+function Prices(props: Props): VNode {
+  const { value: street, send } = props;
+  const action = useAction();
+  const [review, setReview] = useState<Review | null>(null);
+  const close = () => setReview(null);
+  const plan = async (tariff: TypedTariff) => {
+    const answer = await act<ChangePreview>("prices/preview", tariff);
+    setReview(answer.kind === "done" ? { ...answer.value, tariff } : null);
+    return priceFault(faultOf(answer));
   };
+  if (review === null && street.obstacle !== null) return <Overview street={street} />;
+  if (review === null) return <EditForm {...props} action={action} onReview={plan} />;
+  if (review.isSigned) return <Signed {...props} review={review} onClose={close} />;
+  const { tariff, start, hash, prices, before, warnings } = review;
+  const sign = async (key: object) => {
+    const { fault, value } = await send("prices/sign", { tariff, start, ...key });
+    // The gateway may have signed even though its answer was lost.
+    if (fault !== null && !value?.waiting.includes(hash) && !value?.deployed.includes(hash))
+      return fault.refusal?.code === "PAGE_PRICES_OUTDATED" ? ((await plan(tariff)) ?? fault) : fault;
+    setReview({ ...review, isSigned: true });
+    props.onChange({});
+    return null;
+  };
+  return (
+    <SigningForm action={action} hash={hash} isSite={street.isSite} onSign={sign} onBack={close}>
+      <Title text={t.change.reviewTitle} />
+      <p class="lead">{t.change.starts(startText(prices))}</p>
+      <PriceWarnings warnings={warnings} />
+      <SummaryList rows={termRows(prices, street)} before={before === null ? [] : termRows(before, street)} />
+      <p class="quiet">{before !== null && t.change.kept}</p>
+    </SigningForm>
+  );
+}
+
+function EditForm(
+  props: Props & { readonly action: Action; onReview(tariff: TypedTariff): Promise<Fault | null> },
+): VNode {
+  const { value: street, typed, onChange, action, onReview } = props;
+  const { mode, isSite, replaced: before } = street;
+  const initial = useMemo(() => initialTexts(before, BROWSER), [before?.version]);
+  const form = { mode, isSite, before, initial, typed, onChange, locale: BROWSER.locale };
   const hasCurrency = typeof before?.currency === "string";
   const { hints, labels } = t.prices;
-  const from = field({
-    ...{ id: "from", type: "date", label: labels.from, hint: hints.from },
-    ...{ value: fieldText(input, "from"), fault: faultAt(input, "from") },
-    onInput: (text) => input.onInput("from", text),
-  });
-  return form(
-    () => void preview(requestOf(input)).then(() => focusFault(state.fault)),
-    title(t.change.title),
-    <div>{pricesAndChanges(prices)}</div>,
-    <section>
-      <h2>{t.change.fresh}</h2>
-      {!hasCurrency && before !== null && quiet(t.change.noCurrency)}
-    </section>,
-    <div>
-      {!hasCurrency && placeFields(input)}
-      {priceFields(input)}
-      {!hasCurrency && payerField(input)}
-    </div>,
-    <details>
-      <summary>{t.change.more}</summary>
-      {from}
-      {amountField(input, "fee", hints.fee)}
-      {amountField(input, "creditLimit", hints.creditLimit)}
-      {hasCurrency && [payerField(input), placeFields(input)]}
-    </details>,
-    generalFault(),
-    submit(t.change.review),
-  );
-}
-
-function knownPrices(prices: PricesState): ComponentChildren {
-  const { current, scheduled } = prices;
-  if (current === null && scheduled.length === 0) return notice(t.prices.none, <p>{t.prices.noneText}</p>);
-  return [
-    current !== null && (
-      <section>
-        <h2>{t.change.current}</h2>
-        {summaryList(priceRows(current, prices))}
-      </section>
-    ),
-    scheduled.map((later) => (
-      <section>
-        <h2>{t.change.scheduled(startText(later))}</h2>
-        {later.isWaiting && quiet(t.change.unconfirmed)}
-        {summaryList(priceRows(later, prices))}
-      </section>
-    )),
-  ];
-}
-
-function reviewScreen(street: PricesState, review: Review): ComponentChildren {
-  const { prices, before, warnings } = review;
-  return form(
-    () => void sign(review).then(() => focusFault(state.fault)),
-    title(t.change.reviewTitle),
-    <p class="lead">{t.change.starts(startText(prices))}</p>,
-    <div>{warningList(warnings)}</div>,
-    summaryList(termRows(prices, street), before === null ? [] : termRows(before, street)),
-    quiet(before === null ? "" : t.change.kept),
-    keyFields(street.isSite, () => change({ review: null, keyFile: null, secrets: {}, fault: null })),
-  );
-}
-
-function signedScreen(street: PricesState, { prices, hash }: Review): ComponentChildren {
-  const isDeployed = street.deployed.includes(hash);
-  const again = button(t.change.again, () => change({ review: null, isSigned: false }));
-  if (!isDeployed && !street.waiting.includes(hash) && state.problem === null)
-    return [
-      title(t.change.failed),
-      <p class="lead">{t.change.failedText}</p>,
-      <p class="buttons">
-        {again}
-        {listLink()}
-      </p>,
-    ];
-  return [
-    title(t.change.signed),
-    <p class="lead">{t.change.starts(startText(prices))}</p>,
-    <p class={isDeployed ? "right" : "warning"} role="status">
-      {isDeployed ? t.change.confirmed : t.change.waiting}
-    </p>,
-    summaryList(priceRows(prices, street)),
-    <p class="buttons">
-      {again}
-      {listLink()}
-    </p>,
-  ];
-}
-
-function listLink(): ComponentChildren {
+  useFaultFocus(action);
   return (
-    <a class="button link" href="#/changes">
-      {t.change.list}
-    </a>
+    <Form action={action} onSubmit={() => onReview(requestOf(form))}>
+      <Overview street={street} />
+      <section>
+        <h2>{t.change.fresh}</h2>
+        {!hasCurrency && before !== null && <p class="quiet">{t.change.noCurrency}</p>}
+      </section>
+      {!hasCurrency && <PlaceFields form={form} />}
+      <PriceFields form={form} />
+      {!hasCurrency && <PayerField form={form} />}
+      <details>
+        <summary>{t.change.more}</summary>
+        <Field {...bindPrice(form, "from")} type="date" label={labels.from} hint={hints.from} />
+        <AmountField form={form} id="fee" hint={hints.fee} />
+        <AmountField form={form} id="creditLimit" hint={hints.creditLimit} />
+        {hasCurrency && <PayerField form={form} />}
+        {hasCurrency && <PlaceFields form={form} />}
+      </details>
+      <FormFault />
+      <Submit>{t.change.review}</Submit>
+    </Form>
   );
 }
 
-function pricesAndChanges(prices: PricesState): ComponentChildren {
-  return prices.hasRefusedChange
-    ? [notice(t.change.refused, <p>{listLink()}</p>), knownPrices(prices)]
-    : [knownPrices(prices), listLink()];
+function Overview({ street }: { readonly street: PricesState }): VNode {
+  const { current, scheduled, obstacle, hasRefusedChange } = street;
+  return (
+    <>
+      <Title text={t.change.title} />
+      {obstacle !== null && <Notice title={t.change.impossible} text={t.change.obstacles[obstacle]} />}
+      {hasRefusedChange && <Notice title={t.change.refused} text={<LinkButton {...LIST_LINK} />} />}
+      {current === null && scheduled.length === 0 && (
+        <Notice title={t.prices.none} text={t.prices.noneText} />
+      )}
+      {current !== null && (
+        <section>
+          <h2>{t.change.current}</h2>
+          <SummaryList rows={priceRows(current, street)} />
+        </section>
+      )}
+      {scheduled.map((later) => (
+        <section>
+          <h2>{t.change.scheduled(startText(later))}</h2>
+          {later.isWaiting && <p class="quiet">{t.change.unconfirmed}</p>}
+          <SummaryList rows={priceRows(later, street)} />
+        </section>
+      ))}
+      {!hasRefusedChange && <LinkButton {...LIST_LINK} />}
+    </>
+  );
+}
+
+function Signed(props: Props & { readonly review: Review; onClose(): void }): VNode {
+  const { value: street, isStale, review, onClose } = props;
+  const isDeployed = street.deployed.includes(review.hash);
+  const hasFailed = !isDeployed && !street.waiting.includes(review.hash) && !isStale;
+  return (
+    <>
+      <Title text={hasFailed ? t.change.failed : t.change.signed} />
+      <p class="lead">{hasFailed ? t.change.failedText : t.change.starts(startText(review.prices))}</p>
+      {!hasFailed && (
+        <p class={isDeployed ? "right" : "warning"} role="status">
+          {isDeployed ? t.change.confirmed : t.change.waiting}
+        </p>
+      )}
+      {!hasFailed && <SummaryList rows={priceRows(review.prices, street)} />}
+      <p class="buttons">
+        <Button onClick={onClose}>{t.change.again}</Button>
+        <LinkButton {...LIST_LINK} />
+      </p>
+    </>
+  );
 }

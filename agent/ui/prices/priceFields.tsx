@@ -1,10 +1,13 @@
 /** The fields for a currency and prices, which the setup wizard and the form for changing prices share. */
 
-import type { ComponentChildren } from "preact";
-import type { PriceName } from "../../core/membership/tariff.ts";
+import type { VNode } from "preact";
+import { useContext, useLayoutEffect } from "preact/hooks";
+import { PRICE_NAMES, type PriceName } from "../../core/membership/tariff.ts";
 import { t } from "../messages.ts";
-import type { Fault } from "../refusals.ts";
-import { choice, faultText, field, radioOption } from "../shared/formControls.tsx";
+import type { GatewayFault } from "../refusals.ts";
+import type { Action, Fault } from "../shared/action.ts";
+import { type Binding, Field, type Option, RadioOption, Select } from "../shared/fields.tsx";
+import { FaultText, FormAction } from "../shared/form.tsx";
 import { language, locale } from "../shared/locale.ts";
 import { CURRENCIES } from "./currencies.ts";
 import {
@@ -15,14 +18,14 @@ import {
   isTimeOfUse,
   type PriceField,
   type PriceInput,
+  type PriceTexts,
   priceNames,
 } from "./priceInput.ts";
 
-/** A form for prices, with its last error and its handler for input. */
-export type PriceForm = PriceInput & {
-  readonly fault: Fault | null;
-  onInput(field: PriceField, text: string): void;
-};
+/** A form for prices, with its handler for input. */
+export type PriceForm = PriceInput & { onChange(typed: PriceTexts): void };
+
+type Props = { readonly form: PriceForm };
 
 export const BROWSER: BrowserSettings = {
   timeZone: new Intl.DateTimeFormat().resolvedOptions().timeZone,
@@ -30,84 +33,92 @@ export const BROWSER: BrowserSettings = {
   locale,
 };
 const CURRENCY_NAMES = new Intl.DisplayNames(language, { type: "currency" });
+/** The fields of a tariff that a form can have. A refusal of any other field is shown above the button. */
+const FIELDS = ["currency", "timeZone", ...PRICE_NAMES, "fee", "creditLimit", "from"];
 
-/** Renders the lists for the currency and the time zone. */
-export function placeFields(form: PriceForm): ComponentChildren {
-  const list = (id: "currency" | "timeZone", all: readonly string[], textOf: (value: string) => string) => {
+/** The lists for the currency and the time zone. */
+export function PlaceFields({ form }: Props): VNode[] {
+  const fault = useContext(FormAction)?.fault;
+  const lists = [
+    ["currency", CURRENCIES, (code: string) => `${code} – ${CURRENCY_NAMES.of(code)}`],
+    ["timeZone", Intl.supportedValuesOf("timeZone"), (zone: string) => zone.replaceAll("_", " ")],
+  ] as const;
+  return lists.map(([id, all, textOf]) => {
     const chosen = fieldText(form, id);
-    const options = [...new Set([...(all.includes(chosen) ? [] : [chosen]), ...all])].map(
-      (value) => [value, value === "" ? t.prices.select : textOf(value)] as const,
-    );
-    const fault = faultAt(form, id);
+    const values = new Set(all.includes(chosen) ? all : [chosen, ...all]);
+    const options = [...values].map((one): Option => [one, one === "" ? t.prices.select : textOf(one)]);
     return (
       <div key={id}>
-        {choice(id, t.prices.labels[id], options, chosen, (value) => form.onInput(id, value))}
-        {fault !== null && faultText(fault)}
+        <Select {...bindPrice(form, id)} label={t.prices.labels[id]} options={options} />
+        {fault?.field === id && <FaultText>{fault.text}</FaultText>}
       </div>
     );
-  };
-  return [
-    list("currency", CURRENCIES, (code) => `${code} – ${CURRENCY_NAMES.of(code)}`),
-    list("timeZone", Intl.supportedValuesOf("timeZone"), (zone) => zone.replaceAll("_", " ")),
-  ];
-}
-
-/** Renders the question of who pays the supplier, unless the street has no choice. */
-export function payerField(form: PriceForm): ComponentChildren {
-  const option = (payer: "homes" | "street") =>
-    radioOption({
-      ...t.prices.payers[payer],
-      name: "supplierPaidBy",
-      value: payer,
-      isChosen: fieldText(form, "supplierPaidBy") === payer,
-      onChoose: () => form.onInput("supplierPaidBy", payer),
-    });
-  return (
-    hasPayerChoice(form) && [
-      <fieldset class="question">
-        <legend>{t.prices.payer}</legend>
-        {option("homes")}
-        {option("street")}
-      </fieldset>,
-      fieldText(form, "supplierPaidBy") === "homes" && <p class="notice caution">{t.prices.allocation}</p>,
-    ]
-  );
-}
-
-/** Renders a field for each price that the street has. */
-export function priceFields(form: PriceForm): ComponentChildren {
-  return priceNames(form).map((name) => amountField(form, name, hintOf(form, name)));
-}
-
-/** Renders a field for a price per kWh, or for the credit limit. */
-export function amountField(
-  form: PriceForm,
-  id: PriceName | "fee" | "creditLimit",
-  hint: string,
-): ComponentChildren {
-  const currency = fieldText(form, "currency");
-  const unit = id === "creditLimit" ? currency : t.prices.perKwh(currency);
-  const [value, fault] = [fieldText(form, id), faultAt(form, id)];
-  return field({
-    ...{ id, value, hint, fault, maxlength: 40 },
-    label: unit === "" ? t.prices.labels[id] : `${t.prices.labels[id]} (${unit.trim()})`,
-    // A phone's number pad has no letters, and the message for a refused price may ask for a unit.
-    inputmode: fault === null && /^[\d.,]*$/.test(value) ? "decimal" : "text",
-    onInput: (text) => form.onInput(id, text),
   });
 }
 
-/** Returns the error message for a field, or null if the last error was not about it. */
-export function faultAt({ fault }: PriceForm, id: PriceField): string | null {
-  return fault?.field === id ? fault.text : null;
+/** Asks who pays the supplier, unless the street has no choice. */
+export function PayerField({ form }: Props): VNode | null {
+  if (!hasPayerChoice(form)) return null;
+  const { id, value, onChange } = bindPrice(form, "supplierPaidBy");
+  const option = (payer: "homes" | "street") => ({ ...t.prices.payers[payer], name: id, value: payer });
+  return (
+    <>
+      <fieldset class="question">
+        <legend>{t.prices.payer}</legend>
+        <RadioOption {...option("homes")} isChosen={value === "homes"} onChoose={() => onChange("homes")} />
+        <RadioOption
+          {...option("street")}
+          isChosen={value === "street"}
+          onChoose={() => onChange("street")}
+        />
+      </fieldset>
+      {value === "homes" && <p class="notice caution">{t.prices.allocation}</p>}
+    </>
+  );
+}
+
+/** A field for each price that the street has. */
+export function PriceFields({ form }: Props): VNode[] {
+  return priceNames(form).map((id) => <AmountField key={id} form={form} id={id} hint={hintOf(form, id)} />);
+}
+
+/** A field for a price per kWh, or for the credit limit. */
+export function AmountField(
+  props: Props & { readonly id: PriceName | "fee" | "creditLimit"; readonly hint: string },
+): VNode {
+  const { form, id, hint } = props;
+  const isRefused = useContext(FormAction)?.fault?.field === id;
+  const currency = fieldText(form, "currency");
+  const unit = id === "creditLimit" ? currency : t.prices.perKwh(currency);
+  const label = unit === "" ? t.prices.labels[id] : `${t.prices.labels[id]} (${unit.trim()})`;
+  // A phone's number pad has no letters, and the message for a refused price may ask for a unit.
+  const inputmode = !isRefused && /^[\d.,]*$/.test(fieldText(form, id)) ? "decimal" : "text";
+  return <Field {...bindPrice(form, id)} label={label} hint={hint} inputmode={inputmode} maxlength={40} />;
+}
+
+export function bindPrice(form: PriceForm, id: PriceField): Binding {
+  return { id, value: fieldText(form, id), onChange: (text) => form.onChange({ ...form.typed, [id]: text }) };
+}
+
+/** Assigns a refusal of prices to the field that it is about. */
+export function priceFault(fault: GatewayFault | null): Fault | null {
+  if (fault?.refusal?.code !== "PAGE_PRICES_INVALID") return fault;
+  const { detail } = fault.refusal;
+  const field = FIELDS.find((name) => name === detail.field);
+  if (field === undefined) return fault;
+  const { faults } = t.prices;
+  return { field, text: faults[`${field} ${detail.fault}`] ?? faults[String(detail.fault)] ?? fault.text };
 }
 
 /** Moves the focus to the field that was refused, which on a phone may be off the screen. */
-export function focusFault(fault: Fault | null): void {
-  const refused = document.getElementById(fault?.field ?? "");
-  refused?.closest("details")?.setAttribute("open", "");
-  refused?.focus();
-  refused?.scrollIntoView({ block: "center" });
+export function useFaultFocus({ fault }: Action): void {
+  useLayoutEffect(() => {
+    if (fault?.field === undefined) return;
+    const refused = document.getElementById(fault.field);
+    refused?.closest("details")?.setAttribute("open", "");
+    refused?.focus();
+    refused?.scrollIntoView({ block: "center" });
+  }, [fault]);
 }
 
 function hintOf(form: PriceForm, name: PriceName): string {

@@ -1,6 +1,6 @@
 /** Shows the terms of a policy, and how they differ from the terms that they replace. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { PriceName } from "../../core/membership/tariff.ts";
 import type { PriceSummary, PriceWarning } from "../../web/prices/priceViews.ts";
 import { t } from "../messages.ts";
@@ -15,12 +15,12 @@ type Street = Pick<PriceInput, "mode" | "isSite">;
 const MICRO = 1_000_000;
 
 /** Renders a list of terms. A value that differs from the one in `before` is shown together with that one. */
-export function summaryList(
-  rows: readonly SummaryRow[],
-  before: readonly SummaryRow[] = [],
-): ComponentChildren {
-  const former = new Map(before);
-  const items = rows.map(([label, lines]) => {
+export function SummaryList(props: {
+  readonly rows: readonly SummaryRow[];
+  readonly before?: readonly SummaryRow[];
+}): VNode {
+  const former = new Map(props.before);
+  const items = props.rows.map(([label, lines]) => {
     const old = former.get(label) ?? lines;
     const isChanged = old.join() !== lines.join();
     const values = lines.map((line) => <span>{line}</span>);
@@ -62,7 +62,7 @@ export function termRows(prices: PriceSummary, street: Street): readonly Summary
 }
 
 /** Renders what the signer should know about new prices. */
-export function warningList(warnings: readonly PriceWarning[]): ComponentChildren {
+export function PriceWarnings({ warnings }: { readonly warnings: readonly PriceWarning[] }): VNode | false {
   const texts = warnings.map(({ kind, says }) => <p>{t.prices.warnings[kind] ?? says}</p>);
   return (
     texts.length > 0 && (

@@ -125,6 +125,20 @@ export function FileField(props: {
   );
 }
 
+export function Checkbox(props: {
+  readonly label: string;
+  readonly isChecked: boolean;
+  onChange(isChecked: boolean): void;
+}): VNode {
+  const edit = useEdit(props.onChange);
+  return (
+    <label class="tick">
+      <input type="checkbox" checked={props.isChecked} onChange={() => edit(!props.isChecked)} />
+      {props.label}
+    </label>
+  );
+}
+
 /** Renders one answer to a question, as a radio button with a title and an explanation. */
 export function RadioOption(
   props: Readonly<Record<"name" | "value" | "title" | "text", string>> & {

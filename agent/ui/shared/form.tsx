@@ -15,7 +15,9 @@ export const BUSY_TEXT = translated({ en: "Please wait â€¦", de: "Bitte warten â
 export const FormAction = createContext<Action | null>(null);
 
 /** Runs `onSubmit` as an action. Pass `action` if something outside the form shares it. */
-export function Form(props: Children & { readonly action?: Action; readonly onSubmit: Task }): VNode {
+export function Form(
+  props: Children & { readonly action?: Action | undefined; readonly onSubmit: Task },
+): VNode {
   const own = useAction();
   const { action = own, onSubmit, children } = props;
   const submit = (event: Event) => {
@@ -43,9 +45,10 @@ export function Submit({
   );
 }
 
-/** Shows the form's fault, unless it is about a field, which shows it itself. */
-export function FormFault(): VNode {
-  const fault = useContext(FormAction)?.fault;
+/** Shows the fault of the form or of `action`, unless it is about a field, which shows it itself. */
+export function FormFault({ action }: { readonly action?: Action }): VNode {
+  const ofForm = useContext(FormAction);
+  const fault = (action ?? ofForm)?.fault;
   return <div>{fault && fault.field === undefined && <FaultText>{fault.text}</FaultText>}</div>;
 }
 
@@ -65,10 +68,14 @@ export function Button({ kind = "plain", onClick, children }: ButtonProps & { on
   );
 }
 
-export function Notice({ title, children }: Children & { readonly title: string }): VNode {
+export function Notice(
+  props: Children & { readonly title: string; readonly text?: ComponentChildren },
+): VNode {
+  const { title, text, children } = props;
   return (
     <section class="notice">
       <h2>{title}</h2>
+      {text && <p>{text}</p>}
       {children}
     </section>
   );

@@ -2,7 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren, VNode } from "preact";
-import type { Fault } from "./action.ts";
+import type { Action, Fault } from "./action.ts";
 import { Field, type FieldProps } from "./fields.tsx";
 import { type Children, Form, Submit } from "./form.tsx";
 
@@ -11,19 +11,23 @@ type Props = Children &
     /** Stands above the field. The children stand below the button. */
     readonly header?: ComponentChildren;
     readonly submitText: string;
+    /** The fault for an empty secret. */
+    readonly emptyText?: string;
+    readonly action?: Action;
     onSignIn(secret: string): Promise<Fault | null | undefined>;
   };
 
 /** Shows a fault below the field. An empty secret is not sent, because it would count as a wrong attempt. */
-export function SignInForm({ header, submitText, onSignIn, children, ...field }: Props): VNode {
+export function SignInForm(props: Props): VNode {
+  const { header, submitText, emptyText, action, onSignIn, children, ...field } = props;
   const secret = useSignal("");
   const submit = async () => {
-    if (secret.value === "") return null;
+    if (secret.value === "") return emptyText ? { text: emptyText, field: field.id } : null;
     const fault = await onSignIn(secret.value).catch((error: Error) => ({ text: error.message }));
     return fault && { text: fault.text, field: field.id };
   };
   return (
-    <Form onSubmit={submit}>
+    <Form action={action} onSubmit={submit}>
       {header}
       <Field
         type="password"

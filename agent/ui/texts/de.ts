@@ -17,7 +17,6 @@ export const de: Texts = {
   steps: ["Zähler", "Nachbarn", "Fertig"],
   next: "Weiter",
   back: "Zurück",
-  busy: "Bitte warten …",
   needsScript: "Diese Seite benötigt JavaScript.",
   lost: "Das Gateway antwortet nicht",
   lostText:

@@ -15,7 +15,6 @@ export const en = {
   steps: ["Meters", "Street", "Done"],
   next: "Continue",
   back: "Back",
-  busy: "Please wait …",
   needsScript: "This page needs JavaScript.",
   lost: "The gateway is not responding",
   lostText:

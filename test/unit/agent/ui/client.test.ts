@@ -4,9 +4,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MEMBER_NAME } from "../../../../agent/core/membership/enrolment.ts";
 import { labelOf, suggestedHome } from "../../../../agent/core/membership/label.ts";
-import { checkDirection, watched } from "../../../../agent/ui/directionCheck.ts";
 import { de } from "../../../../agent/ui/texts/de.ts";
 import { en } from "../../../../agent/ui/texts/en.ts";
+import { checkDirection, watched } from "../../../../agent/ui/wizard/directionCheck.ts";
 
 const test = suite("the page in the browser");
 

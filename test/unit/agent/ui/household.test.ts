@@ -2,10 +2,11 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { en } from "../../../../agent/ui/texts/en.ts";
-import type { MeterDraft, Ui } from "../../../../agent/ui/ui.ts";
+import type { Draft, MeterDraft } from "../../../../agent/ui/wizard/draft.ts";
+import type { FoundMeter } from "../../../../agent/web/pageState.ts";
 
 Object.defineProperty(globalThis, "navigator", { value: { language: "en" }, configurable: true });
-const { choicesOf, firstProblem } = await import("../../../../agent/ui/household.ts");
+const { choicesOf, firstProblem } = await import("../../../../agent/ui/wizard/household.ts");
 
 const test = suite("the wizard's household");
 
@@ -20,10 +21,14 @@ function wizard(exportWh: number | null, meters: Readonly<Record<string, MeterDr
     importWh,
     exportWh: exported,
   });
-  const state = { meters: [found("sdm", 0, 900), found("sml", 500, exportWh)] };
-  const ui = { state, draft: { home: "a", meters }, watched: {} } as unknown as Ui;
-  const choices = choicesOf(ui);
-  return { role: choices[1]?.role, missing: firstProblem(ui, choices) };
+  const { choices, missing } = check([found("sdm", 0, 900), found("sml", 500, exportWh)], meters);
+  return { role: choices[1]?.role, missing };
+}
+
+function check(found: readonly object[], meters: Draft["meters"]) {
+  const draft = { home: "a", meters } as Draft;
+  const choices = choicesOf(found as FoundMeter[], draft, {});
+  return { choices, missing: firstProblem(draft, choices) };
 }
 
 test("the utility's two-way meter beside a plant is suggested as the connection", () => {
@@ -57,14 +62,7 @@ test("an M-Bus meter that leaves open what T2 counts gets no model until the ins
     importWh: 9,
     exportWh: 4,
   };
-  const problem = (m: MeterDraft) => {
-    const ui = {
-      state: { meters: [meter] },
-      draft: { home: "a", meters: { m } },
-      watched: {},
-    } as unknown as Ui;
-    return firstProblem(ui, choicesOf(ui));
-  };
+  const problem = (m: MeterDraft) => check([meter], { m }).missing;
   assert.equal([problem({}), problem({ kind: "mbus-tariff-export" })], [en.meters.tariffs, null]);
 });
 

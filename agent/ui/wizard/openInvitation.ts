@@ -1,12 +1,12 @@
 /** Decrypts an invitation that was encrypted for this browser, and renders its QR code. Loaded on demand. */
 import { renderSVG } from "uqr";
-import { fromHex, toHex } from "../core/bytes.ts";
+import { fromHex, toHex } from "../../core/bytes.ts";
 import {
   decryptPassphrase,
   PASSPHRASE_SECRET_BYTES,
   passphraseKeyOf,
-} from "../core/membership/sealedPassphrase.ts";
-import type { SealedInvitation } from "../web/pageState.ts";
+} from "../../core/membership/sealedPassphrase.ts";
+import type { SealedInvitation } from "../../web/pageState.ts";
 
 /** An invitation for display. `picture` and `file` are data URLs. */
 export type ShownInvitation = Readonly<Record<"name" | "validUntil" | "code" | "picture" | "file", string>>;

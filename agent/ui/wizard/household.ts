@@ -1,13 +1,13 @@
 /** Combines the installer's meter settings with the wizard's suggestions, and validates the result. */
 
-import { displayNameOf } from "../core/membership/displayName.ts";
-import { labelOf } from "../core/membership/label.ts";
-import { arrangementFaults, TELEGRAM_KINDS } from "../core/membership/meterArrangement.ts";
-import { FUELS, isRoleSet, METER_ROLES, type MeterRole } from "../core/membership/meterRoles.ts";
-import type { FoundMeter } from "../web/pageState.ts";
-import { checkDirection, type DirectionCheck } from "./directionCheck.ts";
-import { t } from "./messages.ts";
-import type { Draft, Ui } from "./ui.ts";
+import { displayNameOf } from "../../core/membership/displayName.ts";
+import { labelOf } from "../../core/membership/label.ts";
+import { arrangementFaults, TELEGRAM_KINDS } from "../../core/membership/meterArrangement.ts";
+import { FUELS, isRoleSet, METER_ROLES, type MeterRole } from "../../core/membership/meterRoles.ts";
+import type { FoundMeter } from "../../web/pageState.ts";
+import { t } from "../messages.ts";
+import { checkDirection, type DirectionCheck, type PowerObservation, watched } from "./directionCheck.ts";
+import type { Draft } from "./draft.ts";
 
 /** One meter with the settings it would be enrolled with. */
 export type MeterChoice = {
@@ -27,22 +27,26 @@ export type MeterChoice = {
   readonly advice: DirectionCheck | null;
 };
 
+/** The power that each meter has shown, by its id. */
+export type Observations = Readonly<Record<string, PowerObservation>>;
+
 /** A meter counts as bidirectional if its smaller register exceeds this fraction of the larger one. */
 const BIDIRECTIONAL_RATIO = 0.02;
 
 /** Returns the settings of every meter found, using suggestions wherever the installer has chosen nothing. */
-export function choicesOf(ui: Ui): readonly MeterChoice[] {
-  const meters = ui.state?.meters ?? [];
-  const roles = meters.map((meter) =>
-    roleOf(ui.draft.meters[meter.id]?.role ?? suggestedRole(meter, meters)),
-  );
+export function choicesOf(
+  meters: readonly FoundMeter[],
+  { meters: drafts }: Draft,
+  observed: Observations,
+): readonly MeterChoice[] {
+  const roles = meters.map((meter) => roleOf(drafts[meter.id]?.role ?? suggestedRole(meter, meters)));
   return meters.map((meter, place) => {
-    const draft = ui.draft.meters[meter.id] ?? {};
+    const draft = drafts[meter.id] ?? {};
     const role = roles[place] ?? null;
     const kind = draft.kind ?? (needsLabel(meter) ? "" : (meter.kinds[0]?.id ?? ""));
     const mayBeBehind =
       role === "consumption" && roles.includes("generation") && TELEGRAM_KINDS.includes(kind);
-    const seen = ui.watched[meter.id];
+    const seen = observed[meter.id];
     return {
       meter,
       role,
@@ -56,13 +60,21 @@ export function choicesOf(ui: Ui): readonly MeterChoice[] {
   });
 }
 
+/** Adds each meter's latest power, after any reversal, to the observations for the direction check. */
+export function observe(meters: readonly FoundMeter[], draft: Draft, before: Observations): Observations {
+  const entries = meters.flatMap(({ id, powerW }) =>
+    powerW === null ? [] : [[id, watched(before[id] ?? null, draft.meters[id]?.invert ? -powerW : powerW)]],
+  );
+  return Object.fromEntries(entries);
+}
+
 /** Returns true if only the meter's label says which definition is right, so that none is suggested. */
 export function needsLabel({ mbusMedium, kinds }: FoundMeter): boolean {
   return mbusMedium !== undefined && kinds.length > 1;
 }
 
 /** Returns a message about the first problem that prevents saving the household, or null if there is none. */
-export function firstProblem(ui: Ui, choices: readonly MeterChoice[]): string | null {
+export function firstProblem(draft: Draft, choices: readonly MeterChoice[]): string | null {
   const chosen = choices.filter(({ role }) => role !== null);
   if (chosen.length === 0) return t.meters.set.empty;
   if (chosen.some(({ meter }) => (meter.key ?? "accepted") !== "accepted")) return t.meters.set.key;
@@ -79,8 +91,8 @@ export function firstProblem(ui: Ui, choices: readonly MeterChoice[]): string | 
   if (chosen.some(({ kind }) => kind === "")) return t.meters.tariffs;
   if (chosen.some(({ serial }) => serial === "")) return t.meters.set.serial;
   if (chosen.some(({ advice }) => advice?.kind === "reversed")) return t.meters.set.reversed;
-  if (!displayNameOf(ui.draft.home)) return t.meters.set.name;
-  return memberNameOf(ui.draft) === "" ? t.meters.set.shortName : null;
+  if (!displayNameOf(draft.home)) return t.meters.set.name;
+  return memberNameOf(draft) === "" ? t.meters.set.shortName : null;
 }
 
 /** Returns the member name that the home would get. It is empty if no usable character was typed. */
@@ -89,13 +101,13 @@ export function memberNameOf({ home, shortName }: Draft): string {
 }
 
 /** Builds the request body that saves the household. */
-export function householdOf(ui: Ui, choices: readonly MeterChoice[]): object {
-  const [name, displayName] = [memberNameOf(ui.draft), displayNameOf(ui.draft.home)];
+export function householdOf(draft: Draft, choices: readonly MeterChoice[]): object {
+  const [name, displayName] = [memberNameOf(draft), displayNameOf(draft.home)];
   return {
     name,
     displayName: displayName === name ? "" : displayName,
-    connectionW: ui.draft.connectionW,
-    openPort: ui.draft.openPort,
+    connectionW: draft.connectionW,
+    openPort: draft.openPort,
     meters: choices.flatMap(({ meter, role, fuel, kind, serial, invert, generationBehind }) =>
       role === null ? [] : [{ id: meter.id, role, fuel, kind, serial, invert, generationBehind }],
     ),

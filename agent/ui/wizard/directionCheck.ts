@@ -1,6 +1,6 @@
 /** Checks a meter's direction from how its power changes when the installer turns on a kettle. */
-import type { MeterRole } from "../core/membership/meterRoles.ts";
-import { MIN_POWER_W } from "../core/metering/signCheck.ts";
+import type { MeterRole } from "../../core/membership/meterRoles.ts";
+import { MIN_POWER_W } from "../../core/metering/signCheck.ts";
 
 /**
  * The smallest rise that counts as the kettle. A kettle draws 1 to 3 kW, well above a load such as a fridge.

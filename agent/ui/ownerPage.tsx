@@ -1,0 +1,127 @@
+/** The frame of a page that needs the owner's password or the setup code. It signs in and polls the page's data. */
+
+import type { VNode } from "preact";
+import { useMemo, useRef, useState } from "preact/hooks";
+import type { OwnerState } from "../web/owner/ownerState.ts";
+import { type Answer, act, askOwnerState, encryptForGateway } from "./gateway.ts";
+import { t } from "./messages.ts";
+import { CODE_FIELD, LinkButton, Title } from "./pageParts.tsx";
+import { faultOf, type GatewayFault, throwUnreachable } from "./refusals.ts";
+import { BUSY_TEXT, Notice } from "./shared/form.tsx";
+import { usePolling } from "./shared/polling.ts";
+import { createQuery } from "./shared/query.ts";
+import { useTitle } from "./shared/route.ts";
+import { SignInForm } from "./shared/signInForm.tsx";
+
+/** What the content of a page receives. */
+export type PageData<Value> = {
+  readonly value: Value;
+  readonly owner: OwnerState;
+  /** True if the last request for `value` failed. */
+  readonly isStale: boolean;
+  /** Posts an action, and returns its fault together with the data as it is afterwards. */
+  send(action: string, body: object): Promise<{ fault: GatewayFault | null; value: Value | null }>;
+};
+
+export type OwnerProps = { readonly owner: OwnerState };
+
+type Props<Value> = OwnerProps & {
+  readonly texts: { readonly title: string; readonly signInLead?: string; readonly unavailable?: string };
+  readonly pauseMs: number;
+  read(): Promise<Answer<Value>>;
+  children(page: PageData<Value>): VNode;
+};
+
+type Session = { refreshOwner(): Promise<void> };
+
+/** The content is removed when the session ends, and with it any secret that was typed into it. */
+export function OwnerPage<Value>(props: Props<Value>): VNode {
+  const [owner, setOwner] = useState(props.owner);
+  const refreshOwner = async () => {
+    const answer = await askOwnerState();
+    if (answer.kind === "done") setOwner(answer.value);
+  };
+  const Screen = owner.isInstaller || owner.right === "change" ? Content : SignIn;
+  useTitle(props.texts.title);
+  return (
+    <>
+      <LinkButton kind="link" href="/" text={t.change.leave} />
+      <Screen {...props} owner={owner} refreshOwner={refreshOwner} />
+    </>
+  );
+}
+
+/** Encrypts a secret for the web server's current key, which changes at every restart. */
+export async function encryptForCurrentKey(secret: string): Promise<string> {
+  const answer = await askOwnerState();
+  if (answer.kind !== "done") throw new Error(faultOf(answer)?.text);
+  return encryptForGateway(secret, answer.value.wordKey).catch(throwUnreachable);
+}
+
+function Content<Value>({
+  owner,
+  texts,
+  pauseMs,
+  read,
+  refreshOwner,
+  children,
+}: Props<Value> & Session): VNode {
+  const query = useMemo(createQuery<Answer<Value>>, []);
+  const sending = useRef(0);
+  const reload = async () => {
+    await query.load(read);
+    if (query.failure?.kind === "refused" && query.failure.refusal.code === "PAGE_NO_SESSION")
+      await refreshOwner();
+  };
+  const send = async (action: string, body: object) => {
+    sending.current += 1;
+    const fault = faultOf(await act(action, body));
+    await reload();
+    sending.current -= 1;
+    return { fault, value: query.value };
+  };
+  usePolling(() => sending.current === 0 && reload(), pauseMs);
+  const { value, failure } = query;
+  const problem = failure && faultOf(failure)?.text;
+  return (
+    <>
+      <div role="status">
+        {problem && <Notice title={texts.unavailable ?? problem} text={texts.unavailable && problem} />}
+      </div>
+      {value === null ? <Title text={texts.title} /> : children({ value, owner, isStale: !!failure, send })}
+      {value === null && !failure && <p class="quiet">{BUSY_TEXT}</p>}
+    </>
+  );
+}
+
+function SignIn<Value>({ owner, texts, refreshOwner }: Props<Value> & Session): VNode {
+  const signIn = async (action: string, body: object) => {
+    const fault = faultOf(await act(action, body));
+    if (fault === null) await refreshOwner();
+    return fault;
+  };
+  const byCode = (code: string) => signIn("session", { code });
+  const byPassword = async (text: string) =>
+    signIn("owner/sign-in", { password: await encryptForCurrentKey(text) });
+  const submitText = t.change.signIn;
+  const codeForm = (
+    <SignInForm {...CODE_FIELD} id="code" label={t.code.label} submitText={submitText} onSignIn={byCode} />
+  );
+  return (
+    <>
+      <Title text={texts.title} />
+      {texts.signInLead && <p class="lead">{texts.signInLead}</p>}
+      {owner.hasPassword ? (
+        <>
+          <SignInForm id="password" label={t.change.password} submitText={submitText} onSignIn={byPassword} />
+          <details>
+            <summary>{t.change.byCode}</summary>
+            {codeForm}
+          </details>
+        </>
+      ) : (
+        codeForm
+      )}
+    </>
+  );
+}

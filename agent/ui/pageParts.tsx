@@ -1,0 +1,61 @@
+/** Components that the setup wizard and the owner's pages share. */
+
+import type { VNode } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import type { ClockState } from "../web/pageState.ts";
+import { t } from "./messages.ts";
+import { SummaryList } from "./prices/priceSummary.tsx";
+import type { Children } from "./shared/form.tsx";
+import { dateText } from "./shared/format.ts";
+
+/** The props of a field for a setup code. */
+export const CODE_FIELD = { type: "text", class: "code", maxlength: 32, autocomplete: "off" } as const;
+
+let shownTitle = "";
+
+/** A screen's heading. Each screen after the first moves the focus to it, so that screen readers announce it. */
+export function Title({ text }: { readonly text: string }): VNode {
+  useLayoutEffect(() => {
+    if (text === shownTitle) return;
+    if (shownTitle !== "") document.querySelector("h1")?.focus();
+    scrollTo(0, 0);
+    shownTitle = text;
+  }, [text]);
+  return (
+    <h1 tabindex={-1} key={text}>
+      {text}
+    </h1>
+  );
+}
+
+/** Reports that something has worked. */
+export function Success({ children }: Children): VNode {
+  return (
+    <p class="right" role="status">
+      {children}
+    </p>
+  );
+}
+
+export function LinkButton({
+  href,
+  text,
+  kind,
+}: {
+  readonly href: string;
+  readonly text: string;
+  readonly kind?: "main" | "link";
+}): VNode {
+  return (
+    <a class={kind ? `button ${kind}` : "button"} href={href}>
+      {text}
+    </a>
+  );
+}
+
+/** Shows the gateway's time and this device's, both in this device's time zone. */
+export function BothTimes({ clock }: { readonly clock: ClockState }): VNode {
+  const text = dateText({ dateStyle: "long", timeStyle: "short" });
+  const row = (label: string, atMs: number) => [label, [text(atMs)]] as const;
+  return <SummaryList rows={[row(t.clock.gateway, clock.nowMs), row(t.clock.device, Date.now())]} />;
+}

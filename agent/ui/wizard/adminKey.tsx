@@ -1,0 +1,116 @@
+/**
+ * The screens for the admin key. The first shows what the key will sign and asks for its passphrase, and the
+ * second downloads the key file.
+ */
+
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { MIN_PASSPHRASE, passphraseWeakness } from "../../config/stored/passphraseWeakness.ts";
+import { shownName } from "../../core/membership/displayName.ts";
+import type { TermsRequest } from "../../web/requestSchemas.ts";
+import { SEALED_KEY_URL } from "../gateway.ts";
+import { t } from "../messages.ts";
+import { PriceWarnings, SummaryList, type SummaryRow, termRows } from "../prices/priceSummary.tsx";
+import { useAction } from "../shared/action.ts";
+import { Checkbox, Field, useFields } from "../shared/fields.tsx";
+import { Button, Form, FormFault, Notice } from "../shared/form.tsx";
+import { updateDraft } from "./draft.ts";
+import { recordsSummary } from "./recordTerms.tsx";
+import { encrypted, type Place, perform, type StepProps } from "./setupState.ts";
+import { BackButton, FormEnd, Heading } from "./stepParts.tsx";
+
+type Props = StepProps & { readonly place: Place<"waiting">; readonly terms: TermsRequest };
+
+export function CreateStreet({ state, place, terms }: Props): VNode {
+  const action = useAction();
+  const { values, bind } = useFields({ first: "", second: "" });
+  const [isShown, setShown] = useState(false);
+  const { first, second } = values;
+  const weakness = passphraseWeakness(first, terms.microgridId);
+  const homes = state.neighbours.filter(({ isConfirmed }) => isConfirmed).map(({ name }) => name);
+  const create = async () => {
+    if (weakness !== null) return { text: t.key.missing };
+    if (first !== second) return { text: t.key.differ };
+    const passphrase = await encrypted(first);
+    return perform("street/begin", { passphrase, mayBeAlone: true, shown: { terms, homes } });
+  };
+  const back = () => updateDraft({ arePricesChosen: false, isEverybodyIn: !terms.records?.inquiry });
+  const type = isShown ? "text" : "password";
+  const secret = { type, autocomplete: "new-password", maxlength: 256 } as const;
+  const mismatch = first.startsWith(second) ? null : t.key.differ;
+  return (
+    <Form action={action} onSubmit={create}>
+      <Heading step={2} title={t.summary.title} lead={t.summary.lead} />
+      <Summary state={state} place={place} terms={terms} homes={homes} />
+      <section>
+        <h2>{t.key.title}</h2>
+        <p class="quiet">{t.key.lead}</p>
+      </section>
+      <Field {...secret} {...bind("first")} label={t.key.first} hint={strengthText(first, weakness)} />
+      <Field {...secret} {...bind("second")} label={t.key.second} fault={mismatch} />
+      <Checkbox label={t.key.show} isChecked={isShown} onChange={setShown} />
+      {action.isBusy && <p role="status">{t.key.beginning}</p>}
+      <FormEnd submitText={t.key.begin}>
+        <BackButton onClick={back} />
+      </FormEnd>
+    </Form>
+  );
+}
+
+/** Every device shows this screen until the installer confirms that the key is saved. */
+export function SaveKey(): VNode {
+  const action = useAction();
+  const [hasSaved, setSaved] = useState(false);
+  const deleteKey = () => action.run(() => perform("street/key/saved"));
+  return (
+    <>
+      <Heading step={3} title={t.key.saveTitle} lead={t.key.saveText} />
+      <p>
+        <a class="button main" href={SEALED_KEY_URL} download="">
+          {t.key.save}
+        </a>
+      </p>
+      <Checkbox label={t.key.saved} isChecked={hasSaved} onChange={setSaved} />
+      {hasSaved && <Button onClick={deleteKey}>{t.key.savedDone}</Button>}
+      <FormFault action={action} />
+    </>
+  );
+}
+
+function Summary({ state, place, terms, homes }: Props & { readonly homes: readonly string[] }): VNode {
+  const { firstPrices: preview, displayNames } = state;
+  const { microgridId, mode, share, intervalSeconds } = terms;
+  const majority = share?.join("/") ?? "";
+  const shares: Readonly<Record<string, string>> = t.terms.shares;
+  const rows: readonly SummaryRow[] = [
+    [t.summary.name, [microgridId]],
+    [t.summary.mode, [mode === "islanded" ? t.terms.islanded : t.terms.gridTied]],
+    [t.terms.interval, [intervalSeconds === undefined ? t.terms.quarterHour : t.terms.hour]],
+    [t.summary.homes, [[shownName(place.name, displayNames), ...homes].join(", ")]],
+    [t.summary.who, [shares[majority] ?? majority]],
+    [t.records.summary, recordsSummary(terms)],
+    ...(preview === null ? [] : termRows(preview.prices, { mode, isSite: false })),
+  ];
+  const text = terms.records?.inquiry ? t.records.regulatorPrices : t.prices.noneText;
+  return (
+    <div>
+      {preview === null && <Notice title={t.prices.noneNew} text={text} />}
+      <PriceWarnings warnings={preview?.warnings ?? []} />
+      <SummaryList rows={rows} />
+    </div>
+  );
+}
+
+function strengthText(passphrase: string, weakness: ReturnType<typeof passphraseWeakness>): string {
+  if (passphrase === "") return t.key.hint;
+  switch (weakness) {
+    case "short":
+      return t.key.short(MIN_PASSPHRASE - [...passphrase].length);
+    case "guessable":
+      return t.key.guessable;
+    case null:
+      return t.key.strong;
+    default:
+      return weakness satisfies never;
+  }
+}

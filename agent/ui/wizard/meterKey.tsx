@@ -1,0 +1,51 @@
+/** Renders the fields for the keys of a meter that encrypts its telegrams. */
+
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { FoundMeter } from "../../web/pageState.ts";
+import { t } from "../messages.ts";
+import { useAction } from "../shared/action.ts";
+import { Checkbox, Field, useFields } from "../shared/fields.tsx";
+import { Button, FaultText, FormFault } from "../shared/form.tsx";
+import { encrypted, perform } from "./setupState.ts";
+
+/** Allows for a key that is written in groups. */
+const MAX_KEY_CHARACTERS = 100;
+
+/** `id` is the prefix of the meter's element ids. */
+export function MeterKeys({ meter, id }: { readonly meter: FoundMeter; readonly id: string }): VNode {
+  const { values, bind } = useFields({ key: "", "second-key": "" });
+  const [isShown, setShown] = useState(false);
+  const action = useAction();
+  const [texts, { key = "missing" }] = [t.meters.key, meter];
+  const type = isShown ? "text" : "password";
+  const field = (name: keyof typeof values) =>
+    ({ ...bind(name), id: `${id}-${name}`, type, maxlength: MAX_KEY_CHARACTERS }) as const;
+  const send = async () => {
+    const keys = await encrypted(`${values.key}\n${values["second-key"]}`);
+    return perform("scan/key", { id: meter.id, keys }, () => setShown(false));
+  };
+  // These fields are inside the household's form, which the Enter key would otherwise submit.
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== "Enter" || !(event.target instanceof HTMLInputElement)) return;
+    event.preventDefault();
+    void action.run(send);
+  };
+  return (
+    <div onKeyDown={onKeyDown} onInput={action.clearFault}>
+      <p>{texts.needed}</p>
+      <Field {...field("key")} label={texts.encryption} hint={texts.encryptionHint} />
+      <Field {...field("second-key")} label={texts.authentication} hint={texts.authenticationHint} />
+      <Checkbox label={texts.show} isChecked={isShown} onChange={setShown} />
+      {key === "checking" ? (
+        <p class="quiet">{texts.checking}</p>
+      ) : (
+        key !== "missing" && key !== "accepted" && <FaultText>{texts.faults[key]}</FaultText>
+      )}
+      <FormFault action={action} />
+      <p class="buttons">
+        <Button onClick={() => action.run(send)}>{texts.check}</Button>
+      </p>
+    </div>
+  );
+}

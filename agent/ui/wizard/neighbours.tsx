@@ -1,0 +1,91 @@
+/** The screen that prepares the founder for invitations, and adds any homes on this network by their setup codes. */
+
+import type { VNode } from "preact";
+import type { Neighbour } from "../../ports/founding.ts";
+import { t } from "../messages.ts";
+import { CODE_FIELD } from "../pageParts.tsx";
+import { type Action, type Fault, useAction } from "../shared/action.ts";
+import { type Binding, Field, useFields } from "../shared/fields.tsx";
+import { Button, Form, FormFault, Submit } from "../shared/form.tsx";
+import { updateDraft } from "./draft.ts";
+import { perform, type StepProps } from "./setupState.ts";
+import { BackButton, Heading, PortConsent } from "./stepParts.tsx";
+
+/**
+ * The smallest number of voters that tolerates one faulty or malicious gateway.
+ *
+ * @source docs/get-started/command-line.md
+ */
+const ENOUGH = 4;
+
+export function Neighbours({ state: { neighbours, mayOpenPort } }: StepProps): VNode {
+  const [action, portAction] = [useAction(), useAction()];
+  const { bind } = useFields(Object.fromEntries(neighbours.map(({ member }) => [`code-${member}`, ""])));
+  const rows = neighbours.map((home) => ({ ...home, code: bind(`code-${home.member}`), action }));
+  const homes = 1 + neighbours.filter(({ isConfirmed }) => isConfirmed).length;
+  const allowPort = (isAllowed: boolean) => portAction.run(() => perform("household/port", { isAllowed }));
+  const back = () => action.run(() => perform("street/terms", null));
+  return (
+    <>
+      <Heading step={2} title={t.neighbours.title} lead={t.neighbours.lead} />
+      <PortConsent isChecked={mayOpenPort} onChange={allowPort} />
+      <FormFault action={portAction} />
+      {!mayOpenPort && homes === 1 && <p class="quiet">{t.neighbours.noPort}</p>}
+      <section>
+        <h2>{t.neighbours.near}</h2>
+        <p class="quiet" role="status">
+          {rows.length === 0 ? t.neighbours.emptyText : t.neighbours.nearText}
+        </p>
+        <ul class="homes">
+          {rows.map((row) => (
+            <Home key={row.member} {...row} />
+          ))}
+        </ul>
+        {homes > 1 && <p class="quiet">{homes < ENOUGH ? t.neighbours.few(homes) : t.neighbours.enough}</p>}
+      </section>
+      <p class="buttons">
+        <Button kind="main" onClick={() => action.run(() => addAndContinue(rows))}>
+          {homes > 1 ? t.neighbours.done(homes) : t.neighbours.beginAlone}
+        </Button>
+        {homes > 1 ? <Button onClick={back}>{t.neighbours.remove}</Button> : <BackButton onClick={back} />}
+      </p>
+      <FormFault action={action} />
+    </>
+  );
+}
+
+type Row = Neighbour & { readonly code: Binding; readonly action: Action };
+
+/** A home's name is unverified until its setup code has been entered. */
+function Home(row: Row): VNode {
+  const { name, isConfirmed, code, action } = row;
+  return isConfirmed ? (
+    <li class="in">
+      <b>{name}</b>
+      <span class="right">{t.neighbours.confirmed}</span>
+    </li>
+  ) : (
+    <li>
+      <Form action={action} onSubmit={() => add(row)}>
+        <Field {...CODE_FIELD} {...code} label={t.neighbours.code(name)} />
+        <Submit kind="plain">{t.neighbours.confirm}</Submit>
+      </Form>
+    </li>
+  );
+}
+
+async function add({ name, isConfirmed, code }: Row): Promise<Fault | null> {
+  if (isConfirmed || code.value === "") return null;
+  const fault = await perform("street/confirm", { name, code: code.value });
+  return fault && { ...fault, field: code.id };
+}
+
+/** Continues, but first adds each home whose code was typed without selecting Add. */
+async function addAndContinue(rows: readonly Row[]): Promise<Fault | null> {
+  for (const row of rows) {
+    const fault = await add(row);
+    if (fault !== null) return fault;
+  }
+  updateDraft({ isEverybodyIn: true });
+  return null;
+}
