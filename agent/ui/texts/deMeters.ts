@@ -113,6 +113,8 @@ export const deMeters: typeof enMeters = {
     importOnly:
       "Eine Erzeugungsanlage erfordert einen Zweirichtungszähler am Netzanschluss. Wählen Sie einen solchen Zähler aus oder installieren Sie einen.",
     key: "Geben Sie den Schlüssel des Zählers ein und warten Sie, bis er bestätigt ist.",
+    unread:
+      "Ein Zähler wurde noch nicht ausgelesen. Warten Sie auf seinen ersten Messwert oder wählen Sie aus, was er misst.",
     serial: "Geben Sie die fehlende Seriennummer ein.",
     name: "Geben Sie einen Namen für diesen Haushalt ein.",
     shortName: "Geben Sie einen Kurznamen mit Buchstaben (a bis z) oder Ziffern ein.",

@@ -105,6 +105,7 @@ export const enMeters = {
     importOnly:
       "A home with generation requires a bidirectional grid meter. Select one as the grid meter, or install one.",
     key: "Enter the meter’s key, and wait until it is accepted.",
+    unread: "One meter has not been read yet. Wait for its first reading, or select what it measures.",
     serial: "Enter the missing serial number.",
     name: "Enter a name for this home.",
     shortName: "Enter a short name with letters (a to z) or digits.",

@@ -14,6 +14,8 @@ export type MeterChoice = {
   readonly meter: FoundMeter;
   /** Null if the meter is not used. */
   readonly role: MeterRole | null;
+  /** True while neither the registers nor the installer have said whether the meter measures a load or a generator. */
+  readonly isRoleUnknown: boolean;
   readonly fuel: (typeof FUELS)[number] | null;
   readonly kind: string;
   readonly serial: string;
@@ -46,10 +48,12 @@ export function choicesOf(
     const kind = draft.kind ?? (needsLabel(meter) ? "" : (meter.kinds[0]?.id ?? ""));
     const mayBeBehind =
       role === "consumption" && roles.includes("generation") && TELEGRAM_KINDS.includes(kind);
+    const isUnread = meter.importWh === null && meter.exportWh === null;
     const seen = observed[meter.id];
     return {
       meter,
       role,
+      isRoleUnknown: role === "consumption" && draft.role === undefined && isUnread,
       fuel: role === "generation" ? (FUELS.find((fuel) => fuel === draft.fuel) ?? "solar") : null,
       kind,
       generationBehind: mayBeBehind ? draft.feedIn !== "separate" : undefined,
@@ -78,6 +82,7 @@ export function firstProblem(draft: Draft, choices: readonly MeterChoice[]): str
   const chosen = choices.filter(({ role }) => role !== null);
   if (chosen.length === 0) return t.meters.set.empty;
   if (chosen.some(({ meter }) => (meter.key ?? "accepted") !== "accepted")) return t.meters.set.key;
+  if (chosen.some(({ isRoleUnknown }) => isRoleUnknown)) return t.meters.set.unread;
   if (!isRoleSet(chosen.flatMap(({ role }) => role ?? []))) return t.meters.set.wrong;
   const [fault] = arrangementFaults(
     choices.flatMap(({ meter: { importWh, exportWh }, role, fuel, generationBehind }) =>

@@ -18,7 +18,7 @@ const ROLES = ["consumption", "generation", "grid", "none"] as const;
 const NOT_CHOSEN: Option = ["", ""];
 
 export function Meter(props: Props): VNode {
-  const { meter, role, ports } = props;
+  const { meter, role, isRoleUnknown, ports } = props;
   const [kind] = meter.kinds;
   if (kind === undefined)
     return (
@@ -43,7 +43,10 @@ export function Meter(props: Props): VNode {
       {role !== null && !isRead && <MeterKeys meter={meter} id={idOf(props)} />}
       {isRead && meter.key === "accepted" && <Success>{t.meters.key.accepted}</Success>}
       {isRead && <Power {...props} />}
-      <Select {...bind(props, "role", role ?? "none")} options={roles} />
+      <Select
+        {...bind(props, "role", isRoleUnknown ? "" : (role ?? "none"))}
+        options={isRoleUnknown ? [NOT_CHOSEN, ...roles] : roles}
+      />
       {isRead && <Direction {...props} />}
       {isRead && <Details {...props} />}
     </li>

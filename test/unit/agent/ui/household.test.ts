@@ -66,4 +66,16 @@ test("an M-Bus meter that leaves open what T2 counts gets no model until the ins
   assert.equal([problem({}), problem({ kind: "mbus-tariff-export" })], [en.meters.tariffs, null]);
 });
 
+test("a meter whose registers have not been read is saved only with a role that the installer chose", () => {
+  const unread = { id: "m", serial: "1", kinds: [{ id: "sdm" }], importWh: null, exportWh: null };
+  const outcome = (meter: object, m: MeterDraft = {}) => {
+    const { choices, missing } = check([{ ...unread, ...meter }], { m });
+    return missing ?? choices[0]?.role;
+  };
+  assert.is(outcome({}), en.meters.set.unread);
+  assert.is(outcome({ importWh: 0, exportWh: 900 }), "generation");
+  assert.is(outcome({}, { role: "consumption" }), "consumption");
+  assert.is(outcome({ kinds: [{ id: "sml" }] }), "grid");
+});
+
 test.run();
