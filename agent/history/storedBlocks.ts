@@ -69,17 +69,17 @@ export async function* storedBlocks(
  * wanted height on both sides. The search reads two headers if every block settles one interval, and at worst
  * about twice as many as a binary search.
  *
- * @param heights the lowest and the highest block to consider; the search starts at the highest
+ * @param heights the lowest and the highest block to consider; the search starts at `near`, or else at the highest
  * @param rangeAt reads the header at a height within `heights`
  * @returns the lowest height whose block ends at or after the interval, or `high + 1` if there is none
  */
 export async function firstBlockReaching(
   interval: number,
-  heights: { readonly low: number; readonly high: number },
+  heights: { readonly low: number; readonly high: number; readonly near?: number },
   rangeAt: (height: number) => Promise<SettledRange>,
 ): Promise<number> {
   let [low, high] = [heights.low, heights.high + 1];
-  let at = heights.high;
+  let at = Math.min(Math.max(low, heights.near ?? high), heights.high);
   for (let step = 1; low < high; step++) {
     const { from, to } = await rangeAt(at);
     if (from <= interval && interval <= to) return at;

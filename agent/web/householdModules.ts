@@ -1,7 +1,7 @@
 /** Assembles the dashboard's back end: live status, ledger queries and the owner's files. */
 import type { HouseholdApi } from "../api/household/endpoints.ts";
-import type { LedgerApi } from "../app/ledger/ownLedger.ts";
 import { LedgerQueries } from "../app/statements/ledgerQueries.ts";
+import type { LedgerApi } from "../app/statements/ownLedger.ts";
 import type { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import type { TotalsFiles } from "../history/totals/totalsFiles.ts";
 import { flatsCheck } from "./flatsCheck.ts";

@@ -1,9 +1,9 @@
 /** Random ledgers for the daily totals, and the readers of the totals on them. */
 
 import type { PeriodSums } from "../../agent/api/household/accounts.ts";
-import type { LedgerHead } from "../../agent/app/ledger/ownLedger.ts";
 import type { LedgerSource } from "../../agent/app/ledger/source.ts";
 import { LedgerQueries } from "../../agent/app/statements/ledgerQueries.ts";
+import type { LedgerHead } from "../../agent/app/statements/ownLedger.ts";
 import { readDues } from "../../agent/app/statements/readDues.ts";
 import { readStatement } from "../../agent/app/statements/readStatement.ts";
 import { summaryView } from "../../agent/app/statements/summaryView.ts";
@@ -125,14 +125,16 @@ export class TotalsGateway {
 
   /** Returns the web UI's reader of the ledger. `earlier` can move the head that it sees back. */
   queries(earlier: () => Partial<LedgerHead>): LedgerQueries {
-    const { context, head, nextInterval, block, history } = this.source();
+    const { context, block, history } = this.source();
     return new LedgerQueries({
       agent: { ...history, block, frames: async () => null },
       totals: this.files,
-      standing: async () => ({
-        context,
-        head: { ...head, name: this.#name, lastInterval: nextInterval - 1, ...earlier() },
-      }),
+      standing: async () => {
+        const { head, nextInterval } = this.source();
+        const seen = { ...head, name: this.#name, lastInterval: nextInterval - 1, ...earlier() };
+        const newest = await memoryStore(this.ledger.disk).block(seen.height as Height);
+        return { context, head: { ...seen, blockHash: newest?.blockHash ?? "" } };
+      },
     });
   }
 

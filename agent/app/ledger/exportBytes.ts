@@ -3,9 +3,10 @@
 import { beginWalk } from "../../core/ledger/chain/rosterHistoryWalk.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Height } from "../../core/units.ts";
-import { readBlocks } from "./blocks.ts";
 import { encodeExportItem } from "./exportFormat.ts";
-import { certifiedBase, rosterHistoryOf } from "./prunedHistory.ts";
+import { readBlocks } from "./reader/blocks.ts";
+import { rosterHistoryOf } from "./reader/history.ts";
+import { certifiedBase } from "./reader/states.ts";
 import type { LedgerSource } from "./source.ts";
 
 /** The first and last block to export, and the oldest block that the ledger keeps. */

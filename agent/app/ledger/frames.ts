@@ -17,10 +17,11 @@ import type { Height, IntervalIndex } from "../../core/units.ts";
 import { firstBlockReaching } from "../../history/storedBlocks.ts";
 import type { KeptFrame } from "../../ports/frameStore.ts";
 import { AppError } from "../failures/appError.ts";
-import { headerAt, readBlocks } from "./blocks.ts";
-import { isFinal, snapshotAt } from "./lateReadings.ts";
-import { prunedDetail } from "./prunedHistory.ts";
-import type { LedgerSource } from "./source.ts";
+import { isFinal } from "./lateReadings.ts";
+import { headerAt, readBlocks } from "./reader/blocks.ts";
+import { prunedDetail } from "./reader/failures.ts";
+import { snapshotAt } from "./reader/states.ts";
+import type { LedgerSource, OpenLedger } from "./source.ts";
 
 type Signed = { readonly height: Height; readonly content: Measured };
 
@@ -45,13 +46,13 @@ export async function ownMember(roster: Roster, name: string, dataDirectory: str
  * @throws AppError `LEDGER_NO_READING`, `LEDGER_DAMAGED`, `FRAMES_NOT_KEPT`
  */
 export async function ownFrames(
-  source: LedgerSource,
+  ledger: OpenLedger,
   self: MemberId,
   interval: IntervalIndex,
 ): Promise<FramesView> {
-  const { height: at, content } = await signedReadingOf(source, self, interval);
+  const { height: at, content } = await signedReadingOf(ledger, self, interval);
   const signedFramesHash = content.framesHash;
-  const found = await keptFrames(source, signedFramesHash);
+  const found = await keptFrames(ledger.source, signedFramesHash);
   if (found === null) throw new AppError("FRAMES_NOT_KEPT", { interval, height: at, signedFramesHash });
   return { schema: "edso.ledger-frames/1", interval, height: at, signedFramesHash, ...found };
 }
@@ -75,7 +76,7 @@ export async function keptFrames(
  * the interval, because a late reading is in a later block and no reading is in an earlier one.
  */
 async function signedReadingOf(
-  source: LedgerSource,
+  { source, context }: OpenLedger,
   self: MemberId,
   interval: IntervalIndex,
 ): Promise<Signed> {
@@ -86,7 +87,7 @@ async function signedReadingOf(
   for await (const { block, stored } of readBlocks(source, first, newest)) {
     const content = measuredIn(block, self, interval);
     if (content !== null) return { height: stored.height, content };
-    const state = await snapshotAt(source, stored.height);
+    const state = await snapshotAt({ source, context }, stored.height);
     if (state !== null && isFinal(state, [self], { from: interval, to: laterInterval(interval, 1) })) break;
   }
   throw new AppError("LEDGER_NO_READING", {

@@ -9,8 +9,10 @@ import { isRosterHistoryTruncated } from "../../core/ledger/chain/rosterHistoryW
 import { type StreetHistory, withBlock, withRosterChange } from "../../core/ledger/reports/streetHistory.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { height } from "../../core/units.ts";
-import { keptState, nullForOlderAgent, readBlocks } from "./blocks.ts";
-import { rosterHistoryOf } from "./prunedHistory.ts";
+import { readBlocks } from "./reader/blocks.ts";
+import { nullForOlderAgent } from "./reader/failures.ts";
+import { rosterHistoryOf } from "./reader/history.ts";
+import { keptState } from "./reader/states.ts";
 import type { OpenLedger } from "./source.ts";
 
 /**

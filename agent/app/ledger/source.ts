@@ -5,15 +5,14 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import type { BlockRange } from "../../api/blocks.ts";
 import type { LedgerHistory } from "../../api/history.ts";
 import type { GatewayPaths } from "../../config/settings/partialLoad.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Hash } from "../../core/hash.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { type Height, height } from "../../core/units.ts";
+import type { BlockReader } from "../../history/storedBlocks.ts";
 import type { FrameSet } from "../../ports/frameStore.ts";
-import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import type { GatewayAccess, LedgerReader } from "../dependencies.ts";
 import { AppError } from "../failures/appError.ts";
 import { whileStarting } from "../failures/whileStarting.ts";
@@ -26,19 +25,29 @@ export type SourceHead = {
   readonly base: number;
 } | null;
 
-/** Read access to a ledger. */
-export type LedgerSource = {
+/** The heights of the newest block and of the state that the ledger starts with. */
+export type LedgerExtent = { readonly height: number; readonly base: number };
+
+/** What the reader needs for blocks. */
+export type BlockSource = BlockReader & {
+  head(): Promise<LedgerExtent | null>;
+  /** Replaces the reader's errors, for callers that report everything unreadable with one code of their own. */
+  readonly unreadable?: (height: number) => Error;
+};
+
+/** What the reader needs for blocks, states and the membership history. */
+export type StateSource = BlockSource & {
+  readonly kind?: LedgerSource["kind"];
+  readonly history: Pick<LedgerHistory, "stateAfter" | "changeAbove">;
+};
+
+/** Read access to all of a ledger. */
+export type LedgerSource = BlockReader & {
   readonly kind: "store" | "agent";
   /** Direct access to the state and the outbox on disk, or null if the source is a running agent. */
   readonly reader: LedgerReader | null;
   readonly history: LedgerHistory;
   head(): Promise<SourceHead>;
-  block(at: Height): Promise<StoredBlock | null>;
-  /**
-   * Returns the first blocks of a range. A source provides this only if it is cheaper than reading them one
-   * by one.
-   */
-  blocks?(range: BlockRange): Promise<readonly StoredBlock[]>;
   frames(framesHash: Hash): Promise<FrameSet | null>;
   close(): Promise<void>;
 };
@@ -47,7 +56,7 @@ export type LedgerSource = {
 export type Progress = (done: number, total: number) => void;
 
 /** A source with the context of the street that its blocks belong to. */
-export type OpenLedger = { readonly source: LedgerSource; readonly context: LedgerContext };
+export type OpenLedger<Source = LedgerSource> = { readonly source: Source; readonly context: LedgerContext };
 
 /**
  * Whether the store or the agent is tried first. An agent cannot start while a command has the store open.
@@ -94,7 +103,11 @@ async function firstThatOpens(
 async function storeSource(places: GatewayPaths, dependencies: GatewayAccess): Promise<LedgerSource> {
   const { dataDirectory } = places;
   if (!existsSync(join(dataDirectory, "ledger"))) throw new AppError("LEDGER_ABSENT", { dataDirectory });
-  const reader = await dependencies.openLedger(dataDirectory);
+  return sourceOfStore(await dependencies.openLedger(dataDirectory));
+}
+
+/** Returns the source for a store that is already open. */
+export function sourceOfStore(reader: LedgerReader): LedgerSource {
   return {
     kind: "store",
     reader,

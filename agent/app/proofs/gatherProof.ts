@@ -17,7 +17,7 @@ import { laterInterval } from "../../core/metering/interval.ts";
 import { height } from "../../core/units.ts";
 import { AppError } from "../failures/appError.ts";
 import { isFinal } from "../ledger/lateReadings.ts";
-import { rosterHistoryOf } from "../ledger/prunedHistory.ts";
+import { rosterHistoryOf } from "../ledger/reader/history.ts";
 import type { OpenLedger } from "../ledger/source.ts";
 import { type OwnBlock, ownBlocks } from "./ownBlocks.ts";
 

@@ -2,13 +2,14 @@
  * Reads a household's part of each block from a given time on, first from the statement archives and then
  * from the ledger.
  */
+
 import { type FilteredBlock, filteredBlockOf } from "../../core/ledger/reports/filteredBlock.ts";
 import { type InclusionProof, inclusionProofOf } from "../../core/ledger/reports/inclusionProof.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { heightReaching, readBlocks } from "../ledger/blocks.ts";
-import { snapshotAt } from "../ledger/lateReadings.ts";
-import { archivesUpTo, readArchive } from "../ledger/prunedHistory.ts";
+import { heightReaching, readBlocks } from "../ledger/reader/blocks.ts";
+import { archivesUpTo, readArchive } from "../ledger/reader/history.ts";
+import { snapshotAt } from "../ledger/reader/states.ts";
 import type { OpenLedger } from "../ledger/source.ts";
 
 export type OwnBlock = {
@@ -47,7 +48,7 @@ export async function* ownBlocks(
   const first = await heightReaching(source, head, from);
   for await (const { block, stored } of readBlocks(source, first, head?.height ?? 0)) {
     const proven = () => inclusionProofOf(block, keys);
-    const state = () => snapshotAt(source, stored.height);
+    const state = () => snapshotAt({ source, context }, stored.height);
     yield { inclusionProof: filteredBlockOf(block, keys), proven, certificate: stored.certificate, state };
   }
 }

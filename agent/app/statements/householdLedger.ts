@@ -25,9 +25,11 @@ import { height, type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import { gapsIn } from "../../history/totals/gaps.ts";
 import type { BlockExtent } from "../../history/totals/totalsFiles.ts";
 import { AppError, usageError } from "../failures/appError.ts";
-import { headerAt, heightReaching, readBlocks, stateBefore } from "../ledger/blocks.ts";
 import { withLaterHouseholds } from "../ledger/laterHouseholds.ts";
-import { archivesUpTo, prunedDetail, readArchive, rosterHistoryOf } from "../ledger/prunedHistory.ts";
+import { headerAt, heightReaching, readBlocks } from "../ledger/reader/blocks.ts";
+import { prunedDetail } from "../ledger/reader/failures.ts";
+import { archivesUpTo, readArchive, rosterHistoryOf } from "../ledger/reader/history.ts";
+import { firstState, stateBefore } from "../ledger/reader/states.ts";
 import type { LedgerSource, OpenLedger, SourceHead } from "../ledger/source.ts";
 
 /**
@@ -109,7 +111,12 @@ export async function householdLedger(
 ): Promise<HouseholdLedger> {
   const { source, context } = ledger;
   const head = await source.head();
-  const begin = await stateBefore(wanted.from, head, source, context);
+  const begin = await stateBefore(
+    ledger,
+    wanted.from ?? 0,
+    await firstState(ledger, head),
+    head?.height ?? 0,
+  );
   const household = new Household(await allHouseholds(ledger, begin, head), shortName(name, context.genesis));
   if (head === null)
     throw usageError(

@@ -14,9 +14,9 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { HouseholdSums } from "../../history/totals/householdTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { AppError } from "../failures/appError.ts";
-import { type LedgerApi, type LedgerHead, OwnLedger } from "../ledger/ownLedger.ts";
-import { OwnTotals } from "../ledger/ownTotals.ts";
+import { type LedgerApi, type LedgerHead, OwnLedger } from "./ownLedger.ts";
 import { ownLines, ownProof } from "./ownLines.ts";
+import { OwnTotals } from "./ownTotals.ts";
 import { advanceBalances, type Balances, forecastOf } from "./streetForecast.ts";
 import {
   addStreetTrades,
@@ -126,14 +126,14 @@ export class LedgerQueries {
   }
 
   /**
-   * Returns the ledger reader, updated to the current head. The caches are cleared after a recovery, and when
-   * the ledger was downloaded again or now reaches further back.
+   * Returns the ledger reader, updated to the current head. The caches are cleared after a recovery or a rewind,
+   * and when the ledger was downloaded again or now reaches further back.
    */
   async #followed(): Promise<OwnLedger> {
     const { standing, agent } = this.#modules;
     const { context, head } = await standing();
     const of = `${context.voters.chainId} ${head.name}`;
-    if (this.#ledger === null || of !== this.#of || head.base < this.#ledger.head.base) {
+    if (this.#ledger === null || of !== this.#of || !(await this.#ledger.canFollow(head))) {
       this.#ledger = new OwnLedger(context, agent);
       this.#of = of;
       this.#exchanges = new LruCache(MAX_EXCHANGES);

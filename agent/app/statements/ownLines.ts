@@ -6,8 +6,8 @@ import { filteredBlockLines } from "../../core/ledger/reports/filteredBlock.ts";
 import { encodeInclusionProof } from "../../core/ledger/reports/inclusionProof.ts";
 import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
 import type { StatementLine } from "../../core/ledger/reports/statementLine.ts";
-import type { LedgerApi, OwnLedger } from "../ledger/ownLedger.ts";
 import { lineFacts, lineFigures, metersOf } from "./lineFacts.ts";
+import type { LedgerApi, OwnLedger } from "./ownLedger.ts";
 
 /** A response ends with the block that reaches this many lines, which is more than fit on a screen. */
 const ENOUGH_LINES = 24;

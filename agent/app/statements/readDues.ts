@@ -9,8 +9,9 @@ import { HeldChain } from "../../history/totals/heldChain.ts";
 import { accountFiles } from "../../history/totals/openTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { AppError } from "../failures/appError.ts";
-import { heightReaching, readBlocks } from "../ledger/blocks.ts";
-import { firstState, prunedDetail } from "../ledger/prunedHistory.ts";
+import { heightReaching, readBlocks } from "../ledger/reader/blocks.ts";
+import { prunedDetail } from "../ledger/reader/failures.ts";
+import { firstState } from "../ledger/reader/states.ts";
 import type { LedgerSource, Progress } from "../ledger/source.ts";
 
 export type DuesLedger = {
@@ -44,7 +45,7 @@ export async function readDues(
   progress?: Progress,
 ): Promise<ReadDues> {
   const head = await source.head();
-  const begin = await firstState(head, source, context);
+  const begin = await firstState({ source, context }, head);
   if (begin.height > 0 && period.from < begin.nextInterval)
     throw new AppError("LEDGER_NO_INTERVAL", { interval: period.from, ...prunedDetail(begin.height) });
   const book = openStreetHistory(context.genesis, begin, context.epochs);

@@ -13,7 +13,7 @@ import type { AccountTotals } from "../../history/totals/accountTotals.ts";
 import { HOUR_MS } from "../../history/totals/nextBoundary.ts";
 import { accountFiles } from "../../history/totals/openTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
-import type { OwnLedger } from "../ledger/ownLedger.ts";
+import type { OwnLedger } from "./ownLedger.ts";
 
 const HOURS_PER_DAY = 24;
 const NEEDED_HOURS = NEEDED_DAYS * HOURS_PER_DAY;

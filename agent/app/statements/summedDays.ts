@@ -23,7 +23,7 @@ import {
   type TotalsFiles,
 } from "../../history/totals/totalsFiles.ts";
 import type { DatedPeriod } from "../../input/calendar.ts";
-import { archivesUpTo } from "../ledger/prunedHistory.ts";
+import { archivesUpTo } from "../ledger/reader/history.ts";
 import type { OpenLedger } from "../ledger/source.ts";
 import type { HouseholdQuery } from "./householdLedger.ts";
 

@@ -3,8 +3,8 @@ import type { StreetView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import type { HouseholdSums } from "../../history/totals/householdTotals.ts";
-import type { Entry, OwnLedger } from "../ledger/ownLedger.ts";
-import type { OwnTotals } from "../ledger/ownTotals.ts";
+import type { Entry, OwnLedger } from "./ownLedger.ts";
+import type { OwnTotals } from "./ownTotals.ts";
 
 /** Limits the response, because 200 homes could form 40,000 trading pairs in a day. */
 const MAX_PAIRS = 400;

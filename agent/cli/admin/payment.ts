@@ -1,9 +1,11 @@
 /** `edso admin payment`: records a payment to or from the street, or reverses an earlier one. */
+
 import { Command, Option } from "commander";
+import { billingLedger } from "../../app/billing/billingLedger.ts";
 import { readHouseholds } from "../../app/billing/street/households.ts";
 import { householdOf, isStreet } from "../../app/billing/street/streetAccounts.ts";
 import { usageError } from "../../app/failures/appError.ts";
-import { StreetLedger } from "../../app/ledger/streetLedger.ts";
+import { headState } from "../../app/ledger/reader/states.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { isNamedAccount, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
 import { coinsWithUnit, shortCoins } from "../../core/market/coins.ts";
@@ -77,7 +79,7 @@ async function householdAccount({ charter, context, gateway }: AdminSigning, typ
   const { agent } = gateway;
   const source = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
   if (!(await isStreet(source, context))) return memberOf(charter, typed);
-  const households = await readHouseholds(source, context, (await StreetLedger.open(source, context)).head);
+  const households = await readHouseholds(source, context, await headState(billingLedger(source, context)));
   const { account, name, member, hasLeft } = householdOf({ households, genesis: context.genesis }, typed);
   return { id: member, shown: `${account}, ${name} (${member})${hasLeft ? ", who has left" : ""}` };
 }

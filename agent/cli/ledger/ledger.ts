@@ -3,10 +3,10 @@
 import { Command, Option } from "commander";
 import type { VerifyReport } from "../../api/printed/ledgerVerify.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
-import { type NamedBlock, namedBlocks } from "../../app/ledger/blocks.ts";
 import { exportBytes } from "../../app/ledger/exportBytes.ts";
 import { ownFrames, ownMember } from "../../app/ledger/frames.ts";
-import { prunedDetail } from "../../app/ledger/prunedHistory.ts";
+import { type NamedBlock, namedBlocks } from "../../app/ledger/namedBlocks.ts";
+import { prunedDetail } from "../../app/ledger/reader/failures.ts";
 import { type LedgerSource, openLedgerSource, type SourceOrder } from "../../app/ledger/source.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readOwnStreet } from "../../config/stored/directoryFiles.ts";
@@ -95,7 +95,7 @@ async function show(height: string | undefined, flags: Flags, dependencies: CliD
     const newest = await newestHeight(source);
     const at = wanted ?? newest;
     if (at === 0 || at > newest) throw new AppError("LEDGER_NO_BLOCK", { height: at, newestHeight: newest });
-    const { currency } = await streetTerms({ source, context });
+    const { currency } = await streetTerms({ source, context }, dependencies.terminal);
     for await (const { view } of namedBlocks(source, context, at, at, currency)) {
       terminal.out(
         flags.json === true
@@ -110,9 +110,9 @@ async function frames(flags: FramesFlags, dependencies: CliDependencies): Promis
   const interval = intervalIndex(wholeNumber("--interval", flags.interval, 0, Number.MAX_SAFE_INTEGER));
   const name = nameOf(flags, dependencies);
   const { dataDirectory } = placesOf(flags, dependencies);
-  await withLedger(flags, "agent-first", dependencies, async (source, { roster }) => {
-    const self = await ownMember(roster, name, dataDirectory);
-    const found = await ownFrames(source, self, interval);
+  await withLedger(flags, "agent-first", dependencies, async (source, context) => {
+    const self = await ownMember(context.roster, name, dataDirectory);
+    const found = await ownFrames({ source, context }, self, interval);
     const body =
       flags.json === true
         ? `${JSON.stringify(found)}\n`

@@ -1,11 +1,12 @@
 /** Reads the street's currency, time zone and policies, which every report about money needs. */
 
-import { nullForOlderAgent } from "../../app/ledger/blocks.ts";
+import { nullForOlderAgent } from "../../app/ledger/reader/failures.ts";
+import { headState } from "../../app/ledger/reader/states.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
 import { CODES } from "../../codes/codes.ts";
+import { isAgentError } from "../../core/errors.ts";
 import { NO_PRICES_TEXT } from "../../core/ledger/reports/policyWarning.ts";
-import { genesisState } from "../../core/ledger/state/context.ts";
-import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { Currency } from "../../core/market/coins.ts";
 import { newestTariff } from "../../core/market/policy.ts";
 import type { Terminal } from "../shared/terminal/terminal.ts";
@@ -15,16 +16,20 @@ import { wrapped } from "../shared/terminal/text.ts";
 export type StreetTerms = {
   readonly currency: Currency;
   readonly timeZone: string | null;
-  /** Null if the source does not provide its newest state, as an agent of the first release does not. */
+  /** Null if the newest state is damaged, or if the agent is of the first release and does not provide it. */
   readonly state: LedgerState | null;
 };
 
-/** Reading the newest state is retried, because a block can be committed between the two requests. */
-const TRIES = 3;
-
-/** Returns the street's terms. The state is not verified, so no amount may be computed from it. */
-export async function streetTerms(ledger: OpenLedger): Promise<StreetTerms> {
-  const state = await newestState(ledger);
+/** Returns the street's terms. A damaged state only causes a warning, so that the blocks can still be inspected. */
+export async function streetTerms(ledger: OpenLedger, terminal: Terminal): Promise<StreetTerms> {
+  const state = await headState(ledger).catch((error: unknown) => {
+    if (!isAgentError(error) || error.code !== "LEDGER_DAMAGED") return nullForOlderAgent(error);
+    const warning = `the newest state cannot be verified (${error.detail.why}), so the street's currency and time zone are not used`;
+    terminal.error(
+      wrapped(`edso: warning: ${warning}\nnext: run \`edso ledger verify\`\n`, terminal.columns),
+    );
+    return null;
+  });
   const tariff = newestTariff((state?.policies ?? []).map(({ policy }) => policy));
   return { currency: tariff?.currency ?? null, timeZone: tariff?.timeZone ?? null, state };
 }
@@ -35,15 +40,4 @@ export function warnOfNoPrices({ state }: StreetTerms, terminal: Terminal): void
   terminal.error(
     wrapped(`edso: warning: ${NO_PRICES_TEXT}\nnext: ${CODES.PRICES_NOT_SET.next}\n`, terminal.columns),
   );
-}
-
-async function newestState({ source, context }: OpenLedger): Promise<LedgerState | null> {
-  for (let tries = 0; tries < TRIES; tries++) {
-    const head = await source.head();
-    if (head === null) return genesisState(context);
-    const encoded = await source.history.stateAfter(head.height).catch(nullForOlderAgent);
-    const read = encoded === null ? null : readState(encoded);
-    if (read?.kind === "accept") return read.value;
-  }
-  return null;
 }

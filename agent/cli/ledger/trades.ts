@@ -6,7 +6,8 @@
 import { Command } from "commander";
 import type { OrderRow, TradeRow } from "../../api/printed/ledger.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
-import { heightOfInterval, namedBlocks } from "../../app/ledger/blocks.ts";
+import { namedBlocks } from "../../app/ledger/namedBlocks.ts";
+import { heightOfInterval } from "../../app/ledger/reader/blocks.ts";
 import type { LedgerSource } from "../../app/ledger/source.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { type Currency, coinsText } from "../../core/market/coins.ts";
@@ -46,7 +47,7 @@ async function printTrades(flags: Flags, dependencies: CliDependencies): Promise
   const wanted = wantedOf(flags);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const [from, to] = await rangeOf(wanted, source);
-    const { currency } = await streetTerms({ source, context });
+    const { currency } = await streetTerms({ source, context }, dependencies.terminal);
     const trades: TradeRow[] = [];
     const orders: OrderRow[] = [];
     for await (const { view } of namedBlocks(source, context, from, to)) {

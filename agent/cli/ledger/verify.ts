@@ -6,14 +6,9 @@
 import type { VerifiedRosterHistory, VerifyReport } from "../../api/printed/ledgerVerify.ts";
 import type { LedgerReader } from "../../app/dependencies.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import {
-  archiveError,
-  archivesUpTo,
-  damagedLedgerError,
-  firstState,
-  readArchive,
-  rosterHistoryOf,
-} from "../../app/ledger/prunedHistory.ts";
+import { archiveError, damagedLedgerError } from "../../app/ledger/reader/failures.ts";
+import { archivesUpTo, readArchive, rosterHistoryOf } from "../../app/ledger/reader/history.ts";
+import { firstState } from "../../app/ledger/reader/states.ts";
 import type { LedgerSource, SourceHead } from "../../app/ledger/source.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { validateRosterHistoryEnd, votersAfterStoredEntry } from "../../core/ledger/chain/knownVoters.ts";
@@ -73,7 +68,7 @@ async function walkTo(
   context: LedgerContext,
   report: ReportProgress,
 ): Promise<Walk> {
-  let state = await firstState(head, source, context);
+  let state = await firstState({ source, context }, head);
   let signatures = 0;
   const base = state.height;
   for await (const { verdict } of replay(context, state, blocksAbove(source, base, head?.height ?? 0))) {

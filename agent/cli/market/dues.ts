@@ -68,7 +68,7 @@ async function printDues(flags: Flags, dependencies: CliDependencies): Promise<v
     );
   const files = new TotalsFiles(placesOf(flags, dependencies).dataDirectory);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
-    const terms = await streetTerms({ source, context });
+    const terms = await streetTerms({ source, context }, dependencies.terminal);
     const time = timeOf(flags, dependencies, "local", terms.timeZone);
     const month = flags.month ?? laterDate(dateAt(time, Date.now(), "month"), -1);
     const view = await duesView({ source, context, files, ...terms }, month, time, dependencies.terminal);

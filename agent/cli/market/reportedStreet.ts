@@ -4,9 +4,9 @@
  */
 
 import { usageError } from "../../app/failures/appError.ts";
-import { headerAt, heightReaching, keptState, readBlocks, snapshotBefore } from "../../app/ledger/blocks.ts";
 import { withLaterHouseholds } from "../../app/ledger/laterHouseholds.ts";
-import { firstState } from "../../app/ledger/prunedHistory.ts";
+import { headerAt, heightReaching, readBlocks } from "../../app/ledger/reader/blocks.ts";
+import { firstState, keptState, snapshotBefore } from "../../app/ledger/reader/states.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
 import type { WantedPeriod } from "../../app/statements/householdLedger.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
@@ -84,7 +84,7 @@ async function fromLedger(
   const { source, context } = ledger;
   const { genesis, epochs } = context;
   const head = await source.head();
-  const first = await firstState(head, source, context);
+  const first = await firstState(ledger, head);
   const opened = openStreetHistory(genesis, first, epochs);
   if (head === null || head.height === first.height)
     return {

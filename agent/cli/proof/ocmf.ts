@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { Command } from "commander";
 import { KEYS_DIRECTORY } from "../../app/backup/contents.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import { isFinal, unverifiedState } from "../../app/ledger/lateReadings.ts";
+import { isFinal } from "../../app/ledger/lateReadings.ts";
+import { keptState } from "../../app/ledger/reader/states.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
 import { configOf } from "../../app/meters/checkedConfig.ts";
 import {
@@ -103,7 +104,7 @@ async function readingsAndSwapsOf(
   const isWanted = (reading: Reading) =>
     reading.member === member && periodOfReading(reading).from >= period.from && reading.interval < period.to;
   const head = await ledger.source.head();
-  const newest = head && (await unverifiedState(ledger.source, head.height));
+  const newest = head && (await keptState(ledger, head.height));
   const serialsIn = ({ roster }: LedgerState) =>
     String(
       rosterOf(ledger.context.genesis, roster)

@@ -105,7 +105,7 @@ async function write(
   const member = flags.member ?? nameOf(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const ledger = { source, context };
-    const { currency, timeZone } = await streetTerms(ledger);
+    const { currency, timeZone } = await streetTerms(ledger, terminal);
     const wanted = want(context.genesis, timeZone);
     const { keys, period, isPartial } = await householdLedger(ledger, member, wanted);
     const subject = wanted.subject ?? { kind: "statement", period };

@@ -3,11 +3,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { AppError } from "../../app/failures/appError.ts";
+import { headState } from "../../app/ledger/reader/states.ts";
+import { sourceOfStore } from "../../app/ledger/source.ts";
 import { SITE_ADMIN_KEYS } from "../../config/stored/siteFiles.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
-import { type LedgerState, readState } from "../../core/ledger/state/state.ts";
-import { accept } from "../../core/verdict.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { type AdminKeyFlags, loadAdminKey } from "../admin/adminKey.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 
@@ -45,10 +46,7 @@ export async function withHeadState(
   if (!existsSync(join(dataDirectory, "ledger"))) return act(genesisState(context));
   const reader = await dependencies.openLedger(dataDirectory).catch(rethrowAsRunning);
   try {
-    const head = await reader.head();
-    const read = head === null ? accept(genesisState(context)) : readState(head.state);
-    if (read.kind !== "accept") throw new AppError("LEDGER_DAMAGED", { reason: read.code });
-    await act(read.value);
+    await act(await headState({ source: sourceOfStore(reader), context }));
   } finally {
     await reader.close();
   }

@@ -3,9 +3,11 @@
 import { Command } from "commander";
 import type { ExplainedLine, ReadingProof } from "../../api/printed/statement.ts";
 import { AppError, usageError } from "../../app/failures/appError.ts";
-import { missingBlockError, readBlocks, snapshotBefore } from "../../app/ledger/blocks.ts";
 import { withLaterHouseholds } from "../../app/ledger/laterHouseholds.ts";
-import { archiveError, archivesUpTo, firstState, readArchive } from "../../app/ledger/prunedHistory.ts";
+import { readBlocks } from "../../app/ledger/reader/blocks.ts";
+import { archiveError, missingBlockError } from "../../app/ledger/reader/failures.ts";
+import { archivesUpTo, readArchive } from "../../app/ledger/reader/history.ts";
+import { firstState, snapshotBefore } from "../../app/ledger/reader/states.ts";
 import type { LedgerSource } from "../../app/ledger/source.ts";
 import { type PricingTerms, pricingOf } from "../../app/statements/pricing.ts";
 import { readingProof } from "../../app/statements/readingProof.ts";
@@ -74,7 +76,7 @@ async function explainLine(text: string, flags: Flags, dependencies: CliDependen
     );
   const self = nameOf(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
-    const { currency, timeZone } = await streetTerms({ source, context });
+    const { currency, timeZone } = await streetTerms({ source, context }, dependencies.terminal);
     const time = timeOf(flags, dependencies, "local", timeZone);
     const found = await blockAt(source, context, ref);
     const { book } = found;
@@ -103,7 +105,7 @@ async function blockAt(source: LedgerSource, context: LedgerContext, ref: LineRe
   if (base > 0 && ref.height <= base) return inclusionProofAt(source, context, ref, base);
   if (ref.height <= newest) {
     const ledger = { source, context };
-    const first = await firstState(head, source, context);
+    const first = await firstState(ledger, head);
     const begin = (await snapshotBefore(ledger, ref.height, first)) ?? first;
     const opened = openStreetHistory(context.genesis, first, context.epochs);
     let book = withPrices(await withLaterHouseholds(ledger, opened, first, begin.height), begin);

@@ -57,7 +57,7 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
   const member = flags.member ?? nameOf(flags, dependencies);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const { intervalMs } = context.genesis;
-    const terms = await streetTerms({ source, context });
+    const terms = await streetTerms({ source, context }, terminal);
     const time = timeOf(flags, dependencies, flags.summary === true ? "local" : "UTC", terms.timeZone);
     const household = { member, ...(terms.currency !== null && { currency: terms.currency }) };
     const by = flags.by ?? "day";

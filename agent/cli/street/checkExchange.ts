@@ -2,7 +2,7 @@
 
 import type { ExchangeCheckView } from "../../api/printed/street.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
-import { heightReaching, readBlocks } from "../../app/ledger/blocks.ts";
+import { heightReaching, readBlocks } from "../../app/ledger/reader/blocks.ts";
 import type { OpenLedger } from "../../app/ledger/source.ts";
 import { quarterHoursOfMonth } from "../../config/policy/months.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";

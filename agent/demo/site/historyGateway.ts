@@ -3,7 +3,7 @@
  * settles and stores blocks as fast as it can, using the ledger's real rules.
  */
 
-import type { SiteLedger } from "../../app/billing/accounts/bookkeeper.ts";
+import type { StateSource } from "../../app/ledger/source.ts";
 import { encodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
 import { NO_ITEMS } from "../../core/consensus/item.ts";
 import { mandateFor } from "../../core/consensus/mandate.ts";
@@ -61,7 +61,7 @@ export class HistoryGateway {
     this.state = genesisState(modules.context);
   }
 
-  get ledger(): SiteLedger {
+  get ledger(): StateSource {
     const { store } = this.modules;
     return {
       head: async () => ({ height: this.state.height, base: store.base }),

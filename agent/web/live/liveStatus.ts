@@ -5,7 +5,7 @@
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { DayPricesView, HomeView, NowView, PowerView } from "../../api/household/now.ts";
 import type { StatusView } from "../../api/status.ts";
-import type { LedgerHead } from "../../app/ledger/ownLedger.ts";
+import type { LedgerHead } from "../../app/statements/ownLedger.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { codeOf } from "../pageError.ts";
 import { finding, healthOf } from "./health.ts";
@@ -87,7 +87,7 @@ export class LiveStatus {
     await this.#refresh();
     if (this.#heard === null || this.#context === null) throw this.#failure;
     const { name, ledger } = this.#heard.status;
-    return { context: this.#context, head: { name, ...ledger } };
+    return { context: this.#context, head: { name, ...ledger, blockHash: ledger.head } };
   }
 
   #agedPower(): PowerView | null {

@@ -4,9 +4,11 @@
  */
 
 import { holdersAt, type LateShare, lateShares } from "../../app/billing/accounts/balances.ts";
-import type { Bookkeeper, SiteLedger } from "../../app/billing/accounts/bookkeeper.ts";
+import type { Bookkeeper } from "../../app/billing/accounts/bookkeeper.ts";
 import { isIn } from "../../app/billing/accounts/dailySummary.ts";
 import { ALL_TIME, pointName, type SiteAccounts } from "../../app/billing/accounts/siteAccounts.ts";
+import { rosterHistoryOf } from "../../app/ledger/reader/history.ts";
+import type { StateSource } from "../../app/ledger/source.ts";
 import { type IntervalRow, intervalRowOf, lateRowOf } from "../../app/statements/intervalRow.ts";
 import { toHex } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
@@ -110,13 +112,8 @@ function energyAlone(whole: InclusionProof): InclusionProof {
   );
 }
 
-async function fullRosterHistory({ history }: SiteLedger): Promise<readonly Uint8Array[]> {
+async function fullRosterHistory(source: StateSource): Promise<readonly Uint8Array[]> {
   const rosterHistory: Uint8Array[] = [];
-  for (
-    let change = await history.changeAbove(height(0));
-    change !== null;
-    change = await history.changeAbove(change.height)
-  )
-    rosterHistory.push(change.entry);
+  for await (const change of rosterHistoryOf(source, height(0), Infinity)) rosterHistory.push(change.entry);
   return rosterHistory;
 }

@@ -4,7 +4,7 @@
  */
 
 import type { DisconnectionView } from "../../api/disconnections.ts";
-import { Bookkeeper, type SiteLedger, siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
+import { Bookkeeper, siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
 import {
   ALL_TIME,
   accountsOf,
@@ -18,6 +18,7 @@ import { energyByPeriod, figuresOf } from "../../app/billing/bills/figures.ts";
 import { crossCheck } from "../../app/billing/bills/invoice.ts";
 import { overviewOf } from "../../app/billing/bills/overview.ts";
 import { currentBills, styleOf } from "../../app/billing/bills/planBills.ts";
+import type { StateSource } from "../../app/ledger/source.ts";
 import { Turns } from "../../base/turns.ts";
 import { type BillSettings, readBillSettings } from "../../config/policy/billSettings.ts";
 import { readDirectory } from "../../config/stored/directoryFiles.ts";
@@ -40,7 +41,7 @@ import type {
 
 /** The dependencies of the site's web UI. */
 export type SiteModules = {
-  readonly ledger: SiteLedger;
+  readonly ledger: StateSource;
   disconnections(): Promise<readonly DisconnectionView[]>;
   street(): Promise<LedgerContext>;
   genesisFile(): Promise<Uint8Array>;

@@ -5,12 +5,13 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
-import { Bookkeeper, type SiteLedger } from "../../../agent/app/billing/accounts/bookkeeper.ts";
+import { Bookkeeper } from "../../../agent/app/billing/accounts/bookkeeper.ts";
 import {
   loadDailySummaries,
   saveDailySummary,
 } from "../../../agent/app/billing/accounts/dailySummaryFiles.ts";
 import { billHash, billJson } from "../../../agent/app/billing/bills/billFiles.ts";
+import type { StateSource } from "../../../agent/app/ledger/source.ts";
 import { encodeState } from "../../../agent/core/ledger/state/state.ts";
 import { policySignBytes } from "../../../agent/core/membership/policy.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
@@ -205,7 +206,7 @@ test("daily summaries are rebuilt when damaged, refused when false, and outlive 
       (await drafted(night)).map(({ meters, lines }) => [meters, lines]),
       ofNight.map(({ meters, lines }) => [meters, lines]),
     );
-    const read = (broken: Partial<SiteLedger>) =>
+    const read = (broken: Partial<StateSource>) =>
       new Bookkeeper(
         { ...past.ledger, ...broken },
         { context, dataDirectory: directory, time: HOUSE_TIME },

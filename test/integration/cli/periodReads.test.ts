@@ -4,18 +4,23 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { StatementView, SummaryView } from "../../../agent/api/printed/statement.ts";
+import { isStreet } from "../../../agent/app/billing/street/streetAccounts.ts";
 import type { LedgerReader } from "../../../agent/app/dependencies.ts";
+import { adminTransactionsBetween } from "../../../agent/app/ledger/adminTransactions.ts";
 import { withLaterHouseholds } from "../../../agent/app/ledger/laterHouseholds.ts";
-import type { LedgerSource } from "../../../agent/app/ledger/source.ts";
+import { headAndBase, headState } from "../../../agent/app/ledger/reader/states.ts";
+import { type LedgerSource, sourceOfStore } from "../../../agent/app/ledger/source.ts";
 import { AgentError } from "../../../agent/core/errors.ts";
 import { keysOf, openStreetHistory } from "../../../agent/core/ledger/reports/streetHistory.ts";
 import { genesisState } from "../../../agent/core/ledger/state/context.ts";
+import { encodeState, readState } from "../../../agent/core/ledger/state/state.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 import { agedStreet } from "../../support/agedStreet.ts";
 import { memberNamed, verify } from "../../support/chainBuilder.ts";
 import { stopped, writeStreet } from "../../support/cliStreet.ts";
 import { edso } from "../../support/cliWorld.ts";
+import { failsWith } from "../../support/failure.ts";
 import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
 import { enrolmentOf } from "../../support/memoryStreet.ts";
 import {
@@ -186,6 +191,62 @@ test("a new key is found in the blocks where the first release stopped extending
     BLOCKS.all,
   );
   assert.is(keysOf(book, "dep3").size, 2);
+});
+
+/** Adds 1 to a counter in the stored state of one height, which then still decodes. */
+function withWrongState(wrong: number, reader: LedgerReader): LedgerReader {
+  const stateAfter: LedgerReader["history"]["stateAfter"] = async (at) => {
+    const encoded = await reader.history.stateAfter(at);
+    const read = encoded && readState(encoded);
+    if (at !== wrong || read?.kind !== "accept") return encoded;
+    return encodeState({ ...read.value, rosterChanges: read.value.rosterChanges + 1 });
+  };
+  return { ...reader, history: { ...reader.history, stateAfter } };
+}
+
+const store = await stopped(disk, null).openLedger!("");
+
+test("a wrong newest state stops the accounts, and a report warns of it", async () => {
+  const wrong = withWrongState(BLOCKS.all, store);
+  assert.ok(await isStreet(sourceOfStore(store), context));
+  await failsWith(() => isStreet(sourceOfStore(wrong), context), "BOOKS_UNREADABLE");
+  await failsWith(() => headState({ source: sourceOfStore(wrong), context }), "LEDGER_DAMAGED");
+  const run = await counted(["trades"], (reader) => withWrongState(BLOCKS.all, reader));
+  assert.is(run.exit, 0);
+  assert.match(run.error, /warning: the newest state cannot be verified.*STATE_DIFFERS/s);
+});
+
+test("the newest state is requested five times while the head moves, and is verified once", async () => {
+  const behind = (times: number) => {
+    const head = async () => ({ height: BLOCKS.all - (times-- > 0 ? 1 : 0), base: 0 });
+    return headState({ source: { ...sourceOfStore(store), head }, context });
+  };
+  assert.ok((await behind(4)) === (await behind(0)));
+  await failsWith(() => behind(5), "LEDGER_DAMAGED");
+});
+
+test("the GridAdmin's transactions are found through the snapshots, or in the blocks if one is wrong", async () => {
+  for (const [wrong, lastOfFirstRun] of [
+    [0, 100],
+    [256, BLOCKS.rekey],
+  ] as const) {
+    const read = new Set<number>();
+    const block: LedgerReader["block"] = (at) => {
+      read.add(at);
+      return store.block(at);
+    };
+    const { head, history } = sourceOfStore(withWrongState(wrong, store));
+    const ledger = await headAndBase({ source: { head, history, block }, context });
+    const posted = await adminTransactionsBetween(ledger, ledger.base, ledger.head);
+    assert.equal(
+      posted.map(({ interval }) => interval),
+      [100, BLOCKS.rekey].map(intervalOf),
+    );
+    assert.equal(
+      [read.has(lastOfFirstRun), read.has(lastOfFirstRun + 1), read.has(300)],
+      [true, false, wrong > 0],
+    );
+  }
 });
 
 test.run();

@@ -7,9 +7,10 @@ import * as assert from "uvu/assert";
 import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
 import type { LineView, PeriodSums, ProofView } from "../../../agent/api/household/accounts.ts";
-import type { LedgerApi } from "../../../agent/app/ledger/ownLedger.ts";
 import { LedgerQueries } from "../../../agent/app/statements/ledgerQueries.ts";
+import type { LedgerApi } from "../../../agent/app/statements/ownLedger.ts";
 import { readGenesisFile } from "../../../agent/config/stored/genesisFile.ts";
+import { headerBytes } from "../../../agent/core/ledger/blocks/header.ts";
 import { parseLineRef } from "../../../agent/core/ledger/reports/lineRef.ts";
 import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
 import { updateTotals } from "../../../agent/history/totals/updateTotals.ts";
@@ -19,6 +20,7 @@ import { codeOf } from "../../../agent/web/pageError.ts";
 import { verify } from "../../support/chainBuilder.ts";
 import { readerOf } from "../../support/cliStreet.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { randomLedger, TotalsGateway } from "../../support/totalsStreet.ts";
 
 const PACKED = join(import.meta.dirname, "../../released/formats/prunedLedger.tar.gz");
 /** 512 blocks of one hour, and 15 of 96. */
@@ -28,6 +30,7 @@ const [REFERENCE, BOOKED, KIND, RECEIVED, CHANGE] = [0, 3, 4, 8, 14];
 
 type World = {
   open(agent?: Partial<LedgerApi>): LedgerQueries;
+  readonly stored: Omit<LedgerApi, "frames">;
   addUp(): Promise<void>;
   readonly first: number;
   readonly rows: readonly string[][];
@@ -109,6 +112,36 @@ test("the check finds a changed line, counter, frame, path and vote", () =>
     for (const [change, found] of changes) assert.equal(failed({ ...proof, ...change }), found);
   }));
 
+test("an archive whose name gives other intervals than its content is refused", () =>
+  withBooks(async ({ open, stored, first }) => {
+    const volumes = async () => (await stored.volumes()).map((range) => ({ ...range, to: range.to + 1 }));
+    assert.is(await sumsOf(open({ volumes }), [first, first + 24]).catch(codeOf), "PAGE_BOOKS_UNREADABLE");
+  }));
+
+test("a first block of which a rewind left only the header is read from its archive", () =>
+  withBooks(async ({ open, stored, first }) => {
+    const block: LedgerApi["block"] = async (at) => {
+      const found = (await stored.block(at))!;
+      return at === 512
+        ? { ...found, block: found.block.subarray(0, 1 + headerBytes(found.block)!.length) }
+        : found;
+    };
+    const edges = [first + 500, first + 600];
+    assert.equal(await sumsOf(open({ block }), edges), await sumsOf(open(), edges));
+    assert.equal(failed((await open({ block }).proof(parseLineRef("512-491408-r3")!))!), []);
+  }));
+
+test("the sums of blocks that a rewind has replaced are forgotten", () =>
+  withTemporaryDirectory(async (data) => {
+    const plan = { seed: 1, intervalMs: 900_000, blocks: 12, longestBlock: 2 };
+    const gateway = new TotalsGateway(await randomLedger(plan), data);
+    const edges = [0, 50].map((offset) => gateway.ledger.context.genesis.firstInterval + offset);
+    const queries = gateway.queries(() => ({}));
+    await sumsOf(queries, edges);
+    Object.assign(gateway.ledger.disk, (await randomLedger({ ...plan, blocks: 14, forkAt: 2 })).disk);
+    assert.is(JSON.stringify(await sumsOf(queries, edges)), await gateway.sums(edges));
+  }));
+
 test.run();
 
 function failed(proof: ProofView): readonly string[] {
@@ -131,7 +164,7 @@ function withBooks(act: (world: World) => Promise<void>): Promise<void> {
     const first = context.genesis.firstInterval;
     const standing = async () => ({
       context,
-      head: { name: "dep5", height: 527, base: 512, lastInterval: first + INTERVALS - 1 },
+      head: { name: "dep5", height: 527, blockHash: "", base: 512, lastInterval: first + INTERVALS - 1 },
     });
     const totals = new TotalsFiles(data);
     const addUp = async () => {
@@ -141,7 +174,13 @@ function withBooks(act: (world: World) => Promise<void>): Promise<void> {
     const open = (agent = {}) =>
       new LedgerQueries({ agent: { ...history, block, frames, ...agent }, totals, standing });
     const [, ...rows] = (await readFile(join(data, "expected.csv"), "latin1")).trim().split(/\r?\n/);
-    await act({ open, addUp, first, rows: rows.map((row) => row.split(",")) }).finally(close);
+    await act({
+      open,
+      stored: { ...history, block },
+      addUp,
+      first,
+      rows: rows.map((row) => row.split(",")),
+    }).finally(close);
   });
 }
 

@@ -3,15 +3,9 @@
  * again.
  */
 
-import type { LedgerHistory } from "../../../api/history.ts";
-import { type Block, readBlock } from "../../../core/ledger/blocks/block.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
-import {
-  genesisState,
-  type LedgerContext,
-  rosterWithPendingChange,
-} from "../../../core/ledger/state/context.ts";
-import { type LedgerState, readState } from "../../../core/ledger/state/state.ts";
+import { type LedgerContext, rosterWithPendingChange } from "../../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../../core/ledger/state/state.ts";
 import { balanceOf } from "../../../core/market/accounts.ts";
 import { coinsText } from "../../../core/market/coins.ts";
 import { newestTariff } from "../../../core/market/policy.ts";
@@ -20,21 +14,17 @@ import { type ListedMeteringPoint, meteringPointIdOf } from "../../../core/membe
 import { rosterOf } from "../../../core/membership/roster.ts";
 import type { PolicyTariff } from "../../../core/membership/tariff.ts";
 import { height, type IntervalIndex } from "../../../core/units.ts";
-import { type BlockReader, storedBlocks } from "../../../history/storedBlocks.ts";
 import { periodsBy } from "../../../input/calendar.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
-import type { StoredBlock } from "../../../ports/ledgerStore.ts";
+import { blockAt, type ReadBlock, readBlocks } from "../../ledger/reader/blocks.ts";
+import { headAndBase, headState } from "../../ledger/reader/states.ts";
+import type { StateSource } from "../../ledger/source.ts";
 import { BillingError } from "../billingError.ts";
+import { billingLedger } from "../billingLedger.ts";
 import { ledgerBalances } from "./balances.ts";
 import { type DailySummary, DailySummaryBuilder, type Opening } from "./dailySummary.ts";
 import { loadDailySummaries, saveDailySummary } from "./dailySummaryFiles.ts";
 import { localText, type SiteAccounts, siteAccountsOf } from "./siteAccounts.ts";
-
-/** Read access to a gateway's ledger, through the running agent or directly from disk. */
-export type SiteLedger = BlockReader & {
-  head(): Promise<{ readonly height: number; readonly base: number } | null>;
-  readonly history: Pick<LedgerHistory, "stateAfter" | "changeAbove">;
-};
 
 /** A site's ledger context, its data directory, and the time zone that defines its days. */
 export type SitePlace = {
@@ -43,14 +33,9 @@ export type SitePlace = {
   readonly time: LocalTime;
 };
 
-type ReadBlock = { readonly stored: StoredBlock; readonly block: Block };
-
-/** Reading the head's state is retried, because a new block can be committed between the two requests. */
-const HEAD_TRIES = 5;
-
 /** Returns the tariff of the site's newest policy, which has its currency and time zone, or null. */
-export async function siteTariff(ledger: SiteLedger, context: LedgerContext): Promise<PolicyTariff | null> {
-  const { state } = await headOf(ledger, context);
+export async function siteTariff(ledger: StateSource, context: LedgerContext): Promise<PolicyTariff | null> {
+  const state = await headState(billingLedger(ledger, context));
   return newestTariff(state.policies.map(({ policy }) => policy));
 }
 
@@ -59,14 +44,14 @@ export async function siteTariff(ledger: SiteLedger, context: LedgerContext): Pr
  * ledger throw a `BillingError` with a `BOOKS_…` code.
  */
 export class Bookkeeper {
-  readonly ledger: SiteLedger;
+  readonly ledger: StateSource;
   readonly place: SitePlace;
   #summaries: DailySummary[] = [];
   #state: LedgerState | null = null;
   #base = 0;
 
-  constructor(ledger: SiteLedger, place: SitePlace) {
-    this.ledger = ledger;
+  constructor(ledger: StateSource, place: SitePlace) {
+    this.ledger = billingLedger(ledger, place.context).source;
     this.place = place;
   }
 
@@ -76,13 +61,13 @@ export class Bookkeeper {
    * @param onSummary reports progress after each complete day; it may throw to leave the rest for a later call
    */
   async read(onSummary: (height: number, head: number) => void = () => {}): Promise<SiteAccounts> {
-    const { state, base } = await headOf(this.ledger, this.place.context);
-    this.#base = base;
+    const { head: state, base } = await headAndBase({ source: this.ledger, context: this.place.context });
+    this.#base = base.height;
     if (rosterWithPendingChange(state).points === undefined && state.accounts === undefined)
       throw new BillingError("BOOKS_NO_SITE", { height: state.height });
     if (state.head !== this.#state?.head) {
       await this.#dropStaleSummaries();
-      await this.#readUpTo(state, onSummary);
+      await this.#readUpTo(base, state, onSummary);
       this.#state = state;
     }
     const siteAccounts = siteAccountsOf(this.place, state, this.#summaries);
@@ -108,16 +93,13 @@ export class Bookkeeper {
 
   async block(at: number): Promise<ReadBlock> {
     if (at < this.#base) throw new BillingError("BOOKS_GONE", { height: at });
-    return decoded(at, await this.ledger.block(height(at)));
+    return blockAt(this.ledger, at);
   }
 
   /** Yields the blocks from height `first` to height `last`, fetching them in batches. */
   async *blocks(first: number, last: number): AsyncGenerator<ReadBlock, void> {
     if (first < this.#base) throw new BillingError("BOOKS_GONE", { height: first });
-    let next = first;
-    for await (const stored of storedBlocks(this.ledger, { from: height(first), to: height(last) }))
-      yield decoded(next++, stored);
-    if (next <= last) throw new BillingError("BOOKS_UNREADABLE", { height: next });
+    yield* readBlocks(this.ledger, first, last, "refuse");
   }
 
   /**
@@ -138,9 +120,12 @@ export class Bookkeeper {
     }
   }
 
-  async #readUpTo(head: LedgerState, onSummary: (height: number, head: number) => void): Promise<void> {
+  async #readUpTo(
+    begin: LedgerState,
+    head: LedgerState,
+    onSummary: (height: number, head: number) => void,
+  ): Promise<void> {
     const { context, time } = this.place;
-    const begin = await stateAfter(this.ledger, context, this.#base);
     const opening: Opening = {
       balances: [...begin.money.accounts].filter(([account]) => isSiteAccount(account)),
       tenancies: begin.accounts?.tenancies ?? [],
@@ -189,12 +174,6 @@ export class Bookkeeper {
   }
 }
 
-function decoded(at: number, stored: StoredBlock | null): ReadBlock {
-  const read = stored && readBlock(stored.block);
-  if (stored === null || read?.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: at });
-  return { stored, block: read.value };
-}
-
 /** Returns the metering points of a state, with their meters' serial numbers after any swaps. */
 function pointsIn({ genesis }: LedgerContext, state: LedgerState): readonly ListedMeteringPoint[] {
   const delta = rosterWithPendingChange(state);
@@ -219,24 +198,4 @@ function assertBalancesMatch(siteAccounts: SiteAccounts): void {
         why: `account ${account} adds up to ${coinsText(here)}, but its ledger balance is ${coinsText(there)}`,
       });
   }
-}
-
-/** Returns the newest state, and the height at which the ledger starts. */
-async function headOf(
-  ledger: SiteLedger,
-  context: LedgerContext,
-  triesLeft = HEAD_TRIES,
-): Promise<{ readonly state: LedgerState; readonly base: number }> {
-  const { height: at = 0, base = 0 } = (await ledger.head()) ?? {};
-  return stateAfter(ledger, context, at).then(
-    (state) => ({ state, base }),
-    (error) => (triesLeft > 1 ? headOf(ledger, context, triesLeft - 1) : Promise.reject(error)),
-  );
-}
-
-async function stateAfter(ledger: SiteLedger, context: LedgerContext, at: number): Promise<LedgerState> {
-  if (at === 0) return genesisState(context);
-  const read = readState((await ledger.history.stateAfter(height(at))) ?? new Uint8Array());
-  if (read.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: at });
-  return read.value;
 }

@@ -23,7 +23,8 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import { enrolledMember } from "../../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../../core/membership/rosterDelta.ts";
 import { height } from "../../../core/units.ts";
-import type { SiteLedger } from "../accounts/bookkeeper.ts";
+import { rosterHistoryOf } from "../../ledger/reader/history.ts";
+import type { StateSource } from "../../ledger/source.ts";
 import { BillingError } from "../billingError.ts";
 
 /** A present or former member of a street. A new key does not make a new household, but a new admission does. */
@@ -50,7 +51,7 @@ type Membership = { readonly keys: MemberId[]; readonly from: number; to: number
  * @throws BillingError `BOOKS_UNREADABLE` if the membership history is damaged or incomplete
  */
 export async function readHouseholds(
-  { history }: Pick<SiteLedger, "history">,
+  source: Pick<StateSource, "history">,
   context: LedgerContext,
   state: LedgerState,
 ): Promise<readonly Household[]> {
@@ -59,12 +60,7 @@ export async function readHouseholds(
   const memberships = genesis.members.map(
     ({ body }): Membership => ({ keys: [enrolledMember(body)], from: genesis.firstInterval, to: null }),
   );
-  let stored = await history.changeAbove(height(0));
-  for (
-    ;
-    stored !== null && stored.height <= state.height;
-    stored = await history.changeAbove(stored.height)
-  ) {
+  for await (const stored of rosterHistoryOf(source, height(0), state.height)) {
     const read = readRosterHistoryEntry(stored.entry);
     if (read.kind !== "accept") throw new BillingError("BOOKS_UNREADABLE", { height: stored.height });
     names = read.value.changes.reduce(withRosterChange, names);

@@ -11,10 +11,11 @@ import {
   statementLines,
 } from "../../../core/ledger/reports/statementLine.ts";
 import { periodsBy } from "../../../input/calendar.ts";
+import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { localText } from "../accounts/siteAccounts.ts";
 import { BillingError } from "../billingError.ts";
 import type { Household } from "./households.ts";
-import type { StreetAccounts } from "./streetAccounts.ts";
+import { openingState, type StreetAccounts } from "./streetAccounts.ts";
 
 /** The time for which one household gets one bill. */
 export type BillPart = Period & { readonly household: Household };
@@ -68,7 +69,7 @@ export async function sumParts(
       why: `this gateway's blocks begin on ${localText(street, ledger.base.nextInterval)}`,
       fix: "choose a later --from, or wait until the gateway has fetched the earlier blocks from its neighbours",
     });
-  const first = await ledger.stateBefore(period.from);
+  const first = await openingState(ledger, period.from);
   const dues = openDues(period, first.money);
   const sums = parts.map((part): PartSums => {
     const balance = householdBalance(first, part.household.keys);
@@ -77,7 +78,7 @@ export async function sumParts(
     });
     return { part, opening: balance, closing: balance, charges: new Map(), months };
   });
-  for await (const block of ledger.blocksAbove(first.height)) {
+  for await (const { block } of readBlocks(ledger.source, first.height + 1, ledger.head.height)) {
     addToDues(dues, block);
     for (const one of sums)
       for (const line of statementLines(block, one.part.household.keys)) addLine(one, line);

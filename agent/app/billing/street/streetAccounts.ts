@@ -17,14 +17,15 @@ import { chainIdOf, type GenesisBody } from "../../../core/membership/genesis.ts
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import { type AdminQueue, queueAfter, readQueue } from "../../admin/readQueue.ts";
-import { StreetLedger } from "../../ledger/streetLedger.ts";
-import type { SiteLedger } from "../accounts/bookkeeper.ts";
+import { headAndBase, headState, type LedgerStates, stateBefore } from "../../ledger/reader/states.ts";
+import type { StateSource } from "../../ledger/source.ts";
 import { BillingError } from "../billingError.ts";
+import { billingLedger } from "../billingLedger.ts";
 import { type Household, readHouseholds } from "./households.ts";
 
 /** The gateway on which a treasurer works. */
 export type StreetModules = {
-  readonly ledger: SiteLedger;
+  readonly ledger: StateSource;
   readonly agent: Pick<LocalApi, "charter" | "dso" | "status" | "submit" | "submitChanges" | "changes">;
   readonly context: LedgerContext;
   readonly dataDirectory: string;
@@ -33,7 +34,7 @@ export type StreetModules = {
 
 export type StreetAccounts = {
   readonly modules: StreetModules;
-  readonly ledger: StreetLedger;
+  readonly ledger: LedgerStates;
   readonly genesis: GenesisBody;
   /** The state after the newest block. */
   readonly state: LedgerState;
@@ -50,9 +51,9 @@ export type StreetAccounts = {
 };
 
 /** Returns true for a street's ledger. A site's has metering points, or no meters while it waits for them. */
-export async function isStreet(ledger: SiteLedger, context: LedgerContext): Promise<boolean> {
+export async function isStreet(ledger: StateSource, context: LedgerContext): Promise<boolean> {
   if (context.genesis.members.every(({ body }) => body.meters.length === 0)) return false;
-  const { head } = await StreetLedger.open(ledger, context);
+  const head = await headState(billingLedger(ledger, context));
   return rosterWithPendingChange(head).points === undefined && head.accounts === undefined;
 }
 
@@ -64,7 +65,7 @@ export async function isStreet(ledger: SiteLedger, context: LedgerContext): Prom
 export async function readStreetAccounts(modules: StreetModules): Promise<StreetAccounts> {
   const { agent, context, dataDirectory, env } = modules;
   const { waiting, refused } = await readQueue(agent, dataDirectory);
-  const ledger = await StreetLedger.open(modules.ledger, context);
+  const ledger = await headAndBase(billingLedger(modules.ledger, context));
   const { head: state } = ledger;
   const settings = readBillSettings(
     dataDirectory,
@@ -84,6 +85,12 @@ export async function readStreetAccounts(modules: StreetModules): Promise<Street
     tenants: await readTenants(dataDirectory),
     issued: await readIssuedBills(dataDirectory, chainIdOf(context.genesis)),
   };
+}
+
+/** Returns the newest stored state that has not settled the interval, or else the ledger's first state. */
+export async function openingState(ledger: LedgerStates, interval: number): Promise<LedgerState> {
+  const { head, base } = ledger;
+  return interval >= head.nextInterval ? head : stateBefore(ledger, interval, base, head.height);
 }
 
 /**

@@ -9,10 +9,10 @@ import { bookedPostings } from "../../../core/ledger/reports/coinLines.ts";
 import { payableCoins } from "../../../core/market/coins.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { isDate } from "../../../input/calendar.ts";
-import type { PostedTransaction } from "../../ledger/streetLedger.ts";
+import { adminTransactionsBetween, type PostedTransaction } from "../../ledger/adminTransactions.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import type { BillPayment } from "../document/billDocument.ts";
-import type { StreetAccounts } from "./streetAccounts.ts";
+import { openingState, type StreetAccounts } from "./streetAccounts.ts";
 
 /** A payment or a credit that is on the ledger or is waiting for a block. */
 export type StreetPayment = {
@@ -44,7 +44,7 @@ export async function paymentsFrom(street: StreetAccounts, from: number): Promis
     households.flatMap(({ keys, account }) => [...keys].map((key) => [key, account] as const)),
   );
   const posted: readonly PostedTransaction[] = [
-    ...(await ledger.adminTransactionsAfter(await ledger.stateBefore(from))),
+    ...(await adminTransactionsBetween(ledger, await openingState(ledger, from), ledger.head)),
     ...waiting.map((transaction) => ({ transaction, interval: state.nextInterval, refusal: null })),
   ];
   return posted

@@ -1,7 +1,9 @@
 /** The history before the first stored block. */
+
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { certifiedBase, readArchive } from "../../../../../agent/app/ledger/prunedHistory.ts";
+import { readArchive } from "../../../../../agent/app/ledger/reader/history.ts";
+import { certifiedBase } from "../../../../../agent/app/ledger/reader/states.ts";
 import type { LedgerSource } from "../../../../../agent/app/ledger/source.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { height } from "../../../../../agent/core/units.ts";

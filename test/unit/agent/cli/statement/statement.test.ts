@@ -7,6 +7,7 @@ import { encode } from "../../../../../agent/core/codec.ts";
 import { hashBytes } from "../../../../../agent/core/hash.ts";
 import { readBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import { ledgerContext } from "../../../../../agent/core/ledger/state/context.ts";
+import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { GRID_ADMIN } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { microCoins } from "../../../../../agent/core/units.ts";
@@ -198,7 +199,7 @@ explain("explains issued coins, and has no line for an issue without effect", as
       content: { kind: "issue", to: memberNamed(context, "dep1").id, amount: microCoins(amount) },
     });
   chain.append(chain.assembleOf([[]], 0, [issue(1, 5n), issue(2, 0n)]));
-  const disk = { ...copyOf(agreed), blocks: chain.entries };
+  const disk = { ...copyOf(agreed), blocks: chain.entries, state: encodeState(chain.state) };
   const of = (place: number) =>
     withTemporaryDirectory(async (root) => {
       const data = await writeStreet(agreed, join(root, "dep1"));

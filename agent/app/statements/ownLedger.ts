@@ -1,14 +1,11 @@
-/**
- * Reads the street's ledger for the web UI through the agent. Pruned blocks are read from the statement
- * archives.
- */
+/** Caches what the web UI reads of the ledger. Pruned blocks are read from the statement archives. */
 
 import type { LocalApi } from "../../api/endpoints.ts";
 import { LruCache } from "../../base/lruCache.ts";
 import type { VoterKey } from "../../core/consensus/certificate.ts";
-import { type Block, readBlock } from "../../core/ledger/blocks/block.ts";
+import type { Block } from "../../core/ledger/blocks/block.ts";
 import { contextUpTo, knownVoters, votersAfterStoredEntry } from "../../core/ledger/chain/knownVoters.ts";
-import { type OpenedArchive, openArchive, withArchive } from "../../core/ledger/reports/archive.ts";
+import { type OpenedArchive, withArchive } from "../../core/ledger/reports/archive.ts";
 import { type FilteredBlock, filteredBlockOf } from "../../core/ledger/reports/filteredBlock.ts";
 import { type InclusionProof, inclusionProofOf } from "../../core/ledger/reports/inclusionProof.ts";
 import {
@@ -20,11 +17,14 @@ import {
 import { genesisState, type LedgerContext, votersAt } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { type Height, height } from "../../core/units.ts";
-import type { BlockReader } from "../../history/storedBlocks.ts";
+import { type BlockReader, firstBlockReaching } from "../../history/storedBlocks.ts";
 import { HeldChain } from "../../history/totals/heldChain.ts";
 import type { ArchiveRange } from "../../ports/archiveStore.ts";
 import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { AppError } from "../failures/appError.ts";
+import { blockAt, oldestWholeBlock, type ReadBlock } from "../ledger/reader/blocks.ts";
+import { readArchive, rosterHistoryOf } from "../ledger/reader/history.ts";
+import type { BlockSource } from "../ledger/source.ts";
 
 /** The block cache, in encoded bytes. It holds a day of a small street, or a few blocks of a large one. */
 const HELD_BLOCK_BYTES = 1_048_576;
@@ -34,13 +34,12 @@ export type LedgerApi = Pick<LocalApi, "changeAbove" | "volumes" | "volume" | "f
 export type LedgerHead = {
   readonly name: string;
   readonly height: number;
+  readonly blockHash: string;
   readonly base: number;
   readonly lastInterval: number | null;
 };
 /** The household's part of a block, and the whole block unless it has been pruned. */
 export type Entry = { readonly filtered: FilteredBlock; readonly whole: Block | null };
-
-type HeldBlock = { readonly block: Block; readonly certificate: Uint8Array };
 
 /**
  * Reads and caches the household's part of the ledger for one epoch. Only one caller may use it at a time.
@@ -49,19 +48,27 @@ export class OwnLedger {
   readonly context: LedgerContext;
   streetHistory: StreetHistory;
   keys: ReadonlySet<MemberId> = new Set();
-  head: LedgerHead = { name: "", height: 0, base: 0, lastInterval: null };
+  head: LedgerHead = { name: "", height: 0, blockHash: "", base: 0, lastInterval: null };
   readonly #agent: LedgerApi;
-  readonly #blocks = new LruCache<number, HeldBlock>(HELD_BLOCK_BYTES);
+  readonly #source: BlockSource & { readonly history: LedgerApi };
+  readonly #blocks = new LruCache<number, ReadBlock>(HELD_BLOCK_BYTES);
   #archiveRanges: readonly ArchiveRange[] = [];
   #archive: OpenedArchive | null = null;
   /** Blocks that were prefetched together with an earlier block. */
   #run: readonly StoredBlock[] = [];
   #rosterHistoryHeight = height(0);
+  #oldestWhole = 1;
   #lastFound = 0;
 
   constructor(context: LedgerContext, agent: LedgerApi) {
     this.context = context;
     this.#agent = agent;
+    this.#source = {
+      head: async () => this.head,
+      block: (at) => this.#stored(at),
+      history: agent,
+      unreadable,
+    };
     this.streetHistory = openStreetHistory(context.genesis, genesisState(context), context.epochs);
   }
 
@@ -70,14 +77,25 @@ export class OwnLedger {
     return this.head.lastInterval === null ? this.context.genesis.firstInterval : this.head.lastInterval + 1;
   }
 
+  /** Returns false if what is cached may be wrong or incomplete for a new head, as it is after a rewind. */
+  async canFollow(head: LedgerHead): Promise<boolean> {
+    const { height: at, blockHash, base } = this.head;
+    if (head.base < base) return false;
+    if (at === 0 || head.blockHash === blockHash) return true;
+    return (await this.#agent.block(height(at)))?.blockHash === blockHash;
+  }
+
   /** Advances to a new head, loading membership changes and, after pruning, the list of archives. */
   async follow(head: LedgerHead): Promise<void> {
     if (head.height === this.head.height && head.base === this.head.base) return;
-    for await (const change of this.#rosterHistory(this.#rosterHistoryHeight, head.height)) {
+    for await (const change of rosterHistoryOf(this.#source, this.#rosterHistoryHeight, head.height)) {
       this.streetHistory = withRosterHistoryEntry(this.streetHistory, change.entry);
       this.#rosterHistoryHeight = change.height;
     }
-    if (head.base !== this.head.base) this.#archiveRanges = await this.#agent.volumes();
+    if (head.base !== this.head.base) {
+      this.#archiveRanges = await this.#agent.volumes();
+      this.#oldestWhole = await oldestWholeBlock(this.#source, head.base);
+    }
     this.keys = keysOf(this.streetHistory, head.name);
     this.head = head;
   }
@@ -111,9 +129,9 @@ export class OwnLedger {
    */
   async proven(at: Height): Promise<{ filtered: InclusionProof; certificate: Uint8Array | null } | null> {
     if (at < 1 || at > this.head.height) return null;
-    if (at >= this.head.base) {
-      const { block, certificate } = await this.#block(at);
-      return { filtered: inclusionProofOf(block, this.keys), certificate };
+    if (at >= this.#oldestWhole) {
+      const { block, stored } = await this.#block(at);
+      return { filtered: inclusionProofOf(block, this.keys), certificate: stored.certificate };
     }
     const range = this.#archiveRanges.find(({ first, last }) => first <= at && at <= last);
     const filtered = range && (await this.#opened(range))[at - range.first];
@@ -124,7 +142,7 @@ export class OwnLedger {
   async voters(at: Height): Promise<readonly VoterKey[]> {
     const context = contextUpTo(this.context, at);
     let known = knownVoters(context, genesisState(context));
-    for await (const change of this.#rosterHistory(known.height, at - 1)) {
+    for await (const change of rosterHistoryOf(this.#source, known.height, at - 1)) {
       const along = votersAfterStoredEntry(context, known, change);
       if (along.kind !== "accept") throw unreadable(change.height);
       known = along.value;
@@ -132,45 +150,22 @@ export class OwnLedger {
     return votersAt(context, known, at).voters;
   }
 
-  async *#rosterHistory(above: Height, until: number) {
-    let change = await this.#agent.changeAbove(above);
-    while (change !== null && change.height <= until) {
-      yield change;
-      change = await this.#agent.changeAbove(change.height);
-    }
-  }
-
-  /**
-   * Finds the block that settles an interval. Every block settles at least one interval, so each block that
-   * is read gives both a lower and an upper bound for the height.
-   */
+  /** Finds the block that settles an interval. It starts at the last result, because most queries read in order. */
   async #search(interval: number): Promise<Block> {
-    let [low, high] = [Math.max(1, this.head.base), this.head.height];
-    let at = Math.min(Math.max(low, this.#lastFound), high);
-    for (let isLeap = true; low < high; isLeap = !isLeap) {
-      const { from, to } = (await this.#block(at)).block.header;
-      if (interval > to) [low, high] = [Math.min(high, at + 1), Math.min(high, at + interval - to)];
-      else if (interval < from) [low, high] = [Math.max(low, at - (from - interval)), Math.max(low, at - 1)];
-      else [low, high] = [at, at];
-      // Most blocks settle exactly one interval, in which case the far bound is the block we want.
-      const far = interval > to ? high : low;
-      at = isLeap ? far : Math.floor((low + high) / 2);
-    }
-    this.#lastFound = low;
-    const { block } = await this.#block(low);
-    if (block.header.to < interval) throw unreadable(low);
-    return block;
+    const heights = { low: this.#oldestWhole, high: this.head.height, near: this.#lastFound };
+    this.#lastFound = await firstBlockReaching(
+      interval,
+      heights,
+      async (at) => (await this.#block(at)).block.header,
+    );
+    if (this.#lastFound > heights.high) throw unreadable(heights.high);
+    return (await this.#block(this.#lastFound)).block;
   }
 
-  async #block(at: number): Promise<HeldBlock> {
-    const known = this.#blocks.get(at);
-    if (known !== undefined) return known;
-    const stored = await this.#stored(height(at));
-    const read = stored && readBlock(stored.block);
-    if (stored === null || read?.kind !== "accept") throw unreadable(at);
-    const held = { block: read.value, certificate: stored.certificate };
-    this.#blocks.set(at, held, stored.block.length);
-    return held;
+  async #block(at: number): Promise<ReadBlock> {
+    const read = this.#blocks.get(at) ?? (await blockAt(this.#source, at));
+    this.#blocks.set(at, read, read.stored.block.length);
+    return read;
   }
 
   /**
@@ -185,15 +180,12 @@ export class OwnLedger {
     return inRun() ?? this.#agent.block(at);
   }
 
-  async #opened({ first }: ArchiveRange): Promise<readonly InclusionProof[]> {
-    if (this.#archive?.opening.height === first - 1) return this.#archive.inclusionProofs;
-    const encoded = await this.#agent.volume(height(first));
-    const opened = encoded && openArchive(this.context, encoded);
-    if (opened?.kind !== "accept") throw unreadable(first);
-    this.#archive = opened.value;
-    this.streetHistory = withArchive(this.streetHistory, opened.value);
+  async #opened(range: ArchiveRange): Promise<readonly InclusionProof[]> {
+    if (this.#archive?.opening.height === range.first - 1) return this.#archive.inclusionProofs;
+    this.#archive = await readArchive(this.#source, this.context, range);
+    this.streetHistory = withArchive(this.streetHistory, this.#archive);
     this.keys = keysOf(this.streetHistory, this.head.name);
-    return opened.value.inclusionProofs;
+    return this.#archive.inclusionProofs;
   }
 }
 
