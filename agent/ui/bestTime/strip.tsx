@@ -3,9 +3,10 @@
  * street's surplus and the price of each hour.
  */
 
-import type { ComponentChildren, SVGAttributes } from "preact";
+import type { ComponentChildren, SVGAttributes, VNode } from "preact";
 import type { ForecastView } from "../../api/household/forecast.ts";
-import { locale } from "../shared/locale.ts";
+import type { Children } from "../shared/form.tsx";
+import { clock, number, SPACE } from "../shared/format.ts";
 import { sliderProps } from "../shared/slider.ts";
 import { ENOUGH_W, type Hour, type Outlook } from "./outlook.ts";
 import type { BestTimeTexts } from "./texts/en.ts";
@@ -21,29 +22,20 @@ const LABEL_EVERY_HOURS = 6;
 const LABEL_COLUMNS = 4;
 const BAR_GAP = 0.14;
 
-const clock = new Intl.DateTimeFormat(locale, { timeStyle: "short" }).format;
-
-/** What the strip needs from the page that shows it. */
-export type StripPage = {
+type Props = {
+  readonly outlook: Outlook;
   readonly texts: BestTimeTexts;
   /** The index of the selected hour. */
   readonly chosen: number;
-  choose(at: number): void;
+  onChoose(at: number): void;
   price(microCoins: number): string;
 };
 
-type Grid = ReturnType<typeof gridOf>;
-
-/** Renders the section. `more` follows the strip on a phone, and the advice on a wide screen. */
-export function bestTimeSection(
-  outlook: Outlook,
-  error: ForecastView["error"],
-  page: StripPage,
-  more: ComponentChildren,
-): ComponentChildren {
-  const { texts } = page;
-  const chosen = Math.max(0, Math.min(page.chosen, outlook.hours.length - 1));
-  const said = hourText(outlook, chosen, page);
+/** The children follow the strip on a phone, and the advice on a wide screen. */
+export function BestTimeSection(props: Props & Children & Pick<ForecastView, "error">): VNode {
+  const { outlook, texts, error, children } = props;
+  const chosen = Math.max(0, Math.min(props.chosen, outlook.hours.length - 1));
+  const [what, when] = hourText(outlook, chosen, props);
   const isLearning = outlook.hours.slice(2).some(({ spareW }) => spareW === null);
   return (
     <section class="best">
@@ -51,13 +43,13 @@ export function bestTimeSection(
       <p class="sentence">{adviceText(outlook, texts)}</p>
       <div class="hourly">
         <p class="readout">
-          <b>{said[0]}</b>
-          <span>{said[1]}</span>
+          <b>{what}</b>
+          <span>{when}</span>
         </p>
-        {strip(outlook, { ...page, chosen }, said.join(". "))}
+        <Strip {...props} chosen={chosen} description={`${what}. ${when}`} />
         <small>{error ? texts.error(power(error.meanW)) : isLearning ? texts.learning : texts.noError}</small>
       </div>
-      {more}
+      {children}
     </section>
   );
 }
@@ -76,11 +68,7 @@ export function adviceText({ advice, hours }: Outlook, texts: BestTimeTexts): st
 }
 
 /** Describes the surplus and the price of one hour. */
-function hourText(
-  { hours, advice, settled }: Outlook,
-  at: number,
-  page: StripPage,
-): readonly [string, string] {
+function hourText({ hours, advice, settled }: Outlook, at: number, page: Props): readonly [string, string] {
   const [hour, { texts }] = [hours[at], page];
   if (hour === undefined) return [texts.unknown, ""];
   const { fromMs, toMs } = at === 0 && hour.spareW !== null && settled !== null ? settled : hour;
@@ -94,83 +82,86 @@ function hourText(
   return [what, hour.price === null ? when : `${when} · ${texts.price[hour.source](page.price(hour.price))}`];
 }
 
-function strip(
-  outlook: Outlook,
-  { texts, chosen, choose, price }: StripPage,
-  said: string,
-): ComponentChildren {
+function Strip(props: Props & { readonly description: string }): VNode {
+  const { outlook, texts, chosen, onChoose, price, description } = props;
   const { hours } = outlook;
-  const grid = gridOf(hours.length);
-  const { box, label } = grid;
+  const { x, box } = gridOf(hours.length);
+  const last = hours.length - 1;
   const times = hours.map(({ fromMs }, at) => {
-    const hasRoom = at >= LABEL_COLUMNS && at < hours.length - 1;
-    return (
-      hasRoom && new Date(fromMs).getHours() % LABEL_EVERY_HOURS === 0 && label(at, HEIGHT - 3, clock(fromMs))
-    );
+    const isShown = at >= LABEL_COLUMNS && at < last && new Date(fromMs).getHours() % LABEL_EVERY_HOURS === 0;
+    return isShown && <Label x={x(at)} y={HEIGHT - 3} text={clock(fromMs)} />;
   });
-  const prices = priceRuns(hours).map(({ at, columns, hour, shade }) => [
-    box(`cost ${hour.source}`, at, columns, [PRICES, PRICES_END], { "fill-opacity": shade }),
-    columns >= LABEL_COLUMNS &&
-      label(at + columns / 2, PRICES_END - 7, price(hour.price ?? 0), { class: "mark" }),
-  ]);
-  const targets = hours.map((_, at) =>
-    box(at === chosen && at > 0 ? "column chosen" : "column", at, 1, [TOP - 4, PRICES_END], {
-      onClick: () => choose(at === chosen ? 0 : at),
-    }),
-  );
   return (
     <svg
       height={HEIGHT}
-      {...sliderProps(texts.chart, said, { chosen, first: 0, last: hours.length - 1, choose })}
+      {...sliderProps(texts.chart, description, { chosen, first: 0, last, choose: onChoose })}
     >
-      {bestWindow(outlook, texts.best, grid)}
-      {bars(hours, grid)}
-      {prices}
-      {label(0, HEIGHT - 3, texts.now, { "text-anchor": "start" })}
+      <BestWindow {...outlook} name={texts.best} />
+      <SurplusBars hours={hours} />
+      {priceRuns(hours).map(({ at, columns, hour, shade }) => (
+        <>
+          <rect
+            class={`cost ${hour.source}`}
+            {...box(at, columns, PRICES, PRICES_END)}
+            fill-opacity={shade}
+          />
+          {columns >= LABEL_COLUMNS && (
+            <Label class="mark" x={x(at + columns / 2)} y={PRICES_END - 7} text={price(hour.price ?? 0)} />
+          )}
+        </>
+      ))}
+      <Label x={x(0)} y={HEIGHT - 3} text-anchor="start" text={texts.now} />
       {times}
-      {targets}
+      {hours.map((_, at) => (
+        <rect
+          class={at === chosen && at > 0 ? "column chosen" : "column"}
+          {...box(at, 1, TOP - 4, PRICES_END)}
+          onClick={() => onChoose(at === chosen ? 0 : at)}
+        />
+      ))}
     </svg>
   );
 }
 
-/** Returns functions that draw across some of `count` columns. */
+function Label({ text, ...attributes }: SVGAttributes<SVGTextElement> & { readonly text: string }): VNode {
+  return (
+    <text text-anchor="middle" {...attributes}>
+      {text}
+    </text>
+  );
+}
+
+/** Returns functions that give positions within `count` columns. */
 function gridOf(count: number) {
   const x = (columns: number) => `${(100 * columns) / count}%`;
-  return {
-    box: (
-      name: string,
-      at: number,
-      columns: number,
-      [top, bottom]: readonly [number, number],
-      more: Omit<SVGAttributes<SVGElement>, "ref">,
-    ) => <rect class={name} x={x(at)} width={x(columns)} y={top} height={bottom - top} {...more} />,
-    label: (at: number, y: number, text: string, more: Omit<SVGAttributes<SVGElement>, "ref"> = {}) => (
-      <text x={x(at)} y={y} text-anchor="middle" {...more}>
-        {text}
-      </text>
-    ),
-  };
+  const box = (at: number, columns: number, top: number, bottom: number) => ({
+    x: x(at),
+    width: x(columns),
+    y: top,
+    height: bottom - top,
+  });
+  return { x, box };
 }
 
 /** Highlights the hours that the advice recommends. */
-function bestWindow({ hours, advice }: Outlook, name: string, { box, label }: Grid): ComponentChildren {
+function BestWindow({ hours, advice, name }: Outlook & { readonly name: string }): VNode | null {
+  const { x, box } = gridOf(hours.length);
   const isBest = ({ fromMs }: Hour, at: number) =>
     "fromMs" in advice ? advice.fromMs <= fromMs && fromMs < advice.toMs : advice.kind === "own" && at === 0;
   const [at, columns] = [hours.findIndex(isBest), hours.filter(isBest).length];
-  const isAtEnd = 2 * at > hours.length;
+  if (columns === 0) return null;
+  const [edge, anchor] = 2 * at > hours.length ? [at + columns, "end"] : [at, "start"];
   return (
-    columns > 0 && [
-      box("window", at, columns, [TOP - 4, BOTTOM + 4], { rx: 6 }),
-      label(isAtEnd ? at + columns : at, 12, name, {
-        class: "mark",
-        "text-anchor": isAtEnd ? "end" : "start",
-      }),
-    ]
+    <>
+      <rect class="window" {...box(at, columns, TOP - 4, BOTTOM + 4)} rx={6} />
+      <Label class="mark" x={x(edge)} y={12} text-anchor={anchor} text={name} />
+    </>
   );
 }
 
 /** Draws a surplus upwards and a shortfall downwards, and labels the largest of each. An unknown hour is a dash. */
-function bars(hours: readonly Hour[], { box, label }: Grid): ComponentChildren {
+function SurplusBars({ hours }: Pick<Outlook, "hours">): ComponentChildren {
+  const { x, box } = gridOf(hours.length);
   const values = hours.map(({ spareW }) => spareW ?? 0);
   const [least, most] = [Math.min(0, ...values), Math.max(0, ...values)];
   const room = LABEL_SHARE * Math.max(LEAST_RANGE_W, most - least);
@@ -184,12 +175,18 @@ function bars(hours: readonly Hour[], { box, label }: Grid): ComponentChildren {
       Math.min(hours.length - LABEL_COLUMNS / 2, values.indexOf(watts) + 0.5),
     );
     const text = `${watts < 0 ? "−" : "+"}${power(Math.abs(watts))}`;
-    return Math.abs(watts) >= ENOUGH_W && label(at, y(0) + (watts < 0 ? -5 : 14), text, { class: "extreme" });
+    return (
+      Math.abs(watts) >= ENOUGH_W && (
+        <Label class="extreme" x={x(at)} y={y(0) + (watts < 0 ? -5 : 14)} text={text} />
+      )
+    );
   };
   const rectangles = hours.map(({ spareW }, at) => {
     const [top, bottom] = [y(Math.max(0, spareW ?? 0)), y(Math.min(0, spareW ?? 0))];
     const name = spareW === null ? "blank" : `${spareW < 0 ? "short" : "spare"}${at > 0 ? " expected" : ""}`;
-    return box(name, at + BAR_GAP, 1 - 2 * BAR_GAP, [top, Math.max(top + 2, bottom)], { rx: 2 });
+    return (
+      <rect class={name} {...box(at + BAR_GAP, 1 - 2 * BAR_GAP, top, Math.max(top + 2, bottom))} rx={2} />
+    );
   });
   return [rectangles, extreme(most), extreme(least)];
 }
@@ -216,5 +213,5 @@ function priceRuns(hours: readonly Hour[]) {
 
 /** Rounds to 100 W, because neither a forecast nor the neighbours' notes are more precise. */
 function power(watts: number): string {
-  return `${(watts / 1_000).toLocaleString(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 })}\u00a0kW`;
+  return `${number(watts / 1_000, 1)}${SPACE}kW`;
 }

@@ -1,12 +1,13 @@
 /** The notice of a home that is not a member yet. It is loaded with the later screens, because few visits need it. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { AdmissionView } from "../../api/joining.ts";
 import { admissionText } from "../admissionText.ts";
 import { laterTexts as t } from "./laterTexts.ts";
-import { box } from "./notices.tsx";
+import { NoticeBox } from "./notices.tsx";
 
-export function admissionNotice(view: AdmissionView): ComponentChildren {
+export function AdmissionNotice({ view }: { readonly view: AdmissionView }): VNode {
   const { title, text, isCalm } = admissionText(t.admission, view);
-  return box(isCalm ? "" : "ask", title, text, !isCalm && <a href="#code=">{t.admission.again}</a>);
+  const link = !isCalm && <a href="#code=">{t.admission.again}</a>;
+  return <NoticeBox kind={isCalm ? "" : "ask"} title={title} text={text} link={link} />;
 }

@@ -1,20 +1,17 @@
 /** Components that the dashboard's screens share. */
 
 import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { PeriodSums } from "../../api/household/accounts.ts";
+import type { Children } from "../shared/form.tsx";
 import { clock, energy, percent } from "../shared/format.ts";
-import { type FieldOptions, field, quiet } from "../shared/formControls.tsx";
-import { beginOf, startOf, type Unit } from "./calendar.ts";
-import type { Live } from "./live.ts";
-import { age, day, month, shortDay, t } from "./messages.ts";
+import { Table } from "../shared/table.tsx";
+import { startOf } from "./calendar.ts";
+import type { Live, LiveProps } from "./live.ts";
+import { age, t, unitWord } from "./messages.ts";
 import { isAnswering, type QueryState } from "./queries.ts";
 import { type Share, supplyShares } from "./sums.ts";
-import { change, view } from "./view.ts";
 
-/**
- * The maximum number of periods to go back. It exceeds the age of any ledger and still gives a valid date.
- */
-const MAX_BACK = 20_000;
 const ICONS = {
   now: "M3 8h7.5A4.5 4.5 0 0 1 15 12.5V21M21 8h-2a4 4 0 0 0-4 4",
   history: "M4 20v-7M9.3 20V6M14.7 20v-9M20 20V4",
@@ -32,7 +29,13 @@ const ICONS = {
 /** A named value, or false for one that is left out. */
 export type Fact = readonly [name: string, value: string] | false;
 
-export function icon(name: keyof typeof ICONS): VNode {
+export type ValueRow = readonly [name: ComponentChildren, value: ComponentChildren];
+/** `route` holds the parts of the URL fragment after the screen's name. */
+export type ScreenProps = LiveProps & { readonly route: readonly string[] };
+
+let titleHadFocus = false;
+
+export function Icon({ name }: { readonly name: keyof typeof ICONS }): VNode {
   return (
     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
       <path d={ICONS[name]} />
@@ -40,24 +43,34 @@ export function icon(name: keyof typeof ICONS): VNode {
   );
 }
 
-export function title(text: string): VNode {
-  return <h1 tabindex={-1}>{text}</h1>;
+/** A screen's heading. It takes over the focus from the heading that was shown while the screen was loading. */
+export function Title({ children }: Children): VNode {
+  const heading = useRef<HTMLHeadingElement>(null);
+  useLayoutEffect(() => {
+    const element = heading.current;
+    if (titleHadFocus) element?.focus({ preventScroll: true });
+    return () => {
+      titleHadFocus = document.activeElement === element;
+    };
+  }, []);
+  return (
+    <h1 ref={heading} tabindex={-1}>
+      {children}
+    </h1>
+  );
 }
 
-export function lead(text: string): VNode {
-  return <p class="lead">{text}</p>;
-}
-
-export function section(heading: string, ...children: readonly ComponentChildren[]): VNode {
+export function Section({ title, children }: Children & { readonly title: string }): VNode {
   return (
     <section>
-      <h2>{heading}</h2>
+      <h2>{title}</h2>
       {children}
     </section>
   );
 }
 
-export function figure(value: string, unit: string): VNode {
+/** A large number. Without a unit, it is an amount of money. */
+export function Figure({ value, unit = unitWord() }: Readonly<{ value: string; unit?: string }>): VNode {
   return (
     <p class="figure">
       {value}
@@ -66,19 +79,17 @@ export function figure(value: string, unit: string): VNode {
   );
 }
 
-/** Renders named values side by side. */
-export function facts(...entries: readonly Fact[]): VNode {
+/** Shows named values side by side. */
+export function Facts({ facts }: { readonly facts: readonly Fact[] }): VNode {
+  const shown = facts.filter((fact) => fact !== false);
   return (
     <dl class="trio">
-      {entries.map(
-        (entry) =>
-          entry && (
-            <div>
-              <dt>{entry[0]}</dt>
-              <dd>{entry[1]}</dd>
-            </div>
-          ),
-      )}
+      {shown.map(([name, value]) => (
+        <div>
+          <dt>{name}</dt>
+          <dd>{value}</dd>
+        </div>
+      ))}
     </dl>
   );
 }
@@ -97,32 +108,22 @@ export function supplyFacts({ home }: Live, sums: PeriodSums): readonly [Fact, F
   ];
 }
 
-/** Renders columns that appear side by side on a wide screen. */
-export function columns(...stacks: readonly ComponentChildren[]): VNode {
-  return (
-    <div class="columns">
-      {stacks.map((stack) => (
-        <div class="stack">{stack}</div>
-      ))}
-    </div>
-  );
-}
-
-/** Renders a screen's title with its period selector. */
-export function head(
-  screen: keyof typeof t.screens,
-  periods: readonly (keyof typeof t.periods)[] = [],
-  chosen = "",
-): VNode {
-  const links = periods.map((one) => (
-    <a href={`#/${screen}/${one}`} aria-current={one === chosen ? "true" : undefined}>
+/** A screen's title with its period selector. */
+export function Head(props: {
+  readonly screen: keyof typeof t.screens;
+  readonly periods?: readonly (keyof typeof t.periods)[];
+  readonly chosen?: string;
+}): VNode {
+  const { screen, periods, chosen } = props;
+  const links = periods?.map((one) => (
+    <a href={`#/${screen}/${one}`} aria-current={one === chosen || undefined}>
       {t.periods[one]}
     </a>
   ));
   return (
     <div class="head">
-      {title(t.screens[screen])}
-      {links.length > 0 && (
+      <Title>{t.screens[screen]}</Title>
+      {links && (
         <nav class="segments" aria-label={t.period}>
           {links}
         </nav>
@@ -131,113 +132,68 @@ export function head(
   );
 }
 
-/** Parses the period from a route such as `["week", "2"]`. Invalid values fall back to the defaults. */
-export function periodIn(route: readonly string[], units: readonly Unit[]): { unit: Unit; back: number } {
-  const back = Math.min(MAX_BACK, Math.max(0, Math.trunc(Number(route[1])) || 0));
-  return { unit: units.find((one) => one === route[0]) ?? "day", back };
+/** A table of named values. */
+export function Values({ rows, sum }: Readonly<{ rows: readonly ValueRow[]; sum?: ValueRow }>): VNode {
+  const columns = [0, 1].map((at) => ({ cell: (row: ValueRow) => row[at], foot: sum?.[at] }));
+  return <Table columns={columns} rows={rows} />;
 }
 
-/** Renders the current period's name with links to the previous and the next period. */
-export function stepper({ street, todayMs }: Live, screen: string, unit: Unit, back: number): VNode {
-  const fromMs = beginOf(unit, todayMs, back);
-  const names = {
-    day: day(fromMs),
-    week: `${shortDay(fromMs)} – ${shortDay(beginOf("day", fromMs, -6))}`,
-    month: month(fromMs),
-    year: new Date(fromMs).getFullYear(),
-  };
-  const step = (direction: "back" | "next", to: number, isThere: boolean) =>
-    isThere ? (
-      <a href={`#/${screen}/${unit}/${to}`} aria-label={t.steps[direction]}>
-        {icon(direction)}
-      </a>
-    ) : (
-      <span>{icon(direction)}</span>
-    );
-  const hasEarlier = fromMs > startOf(street, street.firstInterval);
+/** An entry of a list with the class `rows`. */
+export function Item({ name, text, children }: Children & Readonly<{ name: string; text?: string }>): VNode {
   return (
-    <div class="stepper">
-      {step("back", back + 1, hasEarlier)}
-      <h2>{names[unit]}</h2>
-      {step("next", back - 1, back > 0)}
-    </div>
+    <li>
+      <div>
+        <b>{name}</b>
+        <p class="quiet">{text}</p>
+        {children}
+      </div>
+    </li>
   );
 }
 
-export function row(name: ComponentChildren, ...cells: readonly ComponentChildren[]): VNode {
+/** A link to a screen, which looks like a button unless it has another class. */
+export function Link({
+  to,
+  text,
+  kind = "button",
+}: Readonly<{ to: string; text: string; kind?: string }>): VNode {
   return (
-    <tr>
-      <th scope="row">{name}</th>
-      {cells.map((cell) => (
-        <td>{cell}</td>
-      ))}
-    </tr>
+    <a class={kind} href={to}>
+      {text}
+    </a>
   );
 }
 
-export function table(
-  headings: readonly string[],
-  rows: ComponentChildren,
-  foot: ComponentChildren = null,
-): VNode {
-  const top = (
-    <tr>
-      {headings.map((text) => (
-        <th scope="col">{text}</th>
-      ))}
-    </tr>
-  );
-  return (
-    <table>
-      {headings.length > 0 && <thead>{top}</thead>}
-      <tbody>{rows}</tbody>
-      {foot && <tfoot>{foot}</tfoot>}
-    </table>
-  );
-}
-
-/** Renders a label with the colour key of an energy source. */
-export function withColourKey(source: string, ...children: readonly ComponentChildren[]): VNode {
-  return <span class={`key ${source}`}>{children}</span>;
-}
-
-export function legend(shares: readonly Share[]): VNode {
+export function Legend({ shares }: { readonly shares: readonly Share[] }): VNode {
   return (
     <ul class="keys">
       {shares.map(([source, wh]) => (
         <li>
-          {withColourKey(source, t.sources[source])} <b>{energy(wh)}</b>
+          <span class={`key ${source}`}>{t.sources[source]}</span> <b>{energy(wh)}</b>
         </li>
       ))}
     </ul>
   );
 }
 
-/** Renders an input field whose value is kept in the screen's state. `first` is its initial value. */
-export function typedField(options: Omit<FieldOptions, "value" | "onInput">, first = ""): VNode {
-  const onInput = (text: string) => change({ typed: { ...view.typed, [options.id]: text }, fault: null });
-  return field({ ...options, value: view.typed[options.id] ?? first, onInput });
+/** Shows a query's result once it is available, and until then the reason why it is not. */
+export function WhenLoaded<Value>(props: {
+  readonly live: Live;
+  readonly query: QueryState<Value>;
+  children(value: Value, settled: string): ComponentChildren;
+}): ComponentChildren {
+  const { value, code, lastInterval } = props.query;
+  if (value === null || lastInterval === null || props.live.home.lastInterval === null)
+    return <p class="quiet">{waitingText(props.live, code)}</p>;
+  return props.children(value, settledText(props.live, lastInterval));
 }
 
-export function submitButton(text: string): VNode {
-  return (
-    <button class="main" aria-disabled={view.isBusy ? "true" : undefined}>
-      {view.isBusy ? t.busy : text}
-    </button>
-  );
-}
-
-/** Renders a query's result once it is available, and until then the reason why it is not. */
-export function whenLoaded<Value>(
-  live: Live,
-  { value, code, lastInterval }: QueryState<Value>,
-  show: (value: Value, settled: string) => ComponentChildren,
-): ComponentChildren {
+/** Says why a query has no result. `code` is the error code of its last attempt. */
+export function waitingText(live: Live, code: string | null): string {
   if (live.home.lastInterval === null)
-    return quiet(t.firstAt(clock(startOf(live.street, live.street.firstInterval + 1))));
-  if (value !== null && lastInterval !== null) return show(value, settledText(live, lastInterval));
-  if (!isAnswering(live)) return quiet(t.notNow);
-  return quiet(code === null ? t.adding : (t.refusals[code] ?? t.refused(code)));
+    return t.firstAt(clock(startOf(live.street, live.street.firstInterval + 1)));
+  if (!isAnswering(live)) return t.notNow;
+  return code === null ? t.adding : (t.refusals[code] ?? t.refused(code));
 }
 
 /** Returns the text that says up to when the ledger is settled, and how long ago that was. */

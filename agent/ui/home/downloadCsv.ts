@@ -4,21 +4,18 @@ import type { LinesView, LineView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { csvText } from "../../core/ledger/reports/csv.ts";
 import { askHousehold } from "../gateway.ts";
+import type { Fault } from "../shared/action.ts";
 import { currency, number } from "../shared/format.ts";
 import { type Street, startOf } from "./calendar.ts";
 import { laterTexts } from "./laterTexts.ts";
 import { t } from "./messages.ts";
-import { change, view } from "./view.ts";
 
 /** How long the file's URL stays valid, so that the browser has time to download it. */
 const OFFERED_MS = 60_000;
 
-export async function downloadCsv(street: Street, range: IntervalRange): Promise<void> {
-  if (view.isBusy) return;
-  change({ isBusy: true, fault: null });
+export async function downloadCsv(street: Street, range: IntervalRange): Promise<Fault | null> {
   const lines = await allLines(range);
-  change({ isBusy: false, fault: lines === null ? t.notNow : null });
-  if (lines === null) return;
+  if (lines === null) return { text: t.notNow };
   const rows = lines.map((line) => [
     ...[
       line.reference,
@@ -40,6 +37,7 @@ export async function downloadCsv(street: Street, range: IntervalRange): Promise
   const download = `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`;
   Object.assign(document.createElement("a"), { href, download }).click();
   setTimeout(() => URL.revokeObjectURL(href), OFFERED_MS);
+  return null;
 }
 
 /**

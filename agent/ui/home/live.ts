@@ -1,55 +1,48 @@
 /** Subscribes to the gateway's event stream and tracks the age of the last event. */
 
+import { signal } from "@preact/signals";
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { HomeView, NowView } from "../../api/household/now.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { HOUSEHOLD_API } from "../gateway.ts";
 import { currency, isolateName } from "../shared/format.ts";
+import { usePolling } from "../shared/polling.ts";
 import { type Street, startOf } from "./calendar.ts";
-import { redraw, refreshRights, rights } from "./view.ts";
+import { refreshOwner, right } from "./owner.ts";
 
 /** Longer than the time for which the gateway waits for an unresponsive agent. */
 const LOST_AFTER_MS = 8_000;
+
 const RETRY_MS = 3_000;
+const TICK_MS = 1_000;
 
 /** The last event and the seconds since it arrived. Add `seconds` to every age in the event. */
 export type LastEvent = NowView & { readonly seconds: number };
+
 /**
  * An event that includes the street and the home. `todayMs` is the street's time when the home's data was
  * read.
  */
 export type Live = LastEvent & { readonly street: Street; readonly home: HomeView; readonly todayMs: number };
 
-export let isLost = false;
-let last: { readonly now: NowView; readonly atMs: number; readonly atWallMs: number } | null = null;
-let events: EventSource | null = null;
-let dueMs = 0;
+export type LiveProps = { readonly live: Live };
 
-/** Opens, closes or reconnects the event stream as needed. A hidden page keeps no stream open. */
-export function maintainStream(): void {
-  if (document.hidden || rights.right === null) return close(0);
-  if (performance.now() < dueMs) return;
-  if (events !== null) return lose();
-  events = new EventSource(`${HOUSEHOLD_API}/events`);
-  dueMs = performance.now() + LOST_AFTER_MS;
-  events.onerror = lose;
-  events.onmessage = ({ data }) => {
-    const now: NowView = JSON.parse(data);
-    const before = last?.now.home?.version;
-    // Reload after an update, because the gateway no longer serves the previous release's files.
-    if (before !== undefined && now.home !== null && now.home.version !== before) location.reload();
-    if (now.home !== null) currency.value = now.home.currency;
-    last = { now, atMs: performance.now(), atWallMs: Date.now() };
-    [isLost, dueMs] = [false, last.atMs + LOST_AFTER_MS];
-    redraw();
-  };
-}
+export const isLost = signal(false);
+const last = signal<{ readonly now: NowView; readonly atMs: number; readonly atWallMs: number } | null>(null);
+/** The release that served this page. */
+let version: string | undefined;
 
-/** Returns the last event with its age, or null if none has arrived. */
-export function lastEvent(): LastEvent | null {
-  if (last === null) return null;
+/** Follows the events while the user may see them. The component renders every second, so that ages stay current. */
+export function useLastEvent(): LastEvent | null {
+  const [, setTickMs] = useState(0);
+  usePolling(() => setTickMs(performance.now()), TICK_MS);
+  const mayView = right.value !== null;
+  useLayoutEffect(() => (mayView ? subscribe() : undefined), [mayView]);
+  if (last.value === null) return null;
+  const { now, atMs, atWallMs } = last.value;
   // Use both clocks: the monotonic one stops while a phone sleeps, and the wall clock can be set back.
-  const sinceMs = Math.max(performance.now() - last.atMs, Date.now() - last.atWallMs);
-  return { ...last.now, seconds: Math.floor(sinceMs / 1_000) };
+  const sinceMs = Math.max(performance.now() - atMs, Date.now() - atWallMs);
+  return { ...now, seconds: Math.floor(sinceMs / 1_000) };
 }
 
 /** Returns the text that people see for a home. */
@@ -59,7 +52,7 @@ export function homeName(name: string): string {
 
 /** Returns a home's text in one line, or in two if the member name follows in brackets. */
 export function homeNameLines(name: string): readonly string[] {
-  const [shown, suffix] = [shownName(name, last?.now.home?.displayNames), ` (${name})`];
+  const [shown, suffix] = [shownName(name, last.value?.now.home?.displayNames), ` (${name})`];
   return shown.endsWith(suffix) ? [shown.slice(0, -suffix.length), suffix.trim()] : [shown];
 }
 
@@ -76,13 +69,49 @@ export function liveOf(now: LastEvent): Live | null {
   };
 }
 
-function lose(): void {
-  isLost = true;
-  close(RETRY_MS);
-  void refreshRights();
+/** Keeps a stream open while the page is visible. The returned function closes it and drops the last event. */
+function subscribe(): () => void {
+  let events: EventSource | undefined;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  const close = () => {
+    clearTimeout(timer);
+    events?.close();
+  };
+  const lose = () => {
+    close();
+    timer = setTimeout(open, RETRY_MS);
+    isLost.value = true;
+    void refreshOwner();
+  };
+  const open = () => {
+    close();
+    if (document.hidden) return;
+    timer = setTimeout(lose, LOST_AFTER_MS);
+    events = new EventSource(`${HOUSEHOLD_API}/events`);
+    events.onerror = lose;
+    events.onmessage = ({ data }) => {
+      clearTimeout(timer);
+      timer = setTimeout(lose, LOST_AFTER_MS);
+      receive(JSON.parse(data));
+    };
+  };
+  document.addEventListener("visibilitychange", open);
+  open();
+  return () => {
+    document.removeEventListener("visibilitychange", open);
+    close();
+    last.value = null;
+    isLost.value = false;
+  };
 }
 
-function close(pauseMs: number): void {
-  events?.close();
-  [events, dueMs] = [null, performance.now() + pauseMs];
+function receive(now: NowView): void {
+  if (now.home !== null) {
+    // Reload after an update, because the gateway no longer serves the previous release's files.
+    if (version !== undefined && now.home.version !== version) location.reload();
+    version = now.home.version;
+    currency.value = now.home.currency;
+  }
+  last.value = { now, atMs: performance.now(), atWallMs: Date.now() };
+  isLost.value = false;
 }

@@ -1,31 +1,40 @@
 /** A setting of the owner, as a row with an explanation and a switch. */
 
-import type { ComponentChildren } from "preact";
-import { quiet } from "../shared/formControls.tsx";
-import { rights } from "./view.ts";
+import type { VNode } from "preact";
+import { right } from "./owner.ts";
 
-export type SwitchOptions = {
+type Props = {
   readonly id: string;
   readonly name: string;
   readonly text: string;
   readonly isOn: boolean;
-  /** Null if the setting cannot be changed here. */
-  readonly toggle: (() => void) | null;
+  /** True if the setting cannot be changed here. */
+  readonly isFixed?: boolean;
+  onToggle(): void;
 };
 
-/** Renders the row. The switch leads a visitor without the right to change it to the sign-in. */
-export function switchRow({ id, name, text, isOn, toggle }: SwitchOptions): ComponentChildren {
-  const onClick = () => (rights.right === "change" ? toggle?.() : location.assign("#/sign-in"));
-  const state = { "aria-checked": isOn, "aria-describedby": `${id}-text`, disabled: toggle === null };
+/** The switch leads a visitor without the right to change it to the sign-in. */
+export function SwitchRow({ id, name, text, isOn, isFixed, onToggle }: Props): VNode {
   return (
     <li>
       <div>
         <label for={id}>
           <b>{name}</b>
         </label>
-        <div id={`${id}-text`}>{quiet(text)}</div>
+        <div id={`${id}-text`}>
+          <p class="quiet">{text}</p>
+        </div>
       </div>
-      <button id={id} class="switch" role="switch" {...state} onClick={onClick} />
+      <button
+        type="button"
+        id={id}
+        class="switch"
+        role="switch"
+        aria-checked={isOn}
+        aria-describedby={`${id}-text`}
+        disabled={isFixed}
+        onClick={() => (right.value === "change" ? onToggle() : location.assign("#/sign-in"))}
+      />
     </li>
   );
 }

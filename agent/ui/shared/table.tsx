@@ -19,31 +19,17 @@ export type TableProps<Row> = {
   /** On a phone, each row of a list becomes a block of labelled values. */
   readonly isList?: boolean;
   readonly class?: string;
+  /** Returns a text that replaces all data cells of a row. */
+  placeholder?(row: Row): string | undefined;
   /** Returns further rows that follow a row. */
   after?(row: Row): ComponentChildren;
 };
 
 /** The table has a head if a column has a heading, and a foot if a column has one. */
-export function Table<Row>({
-  columns,
-  rows,
-  rowKey,
-  isList = false,
-  after,
-  ...table
-}: TableProps<Row>): VNode {
-  const cells = (contentOf: (column: Column<Row>) => ComponentChildren) =>
-    columns.map((column, at) => {
-      const content = contentOf(column);
-      if (at === 0) return <th scope="row">{content}</th>;
-      return (
-        <td class={column.class} data-label={isList ? column.heading : undefined}>
-          {isList && content ? <div>{content}</div> : content}
-        </td>
-      );
-    });
+export function Table<Row>(props: TableProps<Row>): VNode {
+  const { columns, rows, rowKey, isList, placeholder, after } = props;
   return (
-    <table class={isList ? "list" : table.class}>
+    <table class={isList ? "list" : props.class}>
       {columns.some(({ heading }) => heading !== undefined) && (
         <thead>
           <tr>
@@ -58,16 +44,36 @@ export function Table<Row>({
       <tbody>
         {rows.map((row) => (
           <Fragment key={rowKey?.(row)}>
-            <tr>{cells(({ cell }) => cell(row))}</tr>
+            <TableRow table={props} cells={columns.map(({ cell }) => cell(row))} text={placeholder?.(row)} />
             {after?.(row)}
           </Fragment>
         ))}
       </tbody>
       {columns.some(({ foot }) => foot !== undefined) && (
         <tfoot>
-          <tr>{cells(({ foot }) => foot)}</tr>
+          <TableRow table={props} cells={columns.map(({ foot }) => foot)} />
         </tfoot>
       )}
     </table>
+  );
+}
+
+function TableRow<Row>(props: {
+  readonly table: TableProps<Row>;
+  readonly cells: readonly ComponentChildren[];
+  readonly text?: string | undefined;
+}): VNode {
+  const { columns, isList } = props.table;
+  const [name, ...values] = props.cells;
+  const cells = columns.slice(1).map((column, at) => (
+    <td class={column.class} data-label={isList ? column.heading : undefined}>
+      {isList && values[at] ? <div>{values[at]}</div> : values[at]}
+    </td>
+  ));
+  return (
+    <tr>
+      <th scope="row">{name}</th>
+      {props.text === undefined ? cells : <td colspan={cells.length}>{props.text}</td>}
+    </tr>
   );
 }

@@ -1,7 +1,8 @@
 /** The texts of "Best time today" for a tenant, who lives in a building instead of a street. */
+
 import { deBestTime } from "../bestTime/texts/de.ts";
 import { enBestTime } from "../bestTime/texts/en.ts";
-import { language } from "../shared/locale.ts";
+import { translated } from "../shared/translated.ts";
 
 const EN = {
   ...enBestTime("building"),
@@ -13,4 +14,4 @@ const DE: typeof EN = {
   credit: (source) => `Diese Preise sind aus Day-Ahead-Preisen abgeleitet. Quelle: ${source}`,
 };
 
-export const bestTimeTexts = language === "de" ? DE : EN;
+export const bestTimeTexts = translated({ en: EN, de: DE });

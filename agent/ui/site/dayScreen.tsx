@@ -1,62 +1,67 @@
 /** The screen with the intervals of one day, each of which can be verified. */
 
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { BillMessages } from "../../app/billing/bills/billMessages.ts";
 import type { IntervalRow } from "../../app/statements/intervalRow.ts";
 import type { DayView, IntervalRowProof, ReadProgress } from "../../web/site/siteViews.ts";
 import { askSite } from "../gateway.ts";
+import { Button } from "../shared/form.tsx";
+import { type Column, Table } from "../shared/table.tsx";
 import type { CheckedIntervalRow } from "./checkIntervalRow.ts";
-import { tableOf, tableRow, withNote } from "./parts.tsx";
 import { errorText, localBillMessages, siteMessages } from "./siteMessages.ts";
 
 /** The row whose proof is open, with the verification result or an error message. */
 type Opened = { readonly quarter: IntervalRow; readonly outcome: CheckedIntervalRow | string };
 
-/**
- * Renders the day's table.
- *
- * @param redraw replaces the screen when a verification result arrives
- */
-export function dayScreen(
-  view: DayView,
-  place: { readonly account: string; readonly date: string },
-  redraw: (screen: ComponentChildren) => void,
-  opened?: Opened,
-): ComponentChildren {
-  const { quarters, intervalMs } = view;
-  const w = localBillMessages(view.style);
+type Props = { readonly view: DayView; readonly account: string; readonly date: string };
+type ChecksProps = { readonly outcome: Opened["outcome"]; readonly w: BillMessages; onTamper(): void };
+
+export function DayScreen(props: Props): VNode {
+  const { view, account, date } = props;
+  useLayoutEffect(() => void scrollTo(0, 0), []);
+  return (
+    <>
+      <h1>{localBillMessages(view.style).calendar(date, { dateStyle: "full" })}</h1>
+      <a href={`#/${account}/${date.slice(0, "2027-01".length)}`}>{siteMessages.back}</a>
+      <section>{view.quarters.length === 0 ? siteMessages.nothing : <Intervals {...props} />}</section>
+    </>
+  );
+}
+
+function Intervals({ view: { quarters, intervalMs, style }, account }: Props): VNode {
+  const w = localBillMessages(style);
+  const [opened, setOpened] = useState<Opened>();
   const check = async (quarter: IntervalRow, isTampered: boolean) =>
-    redraw(
-      dayScreen(view, place, redraw, {
-        quarter,
-        outcome: await outcomeOf(place.account, quarter, isTampered),
-      }),
-    );
+    setOpened({ quarter, outcome: await outcomeOf(account, quarter, isTampered) });
   const hasSeveral = quarters.some(({ point }) => point !== quarters[0]?.point);
-  const rows = quarters.map((quarter) => {
-    const period = { fromMs: quarter.from * intervalMs, toMs: quarter.to * intervalMs };
-    const row = tableRow([
-      withNote(
-        quarter.isLate ? withNote(w.kinds.late, w.span(period)) : w.timeOf(period.fromMs),
-        hasSeveral && quarter.name,
-      ),
-      ...[quarter.meteredWh, quarter.gapWh, quarter.localWh, quarter.supplierWh].map((wh) => w.figure(wh, 0)),
-      w.fine(quarter.microCoins),
-      quarter.isProvable && (
-        <button class="plain" onClick={() => check(quarter, false)}>
-          {siteMessages.check}
-        </button>
-      ),
-    ]);
-    return [row, opened?.quarter === quarter && outcomeRow(opened.outcome, w, () => check(quarter, true))];
-  });
-  return [
-    <h1>{w.calendar(place.date, { dateStyle: "full" })}</h1>,
-    <a href={`#/${place.account}/${place.date.slice(0, "2027-01".length)}`}>{siteMessages.back}</a>,
-    <section>
-      {rows.length === 0 ? siteMessages.nothing : tableOf("quarters", siteMessages.quarters, rows)}
-    </section>,
+  const cells: Column<(typeof quarters)[number]>["cell"][] = [
+    ({ from, to, isLate, name }) => (
+      <>
+        {isLate ? w.kinds.late : w.timeOf(from * intervalMs)}
+        {isLate && <small>{w.span({ fromMs: from * intervalMs, toMs: to * intervalMs })}</small>}
+        {hasSeveral && <small>{name}</small>}
+      </>
+    ),
+    (row) => w.figure(row.meteredWh, 0),
+    (row) => w.figure(row.gapWh, 0),
+    (row) => w.figure(row.localWh, 0),
+    (row) => w.figure(row.supplierWh, 0),
+    (row) => w.fine(row.microCoins),
+    (row) => row.isProvable && <Button onClick={() => check(row, false)}>{siteMessages.check}</Button>,
   ];
+  const columns = cells.map((cell, at) => ({ heading: siteMessages.quarters[at] ?? "", cell }));
+  const proofRow = (row: IntervalRow) =>
+    opened?.quarter === row && (
+      <tr>
+        <td class="checks" colspan={columns.length}>
+          <div class="box" role="status">
+            <Checks outcome={opened.outcome} w={w} onTamper={() => check(row, true)} />
+          </div>
+        </td>
+      </tr>
+    );
+  return <Table class="quarters" columns={columns} rows={quarters} after={proofRow} />;
 }
 
 async function outcomeOf(
@@ -73,47 +78,36 @@ async function outcomeOf(
   return (await import("./checkIntervalRow.ts")).checkIntervalRow(quarter, answer.value, isTampered);
 }
 
-function outcomeRow(outcome: Opened["outcome"], w: BillMessages, tamper: () => void): ComponentChildren {
-  const box = (
-    <div class="box" role="status">
-      {typeof outcome === "string" ? outcome : checksOf(outcome, w, tamper)}
-    </div>
-  );
-  return (
-    <tr>
-      <td class="checks" colspan={siteMessages.quarters.length}>
-        {box}
-      </td>
-    </tr>
-  );
-}
-
 /**
- * Renders the result of each check. A share that is not proportional is flagged but does not fail the
+ * Shows the result of each check. A share that is not proportional is flagged but does not fail the
  * verification, because bids and priorities can legitimately change it.
  */
-function checksOf(
-  { checks, chainId, meters }: CheckedIntervalRow,
-  w: BillMessages,
-  tamper: () => void,
-): ComponentChildren {
+function Checks({ outcome, w, onTamper }: ChecksProps): ComponentChildren {
+  if (typeof outcome === "string") return outcome;
+  const { checks, chainId, meters } = outcome;
   const isProven = checks.signed === true && checks.row === true;
   const kwh = (registers: readonly number[]) => registers.map((wh) => w.kwh(wh, 3)).join(" / ");
-  const item = ([name, holds]: [string, boolean]) => (
-    <li class={!holds ? "failed" : undefined}>
-      {holds ? "✓ " : "✗ "}
-      {siteMessages.checks[name as keyof typeof checks]}
-    </li>
+  return (
+    <>
+      {isProven ? <b>{siteMessages.proven}</b> : <b class="failed">{siteMessages.refused}</b>}
+      <ul>
+        {Object.entries(checks).map(([name, holds]) => (
+          <li class={holds ? undefined : "failed"}>
+            {holds ? "✓" : "✗"} {siteMessages.checks[name as keyof typeof checks]}
+          </li>
+        ))}
+      </ul>
+      {isProven && (
+        <>
+          {meters.map(({ startWh, endWh }) => (
+            <p>{`${siteMessages.registers}: ${kwh(startWh)} → ${kwh(endWh)}`}</p>
+          ))}
+          <small>{`${siteMessages.compare} ${chainId}`}</small>
+          <button type="button" onClick={onTamper}>
+            {siteMessages.tamper}
+          </button>
+        </>
+      )}
+    </>
   );
-  return [
-    <b class={!isProven ? "failed" : undefined}>{isProven ? siteMessages.proven : siteMessages.refused}</b>,
-    <ul>{Object.entries(checks).map(item)}</ul>,
-    isProven && [
-      meters.map(({ startWh, endWh }) => (
-        <p>{`${siteMessages.registers}: ${kwh(startWh)} → ${kwh(endWh)}`}</p>
-      )),
-      <small>{`${siteMessages.compare} ${chainId}`}</small>,
-      <button onClick={tamper}>{siteMessages.tamper}</button>,
-    ],
-  ];
 }

@@ -2,180 +2,194 @@
  * The screens for a year or a month: one for a single account, and the manager's overview of all accounts.
  */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { BillMessages } from "../../app/billing/bills/billMessages.ts";
-import { costTable, meterTable, paymentList, sourceChart } from "../../app/billing/bills/billParts.ts";
+import {
+  costTable,
+  meterTable,
+  paymentList,
+  sourceChart,
+  titledSection,
+} from "../../app/billing/bills/billParts.ts";
 import { laterDate } from "../../input/calendar.ts";
 import type { AccountPageView, HousePageView, PeriodFrame, TotalsView } from "../../web/site/siteViews.ts";
 import { SITE_API } from "../gateway.ts";
+import type { Children } from "../shared/form.tsx";
 import { Markup } from "../shared/markup.ts";
-import { tableOf, tableRow, titledSection, withNote } from "./parts.tsx";
+import { type Column, Table } from "../shared/table.tsx";
+import { BestTimePanel } from "./bestTimePanel.tsx";
 import { localBillMessages, siteMessages } from "./siteMessages.ts";
 
 type Own = AccountPageView["own"];
+type Props<View> = { readonly view: View; readonly w: BillMessages };
 
 const YEAR_LENGTH = "2027".length;
 
-export function accountScreen(view: AccountPageView, bestTime: ComponentChildren): ComponentChildren {
-  const { own, figures, parts, bills } = view;
+export function AccountScreen({
+  view,
+  hasBestTime,
+}: Readonly<{ view: AccountPageView; hasBestTime: boolean }>): VNode {
+  const { own, figures, parts } = view;
   const w = localBillMessages(view.style);
-  return [
-    <h1>{titleOf(own, w)}</h1>,
-    <p>{staysText(own, w)}</p>,
-    disconnectionNotices(view, w),
-    tiles([
-      own.dueCents < 0 ? w.credit : siteMessages.owed,
-      w.money(Math.abs(own.dueCents)),
-      siteMessages.asOf(w.instant(view.settledMs, true)),
-    ]),
-    <div>{bestTime}</div>,
-    bills.length > 0 &&
-      titledSection(
-        siteMessages.bills,
-        tableOf(
-          "bills",
-          [],
-          bills.map((bill) => billRow(own, bill, w)),
-        ),
-      ),
-    periodLinks(view, own.account, w),
-    tiles(
-      [w.used, w.kwh(figures.meteredWh + figures.gapWh, 0)],
-      [siteMessages.solar, solarShare(view, w)],
-      [w.cost, w.money(figures.totalCents)],
-    ),
-    <section>
-      {parts.length === 0
-        ? siteMessages.nothing
-        : [
-            <Markup content={sourceChart(parts, w, (date) => `#/${own.account}/${date}`)} />,
-            <small>{siteMessages.deeper}</small>,
-          ]}
-    </section>,
-    figures.meters.length > 0 && titledSection(w.used, <Markup content={meterTable(figures, w)} />),
-    figures.lines.length > 0 && titledSection(w.costs, <Markup content={costTable(figures, w)} />),
-    <Markup content={paymentList(figures, w)} />,
-  ];
-}
-
-export function houseScreen(view: HousePageView): ComponentChildren {
-  const { accounts, check, vacant, silent, period, parts } = view;
-  const w = localBillMessages(view.style);
-  const owed = (sign: number) =>
-    w.money(
-      accounts.reduce(
-        (sum, one) => sum + (one.account === "house" ? 0 : Math.max(0, sign * one.dueCents)),
-        0,
-      ),
-    );
-  return [
-    <h1>{view.site}</h1>,
-    <p>
-      {siteMessages.asOf(w.instant(view.settledMs, true))}
-      {vacant.length > 0 && ` · ${siteMessages.vacant} ${vacant.join(", ")}`}
-    </p>,
-    silentNotice(silent),
-    disconnectionNotices(view, w),
-    periodLinks(view, "all", w),
-    tiles(
-      [siteMessages.taken, w.kwh(check.importedWh, 0)],
-      [siteMessages.solar, solarShare(view, w)],
-      [w.kinds["fed-in"], w.kwh(check.exportedWh, 0)],
-      [siteMessages.gap, w.kwh(view.gapWh, 0)],
-      [siteMessages.owedByAll, owed(1), siteMessages.creditOfAll(owed(-1))],
-    ),
-    <section>
-      {
-        <Markup
-          content={sourceChart(
-            parts,
-            w,
-            period.length === YEAR_LENGTH ? (date) => `#/all/${date}` : undefined,
-          )}
-        />
-      }
-    </section>,
-    titledSection(
-      siteMessages.all,
-      <p>{unbilledText(check.unbilledWh, w)}</p>,
-      tableOf("accounts", siteMessages.columns, accountRows(view, w)),
-    ),
-  ];
-}
-
-/** Renders the building's totals, which the owner can open to visitors without a password. */
-export function totalsScreen(view: TotalsView): ComponentChildren {
-  const w = localBillMessages(view.style);
-  const linkOf = view.period.length === YEAR_LENGTH ? (date: string) => `#/totals/${date}` : undefined;
-  return [
-    <h1>{view.site}</h1>,
-    <p>{siteMessages.asOf(w.instant(view.settledMs, true))}</p>,
-    periodLinks(view, "totals", w),
-    tiles(
-      [siteMessages.taken, w.kwh(view.importedWh, 0)],
-      [siteMessages.solar, solarShare(view, w)],
-      [w.kinds["fed-in"], w.kwh(view.exportedWh, 0)],
-    ),
-    <section>{<Markup content={sourceChart(view.parts, w, linkOf)} />}</section>,
-  ];
-}
-
-function billRow(own: Own, bill: AccountPageView["bills"][number], w: BillMessages): ComponentChildren {
-  return tableRow([
-    withNote(
-      <a
-        href={`${SITE_API}/accounts/${own.account}/bill?number=${bill.number}`}
-      >{`${siteMessages.bill} ${bill.number}`}</a>,
-      bill.isReplaced && siteMessages.replaced,
-    ),
-    w.span(bill),
-    <a
-      href={`${SITE_API}/accounts/${own.account}/bill.pdf?number=${bill.number}`}
-      aria-label={`PDF, ${siteMessages.bill} ${bill.number}`}
-    >
-      PDF
-    </a>,
-  ]);
-}
-
-function unbilledText(unbilledWh: number, w: BillMessages): string {
-  return unbilledWh === 0 ? siteMessages.equal : siteMessages.unequal(w.kwh(Math.abs(unbilledWh), 3));
-}
-
-function accountRows({ accounts, period }: HousePageView, w: BillMessages): ComponentChildren {
-  return accounts
-    .filter((one) => one.dueCents !== 0 || one.totalCents !== 0 || one.stays.some(({ to }) => to === null))
-    .map((one) =>
-      tableRow([
-        withNote(<a href={`#/${one.account}/${period}`}>{titleOf(one, w)}</a>, staysText(one, w)),
-        w.kwh(one.wh, 0),
-        w.money(one.totalCents),
-        one.dueCents < 0 ? (
-          withNote(w.money(one.dueCents), siteMessages.credit)
-        ) : (
-          <b>{w.money(one.dueCents)}</b>
-        ),
-        one.billedTo === null ? "–" : dayText(one.billedTo, w, true),
-      ]),
-    );
-}
-
-function silentNotice(silent: readonly string[]): ComponentChildren {
   return (
-    silent.length > 0 && (
-      <details class="notice">
-        <summary>{`${siteMessages.silent} ${silent.length}`}</summary>
-        {silent.join(", ")}
-      </details>
-    )
+    <>
+      <h1>{titleOf(own, w)}</h1>
+      <p>{staysText(own, w)}</p>
+      <Disconnections view={view} w={w} />
+      <section class="tiles">
+        <Tile
+          name={own.dueCents < 0 ? w.credit : siteMessages.owed}
+          value={w.money(Math.abs(own.dueCents))}
+          note={siteMessages.asOf(w.instant(view.settledMs, true))}
+        />
+      </section>
+      <div>{hasBestTime && <BestTimePanel account={own.account} />}</div>
+      {view.bills.length > 0 && <Bills view={view} w={w} />}
+      <PeriodLinks view={view} w={w} whose={own.account} />
+      <section class="tiles">
+        <Tile name={w.used} value={w.kwh(figures.meteredWh + figures.gapWh, 0)} />
+        <Tile name={siteMessages.solar} value={solarShare(view, w)} />
+        <Tile name={w.cost} value={w.money(figures.totalCents)} />
+      </section>
+      {parts.length === 0 ? (
+        <section>{siteMessages.nothing}</section>
+      ) : (
+        <section>
+          <Markup content={sourceChart(parts, w, (date) => `#/${own.account}/${date}`)} />
+          <small>{siteMessages.deeper}</small>
+        </section>
+      )}
+      {figures.meters.length > 0 && <Markup content={titledSection(w.used, meterTable(figures, w))} />}
+      {figures.lines.length > 0 && <Markup content={titledSection(w.costs, costTable(figures, w))} />}
+      <Markup content={paymentList(figures, w)} />
+    </>
   );
 }
 
-function disconnectionNotices(
-  { cuts: disconnections, style }: PeriodFrame,
-  w: BillMessages,
-): ComponentChildren {
-  return disconnections.map(({ point, stage, earliest, creditMicroCoins }) => {
+export function HouseScreen({ view }: { readonly view: HousePageView }): VNode {
+  const { check, vacant, silent } = view;
+  const w = localBillMessages(view.style);
+  const tenants = view.accounts.filter(({ account }) => account !== "house");
+  const owed = (sign: number) =>
+    w.money(tenants.reduce((sum, one) => sum + Math.max(0, sign * one.dueCents), 0));
+  return (
+    <>
+      <h1>{view.site}</h1>
+      <p>
+        {siteMessages.asOf(w.instant(view.settledMs, true))}
+        {vacant.length > 0 && ` · ${siteMessages.vacant} ${vacant.join(", ")}`}
+      </p>
+      {silent.length > 0 && (
+        <details class="notice">
+          <summary>{`${siteMessages.silent} ${silent.length}`}</summary>
+          {silent.join(", ")}
+        </details>
+      )}
+      <Disconnections view={view} w={w} />
+      <Totals
+        view={{ ...view, importedWh: check.importedWh, exportedWh: check.exportedWh }}
+        w={w}
+        whose="all"
+      >
+        <Tile name={siteMessages.gap} value={w.kwh(view.gapWh, 0)} />
+        <Tile name={siteMessages.owedByAll} value={owed(1)} note={siteMessages.creditOfAll(owed(-1))} />
+      </Totals>
+      <section>
+        <h2>{siteMessages.all}</h2>
+        <p>{unbilledText(check.unbilledWh, w)}</p>
+        <Accounts view={view} w={w} />
+      </section>
+    </>
+  );
+}
+
+/** Shows the building's totals, which the owner can open to visitors without a password. */
+export function TotalsScreen({ view }: { readonly view: TotalsView }): VNode {
+  const w = localBillMessages(view.style);
+  return (
+    <>
+      <h1>{view.site}</h1>
+      <p>{siteMessages.asOf(w.instant(view.settledMs, true))}</p>
+      <Totals view={view} w={w} whose="totals" />
+    </>
+  );
+}
+
+/** The children are further tiles. */
+function Totals({
+  view,
+  w,
+  whose,
+  children,
+}: Props<TotalsView> & Children & { readonly whose: string }): VNode {
+  const linkOf = view.period.length === YEAR_LENGTH ? (date: string) => `#/${whose}/${date}` : undefined;
+  return (
+    <>
+      <PeriodLinks view={view} w={w} whose={whose} />
+      <section class="tiles">
+        <Tile name={siteMessages.taken} value={w.kwh(view.importedWh, 0)} />
+        <Tile name={siteMessages.solar} value={solarShare(view, w)} />
+        <Tile name={w.kinds["fed-in"]} value={w.kwh(view.exportedWh, 0)} />
+        {children}
+      </section>
+      <section>
+        <Markup content={sourceChart(view.parts, w, linkOf)} />
+      </section>
+    </>
+  );
+}
+
+function Bills({ view: { own, bills }, w }: Props<AccountPageView>): VNode {
+  const path = `${SITE_API}/accounts/${own.account}/bill`;
+  const columns: Column<(typeof bills)[number]>[] = [
+    {
+      cell: ({ number, isReplaced }) => (
+        <>
+          <a href={`${path}?number=${number}`}>{`${siteMessages.bill} ${number}`}</a>
+          {isReplaced && <small>{siteMessages.replaced}</small>}
+        </>
+      ),
+    },
+    { cell: (bill) => w.span(bill) },
+    {
+      cell: ({ number }) => (
+        <a href={`${path}.pdf?number=${number}`} aria-label={`PDF, ${siteMessages.bill} ${number}`}>
+          PDF
+        </a>
+      ),
+    },
+  ];
+  return (
+    <section>
+      <h2>{siteMessages.bills}</h2>
+      <Table class="bills" columns={columns} rows={bills} />
+    </section>
+  );
+}
+
+function Accounts({ view: { accounts, period }, w }: Props<HousePageView>): VNode {
+  const rows = accounts.filter(
+    (one) => one.dueCents !== 0 || one.totalCents !== 0 || one.stays.some(({ to }) => to === null),
+  );
+  const cells: Column<(typeof rows)[number]>["cell"][] = [
+    (one) => (
+      <>
+        <a href={`#/${one.account}/${period}`}>{titleOf(one, w)}</a>
+        {one.stays.length > 0 && <small>{staysText(one, w)}</small>}
+      </>
+    ),
+    ({ wh }) => w.kwh(wh, 0),
+    ({ totalCents }) => w.money(totalCents),
+    ({ dueCents }) =>
+      dueCents < 0 ? [w.money(dueCents), <small>{siteMessages.credit}</small>] : <b>{w.money(dueCents)}</b>,
+    ({ billedTo }) => (billedTo === null ? "–" : dayText(billedTo, w, true)),
+  ];
+  const columns = cells.map((cell, at) => ({ heading: siteMessages.columns[at] ?? "", cell }));
+  return <Table class="accounts" columns={columns} rows={rows} />;
+}
+
+function Disconnections({ view: { cuts, style }, w }: Props<PeriodFrame>): VNode[] {
+  return cuts.map(({ point, stage, earliest, creditMicroCoins }) => {
     const lackingCents = Math.ceil((-Number(creditMicroCoins) * 10 ** style.digits) / 1e6);
     const what =
       stage === "cut"
@@ -192,39 +206,37 @@ function disconnectionNotices(
   });
 }
 
-function periodLinks(
-  { period, months }: Omit<PeriodFrame, "cuts">,
-  whose: string,
-  w: BillMessages,
-): ComponentChildren {
-  const link = (date: string, text: string) => (
-    <a href={`#/${whose}/${date}`} aria-current={date === period ? "page" : undefined}>
-      {text}
-    </a>
-  );
+function PeriodLinks({
+  view,
+  w,
+  whose,
+}: Props<Omit<PeriodFrame, "cuts">> & { readonly whose: string }): VNode {
+  const { period, months } = view;
   const years = new Set(months.map((month) => month.slice(0, YEAR_LENGTH)));
   const ofYear = months.filter((month) => month.startsWith(period.slice(0, YEAR_LENGTH)));
   return (
     <nav class="periods" aria-label={w.period}>
-      {[...years].map((year) => link(year, year))}
-      {ofYear.map((month) => link(month, w.calendar(month, { month: "short" })))}
+      {[...years, ...ofYear].map((date) => (
+        <a href={`#/${whose}/${date}`} aria-current={date === period ? "page" : undefined}>
+          {years.has(date) ? date : w.calendar(date, { month: "short" })}
+        </a>
+      ))}
     </nav>
   );
 }
 
-function tiles(
-  ...all: readonly (readonly [name: string, figure: string, note?: string])[]
-): ComponentChildren {
+function Tile({ name, value, note }: Readonly<{ name: string; value: string; note?: string }>): VNode {
   return (
-    <section class="tiles">
-      {all.map(([name, figure, note]) => (
-        <p class="box">
-          <small>{name}</small>
-          {withNote(<b>{figure}</b>, note)}
-        </p>
-      ))}
-    </section>
+    <p class="box">
+      <small>{name}</small>
+      <b>{value}</b>
+      {note && <small>{note}</small>}
+    </p>
   );
+}
+
+function unbilledText(unbilledWh: number, w: BillMessages): string {
+  return unbilledWh === 0 ? siteMessages.equal : siteMessages.unequal(w.kwh(Math.abs(unbilledWh), 3));
 }
 
 function solarShare({ parts }: Pick<PeriodFrame, "parts">, w: BillMessages): string {

@@ -3,6 +3,7 @@ import type { Bill } from "../../api/printed/bills.ts";
 import { type BillMessages, billMessages } from "../../app/billing/bills/billMessages.ts";
 import type { Answer } from "../gateway.ts";
 import { language } from "../shared/locale.ts";
+import { translated } from "../shared/translated.ts";
 
 type ByCode = Partial<Record<string, string>>;
 
@@ -150,7 +151,7 @@ const DE: typeof EN = {
   },
 };
 
-export const siteMessages = language === "de" ? DE : EN;
+export const siteMessages = translated({ en: EN, de: DE });
 
 /** Returns the bill texts and formatters in the user's language instead of the bill's. */
 export function localBillMessages(style: Bill["style"]): BillMessages {

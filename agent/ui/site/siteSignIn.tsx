@@ -3,69 +3,78 @@
  * owner's password.
  */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { type Answer, act, askOwnerState, encryptForGateway } from "../gateway.ts";
+import { useAction } from "../shared/action.ts";
+import { Field, useFields } from "../shared/fields.tsx";
+import { Button, Form, Submit } from "../shared/form.tsx";
 import { errorText, siteMessages } from "./siteMessages.ts";
 
-/** The state and callbacks that the sign-in screen needs. */
-export type SignInOptions = {
+type Props = {
   readonly hasPassword: boolean;
   /** True if visitors may see the building's totals. */
   readonly isOpen: boolean;
-  redraw(screen: ComponentChildren): void;
-  enter(): void;
+  onSignedIn(): Promise<void>;
 };
+type Input = Readonly<Record<"account" | "code" | "password", string>>;
 
-export function siteSignIn(options: SignInOptions, isManager = false, trouble = ""): ComponentChildren {
-  const { hasPassword, redraw, enter } = options;
-  const field = (label: string, name: string, autocomplete: string, type = "text") => (
-    <label>
-      {label}
-      <input name={name} type={type as "text"} autocomplete={autocomplete} required spellcheck={false} />
-    </label>
-  );
-  const submit = async (event: Event) => {
-    event.preventDefault();
-    const answer = await signIn(new FormData(event.target as HTMLFormElement));
-    if (answer.kind === "done") enter();
-    else redraw(siteSignIn(options, isManager, errorText(answer)));
+/** The fields of each form, by the route that receives it. */
+const FORMS = {
+  "site/sign-in": [
+    { id: "account", label: siteMessages.account, autocomplete: "username" },
+    { id: "password", label: siteMessages.code },
+  ],
+  "owner/sign-in": [
+    { id: "password", label: siteMessages.password, autocomplete: "current-password", type: "password" },
+  ],
+  "owner/claim": [
+    { id: "code", label: siteMessages.ownerCode },
+    { id: "password", label: siteMessages.newPassword, autocomplete: "new-password", type: "password" },
+  ],
+} as const;
+
+export function SiteSignIn({ hasPassword, isOpen, onSignedIn }: Props): VNode {
+  const [isManager, setManager] = useState(false);
+  const fields = useFields({ account: "", code: "", password: "" });
+  const action = useAction();
+  const route = !isManager ? "site/sign-in" : hasPassword ? "owner/sign-in" : "owner/claim";
+  const submit = async () => {
+    // An empty secret would count as a wrong attempt.
+    const empty = FORMS[route].find(({ id }) => fields.values[id] === "");
+    if (empty) return document.getElementById(empty.id)?.focus();
+    const answer = await signIn(route, fields.values);
+    return answer.kind === "done" ? onSignedIn() : { text: errorText(answer) };
   };
-  const ofManager = hasPassword
-    ? field(siteMessages.password, "password", "current-password", "password")
-    : [
-        field(siteMessages.ownerCode, "code", "off"),
-        field(siteMessages.newPassword, "password", "new-password", "password"),
-      ];
+  const switchForm = () => {
+    setManager(!isManager);
+    fields.reset();
+    action.clearFault();
+  };
   return (
-    <form key={String(isManager)} onSubmit={submit}>
+    <Form key={route} action={action} onSubmit={submit}>
       <h1>{isManager ? siteMessages.managerDoor : siteMessages.tenantDoor}</h1>
-      {isManager
-        ? ofManager
-        : [field(siteMessages.account, "account", "username"), field(siteMessages.code, "password", "off")]}
-      <button type="submit">{siteMessages.signIn}</button>
-      <button type="button" class="plain" onClick={() => redraw(siteSignIn(options, !isManager))}>
-        {isManager ? siteMessages.asTenant : siteMessages.asManager}
-      </button>
-      {options.isOpen && <a href="#/totals">{siteMessages.totals}</a>}
-      {trouble !== "" && (
+      {FORMS[route].map((field) => (
+        <Field {...field} {...fields.bind(field.id)} />
+      ))}
+      <Submit>{siteMessages.signIn}</Submit>
+      <Button onClick={switchForm}>{isManager ? siteMessages.asTenant : siteMessages.asManager}</Button>
+      {isOpen && <a href="#/totals">{siteMessages.totals}</a>}
+      {action.fault && (
         <p class="notice" role="alert">
-          {trouble}
+          {action.fault.text}
         </p>
       )}
-    </form>
+    </Form>
   );
 }
 
-/**
- * Submits the form. It fetches the encryption key first, because the web server may have restarted since the
- * form was rendered.
- */
-async function signIn(form: FormData): Promise<Answer<unknown>> {
+/** Fetches the encryption key first, because the web server may have restarted since the form was rendered. */
+async function signIn(route: keyof typeof FORMS, input: Input): Promise<Answer<unknown>> {
   const state = await askOwnerState();
   if (state.kind !== "done") return state;
-  const password = await encryptForGateway(String(form.get("password")), state.value.wordKey);
-  if (form.has("account")) return act("site/sign-in", { account: form.get("account"), password });
-  return form.has("code")
-    ? act("owner/claim", { code: form.get("code"), password, isOpen: false })
-    : act("owner/sign-in", { password });
+  const password = await encryptForGateway(input.password, state.value.wordKey).catch(() => null);
+  if (password === null) return { kind: "lost" };
+  if (route === "site/sign-in") return act(route, { account: input.account, password });
+  return act(route, route === "owner/claim" ? { code: input.code, password, isOpen: false } : { password });
 }

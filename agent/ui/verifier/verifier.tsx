@@ -3,51 +3,67 @@
  * facts.
  */
 
-import { type ComponentChildren, h, render } from "preact";
+import { render, type VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
 import { type CheckedProof, checkProof } from "../../core/ledger/proofs/checkProof.ts";
 import { factRows } from "../../core/ledger/proofs/factRows.ts";
 import { MAX_PROOF_BYTES } from "../../core/ledger/proofs/proofFile.ts";
 import { MAX_GENESIS_FILE_BYTES } from "../../core/membership/genesisFile.ts";
 import { language } from "../shared/locale.ts";
+import { Table } from "../shared/table.tsx";
+import { translated } from "../shared/translated.ts";
 import { VERIFIER_TEXTS } from "./verifierTexts.ts";
 
-const messages = VERIFIER_TEXTS[language];
-const files: { genesis?: File | undefined; proof?: File | undefined } = {};
+const messages = translated(VERIFIER_TEXTS);
 
 /** Long enough for the browser to paint the busy message. */
 const DRAW_MS = 50;
 
+type Cells = readonly string[];
+type Files = { readonly genesis: File; readonly proof: File };
+
 document.documentElement.lang = language;
 document.title = messages.title;
-show(null);
+document.body.replaceChildren();
+render(<Verifier />, document.body);
 
-function show(result: ComponentChildren): void {
-  const field = (name: keyof typeof files) => (
-    <label>
-      {messages[name]}
-      <input type="file" id={name} onChange={(event) => void choose(name, event)} />
-    </label>
-  );
-  render(
+function Verifier(): VNode {
+  const [genesis, setGenesis] = useState<File>();
+  const [proof, setProof] = useState<File>();
+  return (
     <main>
       <h1>{messages.title}</h1>
       <p>{messages.lead}</p>
-      {field("genesis")}
-      {field("proof")}
-      <div role="status">{result}</div>
-    </main>,
-    document.body,
+      <label>
+        {messages.genesis}
+        <input type="file" id="genesis" onChange={(event) => setGenesis(event.currentTarget.files?.[0])} />
+      </label>
+      <label>
+        {messages.proof}
+        <input type="file" id="proof" onChange={(event) => setProof(event.currentTarget.files?.[0])} />
+      </label>
+      <div role="status">{genesis && proof && <Verification genesis={genesis} proof={proof} />}</div>
+    </main>
   );
 }
 
-async function choose(name: keyof typeof files, { target }: Event): Promise<void> {
-  files[name] = (target as HTMLInputElement).files?.[0];
-  const { genesis, proof } = files;
-  if (genesis === undefined || proof === undefined) return show(null);
-  show(<p>{messages.busy}</p>);
-  const read = await Promise.all([bytesOf(proof, MAX_PROOF_BYTES), bytesOf(genesis, MAX_GENESIS_FILE_BYTES)]);
-  await new Promise((drawn) => setTimeout(drawn, DRAW_MS));
-  if (files.genesis === genesis && files.proof === proof) show(outcome(checkProof(...read)));
+function Verification({ genesis, proof }: Files): VNode {
+  const [checked, setChecked] = useState<CheckedProof | null>(null);
+  useLayoutEffect(() => {
+    let isCurrent = true;
+    setChecked(null);
+    setTimeout(async () => {
+      const read = await Promise.all([
+        bytesOf(proof, MAX_PROOF_BYTES),
+        bytesOf(genesis, MAX_GENESIS_FILE_BYTES),
+      ]);
+      if (isCurrent) setChecked(checkProof(...read));
+    }, DRAW_MS);
+    return () => {
+      isCurrent = false;
+    };
+  }, [genesis, proof]);
+  return checked === null ? <p>{messages.busy}</p> : <Outcome checked={checked} />;
 }
 
 /**
@@ -63,51 +79,51 @@ async function bytesOf(file: File, maxBytes: number): Promise<Uint8Array> {
   );
 }
 
-function outcome(checked: CheckedProof): ComponentChildren {
-  const steps = (
-    <ol>
-      {checked.steps.map((step) => (
-        <li>{messages.step(step)}</li>
-      ))}
-    </ol>
-  );
+function Outcome({ checked }: { readonly checked: CheckedProof }): VNode {
   if (!checked.isProven)
-    return [
-      <h2 class="refused">{messages.refused}</h2>,
-      <p>{messages.refusal(checked.code)}</p>,
-      <p>
-        <code>{`${checked.code}: ${checked.why}`}</code>
-      </p>,
-    ];
+    return (
+      <>
+        <h2 class="refused">{messages.refused}</h2>
+        <p>{messages.refusal(checked.code)}</p>
+        <p>
+          <code>{`${checked.code}: ${checked.why}`}</code>
+        </p>
+      </>
+    );
   const rows = factRows(checked, (unixMs) => new Date(unixMs).toISOString(), messages.kind);
-  return [
-    <h2 class="proven">{messages.proven}</h2>,
-    steps,
-    checked.addresses.map((address) => (
+  return (
+    <>
+      <h2 class="proven">{messages.proven}</h2>
+      <ol>
+        {checked.steps.map((step) => (
+          <li>{messages.step(step)}</li>
+        ))}
+      </ol>
+      {checked.addresses.map((address) => (
+        <p>
+          {messages.household}
+          <code>{address}</code>
+        </p>
+      ))}
       <p>
-        {messages.household}
-        <code>{address}</code>
+        Block {checked.height}: <code>{checked.blockHash}</code>
       </p>
-    )),
-    <p>
-      {`Block ${checked.height}: `}
-      <code>{checked.blockHash}</code>
-    </p>,
-    checked.lines.length > 0 && checked.readings.length > 0 && <p>{messages.omission(checked.untradedWh)}</p>,
-    (["readings", "lines", "records"] as const).map(
-      (name) => rows[name].length > 0 && table(messages.headings(checked)[name], rows[name]),
-    ),
-  ];
+      {checked.lines.length > 0 && checked.readings.length > 0 && (
+        <p>{messages.omission(checked.untradedWh)}</p>
+      )}
+      {(["readings", "lines", "records"] as const).map(
+        (name) =>
+          rows[name].length > 0 && <Facts headings={messages.headings(checked)[name]} rows={rows[name]} />,
+      )}
+    </>
+  );
 }
 
-function table(headings: readonly string[], rows: readonly (readonly string[])[]): ComponentChildren {
-  const row = (tag: string, cells: readonly string[]) => <tr>{cells.map((cell) => h(tag, {}, cell))}</tr>;
+function Facts({ headings, rows }: Readonly<{ headings: Cells; rows: readonly Cells[] }>): VNode {
+  const columns = headings.map((heading, at) => ({ heading, cell: (row: Cells) => row[at] }));
   return (
     <section tabindex={0} aria-label={headings[0]}>
-      <table>
-        {row("th", headings)}
-        {rows.map((cells) => row("td", cells))}
-      </table>
+      <Table columns={columns} rows={rows} />
     </section>
   );
 }

@@ -3,7 +3,7 @@
  * bottom. The width of each band is proportional to its power.
  */
 
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import type { PowerView } from "../../../api/household/now.ts";
 import { power, t } from "../messages.ts";
 
@@ -12,7 +12,7 @@ const [WIDEST, THINNEST] = [66, 3];
 /** Below this power, the bands are drawn narrower than full width. */
 const FULL_W = 600;
 
-export function flow({ generatedW, consumedW, spareW }: PowerView): ComponentChildren {
+export function Flow({ generatedW, consumedW, spareW }: PowerView): ComponentChildren {
   if (spareW === null) return null;
   const ownW = Math.min(generatedW ?? 0, consumedW ?? 0);
   const scale = WIDEST / Math.max(ownW + Math.abs(spareW), FULL_W);
@@ -21,18 +21,33 @@ export function flow({ generatedW, consumedW, spareW }: PowerView): ComponentChi
   const left = (WIDTH - own - into) / 2;
   return (
     <svg class="flow" viewBox={`0 0 ${WIDTH} ${HEIGHT}`}>
-      {ribbon("own", `M0 ${TOP + out / 2}H${WIDTH}`, out)}
-      {ribbon("own", bend(0, TOP + out + 2 + own / 2, left + own / 2, own), own)}
-      {ribbon("street", bend(WIDTH, TOP + 2 + into / 2, left + own + 2 + into / 2, into), into)}
+      <Ribbon source="own" d={`M0 ${TOP + out / 2}H${WIDTH}`} width={out} />
+      <Ribbon source="own" d={bend(0, TOP + out + 2 + own / 2, left + own / 2, own)} width={own} />
+      <Ribbon
+        source="street"
+        d={bend(WIDTH, TOP + 2 + into / 2, left + own + 2 + into / 2, into)}
+        width={into}
+      />
       <path class="floor" d={`M${left - 14} ${FOOT}h${own + into + 28}`} />
-      {(generatedW !== null || out > 0) && label(MARGIN, 22, "start", t.now.generation, generatedW)}
-      {label(WIDTH - MARGIN, 22, "end", spareW > 0 ? t.now.toStreet : t.now.fromStreet, Math.abs(spareW))}
-      {label(WIDTH / 2, FOOT + 22, "middle", t.now.home, consumedW)}
+      {(generatedW !== null || out > 0) && (
+        <Label x={MARGIN} y={22} anchor="start" name={t.now.generation} watts={generatedW} />
+      )}
+      <Label
+        x={WIDTH - MARGIN}
+        y={22}
+        anchor="end"
+        name={spareW > 0 ? t.now.toStreet : t.now.fromStreet}
+        watts={Math.abs(spareW)}
+      />
+      <Label x={WIDTH / 2} y={FOOT + 22} anchor="middle" name={t.now.home} watts={consumedW} />
     </svg>
   );
 }
 
-function label(x: number, y: number, anchor: string, name: string, watts: number | null): ComponentChildren {
+function Label(
+  props: Readonly<{ x: number; y: number; anchor: string; name: string; watts: number | null }>,
+): VNode {
+  const { x, y, anchor, name, watts } = props;
   return (
     <g text-anchor={anchor}>
       <text class="name" x={x} y={y}>
@@ -52,7 +67,7 @@ function bend(side: number, y: number, x: number, width: number): string {
   return `M${side} ${y}H${before}A${radius} ${radius} 0 0 ${sweep} ${x} ${y + radius}V${FOOT}`;
 }
 
-function ribbon(source: string, d: string, width: number): ComponentChildren {
+function Ribbon({ source, d, width }: Readonly<{ source: string; d: string; width: number }>): VNode {
   return (
     <g>
       <path class={`ribbon ${source}`} d={d} stroke-width={width} />

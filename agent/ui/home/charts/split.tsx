@@ -1,9 +1,9 @@
 /** One horizontal bar that is divided by source. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import { type Share, total } from "../sums.ts";
 
-export function split(shares: readonly Share[]): ComponentChildren {
+export function Split({ shares }: { readonly shares: readonly Share[] }): VNode {
   const percent = (some: readonly Share[]) =>
     `${(100 * total(some.map(([, wh]) => wh))) / total(shares.map(([, wh]) => wh))}%`;
   const parts = shares.map((share, at) => (

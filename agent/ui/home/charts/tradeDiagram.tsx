@@ -1,9 +1,8 @@
 /** A Sankey diagram of the trades, with sellers on the left and buyers on the right. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { StreetView } from "../../../api/household/accounts.ts";
 import { energy, isolateName } from "../../shared/format.ts";
-import { quiet } from "../../shared/formControls.tsx";
 import { homeNameLines } from "../live.ts";
 import { t } from "../messages.ts";
 import { total } from "../sums.ts";
@@ -23,8 +22,8 @@ type End = {
   nextY: number;
 };
 
-export function tradeDiagram({ homes, pairs }: StreetView, own: string): ComponentChildren {
-  if (pairs.length === 0) return quiet(t.neighbours.noTrade);
+export function TradeDiagram({ homes, pairs, own }: StreetView & { readonly own: string }): VNode {
+  if (pairs.length === 0) return <p class="quiet">{t.neighbours.noTrade}</p>;
   const scale = RIBBONS / total(homes.map(({ gaveWh }) => gaveWh));
   const [givers, takers] = [endsOf(homes, "gaveWh", own, scale), endsOf(homes, "gotWh", own, scale)];
   const endOf = (ends: readonly End[], name: string) => ends.find((end) => end.name === name) ?? ends.at(-1);
@@ -43,8 +42,12 @@ export function tradeDiagram({ homes, pairs }: StreetView, own: string): Compone
   return (
     <svg class="pairs" viewBox={`0 0 ${WIDTH} ${height}`} role="img" aria-label={t.neighbours.picture}>
       {givers.map((giver) => takers.map((taker) => ribbon(giver, taker)))}
-      {givers.map((end) => labelOf(end, SIDE - 8, "end"))}
-      {takers.map((end) => labelOf(end, WIDTH - SIDE + 8, "start"))}
+      {givers.map((end) => (
+        <Label {...end} x={SIDE - 8} anchor="end" />
+      ))}
+      {takers.map((end) => (
+        <Label {...end} x={WIDTH - SIDE + 8} anchor="start" />
+      ))}
     </svg>
   );
 }
@@ -79,7 +82,7 @@ function endsOf(
   });
 }
 
-function labelOf({ lines, wh, y }: End, x: number, anchor: string): ComponentChildren {
+function Label({ lines, wh, y, x, anchor }: End & Readonly<{ x: number; anchor: string }>): VNode {
   const baseline = (line: number) => y + 5 + (line - lines.length / 2) * LINE_HEIGHT;
   return (
     <g text-anchor={anchor}>

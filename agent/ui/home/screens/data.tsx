@@ -1,105 +1,130 @@
 /** The My data screen. It shows the privacy settings first, and then the data that is always shared. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
+import { type Action, useAction } from "../../shared/action.ts";
+import { Field, useFields } from "../../shared/fields.tsx";
+import { Button, FaultText, Form, Submit } from "../../shared/form.tsx";
 import { isolateName } from "../../shared/format.ts";
-import { button, faultText, form, quiet } from "../../shared/formControls.tsx";
-import { columns, head, lead, row, section, submitButton, table, typedField } from "../components.tsx";
+import { Head, Item, Link, Section, type ValueRow, Values } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { LastEvent } from "../live.ts";
 import { age, t } from "../messages.ts";
-import { switchRow } from "../switchRow.tsx";
-import { change, perform, rights, view } from "../view.ts";
-import { recordSections } from "./records.tsx";
-import { surplusConsent } from "./surplusConsent.tsx";
+import { actAsOwner, faultOf, owner, refreshOwner, right } from "../owner.ts";
+import { SwitchRow } from "../switchRow.tsx";
+import { Records } from "./records.tsx";
+import { SurplusSwitches } from "./surplusConsent.tsx";
 
-export function data(status: LastEvent | null): ComponentChildren {
-  const isOwner = rights.right === "change";
-  const signInButton = isOwner ? (
-    button(laterTexts.data.signOut, () => void perform("sign-out"))
-  ) : (
-    <a class="button main" href="#/sign-in">
-      {rights.hasPassword ? laterTexts.data.signIn : t.door.choose}
-    </a>
-  );
-  const shared = laterTexts.data.shared.map(([who = "", what = ""]) => (
-    <li>
-      <div>
-        <b>{who}</b>
-        {quiet(what)}
+type ActionProps = { readonly action: Action };
+
+export function MyData({ status }: { readonly status: LastEvent | null }): VNode {
+  const texts = laterTexts.data;
+  const isOwner = right.value === "change";
+  const action = useAction();
+  useLayoutEffect(() => void refreshOwner(), []);
+  return (
+    <>
+      <Head screen="data" />
+      <p class="lead">{texts.lead}</p>
+      <div>{action.fault && <FaultText>{action.fault.text}</FaultText>}</div>
+      <div class="columns">
+        <div class="stack">
+          <Choices action={action} />
+          {status?.home?.surplus && <SurplusSwitches {...status.home.surplus} action={action} />}
+          {isOwner && status?.home?.keepsRecords && <Records status={status} action={action} />}
+          {isOwner && <ApiKeys action={action} />}
+        </div>
+        <div class="stack">
+          <Section title={texts.must}>
+            <ul class="rows">
+              {texts.shared.map(([who = "", what = ""]) => (
+                <Item name={who} text={what} />
+              ))}
+            </ul>
+            <p class="quiet">{texts.mustText}</p>
+          </Section>
+          {isOwner && status !== null && <RecentAccess {...status} />}
+        </div>
       </div>
-    </li>
-  ));
-  return [
-    head("data"),
-    lead(laterTexts.data.lead),
-    <div>{view.fault !== null && faultText(view.fault)}</div>,
-    columns(
-      [
-        section(
-          laterTexts.data.yours,
-          <ul class="rows">
-            {toggle("isOpen")}
-            {toggle("keepsProfile")}
-          </ul>,
-          signInButton,
-        ),
-        status?.home?.surplus !== undefined && surplusConsent(status.home.surplus),
-        isOwner && status?.home?.keepsRecords === true && recordSections(status),
-        isOwner && programs(),
-      ],
-      [
-        section(laterTexts.data.must, <ul class="rows">{shared}</ul>, quiet(laterTexts.data.mustText)),
-        isOwner && status !== null && recentAccess(status),
-      ],
-    ),
-  ];
-}
-
-function toggle(choice: "isOpen" | "keepsProfile"): ComponentChildren {
-  const isOn = rights.choices?.[choice] === true;
-  const open = rights.isSite ? "isOpenOnSite" : "isOpen";
-  const texts =
-    choice === "isOpen" ? { name: t.door[open], text: laterTexts.data[open] } : laterTexts.data[choice];
-  return switchRow({
-    id: choice,
-    ...texts,
-    isOn,
-    toggle: () => void perform("choices", { [choice]: !isOn }),
-  });
-}
-
-function programs(): ComponentChildren {
-  const name = (view.typed.program ?? "").trim();
-  const keys = rights.keys.map((key) => (
-    <li>
-      <div>
-        {isolateName(key.name)}
-        <small>{laterTexts.data.rights[key.right]}</small>
-      </div>
-      {button(laterTexts.data.remove, () => void perform("keys/remove", { name: key.name }))}
-    </li>
-  ));
-  return section(
-    laterTexts.data.programs,
-    quiet(laterTexts.data.programsText),
-    <ul class="rows">{keys}</ul>,
-    <div role="status">
-      {view.newKey !== null && [<code>{view.newKey}</code>, quiet(laterTexts.data.once)]}
-    </div>,
-    form(
-      () => (name === "" ? change({ fault: laterTexts.data.nameless }) : void perform("keys", { name })),
-      typedField({ id: "program", label: laterTexts.data.program, maxlength: 60 }),
-      submitButton(laterTexts.data.make),
-    ),
+    </>
   );
 }
 
-function recentAccess({ nowMs, seconds }: LastEvent): ComponentChildren {
-  const rows = rights.visits.map(({ as, name, address, atMs }) =>
-    row(
-      [as === "key" ? isolateName(name ?? "") : laterTexts.data.visitors[as], <small>{address}</small>],
+function Choices({ action }: ActionProps): VNode {
+  const texts = laterTexts.data;
+  const { choices, isSite, hasPassword } = owner.value;
+  const open = isSite ? "isOpenOnSite" : "isOpen";
+  const send = (name: string, facts = {}) => action.run(async () => faultOf(await actAsOwner(name, facts)));
+  const bind = (id: "isOpen" | "keepsProfile") => {
+    const isOn = choices?.[id] === true;
+    return { id, isOn, onToggle: () => send("choices", { [id]: !isOn }) };
+  };
+  return (
+    <Section title={texts.yours}>
+      <ul class="rows">
+        <SwitchRow {...bind("isOpen")} name={t.door[open]} text={texts[open]} />
+        <SwitchRow {...bind("keepsProfile")} {...texts.keepsProfile} />
+      </ul>
+      {right.value === "change" ? (
+        <Button onClick={() => send("sign-out")}>{texts.signOut}</Button>
+      ) : (
+        <Link kind="button main" to="#/sign-in" text={hasPassword ? texts.signIn : t.door.choose} />
+      )}
+    </Section>
+  );
+}
+
+function ApiKeys({ action }: ActionProps): VNode {
+  const texts = laterTexts.data;
+  const fields = useFields({ program: "" });
+  const [newKey, setNewKey] = useState<string>();
+  const send = async (path: "keys" | "keys/remove", name: string) => {
+    if (name === "") return { text: texts.nameless };
+    const answer = await actAsOwner(path, { name });
+    if (answer.kind !== "done") return faultOf(answer);
+    setNewKey(answer.value.newKey);
+    fields.reset();
+    return null;
+  };
+  return (
+    <Section title={texts.programs}>
+      <p class="quiet">{texts.programsText}</p>
+      <ul class="rows">
+        {owner.value.keys.map((key) => (
+          <li key={key.name}>
+            <div>
+              {isolateName(key.name)}
+              <small>{texts.rights[key.right]}</small>
+            </div>
+            <Button onClick={() => action.run(() => send("keys/remove", key.name))}>{texts.remove}</Button>
+          </li>
+        ))}
+      </ul>
+      <div role="status">
+        {newKey && <code>{newKey}</code>}
+        {newKey && <p class="quiet">{texts.once}</p>}
+      </div>
+      <Form action={action} onSubmit={() => send("keys", fields.values.program.trim())}>
+        <Field {...fields.bind("program")} label={texts.program} maxlength={60} />
+        <Submit>{texts.make}</Submit>
+      </Form>
+    </Section>
+  );
+}
+
+function RecentAccess({ nowMs, seconds }: LastEvent): VNode {
+  const rows = owner.value.visits.map(
+    ({ as, name, address, atMs }): ValueRow => [
+      <>
+        {as === "key" ? isolateName(name ?? "") : laterTexts.data.visitors[as]}
+        <small>{address}</small>
+      </>,
       age((nowMs - atMs) / 1_000 + seconds),
-    ),
+    ],
   );
-  return section(laterTexts.data.looked, table([], rows));
+  return (
+    <Section title={laterTexts.data.looked}>
+      <Values rows={rows} />
+    </Section>
+  );
 }

@@ -1,85 +1,90 @@
 /** The Health screen. It lists problems first, with advice and a summary for the installer. */
 
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import type { FindingView } from "../../../api/household/now.ts";
 import { number } from "../../shared/format.ts";
-import { quiet } from "../../shared/formControls.tsx";
-import { head, icon, lead, settledText } from "../components.tsx";
+import { Head, Icon, Link, settledText } from "../components.tsx";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
 import { age, t } from "../messages.ts";
-import { clockLink } from "../notices.tsx";
+import { ClockLink } from "../notices.tsx";
 import { noPricesText } from "./prices.tsx";
 
 const GIGABYTE = 1e9;
+
 /** A home that is not a member yet cannot tell that these parts are well. */
 const OF_MEMBERS = ["neighbours", "books", "prices"];
 
-export function health(status: LastEvent): ComponentChildren {
+export function Health({ status }: { readonly status: LastEvent }): VNode {
   const lines = status.health.map(({ part, state, causes, since }) =>
     [part, state, ...causes.map(({ code }) => code), since].join(" "),
   );
   const shown = status.health.filter(
     ({ part, state }) => !(status.home?.admission && state === "well" && OF_MEMBERS.includes(part)),
   );
-  return [
-    head("health"),
-    !isLost && lead(t.health[status.health[0]?.state ?? "well"]),
-    quiet(t.health.checked(age(status.seconds))),
-    <ul class="parts">{shown.map((finding) => part(finding, status))}</ul>,
-    <details>
-      <summary>{t.health.installer}</summary>
-      {quiet(t.health.summary)}
-      <code>{[`edso ${status.home?.version ?? ""}`, ...lines].join("\n")}</code>
-      <a class="button" href="#code=">
-        {t.door.installer}
-      </a>
-    </details>,
-  ];
+  return (
+    <>
+      <Head screen="health" />
+      {!isLost.value && <p class="lead">{t.health[status.health[0]?.state ?? "well"]}</p>}
+      <p class="quiet">{t.health.checked(age(status.seconds))}</p>
+      <ul class="parts">
+        {shown.map((finding) => (
+          <Finding key={finding.part} {...finding} status={status} />
+        ))}
+      </ul>
+      <details>
+        <summary>{t.health.installer}</summary>
+        <p class="quiet">{t.health.summary}</p>
+        <code>{[`edso ${status.home?.version ?? ""}`, ...lines].join("\n")}</code>
+        <Link to="#code=" text={t.door.installer} />
+      </details>
+    </>
+  );
 }
 
-function part({ part, state, since, causes }: FindingView, status: LastEvent): ComponentChildren {
+function Finding({
+  part,
+  state,
+  since,
+  causes,
+  status,
+}: FindingView & { readonly status: LastEvent }): VNode {
   const texts = t.parts[part];
   const began =
     since !== null && t.health.since(age((status.nowMs - Date.parse(since)) / 1_000 + status.seconds));
   const isUnpriced = part === "prices" && status.home?.prices === null;
-  const about = [
-    <h2>
-      {state === "unusual" && !causes.some(({ code }) => code === "PEER_OFFLINE") && !isUnpriced
-        ? t.health.noted[part]
-        : texts[state]}
-    </h2>,
-    <p class="quiet">
-      {factOf(part, status)} {began}
-    </p>,
-    state === "bad" && [
-      <p>{texts.means}</p>,
-      <p>
-        <b>{`${t.health.todo}: `}</b>
-        {texts.todo}
-      </p>,
-    ],
-    part === "prices" && state !== "well" && (
-      <a class="button" href="#/prices">
-        {t.prices.set}
-      </a>
-    ),
-    part === "clock" && state === "bad" && <p>{clockLink()}</p>,
-    causes.some(({ code }) => code.startsWith("CHANGE_")) && (
-      <a class="button" href="#/changes">
-        {t.notices.changes}
-      </a>
-    ),
-    causes.map(({ code, what, next }) => (
-      <p class="quiet" lang="en">
-        <b>{code}</b>
-        {what !== null && ` ${what}: ${next}`}
-      </p>
-    )),
-  ];
+  const isNote = state === "unusual" && !causes.some(({ code }) => code === "PEER_OFFLINE") && !isUnpriced;
+  const isAboutChange = causes.some(({ code }) => code.startsWith("CHANGE_"));
   return (
     <li class={state}>
-      {icon(state === "well" ? state : "warn")}
-      <div>{about}</div>
+      <Icon name={state === "well" ? state : "warn"} />
+      <div>
+        <h2>{isNote ? t.health.noted[part] : texts[state]}</h2>
+        <p class="quiet">
+          {factOf(part, status)} {began}
+        </p>
+        {state === "bad" && (
+          <>
+            <p>{texts.means}</p>
+            <p>
+              <b>{t.health.todo}: </b>
+              {texts.todo}
+            </p>
+          </>
+        )}
+        {part === "prices" && state !== "well" && <Link to="#/prices" text={t.prices.set} />}
+        {part === "clock" && state === "bad" && (
+          <p>
+            <ClockLink />
+          </p>
+        )}
+        {isAboutChange && <Link to="#/changes" text={t.notices.changes} />}
+        {causes.map(({ code, what, next }) => (
+          <p class="quiet" lang="en">
+            <b>{code}</b>
+            {what !== null && ` ${what}: ${next}`}
+          </p>
+        ))}
+      </div>
     </li>
   );
 }

@@ -1,31 +1,22 @@
 /** The History screen. It shows consumption and export by hour, day or month. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { PeriodSums } from "../../../api/household/accounts.ts";
 import { clock, dateText, energy } from "../../shared/format.ts";
-import { quiet } from "../../shared/formControls.tsx";
+import { type Column, Table } from "../../shared/table.tsx";
 import type { Unit } from "../calendar.ts";
-import { bars } from "../charts/bars.tsx";
-import {
-  facts,
-  head,
-  lead,
-  legend,
-  periodIn,
-  row,
-  stepper,
-  supplyFacts,
-  table,
-  whenLoaded,
-} from "../components.tsx";
-import type { Live } from "../live.ts";
+import { Bars } from "../charts/bars.tsx";
+import { Facts, Head, Legend, type ScreenProps, supplyFacts, WhenLoaded } from "../components.tsx";
+import type { LiveProps } from "../live.ts";
 import { day, hourText, month, t } from "../messages.ts";
-import { askBuckets, type Bucket } from "../queries.ts";
+import { periodIn, Stepper } from "../periods.tsx";
+import { type Bucket, useBuckets } from "../queries.ts";
 import { energyOf, isKnown, mergeSums, type Side, sharesOf } from "../sums.ts";
-import { view } from "../view.ts";
 
 const UNITS = ["day", "week", "month", "year"] as const;
 const SIDES = ["used", "given"] as const;
+
 /** The format of the axis labels, and the number of bars between them. */
 const LABELS = {
   day: { text: clock, every: 6 },
@@ -34,51 +25,66 @@ const LABELS = {
   year: { text: dateText({ month: "narrow" }), every: 1 },
 } as const;
 
-export function history(live: Live, route: readonly string[]): ComponentChildren {
+type ChartProps = LiveProps & Readonly<{ unit: Unit; buckets: readonly Bucket[]; settled: string }>;
+
+export function History({ live, route }: ScreenProps): VNode {
   const { unit, back } = periodIn(route, UNITS);
-  return [
-    head("history", UNITS, unit),
-    stepper(live, "history", unit, back),
-    whenLoaded(live, askBuckets(live, unit, back), (buckets, settled) => chart(live, settled, unit, buckets)),
+  const query = useBuckets(live, unit, back);
+  return (
+    <>
+      <Head screen="history" periods={UNITS} chosen={unit} />
+      <Stepper live={live} screen="history" unit={unit} back={back} />
+      <WhenLoaded live={live} query={query}>
+        {(buckets, settled) => <Chart live={live} unit={unit} buckets={buckets} settled={settled} />}
+      </WhenLoaded>
+    </>
+  );
+}
+
+function Chart({ live, unit, buckets, settled }: ChartProps): VNode {
+  const [chosen, choose] = useState(-1);
+  const whole = mergeSums(buckets.map(({ sums }) => sums));
+  if (!isKnown(whole)) return <p class="lead">{t.nothing}</p>;
+  const shown = buckets[chosen]?.sums ?? whole;
+  const about = buckets[chosen] === undefined ? t.history.above : nameOf(unit, buckets[chosen]);
+  const description = [about, ...SIDES.map((side) => `${t.sides[side]} ${sideText(shown, side)}`)].join(", ");
+  const labelOf = (ms: number, at: number) => (at % LABELS[unit].every === 0 ? LABELS[unit].text(ms) : "");
+  const columns: Column<Bucket>[] = [
+    { heading: t.period, cell: (bucket) => nameOf(unit, bucket) },
+    ...SIDES.map((side) => ({ heading: t.sides[side], cell: ({ sums }: Bucket) => sideText(sums, side) })),
   ];
+  return (
+    <>
+      <Bars buckets={buckets} labelOf={labelOf} chosen={chosen} onChoose={choose} description={description} />
+      <p class="quiet">{about}</p>
+      <div class="sides">
+        {SIDES.map((side) => (
+          <div>
+            <h3>
+              {t.sides[side]}
+              <b>{sideText(shown, side)}</b>
+            </h3>
+            <Legend shares={sharesOf(shown, side)} />
+          </div>
+        ))}
+      </div>
+      {isKnown(shown) && (
+        <div class="supply">
+          <Facts facts={supplyFacts(live, shown)} />
+        </div>
+      )}
+      {whole.missing > 0 && <p class="quiet">○ {t.history.missing(whole.missing)}</p>}
+      <p class="quiet">{settled}</p>
+      <details>
+        <summary>{t.history.table}</summary>
+        <Table columns={columns} rows={buckets.filter(({ sums }) => sums.intervals > 0)} />
+      </details>
+    </>
+  );
 }
 
 function sideText(sums: PeriodSums, side: Side): string {
   return isKnown(sums) ? energy(energyOf(sums, side)) : t.unknown;
-}
-
-function chart(live: Live, settled: string, unit: Unit, buckets: readonly Bucket[]): ComponentChildren {
-  const whole = mergeSums(buckets.map(({ sums }) => sums));
-  if (!isKnown(whole)) return lead(t.nothing);
-  const chosen = buckets[view.chosen];
-  const shown = chosen?.sums ?? whole;
-  const about = chosen === undefined ? t.history.above : nameOf(unit, chosen);
-  const said = [about, ...SIDES.map((side) => `${t.sides[side]} ${sideText(shown, side)}`)].join(", ");
-  const { text, every } = LABELS[unit];
-  const sides = SIDES.map((side) => (
-    <div>
-      <h3>
-        {t.sides[side]}
-        <b>{sideText(shown, side)}</b>
-      </h3>
-      {legend(sharesOf(shown, side))}
-    </div>
-  ));
-  const rows = buckets
-    .filter(({ sums }) => sums.intervals > 0)
-    .map((bucket) => row(nameOf(unit, bucket), ...SIDES.map((side) => sideText(bucket.sums, side))));
-  return [
-    bars(buckets, (ms, at) => (at % every === 0 ? text(ms) : ""), said),
-    quiet(about),
-    <div class="sides">{sides}</div>,
-    isKnown(shown) && <div class="supply">{facts(...supplyFacts(live, shown))}</div>,
-    whole.missing > 0 && quiet(`○ ${t.history.missing(whole.missing)}`),
-    quiet(settled),
-    <details>
-      <summary>{t.history.table}</summary>
-      {table([t.period, t.sides.used, t.sides.given], rows)}
-    </details>,
-  ];
 }
 
 function nameOf(unit: Unit, { fromMs, toMs }: Bucket): string {

@@ -1,130 +1,153 @@
 /** The details of one statement line: its calculation, the meter readings behind it and its verification. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { LineView, ProofView } from "../../../api/household/accounts.ts";
+import { Button, FaultText } from "../../shared/form.tsx";
 import { amount, kwh, price, signedAmount } from "../../shared/format.ts";
-import { button, faultText, quiet } from "../../shared/formControls.tsx";
 import { startOf } from "../calendar.ts";
 import type { Checked, Checks } from "../check.ts";
 import {
-  columns,
-  figure,
-  icon,
+  Figure,
+  Icon,
   intervalText,
-  row,
-  section,
-  table,
-  title,
-  whenLoaded,
+  type ScreenProps,
+  Section,
+  Title,
+  type ValueRow,
+  Values,
+  WhenLoaded,
 } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
-import type { Live } from "../live.ts";
-import { day, t, unitWord } from "../messages.ts";
-import { ask } from "../queries.ts";
-import { change, view } from "../view.ts";
+import { day, t } from "../messages.ts";
+import { useLedger } from "../queries.ts";
 import { lineAmount, lineTitle } from "./money.tsx";
 
-export function why(live: Live, [reference = ""]: readonly string[]): ComponentChildren {
-  const asked = ask<ProofView>(live, `proofs/${encodeURIComponent(reference)}`);
-  return [
-    <a class="back" href="#/money">
-      {icon("back")}
-      {t.screens.money}
-    </a>,
-    <div class="head">{title(asked.value === null ? t.screens.money : lineTitle(asked.value.line))}</div>,
-    whenLoaded(live, asked, (proof) => {
-      const { line, meters } = proof;
-      const counted =
-        meters.length > 0 &&
-        section(laterTexts.why.meters, meters.map(counters), quiet(laterTexts.why.compare));
-      return [
-        figure(lineAmount(line), unitWord()),
-        quiet(`${day(startOf(live.street, line.interval))}, ${intervalText(live, line.interval)}`),
-        line.direct !== undefined && quiet(laterTexts.money.estimateText),
-        columns([section(laterTexts.why.sum, sum(line)), counted], check(proof)),
-      ];
-    }),
-  ];
+export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNode {
+  const query = useLedger<ProofView>(live, `proofs/${encodeURIComponent(reference)}`);
+  return (
+    <>
+      <a class="back" href="#/money">
+        <Icon name="back" />
+        {t.screens.money}
+      </a>
+      <div class="head">
+        <Title>{query.value === null ? t.screens.money : lineTitle(query.value.line)}</Title>
+      </div>
+      <WhenLoaded live={live} query={query}>
+        {(proof) => (
+          <>
+            <Figure value={lineAmount(proof.line)} />
+            <p class="quiet">
+              {day(startOf(live.street, proof.line.interval))}, {intervalText(live, proof.line.interval)}
+            </p>
+            {proof.line.direct !== undefined && <p class="quiet">{laterTexts.money.estimateText}</p>}
+            <div class="columns">
+              <div class="stack">
+                <Calculation line={proof.line} />
+                {proof.meters.length > 0 && <Readings meters={proof.meters} />}
+              </div>
+              <div class="stack">
+                <Verification proof={proof} />
+              </div>
+            </div>
+          </>
+        )}
+      </WhenLoaded>
+    </>
+  );
 }
 
-function sum(line: LineView): ComponentChildren {
+function Calculation({ line }: { readonly line: LineView }): VNode {
+  const { why, money } = laterTexts;
   const what =
-    line.price === null
-      ? lineTitle(line)
-      : laterTexts.why.times(kwh(line.receivedWh + line.givenWh), price(line.price));
-  const charges = (["fee", "carbon"] as const).map(
-    (kind) =>
-      line[kind] !== "0" && row(laterTexts.money.kinds[kind] ?? kind, signedAmount(-Number(line[kind]), 6)),
-  );
+    line.price === null ? lineTitle(line) : why.times(kwh(line.receivedWh + line.givenWh), price(line.price));
+  const charges = (["fee", "carbon"] as const)
+    .filter((kind) => line[kind] !== "0")
+    .map((kind): ValueRow => [money.kinds[kind] ?? kind, signedAmount(-Number(line[kind]), 6)]);
+  const sumName = line.direct === undefined ? money.total : money.estimate;
   const isTrade = line.kind === "bought" || line.kind === "sold";
-  return [
-    table(
-      [],
-      [row(what, signedAmount(line.direct ?? line.amount, 6)), charges],
-      row(
-        line.direct === undefined ? laterTexts.money.total : laterTexts.money.estimate,
-        signedAmount(line.direct ?? line.change, 6),
-      ),
-    ),
-    isTrade && line.saved !== undefined && table([], row(laterTexts.money.savedTitle, amount(line.saved, 6))),
-  ];
-}
-
-function counters({ role, startWh, endWh }: ProofView["meters"][number]): ComponentChildren {
-  return endWh.map((end, register) => {
-    const start = startWh[register] ?? 0;
-    const name = laterTexts.counters[register === 0 ? role : "export"] ?? role;
-    return table(
-      [],
-      [row(laterTexts.why.end, kwh(end)), row(laterTexts.why.start, kwh(start))],
-      row(name, kwh(end - start)),
-    );
-  });
-}
-
-function check(proof: ProofView): ComponentChildren {
-  const run = (isTampered: boolean) => () =>
-    void import("../check.ts")
-      .then(({ checkLine }) =>
-        change({ checked: { checks: checkLine(proof, isTampered), isTampered }, fault: null }),
-      )
-      .catch(() => change({ checked: null, fault: laterTexts.why.failed }));
-  const mayTamper = view.checked !== null && proof.meters.length > 0;
-  return section(
-    laterTexts.why.proof,
-    <p>{laterTexts.why.proofText}</p>,
-    <div class="buttons">
-      {button(laterTexts.why.check, run(false), "main")}
-      {mayTamper && button(laterTexts.why.tamper, run(true))}
-    </div>,
-    <div role="status">{view.checked !== null && results(view.checked)}</div>,
-    view.fault !== null && faultText(view.fault),
-    <details>
-      <summary>{laterTexts.why.exact}</summary>
-      <code>{`edso explain ${proof.line.reference}`}</code>
-      {quiet(laterTexts.why.key)}
-      {proof.publicKeys.map((key) => (
-        <code>{key}</code>
-      ))}
-    </details>,
+  return (
+    <Section title={why.sum}>
+      <Values
+        rows={[[what, signedAmount(line.direct ?? line.amount, 6)], ...charges]}
+        sum={[sumName, signedAmount(line.direct ?? line.change, 6)]}
+      />
+      {isTrade && line.saved !== undefined && <Values rows={[[money.savedTitle, amount(line.saved, 6)]]} />}
+    </Section>
   );
 }
 
-function results({ checks, isTampered }: Checked): ComponentChildren {
+function Readings({ meters }: Pick<ProofView, "meters">): VNode {
+  const { why, counters } = laterTexts;
+  const tables = meters.flatMap(({ role, startWh, endWh }) =>
+    endWh.map((end, register) => {
+      const start = startWh[register] ?? 0;
+      const rows: ValueRow[] = [
+        [why.end, kwh(end)],
+        [why.start, kwh(start)],
+      ];
+      return (
+        <Values rows={rows} sum={[counters[register === 0 ? role : "export"] ?? role, kwh(end - start)]} />
+      );
+    }),
+  );
+  return (
+    <Section title={why.meters}>
+      {tables}
+      <p class="quiet">{why.compare}</p>
+    </Section>
+  );
+}
+
+function Verification({ proof }: { readonly proof: ProofView }): VNode {
+  const texts = laterTexts.why;
+  const [outcome, setOutcome] = useState<Checked | "failed">();
+  const verify = (isTampered: boolean) =>
+    import("../check.ts")
+      .then(({ checkLine }) => setOutcome({ checks: checkLine(proof, isTampered), isTampered }))
+      .catch(() => setOutcome("failed"));
+  const isChecked = typeof outcome === "object";
+  return (
+    <Section title={texts.proof}>
+      <p>{texts.proofText}</p>
+      <div class="buttons">
+        <Button kind="main" onClick={() => verify(false)}>
+          {texts.check}
+        </Button>
+        {isChecked && proof.meters.length > 0 && <Button onClick={() => verify(true)}>{texts.tamper}</Button>}
+      </div>
+      <div role="status">{isChecked && <Results {...outcome} />}</div>
+      {outcome === "failed" && <FaultText>{texts.failed}</FaultText>}
+      <details>
+        <summary>{texts.exact}</summary>
+        <code>edso explain {proof.line.reference}</code>
+        <p class="quiet">{texts.key}</p>
+        {proof.publicKeys.map((key) => (
+          <code>{key}</code>
+        ))}
+      </details>
+    </Section>
+  );
+}
+
+function Results({ checks, isTampered }: Checked): VNode {
+  const texts = laterTexts.why;
   const items = Object.entries(checks).map(([name, fits]) => {
     const result = fits === null ? "none" : fits ? "well" : "warn";
     return (
       <li class={result}>
-        {icon(result)}
-        {laterTexts.why.checks[name as keyof Checks]}
-        <b>{laterTexts.why.results[result]}</b>
+        <Icon name={result} />
+        {texts.checks[name as keyof Checks]}
+        <b>{texts.results[result]}</b>
       </li>
     );
   });
-  const verdict = !Object.values(checks).includes(false)
-    ? laterTexts.why.right
-    : isTampered
-      ? laterTexts.why.tampered
-      : laterTexts.why.wrong;
-  return [<ul class="checks">{items}</ul>, <p class="verdict">{verdict}</p>];
+  const isRight = !Object.values(checks).includes(false);
+  return (
+    <>
+      <ul class="checks">{items}</ul>
+      <p class="verdict">{isRight ? texts.right : isTampered ? texts.tampered : texts.wrong}</p>
+    </>
+  );
 }

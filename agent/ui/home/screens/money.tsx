@@ -1,32 +1,31 @@
 /** The Money screen. It shows what was earned, paid and saved, the breakdown and the individual statement lines. */
 
-import { type ComponentChildren, h } from "preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { LinesView, LineView, PeriodSums } from "../../../api/household/accounts.ts";
 import type { IntervalRange } from "../../../api/household/endpoints.ts";
+import { useAction } from "../../shared/action.ts";
+import { Button, type Children, FaultText } from "../../shared/form.tsx";
 import { amount, dateText, energy, isolateName, minorUnit, signedAmount } from "../../shared/format.ts";
-import { button, faultText, quiet } from "../../shared/formControls.tsx";
-import { beginOf, type Unit } from "../calendar.ts";
+import { type Column, Table } from "../../shared/table.tsx";
+import { beginOf } from "../calendar.ts";
 import {
-  columns,
-  facts,
-  figure,
-  head,
-  icon,
+  type Fact,
+  Facts,
+  Figure,
+  Head,
+  Icon,
   intervalText,
-  lead,
-  periodIn,
-  row,
-  section,
-  stepper,
-  table,
-  whenLoaded,
-  withColourKey,
+  type ScreenProps,
+  Section,
+  WhenLoaded,
 } from "../components.tsx";
 import { downloadCsv } from "../downloadCsv.ts";
 import { laterTexts } from "../laterTexts.ts";
-import { homeName, type Live } from "../live.ts";
-import { shortDay, t, unitWord } from "../messages.ts";
-import { ask, askBuckets, type Bucket, rangeOf } from "../queries.ts";
+import { homeName, type LiveProps } from "../live.ts";
+import { shortDay, t } from "../messages.ts";
+import { type Period, periodIn, Stepper } from "../periods.tsx";
+import { type Bucket, rangeOf, useBuckets, useLedger } from "../queries.ts";
 import {
   isKnown,
   isPartlyCompared,
@@ -38,14 +37,16 @@ import {
   roundPreservingTotal,
   total,
 } from "../sums.ts";
-import { change, view } from "../view.ts";
-import { amountDue } from "./amountDue.ts";
+import { AmountDue } from "./amountDue.tsx";
 import { noPricesText } from "./prices.tsx";
 
 const UNITS = ["day", "month", "year"] as const;
+
 /** The average length of a day and of a month. */
 const USUAL_MS = { day: 86_400_000, month: 2_629_746_000 };
+
 const monthName = dateText({ month: "short" });
+
 /** The colour and the energy field of each kind of line that involves energy. */
 const KINDS: Readonly<Record<string, readonly [source: string, field: string]>> = {
   sold: ["neighbours", "toNeighbours"],
@@ -55,33 +56,21 @@ const KINDS: Readonly<Record<string, readonly [source: string, field: string]>> 
   imbalance: ["street", "fromImbalance"],
 };
 
-export function money(live: Live, route: readonly string[]): ComponentChildren {
-  const { unit, back } = periodIn(route, UNITS);
-  const range = rangeOf(live, unit, back);
-  return [
-    head("money", UNITS, unit),
-    stepper(live, "money", unit, back),
-    whenLoaded(live, askBuckets(live, unit, back), (buckets, settled) => {
-      const sums = mergeSums(buckets.map((bucket) => bucket.sums));
-      if (sums.intervals === 0) return [lead(t.nothing), columns([balance(live), amountDue(live)])];
-      if (isUnpriced(live.home, sums)) return [lead(noPricesText(live)), columns(balance(live))];
-      const rounded = moneyOf(sums, minorUnit());
-      // A year has too many lines to fetch page by page.
-      const save = unit !== "year" && [
-        button(view.isBusy ? t.busy : laterTexts.money.csv, () => void downloadCsv(live.street, range)),
-        view.fault !== null && faultText(view.fault),
-      ];
-      return columns(
-        [
-          result(rounded, isPartlyCompared(sums), settled),
-          breakdown(rounded, sums, save),
-          balance(live),
-          amountDue(live),
-        ],
-        unit === "day" ? lines(live, range) : parts(live, unit, buckets),
-      );
-    }),
-  ];
+type PeriodProps = LiveProps & Period & Readonly<{ buckets: readonly Bucket[]; settled: string }>;
+type SumsProps = Money & { readonly sums: PeriodSums };
+
+export function MoneyScreen({ live, route }: ScreenProps): VNode {
+  const period = periodIn(route, UNITS);
+  const query = useBuckets(live, period.unit, period.back);
+  return (
+    <>
+      <Head screen="money" periods={UNITS} chosen={period.unit} />
+      <Stepper live={live} screen="money" {...period} />
+      <WhenLoaded live={live} query={query}>
+        {(buckets, settled) => <Statement live={live} {...period} buckets={buckets} settled={settled} />}
+      </WhenLoaded>
+    </>
+  );
 }
 
 /** Formats a line's amount. An interval's energy needs four decimal places, but a payment of whole cents does not. */
@@ -100,143 +89,214 @@ export function lineTitle({ kind, counterparty, reason, isReversal, isRestOfCond
     : (laterTexts.money.kinds[kind] ?? kind);
 }
 
-function result(
-  { earned, paid, saved, supplier }: Money,
-  isPartial: boolean,
-  settled: string,
-): ComponentChildren {
+function Statement(props: PeriodProps): VNode {
+  const { live, unit, back, buckets, settled } = props;
+  const sums = mergeSums(buckets.map((bucket) => bucket.sums));
+  const isEmpty = sums.intervals === 0;
+  if (isEmpty || isUnpriced(live.home, sums))
+    return (
+      <>
+        <p class="lead">{isEmpty ? t.nothing : noPricesText(live)}</p>
+        <div class="columns">
+          <div class="stack">
+            <Balance live={live} />
+            {isEmpty && <AmountDue live={live} />}
+          </div>
+        </div>
+      </>
+    );
+  const range = rangeOf(live, unit, back);
+  const rounded = moneyOf(sums, minorUnit());
+  return (
+    <div class="columns">
+      <div class="stack">
+        <Result {...rounded} sums={sums} settled={settled} />
+        <Breakdown {...rounded} sums={sums}>
+          {/* A year has too many lines to fetch page by page. */}
+          {unit !== "year" && <CsvButton live={live} {...range} />}
+        </Breakdown>
+        <Balance live={live} />
+        <AmountDue live={live} />
+      </div>
+      <div class="stack">{unit === "day" ? <Lines live={live} {...range} /> : <Subtotals {...props} />}</div>
+    </div>
+  );
+}
+
+function CsvButton({ live, ...range }: LiveProps & IntervalRange): VNode {
+  const { isBusy, fault, run } = useAction();
+  return (
+    <>
+      <Button onClick={() => run(() => downloadCsv(live.street, range))}>
+        {isBusy ? t.busy : laterTexts.money.csv}
+      </Button>
+      {fault && <FaultText>{fault.text}</FaultText>}
+    </>
+  );
+}
+
+function Result(props: SumsProps & { readonly settled: string }): VNode {
+  const { earned, paid, saved, supplier, sums, settled } = props;
+  const texts = laterTexts.money;
   const net = earned - paid;
-  const netName = net >= 0 ? laterTexts.money.netEarned : laterTexts.money.netCost;
+  const netName = net >= 0 ? texts.netEarned : texts.netCost;
   const alone = net - (saved ?? 0);
-  return section(
-    saved === null ? netName : laterTexts.money.savedTitle,
-    figure(amount(saved ?? Math.abs(net)), unitWord()),
-    saved !== null &&
-      quiet(
-        isPartial
-          ? laterTexts.money.partial
-          : (alone >= 0 ? laterTexts.money.aloneEarned : laterTexts.money.aloneCost)(amount(Math.abs(alone))),
-      ),
-    facts(
-      [t.money.earned, amount(earned)],
-      [t.money.paid, amount(paid)],
-      saved !== null && [netName, amount(Math.abs(net))],
-    ),
-    supplier.length > 0 && quiet(t.money.withEstimate),
-    quiet(settled),
+  const aloneText = (alone >= 0 ? texts.aloneEarned : texts.aloneCost)(amount(Math.abs(alone)));
+  const netFact: Fact = saved !== null && [netName, amount(Math.abs(net))];
+  return (
+    <Section title={saved === null ? netName : texts.savedTitle}>
+      <Figure value={amount(saved ?? Math.abs(net))} />
+      {saved !== null && <p class="quiet">{isPartlyCompared(sums) ? texts.partial : aloneText}</p>}
+      <Facts facts={[[t.money.earned, amount(earned)], [t.money.paid, amount(paid)], netFact]} />
+      {supplier.length > 0 && <p class="quiet">{t.money.withEstimate}</p>}
+      <p class="quiet">{settled}</p>
+    </Section>
   );
 }
 
-function breakdown(
-  { street, supplier }: Money,
-  sums: PeriodSums,
-  save: ComponentChildren,
-): ComponentChildren {
-  if (supplier.length === 0)
-    return section(laterTexts.money.sources, kinds(street, sums, laterTexts.money.total), save);
-  // Where the street paid the supplier for part of the period, neither list covers all of that energy.
-  const isShared = (kind: string) => [street, supplier].every((rows) => rows.some(([one]) => one === kind));
-  return [
-    section(laterTexts.money.inStreet, kinds(street, sums, laterTexts.money.change, isShared)),
-    section(
-      laterTexts.money.withSupplier,
-      kinds(supplier, sums, laterTexts.money.estimate, isShared),
-      quiet(laterTexts.money.estimateText),
-      <div class="buttons">{save}</div>,
-    ),
+function Breakdown({ children, ...money }: SumsProps & Children): VNode {
+  const texts = laterTexts.money;
+  if (money.supplier.length === 0)
+    return (
+      <Section title={texts.sources}>
+        <Kinds {...money} rows={money.street} totalName={texts.total} />
+        {children}
+      </Section>
+    );
+  return (
+    <>
+      <Section title={texts.inStreet}>
+        <Kinds {...money} rows={money.street} totalName={texts.change} />
+      </Section>
+      <Section title={texts.withSupplier}>
+        <Kinds {...money} rows={money.supplier} totalName={texts.estimate} />
+        <p class="quiet">{texts.estimateText}</p>
+        <div class="buttons">{children}</div>
+      </Section>
+    </>
+  );
+}
+
+function Kinds(props: SumsProps & Readonly<{ rows: readonly Row[]; totalName: string }>): VNode {
+  const { street, supplier, sums, rows, totalName } = props;
+  const { kinds } = laterTexts.money;
+  const energyText = ([kind]: Row) => {
+    // Where the street paid the supplier for part of the period, neither list covers all of that energy.
+    const isShared = [street, supplier].every((list) => list.some(([one]) => one === kind));
+    return KINDS[kind] && !isShared && energy(sums.energyWh[KINDS[kind][1]] ?? 0);
+  };
+  const columns: Column<Row>[] = [
+    {
+      cell: ([kind]) => <span class={`key ${KINDS[kind]?.[0] ?? ""}`}>{kinds[kind] ?? kind}</span>,
+      foot: totalName,
+    },
+    { cell: energyText },
+    { cell: ([, micro]) => signedAmount(micro), foot: signedAmount(total(rows.map(([, micro]) => micro))) },
   ];
+  const place = ([kind]: Row) => Object.keys(kinds).indexOf(kind);
+  return <Table columns={columns} rows={[...rows].sort((one, other) => place(one) - place(other))} />;
 }
 
-function kinds(
-  found: readonly Row[],
-  sums: PeriodSums,
-  totalName: string,
-  isShared = (_kind: string) => false,
-): ComponentChildren {
-  const order = Object.keys(laterTexts.money.kinds);
-  const rows = [...found]
-    .sort(([one], [other]) => order.indexOf(one) - order.indexOf(other))
-    .map(([kind, micro]) => {
-      const [source = "", field] = KINDS[kind] ?? [];
-      return row(
-        withColourKey(source, laterTexts.money.kinds[kind] ?? kind),
-        field !== undefined && !isShared(kind) && energy(sums.energyWh[field] ?? 0),
-        signedAmount(micro),
-      );
-    });
-  return table([], rows, row(totalName, "", signedAmount(total(found.map(([, micro]) => micro)))));
-}
-
-function balance({ home: { account, supplierPaidBy } }: Live): ComponentChildren {
-  if (account === null) return section(laterTexts.money.balance, quiet(t.unknown));
+function Balance({ live }: LiveProps): VNode {
+  const { account, supplierPaidBy } = live.home;
+  const texts = laterTexts.money;
+  if (account === null)
+    return (
+      <Section title={texts.balance}>
+        <p class="quiet">{t.unknown}</p>
+      </Section>
+    );
   const isOwing = Number(account.balance) < 0;
-  return section(
-    laterTexts.money.balance,
-    figure(signedAmount(account.balance), unitWord()),
-    quiet(isOwing ? laterTexts.money.owing : laterTexts.money.owed),
-    supplierPaidBy === "homes" && quiet(laterTexts.money.withoutSupplier),
-    isOwing && account.creditLimit !== null && quiet(t.money.limit(amount(-Number(account.creditLimit)))),
+  return (
+    <Section title={texts.balance}>
+      <Figure value={signedAmount(account.balance)} />
+      <p class="quiet">{isOwing ? texts.owing : texts.owed}</p>
+      {supplierPaidBy === "homes" && <p class="quiet">{texts.withoutSupplier}</p>}
+      {isOwing && account.creditLimit !== null && (
+        <p class="quiet">{t.money.limit(amount(-Number(account.creditLimit)))}</p>
+      )}
+    </Section>
   );
 }
 
-function lines(live: Live, { from, to }: IntervalRange): ComponentChildren {
-  const item = (line: LineView) => (
-    <li key={line.reference}>
+function Lines({ live, from, to }: LiveProps & IntervalRange): VNode {
+  const texts = laterTexts.money;
+  const [end, setEnd] = useState<number | null>(null);
+  const query = useLedger<LinesView>(live, `lines?from=${from}&to=${Math.max(from, end ?? to)}`);
+  return (
+    <Section title={texts.lines}>
+      <p class="quiet">{texts.linesText}</p>
+      <WhenLoaded live={live} query={query}>
+        {({ lines, before }) => (
+          <>
+            <ul class="links">
+              {lines.map((line) => (
+                <Line key={line.reference} live={live} line={line} />
+              ))}
+            </ul>
+            <div class="buttons">
+              {before !== null && <Button onClick={() => setEnd(before)}>{texts.earlier}</Button>}
+              {end !== null && <Button onClick={() => setEnd(null)}>{texts.newest}</Button>}
+            </div>
+          </>
+        )}
+      </WhenLoaded>
+    </Section>
+  );
+}
+
+function Line({ live, line }: LiveProps & { readonly line: LineView }): VNode {
+  const isDirect = line.direct !== undefined;
+  return (
+    <li>
       <a href={`#/why/${line.reference}`}>
         <span>
           {lineTitle(line)}
           <small>
             {intervalText(live, line.interval)}
-            {line.direct !== undefined && ` · ${laterTexts.money.direct}`}
+            {isDirect && ` · ${laterTexts.money.direct}`}
           </small>
         </span>
         <span>
-          {h(line.direct === undefined ? "b" : "span", {}, lineAmount(line))}
+          {isDirect ? <span>{lineAmount(line)}</span> : <b>{lineAmount(line)}</b>}
           <small>{line.kind in KINDS && energy(line.receivedWh + line.givenWh)}</small>
         </span>
-        {icon("next")}
+        <Icon name="next" />
       </a>
     </li>
   );
-  const list = ({ lines, before }: LinesView) => [
-    <ul class="links">{lines.map(item)}</ul>,
-    <div class="buttons">
-      {before !== null && button(laterTexts.money.earlier, () => change({ before }))}
-      {view.before !== null && button(laterTexts.money.newest, () => change({ before: null }))}
-    </div>,
-  ];
-  const asked = ask<LinesView>(live, `lines?from=${from}&to=${Math.max(from, view.before ?? to)}`);
-  return section(laterTexts.money.lines, quiet(laterTexts.money.linesText), whenLoaded(live, asked, list));
 }
 
 /** Lists the days of a month or the months of a year, newest first, each with a link to its own screen. */
-function parts({ todayMs }: Live, unit: Unit, buckets: readonly Bucket[]): ComponentChildren {
-  const settled = buckets.filter(({ sums }) => sums.intervals > 0).reverse();
-  const exact = settled.map(({ sums }) => moneyOf(sums));
-  const names = (["earned", "paid", "saved"] as const).filter((name) =>
-    exact.some((one) => one[name] !== null),
-  );
-  const cells = names.map((name) =>
-    roundPreservingTotal(
-      exact.map((one) => one[name] ?? 0),
-      minorUnit(),
-    ).map((micro, at) => (exact[at]?.[name] === null ? "–" : amount(micro))),
-  );
+function Subtotals({ live, unit, buckets }: PeriodProps): VNode {
   const part = unit === "year" ? "month" : "day";
-  const rows = settled.map(({ fromMs, sums }, at) => {
-    const href = `#/money/${part}/${Math.round((beginOf(part, todayMs) - fromMs) / USUAL_MS[part])}`;
-    const link = <a href={href}>{(part === "day" ? shortDay : monthName)(fromMs)}</a>;
-    return isKnown(sums) ? (
-      row(link, ...cells.map((column) => column[at] ?? ""))
-    ) : (
-      <tr>
-        <th scope="row">{link}</th>
-        <td colspan={names.length}>{t.unknown}</td>
-      </tr>
-    );
+  const rows = buckets
+    .filter(({ sums }) => sums.intervals > 0)
+    .reverse()
+    .map((bucket, at) => ({ ...bucket, ...moneyOf(bucket.sums), at }));
+  const names = (["earned", "paid", "saved"] as const).filter((name) =>
+    rows.some((row) => row[name] !== null),
+  );
+  const amounts = names.map((name): Column<(typeof rows)[number]> => {
+    const exact = rows.map((row) => row[name] ?? 0);
+    const rounded = roundPreservingTotal(exact, minorUnit());
+    return {
+      heading: t.money[name],
+      cell: (row) => (row[name] === null ? "–" : amount(rounded[row.at] ?? 0)),
+    };
   });
-  return section(
-    part === "day" ? laterTexts.money.days : laterTexts.money.months,
-    table([t.periods[part], ...names.map((name) => t.money[name])], rows),
+  const link = ({ fromMs }: Bucket) => (
+    <a href={`#/money/${part}/${Math.round((beginOf(part, live.todayMs) - fromMs) / USUAL_MS[part])}`}>
+      {(part === "day" ? shortDay : monthName)(fromMs)}
+    </a>
+  );
+  return (
+    <Section title={part === "day" ? laterTexts.money.days : laterTexts.money.months}>
+      <Table
+        columns={[{ heading: t.periods[part], cell: link }, ...amounts]}
+        rows={rows}
+        placeholder={({ sums }) => (isKnown(sums) ? undefined : t.unknown)}
+      />
+    </Section>
   );
 }

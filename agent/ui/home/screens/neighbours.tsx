@@ -1,124 +1,145 @@
 /** The Neighbours screen. It shows the trades between homes and which gateway is the DSO. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { StreetView } from "../../../api/household/accounts.ts";
 import type { StreetInfoView } from "../../../api/streetInfo.ts";
+import { Field, useFields } from "../../shared/fields.tsx";
+import { Button } from "../../shared/form.tsx";
 import { energy } from "../../shared/format.ts";
-import { button, quiet } from "../../shared/formControls.tsx";
-import { tradeDiagram } from "../charts/tradeDiagram.tsx";
-import {
-  columns,
-  head,
-  intervalText,
-  lead,
-  row,
-  section,
-  table,
-  typedField,
-  whenLoaded,
-} from "../components.tsx";
+import { type Column, Table, type TableProps } from "../../shared/table.tsx";
+import { TradeDiagram } from "../charts/tradeDiagram.tsx";
+import { Head, intervalText, Link, type ScreenProps, Section, WhenLoaded } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
-import { homeName, type Live } from "../live.ts";
+import { homeName, type LiveProps } from "../live.ts";
 import { t } from "../messages.ts";
-import { ask, askStreet } from "../queries.ts";
+import { onDemand } from "../onDemand.tsx";
+import { useLedger, useTrades } from "../queries.ts";
 import { total } from "../sums.ts";
-import { change, redraw, view } from "../view.ts";
 
 /** The number of rows that are shown until the user expands the list. */
 const FEW = 12;
+
 const STREET_INFO = "/api/v1/charter";
 
+type TradesProps = StreetView & { readonly own: string };
+
 /** The Votes screen is loaded on first use, because not every street has member voting. */
-let votes: ((live: Live) => ComponentChildren) | null = null;
+const WithVotes = onDemand(async () => (await import("./votes.tsx")).loadVotes());
 
-export function neighbours(live: Live, route: readonly string[]): ComponentChildren {
-  if (route[0] === "votes" && live.home.ownVote) return votesScreen(live);
+export function Neighbours({ live, route }: ScreenProps): VNode {
+  if (route[0] === "votes" && live.home.ownVote)
+    return <WithVotes>{(Votes) => <Votes live={live} />}</WithVotes>;
   const period = route[0] === "last" ? "last" : "today";
-  const { name, dso } = live.home;
-  const keeper =
-    dso === null
-      ? laterTexts.neighbours.noKeeper
-      : laterTexts.neighbours.keeperText(dso === name ? t.title : homeName(dso));
-  return [
-    head("neighbours", ["today", "last"], period),
-    live.home.ownVote !== undefined && (
-      <a class="button" href="#/neighbours/votes">
-        {t.votes.title}
-      </a>
-    ),
-    whenLoaded(live, askStreet(live, period), (street, settled) => {
-      if (street.homes.length === 0) return lead(t.nothing);
-      const when = period === "last" ? intervalText(live, street.from) : t.periods.today;
-      return [
-        lead(laterTexts.neighbours.summary(when, energy(total(street.homes.map(({ gaveWh }) => gaveWh))))),
-        quiet(settled),
-        columns(
-          [section(laterTexts.neighbours.whom, tradeDiagram(street, name)), ownTrades(street, name)],
-          [allHomes(street, name), section(laterTexts.neighbours.keeper, <p>{keeper}</p>)],
-        ),
-      ];
-    }),
-    criticalHomes(live),
-  ];
-}
-
-function criticalHomes(live: Live): ComponentChildren {
-  const critical = ask<StreetInfoView>(live, STREET_INFO, STREET_INFO).value?.critical;
-  const messages = laterTexts.neighbours;
   return (
-    critical !== undefined &&
-    section(messages.critical, <p>{messages.criticalText(critical.map(homeName).join(", "))}</p>)
+    <>
+      <Head screen="neighbours" periods={["today", "last"]} chosen={period} />
+      {live.home.ownVote !== undefined && <Link to="#/neighbours/votes" text={t.votes.title} />}
+      <Trades live={live} period={period} />
+      <CriticalHomes live={live} />
+    </>
   );
 }
 
-function votesScreen(live: Live): ComponentChildren {
-  if (votes !== null) return votes(live);
-  void import("./votes.tsx").then(async ({ loadVotes }) => {
-    votes = await loadVotes();
-    redraw();
-  });
-  return quiet(t.busy);
+function Trades({ live, period }: LiveProps & { readonly period: "last" | "today" }): VNode {
+  const query = useTrades(live, period);
+  const texts = laterTexts.neighbours;
+  const { name, dso } = live.home;
+  const dsoText = dso === null ? texts.noKeeper : texts.keeperText(dso === name ? t.title : homeName(dso));
+  return (
+    <WhenLoaded live={live} query={query}>
+      {(street, settled) => {
+        if (street.homes.length === 0) return <p class="lead">{t.nothing}</p>;
+        const when = period === "last" ? intervalText(live, street.from) : t.periods.today;
+        return (
+          <>
+            <p class="lead">{texts.summary(when, energy(total(street.homes.map(({ gaveWh }) => gaveWh))))}</p>
+            <p class="quiet">{settled}</p>
+            <div class="columns">
+              <div class="stack">
+                <Section title={texts.whom}>
+                  <TradeDiagram {...street} own={name} />
+                </Section>
+                <OwnTrades {...street} own={name} />
+              </div>
+              <div class="stack">
+                <AllHomes {...street} own={name} />
+                <Section title={texts.keeper}>
+                  <p>{dsoText}</p>
+                </Section>
+              </div>
+            </div>
+          </>
+        );
+      }}
+    </WhenLoaded>
+  );
 }
 
-function ownTrades({ pairs }: StreetView, own: string): ComponentChildren {
-  const rows = pairs
-    .filter(({ from, to }) => from === own || to === own)
-    .map(({ from, to, wh }) =>
-      row(
-        from === own ? laterTexts.money.soldTo(homeName(to)) : laterTexts.money.boughtFrom(homeName(from)),
-        energy(wh),
-      ),
-    );
-  return rows.length > 0 && section(laterTexts.neighbours.yours, folded([], rows));
+function CriticalHomes({ live }: LiveProps): VNode | null {
+  const critical = useLedger<StreetInfoView>(live, STREET_INFO).value?.critical;
+  if (critical === undefined) return null;
+  return (
+    <Section title={laterTexts.neighbours.critical}>
+      <p>{laterTexts.neighbours.criticalText(critical.map(homeName).join(", "))}</p>
+    </Section>
+  );
 }
 
-function allHomes({ homes }: StreetView, own: string): ComponentChildren {
-  const wanted = (view.typed.find ?? "").trim().toLowerCase();
+function OwnTrades({ pairs, own }: TradesProps): VNode | null {
+  const rows = pairs.filter(({ from, to }) => from === own || to === own);
+  if (rows.length === 0) return null;
+  const { soldTo, boughtFrom } = laterTexts.money;
+  const columns: Column<(typeof rows)[number]>[] = [
+    { cell: ({ from, to }) => (from === own ? soldTo(homeName(to)) : boughtFrom(homeName(from))) },
+    { cell: ({ wh }) => energy(wh) },
+  ];
+  return (
+    <Section title={laterTexts.neighbours.yours}>
+      <ShortTable columns={columns} rows={rows} />
+    </Section>
+  );
+}
+
+function AllHomes({ homes, own }: TradesProps): VNode {
+  const texts = laterTexts.neighbours;
+  const fields = useFields({ find: "" });
+  const wanted = fields.values.find.trim().toLowerCase();
   const rows = homes
     .filter(({ name }) => `${name} ${homeName(name)}`.toLowerCase().includes(wanted))
     .sort(
       (one, other) =>
         Number(other.name === own) - Number(one.name === own) ||
         one.name.localeCompare(other.name, "en", { numeric: true }),
-    )
-    .map(({ name, gaveWh, gotWh, isSilent }) =>
-      row(
-        name === own ? <b>{t.neighbours.you}</b> : homeName(name),
-        ...[gaveWh, gotWh].map((wh) => (isSilent ? t.unknown : energy(wh))),
-      ),
     );
-  return section(
-    laterTexts.neighbours.all(homes.length),
-    homes.length > FEW && typedField({ id: "find", label: laterTexts.neighbours.find, type: "search" }),
-    rows.length === 0 ? quiet(laterTexts.neighbours.notFound) : folded(laterTexts.neighbours.columns, rows),
+  const [home = "", gave = "", got = ""] = texts.columns;
+  const columns: Column<(typeof rows)[number]>[] = [
+    { heading: home, cell: ({ name }) => (name === own ? <b>{t.neighbours.you}</b> : homeName(name)) },
+    { heading: gave, cell: ({ isSilent, gaveWh }) => (isSilent ? t.unknown : energy(gaveWh)) },
+    { heading: got, cell: ({ isSilent, gotWh }) => (isSilent ? t.unknown : energy(gotWh)) },
+  ];
+  return (
+    <Section title={texts.all(homes.length)}>
+      {homes.length > FEW && <Field {...fields.bind("find")} label={texts.find} type="search" />}
+      {rows.length === 0 ? (
+        <p class="quiet">{texts.notFound}</p>
+      ) : (
+        <ShortTable columns={columns} rows={rows} />
+      )}
+    </Section>
   );
 }
 
-function folded(headings: readonly string[], rows: readonly ComponentChildren[]): ComponentChildren {
-  const shown = view.isOn ? rows : rows.slice(0, FEW);
-  return [
-    table(headings, shown),
-    shown.length < rows.length &&
-      button(laterTexts.neighbours.more(rows.length), () => change({ isOn: true })),
-  ];
+/** Shows the first rows of a table until the user expands it. */
+function ShortTable<Row>({ columns, rows }: TableProps<Row>): VNode {
+  const [isExpanded, setExpanded] = useState(false);
+  const shown = isExpanded ? rows : rows.slice(0, FEW);
+  return (
+    <>
+      <Table columns={columns} rows={shown} />
+      {shown.length < rows.length && (
+        <Button onClick={() => setExpanded(true)}>{laterTexts.neighbours.more(rows.length)}</Button>
+      )}
+    </>
+  );
 }

@@ -1,80 +1,91 @@
 /** The Now screen. It shows the current power, the best time, today's totals, the latest trades and the prices. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { PeriodSums } from "../../../api/household/accounts.ts";
 import type { PowerView } from "../../../api/household/now.ts";
 import { amount, energy, minorUnit } from "../../shared/format.ts";
-import { quiet } from "../../shared/formControls.tsx";
 import { powerText } from "../../shared/locale.ts";
-import { flow } from "../charts/flow.tsx";
-import { split } from "../charts/split.tsx";
-import { tradeDiagram } from "../charts/tradeDiagram.tsx";
+import { Flow } from "../charts/flow.tsx";
+import { Split } from "../charts/split.tsx";
+import { TradeDiagram } from "../charts/tradeDiagram.tsx";
 import {
-  columns,
-  facts,
-  figure,
+  type Fact,
+  Facts,
+  Figure,
   intervalText,
-  lead,
-  legend,
-  section,
+  Legend,
+  Section,
   supplyFacts,
-  title,
-  whenLoaded,
+  Title,
+  WhenLoaded,
 } from "../components.tsx";
-import { isLost, type Live } from "../live.ts";
+import { isLost, type LiveProps } from "../live.ts";
 import { age, t, unitWord } from "../messages.ts";
-import { askBuckets, askStreet, type Bucket } from "../queries.ts";
+import { useBuckets, useTrades } from "../queries.ts";
 import { isPowerCurrent } from "../situation.ts";
-import { energyOf, isKnown, isUnpriced, mergeSums, moneyOf, sharesOf } from "../sums.ts";
-import { bestTime } from "./bestTime.ts";
-import { prices } from "./prices.tsx";
+import {
+  energyOf,
+  isKnown,
+  isUnpriced,
+  type Money,
+  mergeSums,
+  moneyOf,
+  type Side,
+  sharesOf,
+} from "../sums.ts";
+import { BestTime } from "./bestTime.tsx";
+import { Prices } from "./prices.tsx";
 
-export function now(live: Live): ComponentChildren {
-  const street = askStreet(live, "last");
-  const isSettled = street.value !== null && street.lastInterval !== null;
-  return [
-    live.power === null ? (
-      <div class="waiting">
-        {title(t.now.waiting)}
-        {lead(t.now.waitingText)}
+export function Now({ live }: LiveProps): VNode {
+  const today = useBuckets(live, "day");
+  return (
+    <>
+      <Power live={live} />
+      <BestTime live={live} />
+      <div class="columns">
+        <div class="stack">
+          <Section title={t.now.today}>
+            <WhenLoaded live={live} query={today}>
+              {(buckets, settled) => (
+                <>
+                  <Today live={live} sums={mergeSums(buckets.map(({ sums }) => sums))} />
+                  <p class="quiet">{settled}</p>
+                </>
+              )}
+            </WhenLoaded>
+          </Section>
+        </div>
+        <div class="stack">
+          <LastTrades live={live} />
+        </div>
+        <div class="stack">
+          <Prices live={live} />
+        </div>
       </div>
-    ) : (
-      hero(live, live.power)
-    ),
-    bestTime(live),
-    columns(
-      section(
-        t.now.today,
-        whenLoaded(live, askBuckets(live, "day"), (buckets, settled) => [
-          today(live, buckets),
-          quiet(settled),
-        ]),
-      ),
-      section(
-        isSettled ? `${t.now.street}, ${intervalText(live, street.value.from)}` : t.now.street,
-        whenLoaded(live, street, (value) => tradeDiagram(value, live.home.name)),
-      ),
-      prices(live),
-    ),
-  ];
+    </>
+  );
 }
 
-function hero(live: Live, exact: PowerView): ComponentChildren {
-  const power = rounded(exact);
+function Power({ live }: LiveProps): VNode {
+  if (live.power === null)
+    return (
+      <div class="waiting">
+        <Title>{t.now.waiting}</Title>
+        <p class="lead">{t.now.waitingText}</p>
+      </div>
+    );
+  const power = rounded(live.power);
   const spareW = power.spareW ?? -(power.consumedW ?? 0);
-  const seconds = power.ageSeconds + live.seconds;
-  const isOld = isLost || !isPowerCurrent(live);
+  const isOld = isLost.value || !isPowerCurrent(live);
   const doing = spareW === 0 ? "even" : spareW > 0 ? "giving" : "taking";
-  const { value, unit } = powerText(Math.abs(spareW));
-  const headline = [
-    title((isOld ? t.now.was : t.now.is)[power.spareW === null ? "using" : doing]),
-    figure(value, unit),
-    <p class="age">{(isOld ? t.now.last : t.now.measured)(age(seconds))}</p>,
-  ];
   return (
     <div class={isOld ? "hero old" : "hero"}>
-      <div class="headline">{headline}</div>
-      {flow(power)}
+      <div class="headline">
+        <Title>{(isOld ? t.now.was : t.now.is)[power.spareW === null ? "using" : doing]}</Title>
+        <Figure {...powerText(Math.abs(spareW))} />
+        <p class="age">{(isOld ? t.now.last : t.now.measured)(age(power.ageSeconds + live.seconds))}</p>
+      </div>
+      <Flow {...power} />
     </div>
   );
 }
@@ -88,37 +99,43 @@ function rounded(power: PowerView): PowerView {
   return { ...power, generatedW, consumedW, spareW: generatedW - consumedW };
 }
 
-function today(live: Live, buckets: readonly Bucket[]): ComponentChildren {
-  const sums = mergeSums(buckets.map((bucket) => bucket.sums));
-  if (!isKnown(sums)) return quiet(t.nothing);
+function Today({ live, sums }: LiveProps & { readonly sums: PeriodSums }): VNode {
+  if (!isKnown(sums)) return <p class="quiet">{t.nothing}</p>;
   const used = sharesOf(sums, "used");
   const [generated, ...shares] = supplyFacts(live, sums);
-  return [
-    money(live, sums),
-    facts(
-      generated,
-      [t.sides.used, energy(energyOf(sums, "used"))],
-      [t.sides.given, energy(energyOf(sums, "given"))],
-    ),
-    split(used),
-    legend(used),
-    facts(...shares),
-    sums.missing > 0 && quiet(t.history.missing(sums.missing)),
-  ];
+  const fact = (side: Side): Fact => [t.sides[side], energy(energyOf(sums, side))];
+  return (
+    <>
+      {!isUnpriced(live.home, sums) && <MoneyToday {...moneyOf(sums, minorUnit())} />}
+      <Facts facts={[generated, fact("used"), fact("given")]} />
+      <Split shares={used} />
+      <Legend shares={used} />
+      <Facts facts={shares} />
+      {sums.missing > 0 && <p class="quiet">{t.history.missing(sums.missing)}</p>}
+    </>
+  );
 }
 
-function money({ home }: Live, sums: PeriodSums): ComponentChildren {
-  if (isUnpriced(home, sums)) return null;
-  const { earned, paid, saved, supplier } = moneyOf(sums, minorUnit());
-  const text = (micro: number) => `${amount(micro)} ${unitWord()}`.trim();
+function MoneyToday(money: Money): VNode {
+  const facts = (["earned", "paid", "saved"] as const).map(
+    (name): Fact => money[name] !== null && [t.money[name], `${amount(money[name])} ${unitWord()}`.trim()],
+  );
   return (
     <div class="money">
-      {facts(
-        [t.money.earned, text(earned)],
-        [t.money.paid, text(paid)],
-        saved !== null && [t.money.saved, text(saved)],
-      )}
-      {supplier.length > 0 && quiet(t.money.withEstimate)}
+      <Facts facts={facts} />
+      {money.supplier.length > 0 && <p class="quiet">{t.money.withEstimate}</p>}
     </div>
+  );
+}
+
+function LastTrades({ live }: LiveProps): VNode {
+  const trades = useTrades(live, "last");
+  const isSettled = trades.value !== null && trades.lastInterval !== null;
+  return (
+    <Section title={isSettled ? `${t.now.street}, ${intervalText(live, trades.value.from)}` : t.now.street}>
+      <WhenLoaded live={live} query={trades}>
+        {(street) => <TradeDiagram {...street} own={live.home.name} />}
+      </WhenLoaded>
+    </Section>
   );
 }

@@ -1,63 +1,29 @@
 /** The prices on the Now screen: those of the moment, and a chart of today's or tomorrow's. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { DayPricesView } from "../../../api/household/now.ts";
 import type { PriceName } from "../../../core/membership/tariff.ts";
 import { clock, currency, price } from "../../shared/format.ts";
-import { quiet } from "../../shared/formControls.tsx";
+import { type Column, Table } from "../../shared/table.tsx";
 import { startOf } from "../calendar.ts";
-import { priceLines } from "../charts/priceLines.tsx";
-import { row, section, table, withColourKey } from "../components.tsx";
+import { PriceLines } from "../charts/priceLines.tsx";
+import { Link, Section, Values } from "../components.tsx";
 import { averagePrice, type PriceDay, priceDay, type Span } from "../dayPrices.ts";
-import type { Live } from "../live.ts";
+import type { Live, LiveProps } from "../live.ts";
 import { hourText, shortDay, t } from "../messages.ts";
-import { ask } from "../queries.ts";
-import { change, view } from "../view.ts";
+import { useLedger } from "../queries.ts";
 
 /** Prices are rounded to a hundredth of a cent, as on a supplier's bill. */
 const DIGITS = 4;
 
-export function prices(live: Live): ComponentChildren {
-  const { street, home, todayMs } = live;
-  if (home.prices === null) return section(t.prices.title, quiet(noPricesText(live)));
-  const names: readonly PriceName[] =
-    street.mode === "grid-tied" ? ["trade", "supplierSells", "supplierBuys"] : ["trade"];
-  const known = ask<DayPricesView>(live, "prices").value ?? { steps: [], credit: undefined };
-  const [today, tomorrow] = [priceDay(street, known, todayMs, 0), priceDay(street, known, todayMs, 1)];
-  const day = view.isOn && tomorrow.steps.length > 0 ? tomorrow : today;
-  const span = day.hours[view.chosen] ?? (day === today ? null : day);
-  const about =
-    span === null ? t.prices.now : span === day ? t.prices.average : hourText(span.fromMs, span.toMs);
-  const shown = names.map(
-    (name) =>
-      [
-        name,
-        span === null ? priceText(home.prices?.[name] ?? null, true) : averageText(day, name, span),
-      ] as const,
-  );
-  const said = [about, ...shown.map(([name, text]) => `${t.prices[name]} ${text}`)].join(", ");
-  const fee = averagePrice(day.steps, "fee", span ?? { fromMs: todayMs, toMs: todayMs + 1 });
-  const hasLines = day.steps.some((step) => names.some((name) => step[name] !== null));
-  return section(
-    t.prices.title,
-    tomorrow.steps.length > 0 && daySwitch(day === tomorrow),
-    hasLines && priceLines(day, names, todayMs, said),
-    <h3>{about}</h3>,
-    table(
-      [],
-      shown.map(([name, text]) => row(withColourKey(name, t.prices[name]), text)),
-    ),
-    Boolean(fee) && quiet(t.prices.fee(price(fee ?? 0, DIGITS))),
-    known.credit !== undefined && quiet(t.prices.credit(known.credit)),
-    currency.value === null && quiet(t.prices.inUnits),
-    hasLines && byHour(day, names),
-    <a class="aside" href="#/prices">
-      {t.prices.change}
-    </a>,
-    " ",
-    <a class="aside" href="#/accounts">
-      {t.prices.treasury}
-    </a>,
+type DayProps = Readonly<{ day: PriceDay; names: readonly PriceName[] }>;
+
+export function Prices({ live }: LiveProps): VNode {
+  return (
+    <Section title={t.prices.title}>
+      {live.home.prices === null ? <p class="quiet">{noPricesText(live)}</p> : <KnownPrices live={live} />}
+    </Section>
   );
 }
 
@@ -68,31 +34,83 @@ export function noPricesText({ street, home: { pricesFrom } }: Live): string {
   return t.prices.coming(`${shortDay(fromMs)}, ${clock(fromMs)}`);
 }
 
-function daySwitch(isTomorrow: boolean): ComponentChildren {
-  const choice = (text: string, isOn: boolean) => (
-    <button type="button" aria-pressed={isOn === isTomorrow} onClick={() => change({ isOn, chosen: -1 })}>
-      {text}
-    </button>
-  );
+function KnownPrices({ live }: LiveProps): VNode {
+  const { street, todayMs } = live;
+  const known = useLedger<DayPricesView>(live, "prices").value ?? { steps: [], credit: undefined };
+  const [wantsTomorrow, setTomorrow] = useState(false);
+  const names: readonly PriceName[] =
+    street.mode === "grid-tied" ? ["trade", "supplierSells", "supplierBuys"] : ["trade"];
+  const tomorrow = priceDay(street, known, todayMs, 1);
+  const isToday = !wantsTomorrow || tomorrow.steps.length === 0;
+  const day = isToday ? priceDay(street, known, todayMs, 0) : tomorrow;
   return (
-    <div class="segments">
-      {choice(t.periods.today, false)}
-      {choice(t.prices.tomorrow, true)}
-    </div>
+    <>
+      {tomorrow.steps.length > 0 && (
+        <div class="segments">
+          <button type="button" aria-pressed={isToday} onClick={() => setTomorrow(false)}>
+            {t.periods.today}
+          </button>
+          <button type="button" aria-pressed={!isToday} onClick={() => setTomorrow(true)}>
+            {t.prices.tomorrow}
+          </button>
+        </div>
+      )}
+      <DayPrices key={String(isToday)} live={live} day={day} names={names} isToday={isToday} />
+      {known.credit !== undefined && <p class="quiet">{t.prices.credit(known.credit)}</p>}
+      {currency.value === null && <p class="quiet">{t.prices.inUnits}</p>}
+      {hasPrices(day, names) && <HourTable day={day} names={names} />}
+      <Link kind="aside" to="#/prices" text={t.prices.change} />{" "}
+      <Link kind="aside" to="#/accounts" text={t.prices.treasury} />
+    </>
   );
 }
 
-function byHour(day: PriceDay, names: readonly PriceName[]): ComponentChildren {
-  const rows = day.hours.map((hour) =>
-    row(hourText(hour.fromMs, hour.toMs), ...names.map((name) => averageText(day, name, hour))),
+function DayPrices({
+  live,
+  day,
+  names,
+  isToday,
+}: LiveProps & DayProps & { readonly isToday: boolean }): VNode {
+  const { home, todayMs } = live;
+  const [chosen, onChoose] = useState(-1);
+  const span = day.hours[chosen] ?? (isToday ? null : day);
+  const about =
+    span === null ? t.prices.now : span === day ? t.prices.average : hourText(span.fromMs, span.toMs);
+  const textOf = (name: PriceName) =>
+    span === null ? priceText(home.prices?.[name] ?? null, true) : averageText(day, name, span);
+  const description = [about, ...names.map((name) => `${t.prices[name]} ${textOf(name)}`)].join(", ");
+  const selection = { chosen, onChoose, description };
+  const fee = averagePrice(day.steps, "fee", span ?? { fromMs: todayMs, toMs: todayMs + 1 });
+  return (
+    <>
+      {hasPrices(day, names) && <PriceLines day={day} names={names} nowMs={todayMs} {...selection} />}
+      <h3>{about}</h3>
+      <Values
+        rows={names.map((name) => [<span class={`key ${name}`}>{t.prices[name]}</span>, textOf(name)])}
+      />
+      {fee ? <p class="quiet">{t.prices.fee(price(fee, DIGITS))}</p> : null}
+    </>
   );
-  const headings = [t.prices.hour, ...names.map((name) => t.prices.short[name])];
+}
+
+function HourTable({ day, names }: DayProps): VNode {
+  const columns: Column<Span>[] = [
+    { heading: t.prices.hour, cell: ({ fromMs, toMs }) => hourText(fromMs, toMs) },
+    ...names.map((name) => ({
+      heading: t.prices.short[name],
+      cell: (hour: Span) => averageText(day, name, hour),
+    })),
+  ];
   return (
     <details class="hours">
       <summary>{t.history.table}</summary>
-      {table(headings, rows)}
+      <Table columns={columns} rows={day.hours} />
     </details>
   );
+}
+
+function hasPrices({ steps }: PriceDay, names: readonly PriceName[]): boolean {
+  return steps.some((step) => names.some((name) => step[name] !== null));
 }
 
 function averageText({ steps }: PriceDay, name: PriceName, span: Span): string {

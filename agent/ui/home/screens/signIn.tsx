@@ -1,71 +1,84 @@
 /** The screen that sets the password with the owner code, and the sign-in screen. */
 
-import type { ComponentChildren } from "preact";
-import { faultText, form } from "../../shared/formControls.tsx";
-import { lead, submitButton, title, typedField } from "../components.tsx";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { Field, useFields } from "../../shared/fields.tsx";
+import { type Children, Form, FormFault, Submit } from "../../shared/form.tsx";
+import { SignInForm } from "../../shared/signInForm.tsx";
+import { Title } from "../components.tsx";
 import { t } from "../messages.ts";
-import { change, perform, rights, view } from "../view.ts";
+import { actAsOwner, faultOf, owner, right } from "../owner.ts";
 
-const PASSWORD = { id: "password", type: "password", maxlength: 256 } as const;
+const NEW_PASSWORD = { type: "password", autocomplete: "new-password" } as const;
 
-/**
- * Renders the form that sets the password with the owner code.
- *
- * @param linked the owner code from the link, if it had one
- */
-export function firstRun(linked: string): ComponentChildren {
-  const { code = linked, password = "", again = "" } = view.typed;
+/** `linkedCode` is the owner code from the link, or empty. */
+export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VNode {
+  const fields = useFields({ code: linkedCode, password: "", again: "" });
+  const [isOpen, setOpen] = useState(false);
+  const { isSite } = owner.value;
   const claim = async () => {
-    if (password !== again) change({ fault: t.door.differs });
-    else if (await perform("claim", { code, isOpen: view.isOn }, password))
-      location.replace(rights.isSite ? "#/accounts" : "#/compare");
+    const { code, password, again } = fields.values;
+    if (password !== again) return { text: t.door.differs };
+    const fault = faultOf(await actAsOwner("claim", { code, isOpen }, password));
+    if (fault === null) location.replace(isSite ? "#/accounts" : "#/compare");
+    return fault;
   };
-  const tick = <input type="checkbox" checked={view.isOn} onChange={() => change({ isOn: !view.isOn })} />;
-  return form(
-    () => void claim(),
-    title(t.door.hello),
-    lead(t.door.helloText),
-    typedField(
-      { id: "code", label: t.door.code, hint: t.door.codeHint, class: "code", autocomplete: "one-time-code" },
-      linked,
-    ),
-    typedField({
-      ...PASSWORD,
-      label: t.door.password,
-      hint: t.door.passwordHint,
-      autocomplete: "new-password",
-    }),
-    typedField({ ...PASSWORD, id: "again", label: t.door.again, autocomplete: "new-password" }),
-    <label class="tick">
-      {tick}
-      {t.door[rights.isSite ? "isOpenOnSite" : "isOpen"]}
-    </label>,
-    ending(t.door.choose),
+  return (
+    <Form onSubmit={claim}>
+      <Title>{t.door.hello}</Title>
+      <p class="lead">{t.door.helloText}</p>
+      <Field
+        {...fields.bind("code")}
+        label={t.door.code}
+        hint={t.door.codeHint}
+        class="code"
+        autocomplete="one-time-code"
+      />
+      <Field
+        {...fields.bind("password")}
+        {...NEW_PASSWORD}
+        label={t.door.password}
+        hint={t.door.passwordHint}
+      />
+      <Field {...fields.bind("again")} {...NEW_PASSWORD} label={t.door.again} />
+      <label class="tick">
+        <input type="checkbox" checked={isOpen} onChange={() => setOpen(!isOpen)} />
+        {t.door[isSite ? "isOpenOnSite" : "isOpen"]}
+      </label>
+      <FormFault />
+      <Submit>{t.door.choose}</Submit>
+      <OtherLinks />
+    </Form>
   );
 }
 
-export function signIn(): ComponentChildren {
-  const enter = async () => {
-    const { password = "" } = view.typed;
-    if (password !== "" && (await perform("sign-in", {}, password)) && location.hash === "#/sign-in")
-      location.replace("#/data");
+export function SignIn(): VNode {
+  const signIn = async (password: string) => {
+    const fault = faultOf(await actAsOwner("sign-in", {}, password));
+    if (fault === null && location.hash === "#/sign-in") location.replace("#/data");
+    return fault;
   };
-  return form(
-    () => void enter(),
-    title(t.door.signIn),
-    typedField({ ...PASSWORD, label: t.door.password, autocomplete: "current-password" }),
-    ending(t.door.enter, <a href="#/start">{t.door.forgotten}</a>),
+  return (
+    <SignInForm
+      id="password"
+      label={t.door.password}
+      header={<Title>{t.door.signIn}</Title>}
+      submitText={t.door.enter}
+      onSignIn={signIn}
+    >
+      <OtherLinks>
+        <a href="#/start">{t.door.forgotten}</a>
+      </OtherLinks>
+    </SignInForm>
   );
 }
 
-function ending(action: string, link: ComponentChildren = null): ComponentChildren {
-  return [
-    <div>{view.fault !== null && faultText(view.fault)}</div>,
-    submitButton(action),
+function OtherLinks({ children }: Children): VNode {
+  return (
     <p class="ways-out">
-      {link}
-      {rights.right !== null && <a href="#/now">{t.door.look}</a>}
+      {children}
+      {right.value !== null && <a href="#/now">{t.door.look}</a>}
       <a href="#code=">{t.door.installer}</a>
-    </p>,
-  ];
+    </p>
+  );
 }

@@ -1,33 +1,38 @@
 /** The section of My data in which the household takes part in the surplus signal, or stops doing so. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { SurplusConsent, SurplusView } from "../../../api/surplus.ts";
-import { quiet } from "../../shared/formControls.tsx";
-import { section } from "../components.tsx";
+import { post } from "../../gateway.ts";
+import type { Action } from "../../shared/action.ts";
+import { Section } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
-import { submit } from "../submit.ts";
-import { switchRow } from "../switchRow.tsx";
+import { faultOf } from "../owner.ts";
+import { SwitchRow } from "../switchRow.tsx";
 
-export function surplusConsent({ consent, fixed }: SurplusView): ComponentChildren {
+export function SurplusSwitches({
+  consent,
+  fixed,
+  action,
+}: SurplusView & { readonly action: Action }): VNode {
   const texts = laterTexts.surplus;
-  const row = (choice: keyof SurplusConsent) => {
-    const { name, text } = texts[choice];
-    const isFixed = fixed.includes(choice);
-    return switchRow({
-      id: choice,
-      name,
-      text: isFixed ? `${text} ${texts.fixed}` : text,
-      isOn: consent[choice],
-      toggle: isFixed ? null : () => void submit("/api/v1/surplus/consent", { [choice]: !consent[choice] }),
-    });
-  };
-  return section(
-    texts.title,
-    quiet(texts.lead),
-    <ul class="rows">
-      {row("claims")}
-      {row("sharesPower")}
-    </ul>,
-    quiet(texts.stored),
+  const toggle = (choice: keyof SurplusConsent) =>
+    action.run(async () => faultOf(await post("/api/v1/surplus/consent", { [choice]: !consent[choice] })));
+  return (
+    <Section title={texts.title}>
+      <p class="quiet">{texts.lead}</p>
+      <ul class="rows">
+        {(["claims", "sharesPower"] as const).map((choice) => (
+          <SwitchRow
+            id={choice}
+            name={texts[choice].name}
+            text={fixed.includes(choice) ? `${texts[choice].text} ${texts.fixed}` : texts[choice].text}
+            isOn={consent[choice]}
+            isFixed={fixed.includes(choice)}
+            onToggle={() => toggle(choice)}
+          />
+        ))}
+      </ul>
+      <p class="quiet">{texts.stored}</p>
+    </Section>
   );
 }

@@ -3,145 +3,168 @@
  * proposal.
  */
 
-import type { ComponentChildren } from "preact";
+import { signal } from "@preact/signals";
+import { type FunctionComponent, toChildArray, type VNode } from "preact";
+import { useState } from "preact/hooks";
 import type { BylawsView, MotionView, ProposalView, VotesView } from "../../../api/votes.ts";
 import { post } from "../../gateway.ts";
+import { type Action, type Fault, useAction } from "../../shared/action.ts";
+import { Field, type Option, Select, useFields } from "../../shared/fields.tsx";
+import { Button, type Children, FaultText, Form, Submit } from "../../shared/form.tsx";
 import { clock, currency, price } from "../../shared/format.ts";
-import { button, choice, faultText, form, quiet } from "../../shared/formControls.tsx";
-import { language } from "../../shared/locale.ts";
+import { translated } from "../../shared/translated.ts";
 import { startOf } from "../calendar.ts";
-import { columns, lead, section, submitButton, title, typedField } from "../components.tsx";
+import { Item, Link, Section, Title } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
-import { homeName, type Live } from "../live.ts";
+import { homeName, type Live, type LiveProps } from "../live.ts";
 import { shortDay, t } from "../messages.ts";
-import { ask } from "../queries.ts";
+import { faultOf, right } from "../owner.ts";
+import { useLedger } from "../queries.ts";
 import type { VoteTexts } from "../texts/enVotes.ts";
-import { change, rights, view } from "../view.ts";
 
 const VOTES = "/api/v1/votes";
+
 const COINS = /^-?\d{1,6}([.,]\d{1,6})?$/;
 
 let messages: VoteTexts;
-/**
- * Counts the votes and proposals submitted from this page. It is part of the URL, so each one refreshes the
- * list.
- */
-let said = 0;
+/** Counts the votes and proposals from this page. It is part of the URL, so each one refreshes the list. */
+const sent = signal(0);
 
-/** Loads the screen's texts in the user's language and returns its render function. */
-export async function loadVotes(): Promise<(live: Live) => ComponentChildren> {
-  messages =
-    language === "de"
-      ? (await import("../texts/deVotes.ts")).deVotes
-      : (await import("../texts/enVotes.ts")).enVotes;
-  return votes;
+/** Loads the screen's texts in the user's language, and returns the screen. */
+export async function loadVotes(): Promise<FunctionComponent<LiveProps>> {
+  messages = await translated({
+    en: async () => (await import("../texts/enVotes.ts")).enVotes,
+    de: async () => (await import("../texts/deVotes.ts")).deVotes,
+  })();
+  return Votes;
 }
 
-function votes(live: Live): ComponentChildren {
-  const { value } = ask<VotesView>(live, `${VOTES}?${said}`, VOTES);
-  if (value === null) return [title(t.votes.title), quiet(t.busy)];
-  const { needed, households, open, waiting, decided, critical, bylaws } = value;
-  const rules = bylaws.map((one) =>
-    item(bylawsText(one.bylaws) || messages.values.policy, messages.from(instant(live, one.from))),
-  );
-  return [
-    title(t.votes.title),
-    lead(messages.lead(needed, households.length)),
-    // The container is always present. Otherwise the field below would lose focus when the error disappears.
-    <div>{view.fault !== null && faultText(view.fault)}</div>,
-    columns(
-      [
-        listed(messages.open, [
-          ...open.map((one) => proposal(live, one)),
-          ...waiting.map((one) => item(motionText(one), messages.waits)),
-        ]),
-        rights.right === "change" ? (
-          proposing(value)
-        ) : (
-          <a class="button main" href="#/sign-in">
-            {laterTexts.data.signIn}
-          </a>
-        ),
-      ],
-      [
-        listed(messages.rules, [
-          ...rules,
-          ...critical.map((name) => item(`${messages.kinds.critical}: ${homeName(name)}`, "")),
-        ]),
-        listed(
-          messages.decided,
-          decided.map((one) =>
-            item(
-              motionText(one.motion),
-              `${messages.outcomes[one.outcome]} ${messages.count(one.yes, one.no, one.needed)}`,
-            ),
-          ),
-        ),
-      ],
-    ),
-  ];
-}
-
-function proposal(
-  live: Live,
-  { number, proposer, motion, ends, yes, no, needed, own }: ProposalView,
-): ComponentChildren {
-  const cast = (answer: "yes" | "no") =>
-    button(messages[answer], () => void say("vote", { number, isYes: answer === "yes" }));
-  return item(
-    motionText(motion),
-    `${messages.by(proposer ? homeName(proposer) : "GridAdmin", instant(live, ends))} ${messages.count(yes.length, no.length, needed)}`,
-    motion.enrolment && [quiet(messages.compare), <code>{motion.enrolment.address}</code>],
-    own === null ? (
-      rights.right === "change" && (
-        <p class="buttons">
-          {cast("yes")}
-          {cast("no")}
-        </p>
-      )
-    ) : (
-      <p>{messages.yours[own]}</p>
-    ),
-  );
-}
-
-function proposing(council: VotesView): ComponentChildren {
-  const { what = "pricing" } = view.typed;
-  const options = proposable(council);
-  const offered = options[what as keyof typeof options];
-  const value = view.typed.value ?? offered?.[0] ?? "";
-  const isBylaw = what in messages.bylaws;
-  const send = () => {
-    if (offered === null && !COINS.test(value.trim())) return change({ fault: messages.number });
-    const wanted = offered === null ? `${Math.round(Number(value.replace(",", ".")) * 1e6)}` : value;
-    void say(
-      "proposal",
-      isBylaw ? { kind: "bylaws", bylaws: { [what]: wanted } } : { kind: what, member: value },
+function Votes({ live }: LiveProps): VNode {
+  const votes = useLedger<VotesView>(live, `${VOTES}?${sent.value}`, VOTES).value;
+  const action = useAction();
+  if (votes === null)
+    return (
+      <>
+        <Title>{t.votes.title}</Title>
+        <p class="quiet">{t.busy}</p>
+      </>
     );
+  return (
+    <>
+      <Title>{t.votes.title}</Title>
+      <p class="lead">{messages.lead(votes.needed, votes.households.length)}</p>
+      <div>{action.fault && <FaultText>{action.fault.text}</FaultText>}</div>
+      <div class="columns">
+        <div class="stack">
+          <List title={messages.open}>
+            {votes.open.map((one) => (
+              <Proposal key={one.number} {...one} live={live} action={action} />
+            ))}
+            {votes.waiting.map((one) => (
+              <Item name={motionText(one)} text={messages.waits} />
+            ))}
+          </List>
+          {right.value === "change" ? (
+            <NewProposal votes={votes} action={action} />
+          ) : (
+            <Link kind="button main" to="#/sign-in" text={laterTexts.data.signIn} />
+          )}
+        </div>
+        <Decisions {...votes} live={live} />
+      </div>
+    </>
+  );
+}
+
+function Decisions({ live, bylaws, critical, decided }: LiveProps & VotesView): VNode {
+  return (
+    <div class="stack">
+      <List title={messages.rules}>
+        {bylaws.map((one) => (
+          <Item
+            name={bylawsText(one.bylaws) || messages.values.policy}
+            text={messages.from(instant(live, one.from))}
+          />
+        ))}
+        {critical.map((name) => (
+          <Item name={`${messages.kinds.critical}: ${homeName(name)}`} />
+        ))}
+      </List>
+      <List title={messages.decided}>
+        {decided.map(({ motion, outcome, yes, no, needed }) => (
+          <Item
+            name={motionText(motion)}
+            text={`${messages.outcomes[outcome]} ${messages.count(yes, no, needed)}`}
+          />
+        ))}
+      </List>
+    </div>
+  );
+}
+
+function Proposal(props: LiveProps & ProposalView & { readonly action: Action }): VNode {
+  const { live, action, number, proposer, motion, ends, yes, no, needed, own } = props;
+  const by = messages.by(proposer ? homeName(proposer) : "GridAdmin", instant(live, ends));
+  const cast = (isYes: boolean) => action.run(() => send("vote", { number, isYes }));
+  return (
+    <Item name={motionText(motion)} text={`${by} ${messages.count(yes.length, no.length, needed)}`}>
+      {motion.enrolment && <p class="quiet">{messages.compare}</p>}
+      {motion.enrolment && <code>{motion.enrolment.address}</code>}
+      {own !== null && <p>{messages.yours[own]}</p>}
+      {own === null && right.value === "change" && (
+        <p class="buttons">
+          <Button onClick={() => cast(true)}>{messages.yes}</Button>
+          <Button onClick={() => cast(false)}>{messages.no}</Button>
+        </p>
+      )}
+    </Item>
+  );
+}
+
+function NewProposal({ votes, action }: Readonly<{ votes: VotesView; action: Action }>): VNode {
+  const [what, setWhat] = useState("pricing");
+  const subjects = proposable(votes);
+  const offered = subjects[what as keyof typeof subjects];
+  const fields = useFields({ value: offered?.[0] ?? "" });
+  const isBylaw = what in messages.bylaws;
+  const choose = (subject: string) => {
+    setWhat(subject);
+    fields.reset();
   };
-  return section(
-    messages.propose,
-    form(
-      send,
-      choice(
-        "what",
-        messages.what,
-        Object.keys(options).map((one) => [one, labelFor(one)]),
-        what,
-        (chosen) => change({ typed: { what: chosen } }),
-      ),
-      offered === null
-        ? typedField({ id: "value", label: `${labelFor(what)} (${currency.value ?? t.coins})` })
-        : choice(
-            "value",
-            labelFor(what),
-            offered.map((one) => [one, isBylaw ? labelFor(one) : homeName(one)]),
-            value,
-            (chosen) => change({ typed: { what, value: chosen } }),
-          ),
-      quiet(messages.proposeText),
-      submitButton(messages.propose),
-    ),
+  const propose = async () => {
+    const { value } = fields.values;
+    if (offered === null && !COINS.test(value.trim())) return { text: messages.number };
+    const wanted = offered === null ? `${Math.round(Number(value.replace(",", ".")) * 1e6)}` : value;
+    const motion = isBylaw ? { kind: "bylaws", bylaws: { [what]: wanted } } : { kind: what, member: value };
+    const fault = await send("proposal", motion);
+    if (fault === null) choose("pricing");
+    return fault;
+  };
+  const kinds = Object.keys(subjects).map((one): Option => [one, labelFor(one)]);
+  const options = offered?.map((one): Option => [one, isBylaw ? labelFor(one) : homeName(one)]);
+  return (
+    <Section title={messages.propose}>
+      <Form action={action} onSubmit={propose}>
+        <Select id="what" label={messages.what} options={kinds} value={what} onChange={choose} />
+        {options === undefined ? (
+          <Field {...fields.bind("value")} label={`${labelFor(what)} (${currency.value ?? t.coins})`} />
+        ) : (
+          <Select {...fields.bind("value")} label={labelFor(what)} options={options} />
+        )}
+        <p class="quiet">{messages.proposeText}</p>
+        <Submit>{messages.propose}</Submit>
+      </Form>
+    </Section>
+  );
+}
+
+/** A section that is left out if it has no items. */
+function List({ title, children }: Children & { readonly title: string }): VNode | null {
+  if (toChildArray(children).length === 0) return null;
+  return (
+    <Section title={title}>
+      <ul class="rows">{children}</ul>
+    </Section>
   );
 }
 
@@ -160,18 +183,11 @@ function proposable({ households, critical }: VotesView) {
   };
 }
 
-async function say(endpoint: string, asked: object): Promise<void> {
-  if (view.isBusy) return;
-  change({ isBusy: true, fault: null });
-  const answer = await post(`/api/v1/${endpoint}`, asked);
-  said += 1;
+async function send(endpoint: "vote" | "proposal", body: object): Promise<Fault | null> {
+  const answer = await post(`/api/v1/${endpoint}`, body);
+  sent.value += 1;
   scrollTo(0, 0);
-  if (answer.kind === "done") return change();
-  const code = answer.kind === "refused" ? answer.refusal.code : null;
-  change({
-    isBusy: false,
-    fault: code === null ? t.notices.lost : (messages.refusals[code] ?? t.refused(code)),
-  });
+  return faultOf(answer, messages.refusals);
 }
 
 function motionText({ kind, what, member, enrolment, bylaws, constitution }: MotionView): string {
@@ -197,20 +213,4 @@ function labelFor(name: string): string {
 
 function instant({ street }: Live, interval: number): string {
   return `${shortDay(startOf(street, interval))}, ${clock(startOf(street, interval))}`;
-}
-
-function listed(heading: string, items: readonly ComponentChildren[]): ComponentChildren {
-  return items.length > 0 && section(heading, <ul class="rows">{items}</ul>);
-}
-
-function item(name: string, text: string, ...more: readonly ComponentChildren[]): ComponentChildren {
-  return (
-    <li key={name}>
-      <div>
-        <b>{name}</b>
-        {quiet(text)}
-        {more}
-      </div>
-    </li>
-  );
 }

@@ -11,9 +11,9 @@ import { renderedText } from "../../../support/renderedText.ts";
 process.env.TZ = "Europe/Vienna";
 Object.defineProperty(globalThis, "navigator", { value: { language: "en-GB" }, configurable: true });
 const { outlookOf } = await import("../../../../agent/ui/bestTime/outlook.ts");
-const { adviceText, bestTimeSection } = await import("../../../../agent/ui/bestTime/strip.tsx");
+const { adviceText, BestTimeSection } = await import("../../../../agent/ui/bestTime/strip.tsx");
 const { deviceStates } = await import("../../../../agent/ui/home/deviceStates.ts");
-const { noticeOf } = await import("../../../../agent/ui/home/notices.tsx");
+const { TopNotice } = await import("../../../../agent/ui/home/notices.tsx");
 const { situationOf } = await import("../../../../agent/ui/home/situation.ts");
 const { price } = await import("../../../../agent/ui/shared/format.ts");
 const messages = await import("../../../../agent/ui/home/messages.ts");
@@ -237,12 +237,12 @@ function screenOf(one: Case) {
     })),
   };
   const outlook = outlookOf({ ...situationOf(live, false), forecast, prices });
-  const page = { texts, chosen: 0, choose: () => {}, price };
+  const page = { texts, chosen: 0, onChoose: () => {}, price };
   return {
     outlook,
     sentence: adviceText(outlook, texts),
-    notice: renderedText(noticeOf(live, "now")),
-    section: renderedText(bestTimeSection(outlook, null, page, null)),
+    notice: renderedText(TopNotice({ status: live, tab: "now" })),
+    section: renderedText(BestTimeSection({ ...page, outlook, error: null })),
   };
 }
 

@@ -1,0 +1,29 @@
+/** Loads a part of the dashboard when it is first shown, so that the first screen appears sooner. */
+
+import { signal } from "@preact/signals";
+import type { ComponentChildren, FunctionComponent } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import { isLost } from "./live.ts";
+import { t } from "./messages.ts";
+
+type Props<Part> = {
+  children(part: Part): ComponentChildren;
+  /** Renders the text that says why the part is not there yet. */
+  fallback?(text: string): ComponentChildren;
+};
+
+/** Returns a component that passes the loaded part to its child function. */
+export function onDemand<Part extends object>(load: () => Promise<Part>): FunctionComponent<Props<Part>> {
+  const part = signal<Part | "notNow" | "busy" | "notLoaded">("notNow");
+  const start = async () => {
+    part.value = "busy";
+    part.value = await load().catch(() => "notLoaded" as const);
+  };
+  return ({ children, fallback = (text) => <p class="quiet">{text}</p> }: Props<Part>) => {
+    // Browsers do not repeat a failed import, so none is tried while the gateway is unreachable.
+    useLayoutEffect(() => {
+      if (part.value === "notNow" && !isLost.value) void start();
+    }, [isLost.value]);
+    return typeof part.value === "string" ? fallback(t[part.value]) : children(part.value);
+  };
+}

@@ -1,0 +1,88 @@
+/** The part of the Money screen that shows what the household owes for past months, and what it has paid. */
+
+import type { VNode } from "preact";
+import type { SumsView } from "../../../api/household/accounts.ts";
+import { amount, dateText, minorUnit } from "../../shared/format.ts";
+import { type Column, Table } from "../../shared/table.tsx";
+import { beginOf, boundariesOf, intervalFrom } from "../calendar.ts";
+import { type Fact, Facts, Figure, Section } from "../components.tsx";
+import { type DueAmounts, dueAmounts, paidIn } from "../dueAmounts.ts";
+import { laterTexts } from "../laterTexts.ts";
+import type { LiveProps } from "../live.ts";
+import { shortDay } from "../messages.ts";
+import { useLedger } from "../queries.ts";
+import { total } from "../sums.ts";
+
+/** The months whose payments are listed, counted back from the current one. */
+const MONTHS_BACK = [2, 1, 0];
+
+const monthName = dateText({ month: "long" });
+
+/** What was known when the sums were requested. The balance and the sums must be of the same block. */
+type Asked = { readonly balance: string; readonly end: number; readonly days: readonly number[] };
+
+export function AmountDue({ live }: LiveProps): VNode | null {
+  const { street, todayMs, home } = live;
+  if (home.account === null || home.lastInterval === null) return null;
+  const end = home.lastInterval + 1;
+  const days = MONTHS_BACK.flatMap((back) => boundariesOf("month", todayMs, back).slice(0, -1)).filter(
+    (ms) => intervalFrom(street, ms) <= end,
+  );
+  return days.length === 0 ? null : (
+    <RecentMonths live={live} balance={home.account.balance} end={end} days={days} />
+  );
+}
+
+function RecentMonths({ live, ...asked }: LiveProps & Asked): VNode | null {
+  const { street, todayMs } = live;
+  const edges = [...asked.days.map((ms) => intervalFrom(street, ms)), asked.end];
+  const { value } = useLedger<SumsView & Asked>(live, `sums?edges=${edges}`, "amount due", asked);
+  if (value === null) return null;
+  const monthMs = beginOf("month", todayMs);
+  const since = value.periods.filter((_, at) => (value.days[at] ?? 0) >= monthMs);
+  // The balance at the end of last month can be derived only if this gateway has every block since then.
+  const first = intervalFrom(street, monthMs);
+  const isKnown =
+    first > street.firstInterval && total(since.map((one) => one.intervals)) === value.end - first;
+  return (
+    <>
+      {isKnown && (
+        <Summary {...dueAmounts(value.balance, since, minorUnit())} month={monthName(monthMs - 1)} />
+      )}
+      <Payments {...value} />
+    </>
+  );
+}
+
+function Summary({ owed, paid, open, month }: DueAmounts & { readonly month: string }): VNode {
+  const { due } = laterTexts.money;
+  const facts: Fact[] = [
+    [(owed < 0 ? due.creditAt : due.owedAt)(month), amount(Math.abs(owed))],
+    [paid < 0 || (paid === 0 && owed < 0) ? due.receivedSince : due.paidSince, amount(Math.abs(paid))],
+  ];
+  return (
+    <Section title={open === 0 ? due.settled : open > 0 ? due.toPay : due.toReceive}>
+      <Figure value={amount(Math.abs(open))} />
+      <Facts facts={facts} />
+      <p class="quiet">{due.note}</p>
+    </Section>
+  );
+}
+
+function Payments({ periods, days }: SumsView & Asked): VNode | null {
+  const { due } = laterTexts.money;
+  const rows = periods
+    .map((sums, at) => ({ dayMs: days[at] ?? 0, micro: paidIn(sums) }))
+    .filter(({ micro }) => micro !== 0);
+  if (rows.length === 0) return null;
+  const columns: Column<(typeof rows)[number]>[] = [
+    { heading: due.recorded, cell: ({ dayMs }) => shortDay(dayMs) },
+    { heading: due.paid, cell: ({ micro }) => micro > 0 && amount(micro) },
+    { heading: due.received, cell: ({ micro }) => micro < 0 && amount(-micro) },
+  ];
+  return (
+    <Section title={due.payments}>
+      <Table columns={columns} rows={rows.reverse()} />
+    </Section>
+  );
+}
