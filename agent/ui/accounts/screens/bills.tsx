@@ -84,7 +84,7 @@ function periodForm(accounts: AccountsState): ComponentChildren {
 }
 
 function preview(accounts: AccountsState, open: OpenReview<"bills">): ComponentChildren {
-  const { bills, check, unread } = open.preview;
+  const { bills, check, unread, unnamed, lacksEarlierBills } = open.preview;
   const count = (wanted: Bill["standing"]) => bills.filter(({ standing }) => standing === wanted).length;
   const { columns } = t.bills;
   const rows = bills.map((bill) => [
@@ -100,6 +100,8 @@ function preview(accounts: AccountsState, open: OpenReview<"bills">): ComponentC
   ]);
   return [
     unread.length > 0 && <p class="notice">{t.bills.unread(unread.join(", "))}</p>,
+    unnamed.length > 0 && <p class="notice">{t.bills.unnamed(unnamed.join(", "))}</p>,
+    lacksEarlierBills && <p class="notice bad">{t.bills.lacksEarlier}</p>,
     count("outdated") > 0 && correction(open, count("outdated")),
     count("new") > 0 && issuing(accounts, open, count("new")),
     count("waiting") > 0

@@ -112,6 +112,12 @@ function moveOut(accounts: AccountsState, { account }: AccountState): ComponentC
     ) : (
       [
         <p class="notice bad">{t.people.moveOutWarning(accountText(account))}</p>,
+        open.preview.hasOpenGaps && <p class="notice bad">{t.people.unsettledEnergy}</p>,
+        open.preview.lowerTolerance && (
+          <p class="notice">
+            {t.people.lowerTolerance(open.preview.lowerTolerance.before, open.preview.lowerTolerance.after)}
+          </p>
+        ),
         confirmation(accounts, open, t.people.endMembership, async () => ({ done: [t.people.movedOut] })),
       ]
     ),

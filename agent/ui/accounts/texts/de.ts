@@ -129,6 +129,10 @@ export const de: Texts = {
     reviewMoveOut: "Auszug prüfen",
     moveOutWarning: (name) =>
       `${name} kann in wenigen Intervallen nicht mehr handeln und abstimmen. Das lässt sich nicht rückgängig machen.`,
+    unsettledEnergy:
+      "Von diesem Haushalt fehlen Messwerte, und diese Energie würde nie abgerechnet. Warten Sie, bis sie eintreffen, oder schließen Sie die Lücke zuerst mit „edso admin close-gap“.",
+    lowerTolerance: (before, after) =>
+      `Die Zahl fehlerhafter oder manipulierter Gateways, die die Straße verkraftet, sinkt von ${before} auf ${after}.`,
     endMembership: "Mitgliedschaft beenden",
     movedOut: "Das Ende der Mitgliedschaft ist signiert.",
   },
@@ -203,6 +207,9 @@ export const de: Texts = {
     numbered: (number) => `Nr. ${number}`,
     standings: { waiting: "wartet auf ihren Block", issued: "ausgestellt", outdated: "veraltet" },
     corrects: (number) => `ersetzt Nr. ${number}`,
+    unnamed: (accounts) => `Für ${accounts} ist kein Empfänger eingetragen.`,
+    lacksEarlier:
+      "Dieses Gateway hat keine Rechnungen für die Zeit direkt vor diesem Zeitraum. Falls welche ausgestellt wurden, stellen Sie sie zuerst aus einer Sicherung wieder her. Sonst werden ihre Nummern erneut vergeben.",
     unread: (names) =>
       `Von ${names} fehlen noch Messwerte. Diese Energie wird abgerechnet, sobald sie eintreffen.`,
     outdated: (bills) =>

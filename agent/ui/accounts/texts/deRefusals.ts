@@ -24,7 +24,8 @@ export const deRefusals: typeof enRefusals = {
     day: "Prüfen Sie den Tag.",
     date: "Prüfen Sie das Datum.",
     register: "Geben Sie den Zählerstand in kWh ein.",
-    amount: "Geben Sie einen Betrag über null ein, zum Beispiel 31,20.",
+    amount:
+      "Geben Sie einen Betrag über null ein, zum Beispiel 31,20 oder 1200. Ein Betrag wie 1.200 ist mehrdeutig.",
   },
   refused: (code) => `Das Gateway hat die Anfrage abgelehnt (${code}).`,
   refusals: {

@@ -129,6 +129,10 @@ export const en = {
     reviewMoveOut: "Review the move-out",
     moveOutWarning: (name: string) =>
       `${name} stops trading and voting within a few intervals. You cannot undo this.`,
+    unsettledEnergy:
+      "Some readings of this household are missing, and that energy would never be settled. Wait until they arrive, or first close the gap with “edso admin close-gap”.",
+    lowerTolerance: (before: number, after: number) =>
+      `The number of faulty or malicious gateways that the street tolerates falls from ${before} to ${after}.`,
     endMembership: "End the membership",
     movedOut: "The end of the membership is signed.",
   },
@@ -188,6 +192,9 @@ export const en = {
     numbered: (number: string) => `No. ${number}`,
     standings: { waiting: "waiting for its block", issued: "issued", outdated: "outdated" },
     corrects: (number: number) => `replaces no. ${number}`,
+    unnamed: (accounts: string) => `No recipient is set for ${accounts}.`,
+    lacksEarlier:
+      "This gateway has no bills for the time just before this period. If any were issued, restore them from a backup first, or their numbers will be used again.",
     unread: (names: string) =>
       `Some readings of ${names} are still missing. That energy is billed when they arrive.`,
     outdated: (bills: number) =>

@@ -25,7 +25,7 @@ export const enRefusals = {
     day: "Check the day.",
     date: "Check the date.",
     register: "Enter the meter reading in kWh.",
-    amount: "Enter an amount above zero, such as 31.20.",
+    amount: "Enter an amount above zero, such as 31.20 or 1200. An amount such as 1.200 is ambiguous.",
   } as ByKey,
   refused: (code: string) => `The gateway has refused this (${code}).`,
   refusals: {
