@@ -5,71 +5,17 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { boundPassphrase } from "../../../agent/api/boundPassphrase.ts";
 import { type BillsPreview, MAX_UPLOAD_BYTES } from "../../../agent/app/billing/accountingViews.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { openZip } from "../../../agent/input/zipArchive.ts";
-import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import type { PageModules } from "../../../agent/web/pageModules.ts";
+import { API, managerOf } from "../../support/accountsManager.ts";
 import { agentOver, type BilledHouse, withBilledHouse } from "../../support/billedHouse.ts";
 import { type PageWorld, withPage } from "../../support/pageWorld.ts";
 import { REAL_DISK } from "../../support/realDisk.ts";
 
 const test = suite("the accounts screens");
-const API = "/page/v1/accounts";
-const PASSWORD = "teapot violin harbour";
 const DAYS = { from: "2025-03-29", to: "2025-03-30" };
-
-/** Signs in as the owner, and returns the requests that the screens make. */
-async function managerOf({ ask, url, cookie, directory }: PageWorld) {
-  const { wordKey } = (await ask("/page/v1/owner")).body;
-  const code = await new OwnerFiles(directory, randomBytes).newCode();
-  await ask("/page/v1/owner/claim", { code, password: sealPassphrase(PASSWORD, wordKey), isOpen: true });
-  const job = async (action: string, asked: object) => {
-    let { body } = await ask(`${API}/${action}`, asked);
-    while (body.kind === "running") ({ body } = await ask(`${API}/jobs/${body.id}`));
-    return {
-      ...body.result,
-      id: body.id,
-      code: body.code ?? body.refusal?.code,
-      detail: body.refusal?.detail,
-    };
-  };
-  const signed = (change: object, digest: string, password = PASSWORD) => {
-    const attempt = randomBytes(16).toString("hex");
-    return {
-      change,
-      digest,
-      attempt,
-      secret: sealPassphrase(boundPassphrase(`${digest} ${attempt}`, password), wordKey),
-    };
-  };
-  return {
-    job,
-    signed,
-    make: async (change: object) => {
-      const { digest, preview, code } = await job("review", change);
-      assert.is(code ?? (await job("commit", signed(change, digest))).code, undefined);
-      return preview;
-    },
-    upload: async (body: string, origin = url) =>
-      (
-        await fetch(`${url}${API}/upload?name=bank.csv`, {
-          method: "POST",
-          body,
-          headers: { origin, cookie: cookie() },
-        })
-      ).json() as Promise<{ id: string; code?: string }>,
-    file: async (asked: object) =>
-      Buffer.from(
-        await (
-          await fetch(`${url}${API}/files/${(await job("download", asked)).id}`, {
-            headers: { cookie: cookie() },
-          })
-        ).arrayBuffer(),
-      ),
-  };
-}
 
 function withManager(
   act: (manager: Awaited<ReturnType<typeof managerOf>>, house: BilledHouse, page: PageWorld) => Promise<void>,
@@ -132,6 +78,8 @@ test("a manager gets from a move to bills, SEPA file, bank import and settled ba
     await make({ kind: "sepa", order: "debit" });
     const { batches, accounts } = await job("state", {});
     assert.match((await file({ kind: "sepa", id: batches[0].id })).toString(), mandate.iban);
+    await job("sepa-cancel", { id: batches[0].id });
+    assert.is((await job("download", { kind: "sepa", id: batches[0].id })).code, "SEPA_FILE_UNKNOWN");
 
     const owed = (at: number) => (accounts[at].bill.openCents / 100).toFixed(2);
     const { id } = await upload(
@@ -209,6 +157,10 @@ test("a session alone changes names, but no bank details", () =>
       (await job("commit", { ...(await commitOf(ofTenant)), sealedKey })).code,
       "PAGE_PASSWORD_WRONG",
     );
+    // This move is already recorded, so it would only store the address.
+    const move = { flat: "flat-1", to: "1", on: DAYS.from, name: "", address: "Elsewhere", register: "" };
+    const unsigned = { ...(await commitOf({ kind: "move", move })), secret: undefined };
+    assert.is((await job("commit", unsigned)).code, "PAGE_BAD_REQUEST");
     assert.equal(await stored(), before);
     const { secret: _, ...renaming } = await commitOf({
       ...ofTenant,

@@ -1,12 +1,10 @@
 /** Runs a gateway's web UI, and sends the requests that the owner's browser sends. */
-import { randomBytes } from "node:crypto";
+
 import { readFile } from "node:fs/promises";
-import { boundPassphrase } from "../../../agent/api/boundPassphrase.ts";
 import type { BillsPreview } from "../../../agent/app/billing/accountingViews.ts";
 import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
-import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
-import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import type { TypedTariff } from "../../../agent/web/requestSchemas.ts";
+import { managerOf } from "../../support/accountsManager.ts";
 import type { MemoryStreet } from "../../support/memoryStreet.ts";
 import { householdIn, type PageWorld, withPage } from "../../support/pageWorld.ts";
 import type { AdminGateway } from "./gateway.ts";
@@ -14,6 +12,7 @@ import { identityNamed } from "./homes.ts";
 
 /** Each function that changes something returns the error code, or null if the web UI reported success. */
 export type WebUi = {
+  readonly manager: Awaited<ReturnType<typeof managerOf>>;
   readonly changePrices: (tariff: TypedTariff) => Promise<string | null>;
   readonly changeAccounts: (change: object) => Promise<string | null>;
   readonly importPayments: (csv: string) => Promise<string | null>;
@@ -24,13 +23,12 @@ export type WebUi = {
 };
 
 const API = "/page/v1";
-const PASSWORD = "teapot violin harbour";
 const KEY_FILE = "AAAA";
 
 /** Runs `use` with the web UI of a gateway. */
 export function withWebUi(
   memory: MemoryStreet,
-  { api, directory }: AdminGateway,
+  { api, directory }: Pick<AdminGateway, "api" | "directory">,
   use: (ui: WebUi) => Promise<void>,
 ): Promise<void> {
   const [agent, street, admin] = [
@@ -58,22 +56,15 @@ export function withWebUi(
   return withPage({ directory, ...modules }, async (page) => use(await signIn(page)));
 }
 
-async function signIn({ ask, url, cookie, directory }: PageWorld): Promise<WebUi> {
-  const { wordKey } = (await ask(`${API}/owner`)).body;
-  const code = await new OwnerFiles(directory, randomBytes).newCode();
-  await ask(`${API}/owner/claim`, { code, password: sealPassphrase(PASSWORD, wordKey), isOpen: true });
-  const secretFor = (subject: string) => sealPassphrase(boundPassphrase(subject, PASSWORD), wordKey);
-  const job = async (action: string, asked: object) => {
-    let { body } = await ask(`${API}/accounts/${action}`, asked);
-    while (body.kind === "running") ({ body } = await ask(`${API}/accounts/jobs/${body.id}`));
-    return { ...body.result, code: body.code ?? body.refusal?.code ?? null };
-  };
+async function signIn(page: PageWorld): Promise<WebUi> {
+  const manager = await managerOf(page, KEY_FILE);
+  const [{ ask }, { job, signed, secretFor, upload }] = [page, manager];
   const changeAccounts = async (change: object) => {
-    const [{ digest, code }, attempt] = [await job("review", change), randomBytes(16).toString("hex")];
-    const proof = { secret: secretFor(`${digest} ${attempt}`), sealedKey: KEY_FILE };
-    return code ?? (await job("commit", { change, digest, attempt, ...proof })).code;
+    const { digest, code } = await job("review", change);
+    return code ?? (await job("commit", signed(change, digest))).code ?? null;
   };
   return {
+    manager,
     changeAccounts,
     changePrices: async (tariff) => {
       const { start, hash, code } = (await ask(`${API}/prices/preview`, tariff)).body;
@@ -88,9 +79,7 @@ async function signIn({ ask, url, cookie, directory }: PageWorld): Promise<WebUi
     dismiss: async (ids) => (await ask(`${API}/changes/dismiss`, { ids })).body.code ?? null,
     reviewBills: async (change) => (await job("review", change)).preview?.bills ?? [],
     importPayments: async (body) => {
-      const request = { method: "POST", body, headers: { origin: url, cookie: cookie() } };
-      const response = await fetch(`${url}${API}/accounts/upload?name=bank.csv`, request);
-      const { id } = (await response.json()) as { id: string };
+      const { id } = await upload(body);
       return changeAccounts({ kind: "import", upload: id, answers: {} });
     },
   };
