@@ -1,4 +1,5 @@
 /** Calls the service's API. The browser sends the session's cookie, which no script can read. */
+
 import type { ErrorBody } from "../../http/errorBody.ts";
 import { t } from "./messages.ts";
 

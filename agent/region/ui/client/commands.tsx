@@ -1,12 +1,13 @@
 /** Shows the commands for the actions that need a signing key. Keys never reach the service, so the web UI cannot sign. */
 
-import type { ComponentChildren } from "preact";
-import { quiet } from "../../../ui/shared/formControls.tsx";
+import type { VNode } from "preact";
 import type { SessionView } from "../../logins/sessionApi.ts";
 import { t } from "./messages.ts";
 import { daysLater } from "./periods.ts";
 import { parameter } from "./route.ts";
 import { dateAt } from "./times.ts";
+
+type Props = { readonly view: SessionView; readonly names: readonly (keyof typeof COMMANDS)[] };
 
 type Example = {
   readonly area: string;
@@ -28,10 +29,8 @@ const COMMANDS = {
 } as const satisfies Record<string, (example: Example) => string>;
 
 /** Renders some commands for the chosen area and for tomorrow evening. */
-export function commandsFor(
-  { areas, now, login, region }: SessionView,
-  names: readonly (keyof typeof COMMANDS)[],
-): ComponentChildren {
+export function Commands({ view, names }: Props): VNode {
+  const { areas, now, login, region } = view;
   const tomorrow = daysLater(dateAt(Date.parse(now)), 1);
   const example = {
     // A link can put any text into the URL, so only an area that the service has named goes into a command.
@@ -49,7 +48,7 @@ export function commandsFor(
   return (
     <section class="commands">
       <h2>{t.commands.title}</h2>
-      {quiet(t.commands.lead)}
+      <p class="quiet">{t.commands.lead}</p>
       {commands}
     </section>
   );

@@ -1,13 +1,26 @@
 /** Components that the screens share. */
 
-import type { ComponentChildren } from "preact";
-import { csvButton, type Download } from "./download.tsx";
-import { icon } from "./icons.tsx";
+import type { VNode } from "preact";
+import type { Children } from "../../../ui/shared/form.tsx";
+import { useTitle } from "../../../ui/shared/route.ts";
+import type { SessionView } from "../../logins/sessionApi.ts";
+import { type Download, DownloadButton } from "./download.tsx";
+import { Icon } from "./icons.tsx";
 import { t } from "./messages.ts";
-import { linkTo, type Parameters } from "./route.ts";
+import { linkTo, type ViewParameters } from "./route.ts";
 
-/** A named figure, with a line that explains it. */
-export type Tile = {
+/** Each screen gets the session, and the item that follows its name in the URL. */
+export type ScreenProps = { readonly view: SessionView; readonly item: string };
+
+export type SectionProps = Children & {
+  /** Also names the CSV file. */
+  readonly id: string;
+  readonly title: string;
+  readonly download?: Download | undefined;
+  readonly class?: string;
+};
+
+type TileProps = {
   readonly name: string;
   readonly value: string;
   readonly note?: string;
@@ -16,82 +29,69 @@ export type Tile = {
 };
 
 /** Renders a screen's title, with controls beside it. */
-export function head(title: ComponentChildren, ...controls: readonly ComponentChildren[]): ComponentChildren {
+export function Head({ title, children }: Children & { readonly title: string }): VNode {
+  useTitle(title);
   return (
     <div class="head">
       <h1 tabindex={-1}>{title}</h1>
-      <div class="toolbar">{controls}</div>
+      <div class="toolbar">{children}</div>
     </div>
   );
 }
 
-export function backLink(screen: keyof typeof t.screens, parameters: Parameters = {}): ComponentChildren {
+export function BackLink(props: {
+  readonly to: keyof typeof t.screens;
+  readonly query?: ViewParameters;
+}): VNode {
   return (
-    <a class="back" href={linkTo(screen, parameters)}>
-      {icon("back")}
-      {t.screens[screen]}
+    <a class="back" href={linkTo(props.to, props.query)}>
+      <Icon name="back" />
+      {t.screens[props.to]}
     </a>
   );
 }
 
-/** Renders a name that a user chose. Its text direction does not affect the text around it. */
-export function userText(text: string): ComponentChildren {
-  return <bdi>{text}</bdi>;
-}
-
-export function tiles(...entries: readonly (Tile | false)[]): ComponentChildren {
-  const tile = ({ name, value, note, isBad, href }: Tile) => (
-    <div class={isBad === true ? "bad" : undefined}>
+/** Renders a named figure in a `dl.tiles`, with a line that explains it. */
+export function Tile({ name, value, note, isBad, href }: TileProps): VNode {
+  return (
+    <div class={isBad ? "bad" : undefined}>
       <dt>{href === undefined ? name : <a href={href}>{name}</a>}</dt>
       <dd class="value">{value}</dd>
       {note !== undefined && <dd class="note">{note}</dd>}
     </div>
   );
-  return <dl class="tiles">{entries.map((entry) => entry && tile(entry))}</dl>;
 }
 
-/** Renders named values, one below the other. */
-export function facts(
-  ...entries: readonly (readonly [name: string, value: ComponentChildren] | false)[]
-): ComponentChildren {
-  const rows = entries.map(
-    (entry) =>
-      entry && (
-        <div>
-          <dt>{entry[0]}</dt>
-          <dd>{entry[1]}</dd>
-        </div>
-      ),
-  );
-  return <dl class="summary">{rows}</dl>;
-}
-
-/** Renders a section with the button that saves its content. `id` names the file. */
-export function section(
-  id: string,
-  title: string,
-  download: Download | null,
-  ...children: readonly ComponentChildren[]
-): ComponentChildren {
-  const top = (
-    <div class="section-head">
-      <h2>{title}</h2>
-      {download !== null && csvButton(id, title, download)}
+/** Renders a named value in a `dl.summary`. */
+export function Fact({ name, children }: Children & { readonly name: string }): VNode {
+  return (
+    <div>
+      <dt>{name}</dt>
+      <dd>{children}</dd>
     </div>
   );
+}
+
+/** Renders a section with the button that saves its content. */
+export function Section(props: SectionProps & { readonly fileName?: string }): VNode {
+  const { id, title, download, fileName = id } = props;
   return (
-    <section key={id} id={id}>
-      {top}
-      {children}
+    <section id={id} class={props.class}>
+      <div class="section-head">
+        <h2>{title}</h2>
+        {download !== undefined && (
+          <DownloadButton name={fileName} download={download}>
+            CSV<span class="unseen">{t.csvOf(title)}</span>
+          </DownloadButton>
+        )}
+      </div>
+      {props.children}
     </section>
   );
 }
 
-export function empty(text: string): ComponentChildren {
-  return <p class="empty">{text}</p>;
-}
-
-export function notice(...children: readonly ComponentChildren[]): ComponentChildren {
+/** Renders a notice that has no title. */
+export function Remark({ children }: Children): VNode {
   return (
     <div class="notice">
       <p>{children}</p>
@@ -99,7 +99,11 @@ export function notice(...children: readonly ComponentChildren[]): ComponentChil
   );
 }
 
-/** Renders a short status. Only one that needs action is red. */
-export function badge(tone: "well" | "open" | "bad" | "none", text: string): ComponentChildren {
-  return <span class={`badge ${tone}`}>{text}</span>;
+/** Renders a link whose text a user chose. Its direction does not affect the text around it. */
+export function NameLink({ href, name }: Readonly<Record<"href" | "name", string>>): VNode {
+  return (
+    <a href={href}>
+      <bdi>{name}</bdi>
+    </a>
+  );
 }

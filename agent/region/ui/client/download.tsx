@@ -1,14 +1,15 @@
 /** Saves CSV files and other downloads. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useLayoutEffect } from "preact/hooks";
 import { type CsvCell, csvText } from "../../../core/ledger/reports/csv.ts";
+import { useAction } from "../../../ui/shared/action.ts";
+import { type Children, FaultText } from "../../../ui/shared/form.tsx";
 import { number } from "../../../ui/shared/format.ts";
-import { faultText } from "../../../ui/shared/formControls.tsx";
+import { hash } from "../../../ui/shared/route.ts";
 import { askFile, valueOrThrow } from "./api.ts";
-import { icon } from "./icons.tsx";
-import { t } from "./messages.ts";
+import { Icon } from "./icons.tsx";
 import { currentRoute } from "./route.ts";
-import { faultOf, perform, state } from "./state.ts";
 
 /** How long the file's URL stays valid, so that the browser has time to download it. */
 const OFFERED_MS = 60_000;
@@ -21,32 +22,22 @@ export type CsvRows = readonly (readonly CsvCell[])[];
 /** The API path of a file, a path with the name to save it under, or a function that returns the rows of a CSV file. */
 export type Download = string | { readonly path: string; readonly name: string } | (() => Promise<CsvRows>);
 
-/** Renders the button that saves a chart or table. `id` names the file, and `title` is for screen readers. */
-export function csvButton(id: string, title: string, download: Download): ComponentChildren {
-  return downloadButton(id, ["CSV", <span class="unseen">{t.csvOf(title)}</span>], download);
-}
-
-export function downloadButton(id: string, label: ComponentChildren, download: Download): ComponentChildren {
-  const action = `download-${id}`;
-  const onClick = () =>
-    perform(action, async () => {
-      save(await fileOf(id, download));
-      return null;
-    });
-  const fault = faultOf(action);
-  const props = {
-    type: "button" as const,
-    class: "download",
-    onClick,
-    "aria-disabled": state.busy === action,
-  };
-  return [
-    <button {...props}>
-      {icon("download")}
-      {label}
-    </button>,
-    fault !== null && faultText(fault),
-  ];
+/** Saves a file. `name` becomes part of the name of a CSV file that the browser writes. */
+export function DownloadButton(
+  props: Children & { readonly name: string; readonly download: Download },
+): VNode {
+  const { isBusy, fault, run, clearFault } = useAction();
+  useLayoutEffect(clearFault, [hash.value]);
+  const onClick = () => run(async () => save(await fileOf(props.name, props.download)));
+  return (
+    <>
+      <button type="button" class="download" aria-disabled={isBusy || undefined} onClick={onClick}>
+        <Icon name="download" />
+        {props.children}
+      </button>
+      {fault && <FaultText>{fault.text}</FaultText>}
+    </>
+  );
 }
 
 async function fileOf(id: string, download: Download): Promise<File> {

@@ -16,9 +16,7 @@ const ICONS = {
   back: "M15 5l-7 7 7 7",
 } as const;
 
-export type IconName = keyof typeof ICONS;
-
-export function icon(name: IconName): VNode {
+export function Icon({ name }: { readonly name: keyof typeof ICONS }): VNode {
   return (
     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
       <path d={ICONS[name]} />

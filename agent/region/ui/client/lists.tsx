@@ -1,12 +1,14 @@
 /** Paging, search and filters for lists that the service holds. The browser loads only the page that it shows. */
 
-import type { ComponentChildren } from "preact";
+import { useSignal } from "@preact/signals";
+import type { VNode } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { hash } from "../../../ui/shared/route.ts";
 import { ask, valueOrThrow } from "./api.ts";
-import { stepLink } from "./controls.tsx";
+import { StepLink } from "./controls.tsx";
 import { count } from "./measures.ts";
 import { t } from "./messages.ts";
 import { linkWith, parameter, withQuery } from "./route.ts";
-import { state, type } from "./state.ts";
 
 export const PAGE_ROWS = 25;
 /** The most rows that every list of the service gives in one answer. */
@@ -16,7 +18,8 @@ const MAX_SEARCH_CHARACTERS = 64;
 /** How long the search waits for the next key. */
 const TYPING_MS = 250;
 
-let typing: ReturnType<typeof setTimeout> | undefined;
+/** The number of all rows, the page's parameter in the URL, and the rows of a page. */
+export type Paging = { readonly total: number; readonly name?: string; readonly limit?: number };
 
 /** Returns the API parameters of the page that the URL names. `name` is its parameter in the URL. */
 export function pageQuery(name = "page", limit = PAGE_ROWS): { offset: number; limit: number } {
@@ -25,7 +28,8 @@ export function pageQuery(name = "page", limit = PAGE_ROWS): { offset: number; l
 }
 
 /** Renders the links to the previous and the next page, unless the first page has all rows. */
-export function pager(title: string, total: number, name = "page", limit = PAGE_ROWS): ComponentChildren {
+export function Pager(props: Paging & { readonly title: string }): VNode | null {
+  const { title, total, name = "page", limit = PAGE_ROWS } = props;
   const { offset } = pageQuery(name, limit);
   if (offset === 0 && total <= limit) return null;
   const [page, last] = [offset / limit + 1, Math.max(1, Math.ceil(total / limit))];
@@ -37,36 +41,39 @@ export function pager(title: string, total: number, name = "page", limit = PAGE_
   );
   return (
     <nav class="stepper pager" aria-label={t.list.pages(title)}>
-      {stepLink("back", t.list.back, page > 1 && link(Math.min(last, page - 1)))}
+      <StepLink direction="back" label={t.list.back} href={page > 1 && link(Math.min(last, page - 1))} />
       <p role="status">{shown}</p>
-      {stepLink("next", t.list.next, page < last && link(page + 1))}
+      <StepLink direction="next" label={t.list.next} href={page < last && link(page + 1)} />
     </nav>
   );
 }
 
 /** Renders the field that sets the parameter `search`. Typing adds no entries to the browser's history. */
-export function searchField(): ComponentChildren {
+export function SearchField(): VNode {
+  const typed = useSignal<string | null>(null);
+  const timer = useRef<ReturnType<typeof setTimeout> | undefined>(undefined);
+  useLayoutEffect(() => {
+    if (document.activeElement?.id !== "search") typed.value = null;
+  }, [hash.value]);
   const onInput = (event: Event) => {
-    const text = (event.target as HTMLInputElement).value;
-    const hash = location.hash;
-    type("search", text);
-    clearTimeout(typing);
-    typing = setTimeout(
-      () => location.hash === hash && location.replace(linkWith({ search: text.trim() })),
-      TYPING_MS,
-    );
-  };
-  const value = state.typed.search ?? parameter("search");
-  const props = {
-    id: "search",
-    type: "search" as const,
-    placeholder: t.list.search,
-    maxlength: MAX_SEARCH_CHARACTERS,
+    const [text, before] = [(event.target as HTMLInputElement).value, location.hash];
+    const search = () => location.hash === before && location.replace(linkWith({ search: text.trim() }));
+    typed.value = text;
+    clearTimeout(timer.current);
+    timer.current = setTimeout(search, TYPING_MS);
   };
   return (
-    <div class="field" role="search" key="search">
+    <div class="field" role="search">
       <label for="search">{t.list.search}</label>
-      <input {...props} autocomplete="off" value={value} onInput={onInput} />
+      <input
+        id="search"
+        type="search"
+        placeholder={t.list.search}
+        maxlength={MAX_SEARCH_CHARACTERS}
+        autocomplete="off"
+        value={typed.value ?? parameter("search")}
+        onInput={onInput}
+      />
     </div>
   );
 }

@@ -1,111 +1,97 @@
-/** The entry point of the region's web UI. It draws the frame and the screen that the URL names. */
+/** The entry point of the region's web UI. It renders the frame and the screen that the URL names. */
 
-import { type ComponentChildren, render } from "preact";
-import { button, faultText } from "../../../ui/shared/formControls.tsx";
+import { render, type VNode } from "preact";
+import { useLayoutEffect } from "preact/hooks";
+import { useAction } from "../../../ui/shared/action.ts";
+import { Button, FaultText } from "../../../ui/shared/form.tsx";
 import { language } from "../../../ui/shared/locale.ts";
+import { usePolling } from "../../../ui/shared/polling.ts";
+import { hash, useHeadingFocus } from "../../../ui/shared/route.ts";
 import type { SessionView } from "../../logins/sessionApi.ts";
 import { whenSessionEnds } from "./api.ts";
-import { head, notice, userText } from "./components.tsx";
-import { icon } from "./icons.tsx";
+import { Head, Remark } from "./components.tsx";
+import { Icon } from "./icons.tsx";
+import { Loading } from "./loaded.tsx";
 import { t } from "./messages.ts";
-import { forgetUnusedQueries, refreshQueries } from "./queries.tsx";
 import { currentRoute, linkTo, parameter, screenPath } from "./route.ts";
-import { signInScreen } from "./screens/signIn.tsx";
+import { SignInScreen } from "./screens/signIn.tsx";
 import { SCREENS, TABS } from "./screens.ts";
-import { endSession, nowMs, refreshSession, session, signOut } from "./session.ts";
-import { change, faultOf, onChange, state } from "./state.ts";
+import { endSession, nowMs, REFRESH_MS, refreshSession, session, signOut } from "./session.ts";
 import { time } from "./times.ts";
 
-/** Streets upload once an interval, so a minute is recent enough. */
-const REFRESH_MS = 60_000;
-
-/** The screen and item that were drawn last. When they change, the new screen's title gets the focus. */
-let shownPath = screenPath();
-
 document.documentElement.lang = language;
-onChange(show);
 whenSessionEnds(endSession);
-addEventListener("hashchange", navigate);
-document.addEventListener("visibilitychange", refresh);
-setInterval(refresh, REFRESH_MS);
-show();
-void refreshSession();
+document.body.replaceChildren();
+render(<App />, document.body);
 
-function navigate(): void {
-  if (screenPath() === shownPath) {
-    const { search: _, ...others } = state.typed;
-    const isSearching = document.activeElement?.id === "search";
-    change({ chosen: {}, fault: null, reason: null, typed: isSearching ? state.typed : others });
-    document.getElementById(parameter("at"))?.scrollIntoView();
-    return;
-  }
-  shownPath = screenPath();
-  change();
-  document.querySelector("h1")?.focus();
-  scrollTo(0, 0);
-}
-
-function refresh(): void {
-  if (document.hidden || session.kind === "signed-out") return;
-  void refreshSession();
-  refreshQueries();
-}
-
-function show(): void {
-  const wasSignedOut = document.querySelector(".sign-in form") !== null;
-  render(
-    session.kind === "signed-in" ? frame(session.view) : <main class="sign-in">{entrance()}</main>,
-    document.body,
+function App(): VNode {
+  const current = session.value;
+  const isSignedOut = current.kind === "signed-out";
+  usePolling(refreshSession, REFRESH_MS);
+  useLayoutEffect(() => void document.getElementById(parameter("at"))?.scrollIntoView(), [hash.value]);
+  useHeadingFocus(`${isSignedOut} ${screenPath()}`);
+  useLayoutEffect(() => document.getElementById("token")?.focus(), [isSignedOut]);
+  if (current.kind === "signed-in") return <Frame view={current.view} />;
+  return (
+    <main class="sign-in">
+      {current.kind === "opening" && <Loading />}
+      {isSignedOut && <SignInScreen hasExpired={current.hasExpired} />}
+      {current.kind === "failed" && (
+        <>
+          <Head title={t.title} />
+          <FaultText>{current.text}</FaultText>
+          <Button kind="main" onClick={refreshSession}>
+            {t.retry}
+          </Button>
+        </>
+      )}
+    </main>
   );
-  forgetUnusedQueries();
-  const title = document.querySelector("h1");
-  document.title = `${title?.textContent ?? t.title} · edso`;
-  if (wasSignedOut !== (session.kind === "signed-out")) (document.getElementById("token") ?? title)?.focus();
 }
 
-function entrance(): ComponentChildren {
-  if (session.kind === "signed-out") return signInScreen(session.hasExpired);
-  if (session.kind !== "failed")
-    return (
-      <p class="loading" role="status">
-        {t.loading}
-      </p>
-    );
-  return [head(t.title), faultText(session.text), button(t.retry, refresh, "main")];
-}
-
-function frame(view: SessionView): ComponentChildren {
+function Frame({ view }: { readonly view: SessionView }): VNode {
   const { login, region } = view;
   const tabs = TABS[login.role];
   const { screen, item } = currentRoute();
   const tab = screen === "" ? tabs[0] : tabs.find((one) => one === screen);
-  const links = tabs.map((one) => (
-    <a href={linkTo(one)} aria-current={one === tab ? "page" : undefined}>
-      {icon(one)}
-      {t.screens[one]}
-    </a>
-  ));
-  const fault = faultOf("sign-out");
+  const Screen = tab === undefined ? UnknownScreen : SCREENS[tab];
+  const leaving = useAction();
+  useLayoutEffect(leaving.clearFault, [hash.value]);
   return (
     <div class="frame">
       <header class="top">
         <p>
-          <b>{userText(region.name)}</b>
-          {`${t.roles[login.role]} · `}
-          {userText(login.name)}
+          <b>
+            <bdi>{region.name}</bdi>
+          </b>
+          {t.roles[login.role]} · <bdi>{login.name}</bdi>
         </p>
-        {button(t.signOut, () => void signOut(), "link")}
+        <Button kind="link" onClick={() => leaving.run(signOut)}>
+          {t.signOut}
+        </Button>
       </header>
       <nav class="tabs" aria-label={t.pages}>
-        {links}
+        {tabs.map((one) => (
+          <a href={linkTo(one)} aria-current={one === tab ? "page" : undefined}>
+            <Icon name={one} />
+            {t.screens[one]}
+          </a>
+        ))}
       </nav>
       <main key={screenPath()}>
-        <div>{fault !== null && faultText(fault)}</div>
-        {tab === undefined
-          ? [head(t.unknownScreen.title), notice(t.unknownScreen.text)]
-          : SCREENS[tab](view, item)}
+        <div>{leaving.fault && <FaultText>{leaving.fault.text}</FaultText>}</div>
+        <Screen view={view} item={item} />
       </main>
       <footer>{t.foot(region.timeZone, time("fullMoment", nowMs()))}</footer>
     </div>
+  );
+}
+
+function UnknownScreen(): VNode {
+  return (
+    <>
+      <Head title={t.unknownScreen.title} />
+      <Remark>{t.unknownScreen.text}</Remark>
+    </>
   );
 }

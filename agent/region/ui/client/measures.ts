@@ -1,20 +1,11 @@
 /** The quantities that charts and tables show, each with its units on the screen and in a CSV file. */
 
 import type { CsvCell } from "../../../core/ledger/reports/csv.ts";
-import { currency, number, price } from "../../../ui/shared/format.ts";
-import { locale } from "../../../ui/shared/locale.ts";
+import { currency, number, percent, price, SPACE } from "../../../ui/shared/format.ts";
 
-/** A no-break space, which keeps a unit on the same line as its number. */
-const SPACE = "\u00a0";
 const MICRO = 1e6;
 /** Stands for a value that is not known. */
 export const UNKNOWN = "–";
-
-const percents = new Intl.NumberFormat(locale, {
-  style: "percent",
-  minimumFractionDigits: 1,
-  maximumFractionDigits: 1,
-});
 
 /** A unit, and how many of the measure's smallest unit it contains. */
 export type ScaledUnit = { readonly unit: string; readonly size: number };
@@ -42,7 +33,7 @@ export const PRICE: Measure = {
 /** Formats `part` as a percentage of `whole`. It never rounds an incomplete share up to the whole. */
 export function share(part: number | null, whole = 1): string {
   if (part === null || whole === 0) return UNKNOWN;
-  return percents.format(part < whole ? Math.min(part / whole, 0.999) : part / whole).replace("-", "−");
+  return percent(part < whole ? Math.min(part / whole, 0.999) : part / whole, 1);
 }
 
 export function count(value: number | null): string {

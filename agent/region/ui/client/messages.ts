@@ -1,6 +1,8 @@
 /** The region's texts in the user's language. */
-import { language } from "../../../ui/shared/locale.ts";
+
+import { translated } from "../../../ui/shared/translated.ts";
+
 import { de } from "./texts/de.ts";
 import { en, type Texts } from "./texts/en.ts";
 
-export const t: Texts = language === "de" ? de : en;
+export const t: Texts = translated({ en, de });

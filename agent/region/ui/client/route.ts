@@ -3,11 +3,13 @@
  * therefore be bookmarked, and the browser's history works.
  */
 
+import { hash } from "../../../ui/shared/route.ts";
+
 /** The parameters of a view. An empty value stands for the default. */
-export type Parameters = Readonly<Record<string, string>>;
+export type ViewParameters = Readonly<Record<string, string>>;
 
 /** A screen, the street or other item that it shows, and its parameters. */
-export type Route = { readonly screen: string; readonly item: string; readonly parameters: Parameters };
+export type Route = { readonly screen: string; readonly item: string; readonly parameters: ViewParameters };
 
 /** The parameters that stay the same when the user opens another screen. */
 const SHARED = ["area", "period", "date"];
@@ -15,7 +17,7 @@ const SHARED = ["area", "period", "date"];
 const WITHIN_AREA = { month: "", deficitsPage: "" };
 
 export function currentRoute(): Route {
-  const [, screen = "", item = "", query = ""] = /^#\/([\w-]*)\/?([\w-]*)\??(.*)$/.exec(location.hash) ?? [];
+  const [, screen = "", item = "", query = ""] = /^#\/([\w-]*)\/?([\w-]*)\??(.*)$/.exec(hash.value) ?? [];
   return { screen, item, parameters: Object.fromEntries(new URLSearchParams(query)) };
 }
 
@@ -31,7 +33,7 @@ export function parameter(name: string): string {
 }
 
 /** Returns the link to a screen, with the current area and period. */
-export function linkTo(path: string, parameters: Parameters = {}): string {
+export function linkTo(path: string, parameters: ViewParameters = {}): string {
   const shared = Object.fromEntries(SHARED.map((name) => [name, parameter(name)]));
   return `#/${withQuery(path, { ...shared, ...parameters })}`;
 }
@@ -40,7 +42,7 @@ export function linkTo(path: string, parameters: Parameters = {}): string {
  * Returns the link to the current view with other parameters. Its list begins at the first page again. The parameter
  * `at` names a section to scroll to.
  */
-export function linkWith(changes: Parameters): string {
+export function linkWith(changes: ViewParameters): string {
   const reset = { page: "", at: "", ...("area" in changes && WITHIN_AREA) };
   return `#/${withQuery(screenPath(), { ...currentRoute().parameters, ...reset, ...changes })}`;
 }

@@ -1,26 +1,23 @@
 /** Lists the screens, and the ones that each role has. The service checks the role again for every request. */
 
-import type { ComponentChildren } from "preact";
-import type { SessionView } from "../../logins/sessionApi.ts";
 import type { Role } from "../../region.ts";
-import { accessLogScreen } from "./screens/accessLog.tsx";
-import { deploymentsScreen } from "./screens/deployments.tsx";
-import { energyScreen } from "./screens/energy.tsx";
-import { exchangeScreen } from "./screens/exchange.tsx";
-import { loadScreen } from "./screens/load.tsx";
-import { requestsScreen } from "./screens/requests.ts";
-import { streetsScreen } from "./screens/streets.tsx";
+import { AccessLogScreen } from "./screens/accessLog.tsx";
+import { DeploymentsScreen } from "./screens/deployments.tsx";
+import { EnergyScreen } from "./screens/energy.tsx";
+import { ExchangeScreen } from "./screens/exchange.tsx";
+import { LoadScreen } from "./screens/load.tsx";
+import { RequestsScreen } from "./screens/requests.tsx";
+import { StreetsScreen } from "./screens/streets.tsx";
 
-/** Each screen gets the session, and the item that follows its name in the URL. */
 export const SCREENS = {
-  streets: streetsScreen,
-  deployments: deploymentsScreen,
-  energy: energyScreen,
-  load: loadScreen,
-  requests: requestsScreen,
-  exchange: exchangeScreen,
-  log: accessLogScreen,
-} as const satisfies Record<string, (view: SessionView, item: string) => ComponentChildren>;
+  streets: StreetsScreen,
+  deployments: DeploymentsScreen,
+  energy: EnergyScreen,
+  load: LoadScreen,
+  requests: RequestsScreen,
+  exchange: ExchangeScreen,
+  log: AccessLogScreen,
+} as const;
 
 type Screen = keyof typeof SCREENS;
 

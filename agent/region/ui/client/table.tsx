@@ -1,53 +1,55 @@
 /** Tables whose columns say both how a cell looks and what it is in a CSV file. */
 
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import type { CsvCell } from "../../../core/ledger/reports/csv.ts";
 import { amount, currency } from "../../../ui/shared/format.ts";
+import { type Column, Table } from "../../../ui/shared/table.tsx";
+import { Section, type SectionProps } from "./components.tsx";
 import type { CsvRows } from "./download.tsx";
+import { Pager, type Paging } from "./lists.tsx";
 import { count, type Measure, UNKNOWN } from "./measures.ts";
 import { isoText, time } from "./times.ts";
 
-export type TableColumn<Row> = {
-  readonly heading: string;
-  cell(row: Row): ComponentChildren;
-  /** Set for text, which is aligned to the left. */
-  readonly isText?: boolean;
+export type TableColumn<Row> = Column<Row> & {
   /** The column in a CSV file that the browser writes. */
   readonly csv?: { readonly heading: string; cell(row: Row): CsvCell };
 };
 
-/** Renders a table whose first column names the rows. It scrolls sideways if the screen is too narrow. */
-export function table<Row>(
-  title: string,
-  columns: readonly TableColumn<Row>[],
-  rows: readonly Row[],
-): ComponentChildren {
-  const headings = columns.map(({ heading, isText }) => (
-    <th scope="col" class={isText === true ? "text" : undefined}>
-      {heading}
-    </th>
-  ));
-  const cells = (row: Row) =>
-    columns.map(({ cell, isText }, at) =>
-      at === 0 ? (
-        <th scope="row">{cell(row)}</th>
-      ) : (
-        <td class={isText === true ? "text" : undefined}>{cell(row)}</td>
-      ),
-    );
+/** The rows of a table, or one page of them. */
+type Props<Row> = {
+  readonly title: string;
+  readonly columns: readonly TableColumn<NoInfer<Row>>[];
+  readonly rows: readonly Row[];
+  readonly paging?: Paging;
+  /** Replaces a table that has no rows on any page. */
+  readonly emptyText?: string;
+};
+
+/** Renders a table that scrolls sideways if the screen is too narrow. */
+export function WideTable<Row>({ title, columns, rows, paging, emptyText }: Props<Row>): VNode {
+  const isEmpty = emptyText !== undefined && (paging?.total ?? rows.length) === 0;
   return (
-    <div class="scroll" role="group" tabindex={0} aria-label={title}>
-      <table>
-        <thead>
-          <tr>{headings}</tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr>{cells(row)}</tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <>
+      {isEmpty ? (
+        <p class="empty">{emptyText}</p>
+      ) : (
+        <div class="scroll" role="group" tabindex={0} aria-label={title}>
+          <Table columns={columns} rows={rows} />
+        </div>
+      )}
+      {paging && <Pager title={title} {...paging} />}
+    </>
+  );
+}
+
+/** Renders a table below its children. Without `download`, the CSV file has the rows that are shown. */
+export function TableSection<Row>({ id, download, children, ...table }: SectionProps & Props<Row>): VNode {
+  const shownRows = async () => csvRowsOf(table.columns, table.rows);
+  return (
+    <Section id={id} title={table.title} download={download ?? shownRows}>
+      {children}
+      <WideTable {...table} />
+    </Section>
   );
 }
 
@@ -62,7 +64,7 @@ export function textColumn<Row>(
   text: (row: Row) => string,
   cell: (row: Row) => ComponentChildren = text,
 ): TableColumn<Row> {
-  return { heading, cell, isText: true, csv: { heading, cell: text } };
+  return { heading, cell, class: "text", csv: { heading, cell: text } };
 }
 
 export function timeColumn<Row>(heading: string, at: (row: Row) => string | null): TableColumn<Row> {

@@ -1,4 +1,5 @@
 /** Formats times in the region's time zone, whatever the zone of the browser is. */
+
 import { LocalTime } from "../../../input/localTime.ts";
 import { locale } from "../../../ui/shared/locale.ts";
 import type { Period } from "./periods.ts";

@@ -1,10 +1,11 @@
 /** Draws the plot of a chart over time. Horizontal positions are percentages, so that text keeps its size at any width. */
 
-import type { ComponentChildren, SVGAttributes } from "preact";
+import type { ComponentChildren, SVGAttributes, VNode } from "preact";
 import { number } from "../../../../ui/shared/format.ts";
 import { tickStep } from "../../../../ui/shared/tickStep.ts";
+import { nowMs } from "../session.ts";
 import { localTime, time } from "../times.ts";
-import { areaPath, type Column, type Extents, extentsOf, linePath, type TimeChart } from "./series.ts";
+import { areaPath, type Chart, type Column, type Extents, extentsOf, linePath } from "./series.ts";
 
 const [HEIGHT, ABOVE, BELOW] = [220, 28, 36];
 /** The strip below the plot that marks incomplete columns. */
@@ -13,53 +14,45 @@ const PIXELS_PER_TICK = 36;
 const DAY_MS = 86_400_000;
 
 type Scale = { readonly low: number; readonly high: number; readonly step: number; y(value: number): number };
+type Props = Omit<SVGAttributes<SVGElement>, "ref"> & { readonly chart: Chart; readonly chosen: number };
+type AxisProps = { readonly columns: readonly Column[]; readonly y: number };
 
 /** Renders the plot with its axes. `chosen` is the index of the selected column, or -1. */
-export function plot(
-  chart: TimeChart,
-  nowMs: number,
-  chosen: number,
-  props: Omit<SVGAttributes<SVGElement>, "ref">,
-): ComponentChildren {
+export function Plot({ chart, chosen, ...attributes }: Props): VNode {
   const { columns, series, height = HEIGHT } = chart;
   const extents = extentsOf(series);
   const scale = scaleOf([...extents, ...series.map(({ range = [] }) => range)], height);
   const [bottom, whole] = [ABOVE + height, ABOVE + height + BELOW];
-  const marks = (
-    name: string,
-    isMarked: (column: Column, at: number) => boolean,
-    from: number,
-    to: number,
-  ) => {
+  const marks = (isMarked: (column: Column, at: number) => boolean, from = ABOVE, to = bottom) => {
     const marked: Extents = columns.map((column, at) => (isMarked(column, at) ? [from, to] : null));
-    return <path class={name} d={areaPath(marked, (y) => y, false)} />;
+    return areaPath(marked, (y) => y, false);
   };
-  const stretched = (...children: readonly ComponentChildren[]) => (
-    <svg viewBox={`0 0 ${columns.length} ${whole}`} preserveAspectRatio="none">
-      {children}
-    </svg>
-  );
-  const shapes = series.map((one, at) => [
-    one.range !== undefined && <path class={`band ${one.colour}`} d={areaPath(one.range, scale.y, false)} />,
-    one.shape === "bars" ? (
-      <path class={`area ${one.colour}`} d={areaPath(extents[at] ?? [], scale.y, true)} />
-    ) : (
-      <path class={`stroke ${one.colour}${one.isDashed ? " dashed" : ""}`} d={linePath(one, scale.y)} />
-    ),
-  ]);
+  const stretched = { viewBox: `0 0 ${columns.length} ${whole}`, preserveAspectRatio: "none" };
   return (
-    <svg class="bars plot" height={whole} {...props}>
-      {stretched(
-        marks("gap", ({ coverage }) => coverage === 0, ABOVE, bottom),
-        marks("partial", isPartial, bottom + STRIP_GAP, bottom + STRIP_GAP + STRIP_HEIGHT),
-      )}
-      {valueAxis(chart, scale)}
-      {stretched(
-        shapes,
-        marks("chosen", (_, at) => at === chosen, ABOVE, bottom),
-      )}
-      {nowMark(columns, nowMs, bottom)}
-      {timeAxis(columns, whole - 6)}
+    <svg class="bars plot" height={whole} {...attributes}>
+      <svg {...stretched}>
+        <path class="gap" d={marks(({ coverage }) => coverage === 0)} />
+        <path class="partial" d={marks(isPartial, bottom + STRIP_GAP, bottom + STRIP_GAP + STRIP_HEIGHT)} />
+      </svg>
+      <ValueAxis measure={chart.measure} {...scale} />
+      <svg {...stretched}>
+        {series.map((one, at) => (
+          <>
+            {one.range && <path class={`band ${one.colour}`} d={areaPath(one.range, scale.y, false)} />}
+            {one.shape === "bars" ? (
+              <path class={`area ${one.colour}`} d={areaPath(extents[at] ?? [], scale.y, true)} />
+            ) : (
+              <path
+                class={`stroke ${one.colour}${one.isDashed ? " dashed" : ""}`}
+                d={linePath(one, scale.y)}
+              />
+            )}
+          </>
+        ))}
+        <path class="chosen" d={marks((_, at) => at === chosen)} />
+      </svg>
+      <NowMark columns={columns} y={bottom} />
+      <TimeAxis columns={columns} y={whole - 6} />
     </svg>
   );
 }
@@ -79,7 +72,7 @@ function scaleOf(extents: readonly Extents[], height: number): Scale {
   return { low, high, step, y };
 }
 
-function valueAxis({ measure }: TimeChart, { low, high, step, y }: Scale): ComponentChildren {
+function ValueAxis({ measure, low, high, step, y }: Scale & Pick<Chart, "measure">): VNode {
   const { unit, size } = measure.unitFor(Math.max(high, -low) / 2);
   const digits = Math.max(0, -Math.floor(Math.log10(step / size)));
   const lines: ComponentChildren[] = [
@@ -97,17 +90,16 @@ function valueAxis({ measure }: TimeChart, { low, high, step, y }: Scale): Compo
   return <g>{lines}</g>;
 }
 
-function nowMark(columns: readonly Column[], nowMs: number, bottom: number): ComponentChildren {
-  const at = columns.findIndex(
-    ({ fromMs, toMs }) => fromMs <= nowMs && nowMs < toMs && toMs - fromMs < DAY_MS / 2,
-  );
+function NowMark({ columns, y }: AxisProps): VNode | null {
+  const ms = nowMs();
+  const at = columns.findIndex(({ fromMs, toMs }) => fromMs <= ms && ms < toMs && toMs - fromMs < DAY_MS / 2);
   if (at < 0) return null;
   const x = `${(100 * at) / columns.length}%`;
-  return <line class="now" x1={x} x2={x} y1={ABOVE - 8} y2={bottom} />;
+  return <line class="now" x1={x} x2={x} y1={ABOVE - 8} y2={y} />;
 }
 
 /** Labels hours, days or months, whichever suits the period. A narrow screen hides every second label. */
-function timeAxis(columns: readonly Column[], y: number): ComponentChildren {
+function TimeAxis({ columns, y }: AxisProps): VNode {
   const days = ((columns.at(-1)?.toMs ?? 0) - (columns[0]?.fromMs ?? 0)) / DAY_MS;
   const labels = columns.flatMap((column, at) => {
     const text = labelOf(column, days);

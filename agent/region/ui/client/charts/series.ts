@@ -1,4 +1,5 @@
 /** Describes a chart over time, and converts its series into SVG paths. A null value leaves a gap in every shape. */
+
 import type { Measure } from "../measures.ts";
 import type { Span } from "../times.ts";
 
@@ -29,7 +30,7 @@ export type Series = {
   readonly summary?: string;
 };
 
-export type TimeChart = {
+export type Chart = {
   /** Identifies the chart on its screen, and names its CSV file. */
   readonly id: string;
   readonly title: string;

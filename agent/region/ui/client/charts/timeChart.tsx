@@ -1,46 +1,45 @@
 /** A chart over time with its legend, its table and its CSV file. The legend shows the values of the selected column. */
 
-import type { ComponentChildren } from "preact";
+import { useSignal } from "@preact/signals";
+import type { VNode } from "preact";
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { CsvCell } from "../../../../core/ledger/reports/csv.ts";
+import { hash } from "../../../../ui/shared/route.ts";
 import { sliderProps } from "../../../../ui/shared/slider.ts";
-import { csvButton } from "../download.tsx";
+import { Section } from "../components.tsx";
 import { share } from "../measures.ts";
 import { t } from "../messages.ts";
-import { nowMs } from "../session.ts";
-import { change, state } from "../state.ts";
-import { type TableColumn, table } from "../table.tsx";
+import { type TableColumn, WideTable } from "../table.tsx";
 import { dateAt, isoText, spanText } from "../times.ts";
-import { isPartial, plot } from "./plot.tsx";
-import type { Column, Series, TimeChart } from "./series.ts";
+import { isPartial, Plot } from "./plot.tsx";
+import type { Chart, Column, Series } from "./series.ts";
 
-/** Renders a chart as a section. `notes` appear between its title and its plot. */
-export function timeChart(chart: TimeChart, ...notes: readonly ComponentChildren[]): ComponentChildren {
-  const { id, title, columns } = chart;
-  const chosen = Math.min(state.chosen[id] ?? -1, columns.length - 1);
-  const choose = (at: number) => at !== chosen && change({ chosen: { ...state.chosen, [id]: at } });
-  const point = (event: Event) => {
+/** Renders a chart as a section. `note` appears between its title and its plot. */
+export function TimeChart({ note, ...chart }: Chart & { readonly note?: string }): VNode {
+  const { id, title, columns, download = async () => csvRows(chart) } = chart;
+  const [selected, choose] = useState(-1);
+  useLayoutEffect(() => choose(-1), [hash.value]);
+  const last = columns.length - 1;
+  const chosen = Math.min(selected, last);
+  const point = (event: PointerEvent) => {
     const { left, width } = (event.currentTarget as Element).getBoundingClientRect();
-    const at = Math.floor((columns.length * ((event as PointerEvent).clientX - left)) / width);
-    choose(Math.max(0, Math.min(columns.length - 1, at)));
-  };
-  const controls = {
-    ...sliderProps(title, spokenText(chart, chosen), { chosen, first: -1, last: columns.length - 1, choose }),
-    onPointerDown: point,
-    onPointerMove: point,
-    // A finger leaves the chart whenever it is lifted, and its selection must stay.
-    onPointerLeave: (event: Event) => (event as PointerEvent).pointerType === "mouse" && choose(-1),
+    choose(Math.max(0, Math.min(last, Math.floor((columns.length * (event.clientX - left)) / width))));
   };
   return (
-    <section class="chart" key={id} id={id}>
-      <div class="section-head">
-        <h2>{title}</h2>
-        {csvButton(`${id}-${datesOf(columns)}`, title, chart.download ?? (async () => csvRows(chart)))}
-      </div>
-      {notes}
-      {plot(chart, nowMs(), chosen, controls)}
-      {legend(chart, chosen)}
-      {valuesTable(chart)}
-    </section>
+    <Section id={id} class="chart" title={title} download={download} fileName={`${id}-${datesOf(columns)}`}>
+      {note !== undefined && <p class="quiet">{note}</p>}
+      <Plot
+        chart={chart}
+        chosen={chosen}
+        {...sliderProps(title, spokenText(chart, chosen), { chosen, first: -1, last, choose })}
+        onPointerDown={point}
+        onPointerMove={point}
+        // A finger leaves the chart whenever it is lifted, and its selection must stay.
+        onPointerLeave={(event) => event.pointerType === "mouse" && choose(-1)}
+      />
+      <Legend chart={chart} chosen={chosen} />
+      <ValuesTable {...chart} />
+    </Section>
   );
 }
 
@@ -49,60 +48,53 @@ export function datesOf(columns: readonly Column[]): string {
   return `${dateAt(columns[0]?.fromMs ?? 0)}-${dateAt(columns.at(-1)?.toMs ?? 0)}`;
 }
 
-function legend(chart: TimeChart, chosen: number): ComponentChildren {
+function Legend({ chart, chosen }: { readonly chart: Chart; readonly chosen: number }): VNode {
   const { series, columns } = chart;
   const column = columns[chosen];
-  const entry = (key: string, name: string, value = "") => (
-    <li>
-      <span class={`key ${key}`}>{name}</span>
-      <b>{value}</b>
-    </li>
-  );
+  const keyOf = ({ colour, shape, isDashed }: Series) =>
+    `key ${colour}${shape === "bars" ? "" : " thin"}${isDashed ? " dashed" : ""}`;
+  const hasGap = columns.some(({ coverage }) => coverage === 0);
   return (
     <div class="legend">
       <ul>
-        {series.map((one) =>
-          entry(
-            `${one.colour}${one.shape === "bars" ? "" : " thin"}${one.isDashed ? " dashed" : ""}`,
-            one.name,
-            column === undefined ? one.summary : valueText(chart, one, chosen),
-          ),
-        )}
+        {series.map((one) => (
+          <li>
+            <span class={keyOf(one)}>{one.name}</span>
+            <b>{column ? valueText(chart, one, chosen) : one.summary}</b>
+          </li>
+        ))}
       </ul>
       <p class="quiet">
-        {column === undefined
-          ? [
-              columns.some(isPartial) && <span class="key partial">{t.chart.partial}</span>,
-              columns.some(({ coverage }) => coverage === 0) && <span class="key gap">{t.chart.gap}</span>,
-            ]
-          : columnText(column)}
+        {column && columnText(column)}
+        {!column && columns.some(isPartial) && <span class="key partial">{t.chart.partial}</span>}
+        {!column && hasGap && <span class="key gap">{t.chart.gap}</span>}
       </p>
     </div>
   );
 }
 
 /** Renders the chart's text alternative. Its rows are built only while it is open. */
-function valuesTable(chart: TimeChart): ComponentChildren {
-  const { id, title, columns, series } = chart;
-  const onToggle = (event: Event) =>
-    change({ opened: { ...state.opened, [id]: (event.target as HTMLDetailsElement).open } });
-  const cells: readonly TableColumn<readonly [number, Column]>[] = [
+function ValuesTable(chart: Chart): VNode {
+  const isOpen = useSignal(false);
+  const columns: readonly TableColumn<readonly [number, Column]>[] = [
     { heading: t.chart.time, cell: ([, column]) => spanText(column) },
-    ...series.map((one) => ({
+    ...chart.series.map((one) => ({
       heading: one.name,
       cell: ([at]: readonly [number, Column]) => valueText(chart, one, at),
     })),
     { heading: t.coverage, cell: ([, { coverage }]) => share(coverage) },
   ];
   return (
-    <details open={state.opened[id] === true} onToggle={onToggle}>
+    <details onToggle={(event) => (isOpen.value = event.currentTarget.open)}>
       <summary>{t.chart.asTable}</summary>
-      {state.opened[id] === true && table(title, cells, [...columns.entries()])}
+      {isOpen.value && (
+        <WideTable title={chart.title} columns={columns} rows={[...chart.columns.entries()]} />
+      )}
     </details>
   );
 }
 
-function valueText({ measure }: TimeChart, { values, range }: Series, at: number): string {
+function valueText({ measure }: Chart, { values, range }: Series, at: number): string {
   const [low, high] = range?.[at] ?? [null, null];
   const text = measure.text(values[at] ?? null);
   return low === high ? text : `${text} (${measure.text(low)} – ${measure.text(high)})`;
@@ -114,14 +106,14 @@ function columnText(column: Column): string {
     : `${spanText(column)} · ${t.coverage} ${share(column.coverage)}`;
 }
 
-function spokenText(chart: TimeChart, chosen: number): string {
+function spokenText(chart: Chart, chosen: number): string {
   const column = chart.columns[chosen];
   if (column === undefined) return t.chart.arrows;
   const values = chart.series.map((one) => `${one.name} ${valueText(chart, one, chosen)}`);
   return `${columnText(column)}: ${values.join(", ")}`;
 }
 
-function csvRows({ columns, series, measure }: TimeChart): readonly (readonly CsvCell[])[] {
+function csvRows({ columns, series, measure }: Chart): readonly (readonly CsvCell[])[] {
   const headings = series.flatMap(({ name, range }) =>
     range === undefined ? [name] : [name, `${name}, ${t.chart.low}`, `${name}, ${t.chart.high}`],
   );

@@ -1,4 +1,5 @@
 /** Loads deficits and feed-in requests together with the energy that was delivered. */
+
 import type {
   DeliveryFigures,
   DeliveryReport,

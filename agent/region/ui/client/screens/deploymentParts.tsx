@@ -1,8 +1,8 @@
 /** The parts that the screens of deployments, deficits and feed-in requests share. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { Deployment, DeploymentState, DeploymentStreet, EnergyTerms } from "../../../steering/api.ts";
-import { badge, facts, userText } from "../components.tsx";
+import { Fact } from "../components.tsx";
 import { count, ENERGY, PRICE } from "../measures.ts";
 import { t } from "../messages.ts";
 import { type TableColumn, textColumn } from "../table.tsx";
@@ -28,7 +28,7 @@ export function addressed({ streets }: Deployment): number {
 export function takenColumn<Row>(deploymentOf: (row: Row) => Deployment): TableColumn<Row> {
   const text = (row: Row) =>
     t.of(count(deploymentOf(row).streets.taken), count(addressed(deploymentOf(row))));
-  return textColumn(t.deployments.takenBy, text, (row) => [text(row), progress(deploymentOf(row))]);
+  return textColumn(t.deployments.takenBy, text, (row) => [text(row), <StatesBar {...deploymentOf(row)} />]);
 }
 
 /** Returns the column with the period of a deficit or a request, which links to its details. */
@@ -58,13 +58,18 @@ export function streetColumns(): readonly TableColumn<DeploymentStreet>[] {
     textColumn(
       t.street,
       ({ name }) => name,
-      ({ name }) => userText(name),
+      ({ name }) => <bdi>{name}</bdi>,
     ),
     textColumn(t.area, ({ area }) => area),
     textColumn(
       t.state,
       (row) => [stateText(row), why(row)].filter(Boolean).join(": "),
-      (row) => [badge(TONES[row.state], stateText(row)), why(row) !== "" && <small>{why(row)}</small>],
+      (row) => (
+        <>
+          <span class={`badge ${TONES[row.state]}`}>{stateText(row)}</span>
+          {why(row) !== "" && <small>{why(row)}</small>}
+        </>
+      ),
     ),
   ];
 }
@@ -85,21 +90,26 @@ export function termsText({ terms }: Deployment): string {
   }
 }
 
-export function deploymentFacts(deployment: Deployment): ComponentChildren {
+export function DeploymentFacts(deployment: Deployment): VNode {
   const { terms, areas, createdAt, createdBy } = deployment;
-  const price = (name: string, micro: string | null) =>
-    micro !== null && ([name, PRICE.text(Number(micro))] as const);
-  return facts(
-    [t.deployments.terms, userText(termsText(deployment))],
-    terms.kind === "deficit" && price(t.exchange.supplierSells, terms.sellsMicroPerKwh),
-    terms.kind === "deficit" && price(t.exchange.supplierBuys, terms.buysMicroPerKwh),
-    [t.areas, areas.join(", ")],
-    [t.deployments.signed, [`${time("fullMoment", createdAt)} · `, userText(createdBy)]],
+  const [sells, buys] = terms.kind === "deficit" ? [terms.sellsMicroPerKwh, terms.buysMicroPerKwh] : [];
+  return (
+    <dl class="summary">
+      <Fact name={t.deployments.terms}>
+        <bdi>{termsText(deployment)}</bdi>
+      </Fact>
+      {sells && <Fact name={t.exchange.supplierSells}>{PRICE.text(Number(sells))}</Fact>}
+      {buys && <Fact name={t.exchange.supplierBuys}>{PRICE.text(Number(buys))}</Fact>}
+      <Fact name={t.areas}>{areas.join(", ")}</Fact>
+      <Fact name={t.deployments.signed}>
+        {time("fullMoment", createdAt)} · <bdi>{createdBy}</bdi>
+      </Fact>
+    </dl>
   );
 }
 
 /** Renders one bar that is divided by the states of the streets. */
-function progress(deployment: Deployment): ComponentChildren {
+function StatesBar(deployment: Deployment): VNode {
   const whole = Math.max(1, addressed(deployment));
   let reached = 0;
   const parts = STATES.filter((state) => state !== "left-out").map((state) => {

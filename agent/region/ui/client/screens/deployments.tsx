@@ -1,112 +1,120 @@
 /** Lists the deployments, and shows which streets have taken one. */
 
-import type { ComponentChildren } from "preact";
-import type { SessionView } from "../../../logins/sessionApi.ts";
+import type { VNode } from "preact";
 import type {
   Deployment,
   DeploymentDetail,
   DeploymentList,
-  DeploymentState,
   DeploymentStreet,
 } from "../../../steering/api.ts";
-import { commandsFor } from "../commands.tsx";
-import { backLink, empty, head, notice, section, tiles, userText } from "../components.tsx";
-import { areaFilter, filter, toolbar } from "../controls.tsx";
-import { allRows, pageQuery, pager } from "../lists.tsx";
+import { Commands } from "../commands.tsx";
+import { BackLink, Head, Remark, type ScreenProps, Section, Tile } from "../components.tsx";
+import { AreaFilter, FilterSelect } from "../controls.tsx";
+import { allRows, pageQuery } from "../lists.tsx";
+import { Loaded } from "../loaded.tsx";
 import { count, ENERGY } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.tsx";
 import { linkTo, linkWith, parameter, withQuery } from "../route.ts";
 import {
   countColumn,
   csvRowsOf,
   measureColumn,
   type TableColumn,
-  table,
+  TableSection,
   textColumn,
   timeColumn,
 } from "../table.tsx";
-import { deploymentFacts, STATES, streetColumns, takenColumn, termsText } from "./deploymentParts.tsx";
+import { DeploymentFacts, STATES, streetColumns, takenColumn, termsText } from "./deploymentParts.tsx";
 
-export function deploymentsScreen(view: SessionView, item: string): ComponentChildren {
-  if (item !== "") return [backLink("deployments"), deploymentDetail(item)];
+export function DeploymentsScreen({ view, item }: ScreenProps): VNode {
+  if (item !== "") return <DeploymentScreen id={item} back="deployments" />;
   const query = { area: parameter("area"), kind: parameter("kind") };
-  const [title, columns] = [t.deployments.newestFirst, listColumns()];
+  const columns = listColumns();
   const download = async () =>
     csvRowsOf(columns, await allRows("deployments", query, (list: DeploymentList) => list.deployments));
-  const path = withQuery("deployments", { ...query, ...pageQuery() });
-  return [
-    head(t.screens.deployments),
-    toolbar(
-      areaFilter(view.areas),
-      filter("kind", t.deployments.kind, [
-        ["", t.deployments.allKinds],
-        ...Object.entries(t.deployments.kinds),
-      ]),
-    ),
-    whenLoaded<DeploymentList>({ part: "list", path }, ({ deployments, total }) => [
-      deployments.some(({ streets }) => streets.signed > 0) && notice(t.deployments.needsAdmin),
-      section(
-        "deployments",
-        title,
-        download,
-        total === 0 ? empty(t.deployments.none) : table(title, columns, deployments),
-        pager(title, total),
-      ),
-    ]),
-    commandsFor(view, view.login.role === "regulator" ? ["prices", "nameSupplier"] : ["prices", "deploy"]),
-  ];
+  const kinds = Object.entries({ "": t.deployments.allKinds, ...t.deployments.kinds });
+  return (
+    <>
+      <Head title={t.screens.deployments} />
+      <div class="toolbar">
+        <AreaFilter areas={view.areas} />
+        <FilterSelect name="kind" label={t.deployments.kind} options={kinds} />
+      </div>
+      <Loaded<DeploymentList> path={withQuery("deployments", { ...query, ...pageQuery() })}>
+        {({ deployments, total }) => (
+          <>
+            {deployments.some(({ streets }) => streets.signed > 0) && (
+              <Remark>{t.deployments.needsAdmin}</Remark>
+            )}
+            <TableSection
+              id="deployments"
+              title={t.deployments.newestFirst}
+              download={download}
+              columns={columns}
+              rows={deployments}
+              paging={{ total }}
+              emptyText={t.deployments.none}
+            />
+          </>
+        )}
+      </Loaded>
+      <Commands view={view} names={["prices", view.login.role === "regulator" ? "nameSupplier" : "deploy"]} />
+    </>
+  );
 }
 
 /** Renders one deployment with its streets. */
-export function deploymentDetail(id: string): ComponentChildren {
-  const path = withQuery(`deployments/${id}`, { state: parameter("state"), ...pageQuery() });
-  return [
-    head(t.deployments.numbered(id)),
-    whenLoaded<DeploymentDetail>({ part: "detail", path }, (detail) => {
-      const { deployment } = detail;
-      const { streets, terms } = deployment;
-      const states = STATES.filter((state) => state === "taken" || streets[state] > 0);
-      const tile = (state: DeploymentState) => ({
-        name: t.deployments.states[state],
-        value: count(streets[state]),
-        href: linkWith({ state }),
-      });
-      const cancel = <code>{`edso region cancel ${deployment.id}`}</code>;
-      return [
-        section("terms", t.deployments.kinds[terms.kind], null, deploymentFacts(deployment)),
-        tiles(...states.map(tile)),
-        streetList(detail, states),
-        streets.signed + streets.waiting > 0 && (
-          <p class="quiet">
-            {t.deployments.cancel}
-            {cancel}
-          </p>
-        ),
-      ];
-    }),
-  ];
+export function DeploymentScreen(props: {
+  readonly id: string;
+  readonly back: "deployments" | "requests";
+}): VNode {
+  const path = withQuery(`deployments/${props.id}`, { state: parameter("state"), ...pageQuery() });
+  return (
+    <>
+      <BackLink to={props.back} />
+      <Head title={t.deployments.numbered(props.id)} />
+      <Loaded<DeploymentDetail> path={path}>{(detail) => <Details {...detail} />}</Loaded>
+    </>
+  );
 }
 
-function streetList(
-  { deployment, streets, total }: DeploymentDetail,
-  states: readonly DeploymentState[],
-): ComponentChildren {
-  const [title, columns] = [t.screens.streets, detailColumns(deployment)];
-  const rows = () =>
-    allRows(
-      `deployments/${deployment.id}`,
-      { state: parameter("state") },
-      (detail: DeploymentDetail) => detail.streets,
-    );
+function Details({ deployment, streets, total }: DeploymentDetail): VNode {
+  const { id, streets: counts, terms } = deployment;
+  const states = STATES.filter((state) => state === "taken" || counts[state] > 0);
   const options = states.map((state) => [state, t.deployments.states[state]] as const);
-  return section(
-    "deployment",
-    title,
-    async () => csvRowsOf(columns, await rows()),
-    toolbar(filter("state", t.state, [["", t.allStates], ...options])),
-    total === 0 ? empty(t.list.noMatch) : table(title, columns, streets),
-    pager(title, total),
+  const columns = detailColumns(deployment);
+  const rows = () =>
+    allRows(`deployments/${id}`, { state: parameter("state") }, (all: DeploymentDetail) => all.streets);
+  return (
+    <>
+      <Section id="terms" title={t.deployments.kinds[terms.kind]}>
+        <DeploymentFacts {...deployment} />
+      </Section>
+      <dl class="tiles">
+        {options.map(([state, name]) => (
+          <Tile name={name} value={count(counts[state])} href={linkWith({ state })} />
+        ))}
+      </dl>
+      <TableSection
+        id="deployment"
+        title={t.screens.streets}
+        download={async () => csvRowsOf(columns, await rows())}
+        columns={columns}
+        rows={streets}
+        paging={{ total }}
+        emptyText={t.list.noMatch}
+      >
+        <div class="toolbar">
+          <FilterSelect name="state" label={t.state} options={[["", t.allStates], ...options]} />
+        </div>
+      </TableSection>
+      {counts.signed + counts.waiting > 0 && (
+        <p class="quiet">
+          {t.deployments.cancel}
+          <code>edso region cancel {id}</code>
+        </p>
+      )}
+    </>
   );
 }
 
@@ -119,7 +127,9 @@ function listColumns(): readonly TableColumn<Deployment>[] {
       </a>
     )),
     textColumn(t.deployments.terms, termsText, (row) => (
-      <span class="terms">{userText(termsText(row))}</span>
+      <span class="terms">
+        <bdi>{termsText(row)}</bdi>
+      </span>
     )),
     textColumn(t.areas, ({ areas }) => areas.join(", ")),
     takenColumn((row) => row),

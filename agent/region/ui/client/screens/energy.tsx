@@ -1,46 +1,61 @@
 /** The Regulator's view of its areas: energy mix, prices, curtailment and CO₂. */
 
-import type { ComponentChildren } from "preact";
-import type { SessionView } from "../../../logins/sessionApi.ts";
+import type { VNode } from "preact";
 import type { RegulatorReport } from "../../../reports/reportsApi.ts";
-import { head, section } from "../components.tsx";
-import { areaFilter, chosenPeriod, periodControls, toolbar } from "../controls.tsx";
-import { coveredShare } from "../coverage.ts";
-import { downloadButton, SEPARATOR } from "../download.tsx";
+import { Head, type ScreenProps } from "../components.tsx";
+import { AreaFilter, chosenPeriod, PeriodControls } from "../controls.tsx";
+import { coveredShare } from "../coverage.tsx";
+import { DownloadButton, SEPARATOR } from "../download.tsx";
+import { Loaded } from "../loaded.tsx";
 import { ENERGY, MASS, PRICE, share } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.tsx";
 import { linkTo, linkWith, parameter, withQuery } from "../route.ts";
-import { countColumn, measureColumn, type TableColumn, table } from "../table.tsx";
-import { energyFigures, priceOf } from "./energyFigures.tsx";
-import { hasLoggedAreas, reportNotes } from "./reportNotes.ts";
-import { ENERGY_PERIODS, streetChoiceScreen, streetReportScreen } from "./streetReport.tsx";
+import { countColumn, measureColumn, type TableColumn, TableSection } from "../table.tsx";
+import { EnergyFigures, priceOf } from "./energyFigures.tsx";
+import { hasLoggedAreas, ReportNotes } from "./reportNotes.tsx";
+import { ENERGY_PERIODS, StreetChoiceScreen, StreetReportScreen } from "./streetReport.tsx";
 
 type AreaFigures = RegulatorReport["byArea"][number];
 
-export function energyScreen(view: SessionView, item: string): ComponentChildren {
-  if (item === "streets") return streetChoiceScreen(view);
-  if (item !== "") return streetReportScreen(item);
+export function EnergyScreen({ view, item }: ScreenProps): VNode {
+  if (item === "streets") return <StreetChoiceScreen areas={view.areas} />;
+  if (item !== "") return <StreetReportScreen street={item} />;
   const { first: from, after: to } = chosenPeriod(ENERGY_PERIODS);
   const query = { area: parameter("area"), from, to };
   const csv = (by: string) => withQuery("reports/regulator.csv", { ...query, by, separator: SEPARATOR });
-  const source = { part: "report", path: withQuery("reports/regulator", query), isLogged: hasLoggedAreas };
-  return [
-    head(
-      t.screens.energy,
-      downloadButton("days", t.energy.allFigures, csv("day")),
-      <a class="button" href={linkTo("energy/streets")}>
-        {t.inquiry.open}
-      </a>,
-    ),
-    toolbar(areaFilter(view.areas), periodControls(ENERGY_PERIODS)),
-    whenLoaded<RegulatorReport>(source, (report) => [
-      energyFigures(report),
-      report.byArea.length > 1 &&
-        section("areas", t.byArea, csv("area"), table(t.byArea, areaColumns(), report.byArea)),
-      reportNotes(report),
-    ]),
-  ];
+  return (
+    <>
+      <Head title={t.screens.energy}>
+        <DownloadButton name="days" download={csv("day")}>
+          {t.energy.allFigures}
+        </DownloadButton>
+        <a class="button" href={linkTo("energy/streets")}>
+          {t.inquiry.open}
+        </a>
+      </Head>
+      <div class="toolbar">
+        <AreaFilter areas={view.areas} />
+        <PeriodControls {...ENERGY_PERIODS} />
+      </div>
+      <Loaded<RegulatorReport> path={withQuery("reports/regulator", query)} isLogged={hasLoggedAreas}>
+        {(report) => (
+          <>
+            <EnergyFigures {...report} />
+            {report.byArea.length > 1 && (
+              <TableSection
+                id="areas"
+                title={t.byArea}
+                download={csv("area")}
+                columns={areaColumns()}
+                rows={report.byArea}
+              />
+            )}
+            <ReportNotes {...report} />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
 }
 
 function areaColumns(): readonly TableColumn<AreaFigures>[] {

@@ -1,97 +1,104 @@
 /** Shows an area's monthly statement of the exchange between its streets. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import { amount } from "../../../../ui/shared/format.ts";
-import { quiet } from "../../../../ui/shared/formControls.tsx";
 import type { AreaStatementPage, MonthList, StreetLines } from "../../../exchange/exchangeApi.ts";
-import type { SessionView } from "../../../logins/sessionApi.ts";
-import { commandsFor } from "../commands.tsx";
-import { empty, head, section, tiles, userText } from "../components.tsx";
-import { filter, toolbar } from "../controls.tsx";
+import { Commands } from "../commands.tsx";
+import { Head, NameLink, type ScreenProps, Tile } from "../components.tsx";
+import { FilterSelect } from "../controls.tsx";
 import { SEPARATOR } from "../download.tsx";
-import { pageQuery, pager, searchField } from "../lists.tsx";
+import { pageQuery, SearchField } from "../lists.tsx";
+import { Loaded } from "../loaded.tsx";
 import { count, ENERGY } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.tsx";
 import { linkTo, parameter, withQuery } from "../route.ts";
-import { measureColumn, moneyColumn, type TableColumn, table } from "../table.tsx";
+import { measureColumn, moneyColumn, type TableColumn, TableSection } from "../table.tsx";
 import { monthText } from "../times.ts";
-import { coverageOf, linesSection, ownLine, statementFacts, streetStatementScreen } from "./statement.tsx";
+import { coverageOf, Lines, ownLine, StatementFacts, StreetStatementScreen } from "./statement.tsx";
 
-export function exchangeScreen(view: SessionView, item: string): ComponentChildren {
+type StatementProps = { readonly base: string; readonly isLogged: boolean };
+
+export function ExchangeScreen({ view, item }: ScreenProps): VNode {
+  const { role } = view.login;
   const area = parameter("area") || view.areas[0];
-  if (area === undefined) return [head(t.exchange.title), empty(t.streets.none)];
-  const months = `exchange/areas/${encodeURIComponent(area)}/months`;
-  if (item !== "")
-    return streetStatementScreen(
-      `${months}/${encodeURIComponent(parameter("month"))}/streets/${item}`,
-      view.login.role,
+  if (area === undefined)
+    return (
+      <>
+        <Head title={t.exchange.title} />
+        <p class="empty">{t.streets.none}</p>
+      </>
     );
-  return [
-    head(
-      t.exchange.title,
-      filter(
-        "area",
-        t.area,
-        view.areas.map((one) => [one, one]),
-        area,
-      ),
-    ),
-    // Each area has its own part. The previous area's months would otherwise choose a statement, which is logged.
-    whenLoaded<MonthList>({ part: `months-${area}`, path: months }, (list) => {
-      const [newest] = list.months;
-      if (newest === undefined) return empty(t.exchange.none);
-      const month = parameter("month") || newest.month;
-      const options = list.months.map(
-        (one) => [one.month, `${monthText(one.month)} (${t.exchange.states[one.state]})`] as const,
-      );
-      return [
-        toolbar(filter("month", t.periods.month, options, month), searchField()),
-        statement(`${months}/${encodeURIComponent(month)}`, view.login.role !== "grid-admin"),
-      ];
-    }),
-    view.login.role === "regulator" && commandsFor(view, ["setTerms"]),
-  ];
+  const base = `exchange/areas/${encodeURIComponent(area)}/months`;
+  if (item !== "") {
+    const path = `${base}/${encodeURIComponent(parameter("month"))}/streets/${item}`;
+    return <StreetStatementScreen path={path} mayRecompute={role !== "supplier"} />;
+  }
+  return (
+    <>
+      <Head title={t.exchange.title}>
+        <FilterSelect name="area" label={t.area} options={view.areas.map((one) => [one, one])} value={area} />
+      </Head>
+      {/* Without the key, the previous area's months would choose a statement, which is logged. */}
+      <Loaded<MonthList> key={area} path={base}>
+        {({ months }) => <Months months={months} base={base} isLogged={role !== "grid-admin"} />}
+      </Loaded>
+      {role === "regulator" && <Commands view={view} names={["setTerms"]} />}
+    </>
+  );
 }
 
-function statement(base: string, isLogged: boolean): ComponentChildren {
-  const path = withQuery(base, { search: parameter("search"), ...pageQuery() });
-  return whenLoaded<AreaStatementPage>({ part: "statement", path, isLogged: () => isLogged }, (page) => {
-    const line = ownLine(page);
-    return [
-      tiles(
-        {
-          name: t.exchange.exchanged,
-          value: ENERGY.text(line?.givenWh ?? null),
-          note: t.exchange.between(count(page.streetCount)),
-        },
-        {
-          name: t.exchange.toSupplier,
-          value: ENERGY.text(line === undefined ? null : line.fedInWh - line.givenWh),
-        },
-        {
-          name: t.exchange.fromSupplier,
-          value: ENERGY.text(line === undefined ? null : line.drawnWh - line.takenWh),
-        },
-        {
-          name: t.exchange.streetsGet,
-          value: amount(page.streetsMicroCoins),
-          note: t.exchange.paidBySupplier,
-        },
-        line !== undefined && coverageOf(line),
-      ),
-      section(
-        "statement",
-        t.byStreet,
-        `${base}?format=csv&separator=${SEPARATOR}`,
-        isLogged && quiet(t.exchange.logged),
-        page.matching === 0 ? empty(t.list.noMatch) : table(t.byStreet, columnsOf(page), page.streets),
-        pager(t.byStreet, page.matching),
-      ),
-      page.lines.length > 1 && linesSection(page.lines, null),
-      statementFacts(page),
-    ];
-  });
+function Months({ months, base, isLogged }: StatementProps & Pick<MonthList, "months">): VNode {
+  if (months[0] === undefined) return <p class="empty">{t.exchange.none}</p>;
+  const month = parameter("month") || months[0].month;
+  const options = months.map(
+    (one) => [one.month, `${monthText(one.month)} (${t.exchange.states[one.state]})`] as const,
+  );
+  const ofMonth = `${base}/${encodeURIComponent(month)}`;
+  const path = withQuery(ofMonth, { search: parameter("search"), ...pageQuery() });
+  return (
+    <>
+      <div class="toolbar">
+        <FilterSelect name="month" label={t.periods.month} options={options} value={month} />
+        <SearchField />
+      </div>
+      <Loaded<AreaStatementPage> path={path} isLogged={() => isLogged}>
+        {(page) => <Statement page={page} base={ofMonth} isLogged={isLogged} />}
+      </Loaded>
+    </>
+  );
+}
+
+function Statement({ page, base, isLogged }: StatementProps & { readonly page: AreaStatementPage }): VNode {
+  const line = ownLine(page);
+  const texts = t.exchange;
+  return (
+    <>
+      <dl class="tiles">
+        <Tile
+          name={texts.exchanged}
+          value={ENERGY.text(line?.givenWh ?? null)}
+          note={texts.between(count(page.streetCount))}
+        />
+        <Tile name={texts.toSupplier} value={ENERGY.text(line ? line.fedInWh - line.givenWh : null)} />
+        <Tile name={texts.fromSupplier} value={ENERGY.text(line ? line.drawnWh - line.takenWh : null)} />
+        <Tile name={texts.streetsGet} value={amount(page.streetsMicroCoins)} note={texts.paidBySupplier} />
+        {line && <Tile name={t.coverage} {...coverageOf(line)} />}
+      </dl>
+      <TableSection
+        id="statement"
+        title={t.byStreet}
+        download={`${base}?format=csv&separator=${SEPARATOR}`}
+        columns={columnsOf(page)}
+        rows={page.streets}
+        paging={{ total: page.matching }}
+        emptyText={t.list.noMatch}
+      >
+        {isLogged && <p class="quiet">{texts.logged}</p>}
+      </TableSection>
+      {page.lines.length > 1 && <Lines lines={page.lines} />}
+      <StatementFacts {...page} />
+    </>
+  );
 }
 
 function columnsOf({ area, month }: AreaStatementPage): readonly TableColumn<StreetLines>[] {
@@ -103,7 +110,7 @@ function columnsOf({ area, month }: AreaStatementPage): readonly TableColumn<Str
       ),
     );
   const link = ({ streetId, name }: StreetLines) => (
-    <a href={linkTo(`exchange/${streetId}`, { area, month })}>{userText(name)}</a>
+    <NameLink href={linkTo(`exchange/${streetId}`, { area, month })} name={name} />
   );
   return [
     { heading: t.street, cell: link },

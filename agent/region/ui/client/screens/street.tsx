@@ -1,94 +1,112 @@
 /** One street's condition and identifiers, and the evidence of its forks. */
 
-import type { ComponentChildren } from "preact";
-import { number } from "../../../../ui/shared/format.ts";
-import { quiet } from "../../../../ui/shared/formControls.tsx";
+import type { VNode } from "preact";
 import type { Fork, ForkEvidence, Street } from "../../../streets/streetsApi.ts";
-import { backLink, facts, head, section, tiles, userText } from "../components.tsx";
-import { downloadButton } from "../download.tsx";
+import { BackLink, Fact, Head, Section, Tile } from "../components.tsx";
+import { DownloadButton } from "../download.tsx";
+import { Loaded } from "../loaded.tsx";
 import { count, UNKNOWN } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.tsx";
 import { parameter } from "../route.ts";
 import { time } from "../times.ts";
-import { advice, conditionBadges, problemFact, problemsOf } from "./streetProblems.tsx";
+import { Advice, ConditionBadges, problemFact, problemsOf } from "./streetProblems.tsx";
 
-export function streetScreen(id: string): ComponentChildren {
+export function StreetScreen({ id }: { readonly id: string }): VNode {
   const path = `streets/${id}/fork`;
   const [, result] = Object.entries(t.add.results).find(([name]) => name === parameter("result")) ?? [];
-  return [
-    backLink("streets"),
-    head(t.street),
-    result !== undefined && (
-      <p class="right" role="status">
-        {result}
-      </p>
-    ),
-    whenLoaded<ForkEvidence>({ part: "street", path }, ({ street, forks }) => [
+  return (
+    <>
+      <BackLink to="streets" />
+      <Head title={t.street} />
+      {result !== undefined && (
+        <p class="right" role="status">
+          {result}
+        </p>
+      )}
+      <Loaded<ForkEvidence> path={path}>
+        {({ street, forks }) => (
+          <>
+            <Condition {...street} />
+            {forks.length > 0 && (
+              <Section id="forks" title={t.fork.title}>
+                <p class="quiet">{t.fork.lead}</p>
+                {forks.map((fork) => (
+                  <ForkFacts {...fork} />
+                ))}
+                <DownloadButton name="fork" download={{ path, name: `edso-fork-${street.id}.json` }}>
+                  {t.fork.save}
+                </DownloadButton>
+              </Section>
+            )}
+            <Details {...street} />
+          </>
+        )}
+      </Loaded>
+    </>
+  );
+}
+
+function Condition(street: Street): VNode {
+  const moment = (at: string | null) => (at === null ? UNKNOWN : time("moment", at));
+  return (
+    <>
       <div>
         <p class="lead">
-          {userText(street.name)}
-          {` · ${street.area}`}
+          <bdi>{street.name}</bdi> · {street.area}
         </p>
-        {conditionBadges(street)}
-      </div>,
-      problemsOf(street).map((problem) => (
+        <ConditionBadges {...street} />
+      </div>
+      {problemsOf(street).map((problem) => (
         <div class="notice">
           <b>{`${t.streets.filters[problem]}: ${problemFact(street, problem)}`}</b>
-          {advice(street, problem)}
+          <Advice id={street.id} problem={problem} />
         </div>
-      )),
-      tiles(
-        { name: t.streets.height, value: count(street.height) },
-        { name: t.streets.policy, value: count(street.policyVersion) },
-        {
-          name: t.streets.settledUntil,
-          value: street.settledUntil === null ? UNKNOWN : time("moment", street.settledUntil),
-        },
-        { name: t.streets.seenAt, value: street.seenAt === null ? UNKNOWN : time("moment", street.seenAt) },
-      ),
-      forks.length > 0 &&
-        section(
-          "forks",
-          t.fork.title,
-          null,
-          quiet(t.fork.lead),
-          forks.map(forkFacts),
-          downloadButton("fork", t.fork.save, { path, name: `edso-fork-${street.id}.json` }),
-        ),
-      section("details", t.streets.details, null, details(street)),
-    ]),
-  ];
-}
-
-function details(street: Street): ComponentChildren {
-  return facts(
-    [t.streets.id, hash(street.id)],
-    [t.streets.chainId, hash(street.chainId)],
-    [t.streets.mode, t.streets.modes[street.mode]],
-    [
-      t.streets.interval,
-      street.intervalMs % 60_000 === 0
-        ? `${number(street.intervalMs / 60_000)} min`
-        : `${number(street.intervalMs / 1_000)} s`,
-    ],
-    [t.streets.protocolVersion, count(street.protocolVersion)],
-    [t.streets.recoveries, count(street.epoch)],
-    street.skippedBlocks > 0 && [t.streets.skippedBlocks, count(street.skippedBlocks)],
-    [t.streets.addedAt, time("fullMoment", street.addedAt)],
+      ))}
+      <dl class="tiles">
+        <Tile name={t.streets.height} value={count(street.height)} />
+        <Tile name={t.streets.policy} value={count(street.policyVersion)} />
+        <Tile name={t.streets.settledUntil} value={moment(street.settledUntil)} />
+        <Tile name={t.streets.seenAt} value={moment(street.seenAt)} />
+      </dl>
+    </>
   );
 }
 
-function forkFacts({ foundAt, height, sender, storedHash, otherHash }: Fork): ComponentChildren {
-  return facts(
-    [t.fork.found, time("fullMoment", foundAt)],
-    [t.streets.height, count(height)],
-    [t.fork.stored, hash(storedHash ?? UNKNOWN)],
-    [t.fork.other, hash(otherHash)],
-    [t.fork.sender, hash(sender)],
+function Details({ intervalMs, skippedBlocks, ...street }: Street): VNode {
+  return (
+    <Section id="details" title={t.streets.details}>
+      <dl class="summary">
+        <HashFact name={t.streets.id} hash={street.id} />
+        <HashFact name={t.streets.chainId} hash={street.chainId} />
+        <Fact name={t.streets.mode}>{t.streets.modes[street.mode]}</Fact>
+        <Fact name={t.streets.interval}>
+          {intervalMs % 60_000 === 0 ? `${count(intervalMs / 60_000)} min` : `${count(intervalMs / 1_000)} s`}
+        </Fact>
+        <Fact name={t.streets.protocolVersion}>{count(street.protocolVersion)}</Fact>
+        <Fact name={t.streets.recoveries}>{count(street.epoch)}</Fact>
+        {skippedBlocks > 0 && <Fact name={t.streets.skippedBlocks}>{count(skippedBlocks)}</Fact>}
+        <Fact name={t.streets.addedAt}>{time("fullMoment", street.addedAt)}</Fact>
+      </dl>
+    </Section>
   );
 }
 
-function hash(text: string): ComponentChildren {
-  return <span class="hash">{text}</span>;
+function ForkFacts({ foundAt, height, sender, storedHash, otherHash }: Fork): VNode {
+  return (
+    <dl class="summary">
+      <Fact name={t.fork.found}>{time("fullMoment", foundAt)}</Fact>
+      <Fact name={t.streets.height}>{count(height)}</Fact>
+      <HashFact name={t.fork.stored} hash={storedHash ?? UNKNOWN} />
+      <HashFact name={t.fork.other} hash={otherHash} />
+      <HashFact name={t.fork.sender} hash={sender} />
+    </dl>
+  );
+}
+
+function HashFact({ name, hash }: Readonly<Record<"name" | "hash", string>>): VNode {
+  return (
+    <Fact name={name}>
+      <span class="hash">{hash}</span>
+    </Fact>
+  );
 }

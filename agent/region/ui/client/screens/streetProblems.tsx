@@ -1,9 +1,8 @@
 /** Says what is wrong with a street, and what its GridAdmin can do. */
 
-import type { ComponentChildren } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { ago } from "../../../../ui/shared/format.ts";
 import type { Filter, Street } from "../../../streets/streetsApi.ts";
-import { badge } from "../components.tsx";
 import { count } from "../measures.ts";
 import { t } from "../messages.ts";
 import { nowMs } from "../session.ts";
@@ -37,14 +36,20 @@ export function problemsOf({
   return PROBLEMS.filter((problem) => found.includes(problem));
 }
 
-export function conditionBadges(street: Street): ComponentChildren {
+export function ConditionBadges(street: Street): ComponentChildren {
   const problems = problemsOf(street);
-  if (problems.length === 0) return badge("well", t.streets.filters.running);
-  return problems.map((problem) => <div>{problemBadge(problem)}</div>);
+  if (problems.length === 0) return <span class="badge well">{t.streets.filters.running}</span>;
+  return problems.map((problem) => (
+    <div>
+      <ProblemBadge problem={problem} />
+    </div>
+  ));
 }
 
-export function problemBadge(problem: Problem): ComponentChildren {
-  return badge(problem === "never-uploaded" ? "open" : "bad", t.streets.filters[problem]);
+/** Only a problem that needs action is red. */
+export function ProblemBadge({ problem }: { readonly problem: Problem }): VNode {
+  const tone = problem === "never-uploaded" ? "open" : "bad";
+  return <span class={`badge ${tone}`}>{t.streets.filters[problem]}</span>;
 }
 
 /** Returns the fact that shows a problem. */
@@ -71,13 +76,18 @@ export function problemFact(street: Street, problem: Problem): string {
 }
 
 /** Renders what to do about a problem, with the command if there is one. */
-export function advice({ id }: Street, problem: Problem): ComponentChildren {
+export function Advice({ id, problem }: { readonly id: string; readonly problem: Problem }): VNode {
   const commands: Partial<Record<Problem, string>> = {
     forked: `edso region street fork ${id}`,
     gap: `edso region street allow-gap ${id}`,
   };
   const command = commands[problem];
-  return [<p>{t.streets.advice[problem]}</p>, command !== undefined && <code>{command}</code>];
+  return (
+    <>
+      <p>{t.streets.advice[problem]}</p>
+      {command !== undefined && <code>{command}</code>}
+    </>
+  );
 }
 
 function ageOf(at: string): string {

@@ -1,113 +1,112 @@
 /** Lets the Regulator choose one street and read its figures. The service logs each request with its reason. */
 
-import type { ComponentChildren } from "preact";
-import { field, form } from "../../../../ui/shared/formControls.tsx";
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import { type Binding, Field, useFields } from "../../../../ui/shared/fields.tsx";
+import { Form, Submit } from "../../../../ui/shared/form.tsx";
+import { hash } from "../../../../ui/shared/route.ts";
 import type { SessionView } from "../../../logins/sessionApi.ts";
 import type { OneStreetReport, StreetReportRequest } from "../../../reports/reportsApi.ts";
 import type { StreetName, StreetNameList } from "../../../streets/streetsApi.ts";
 import { ask } from "../api.ts";
-import { backLink, empty, head, notice, section, userText } from "../components.tsx";
-import { areaFilter, chosenPeriod, type PeriodChoice, periodControls, toolbar } from "../controls.tsx";
-import { allRows, pageQuery, pager, searchField } from "../lists.tsx";
+import { BackLink, Head, NameLink, Remark } from "../components.tsx";
+import { AreaFilter, chosenPeriod, type PeriodChoice, PeriodControls } from "../controls.tsx";
+import { allRows, pageQuery, SearchField } from "../lists.tsx";
+import { Loaded } from "../loaded.tsx";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.tsx";
 import { linkTo, parameter, withQuery } from "../route.ts";
-import { change, faultOf, state, type } from "../state.ts";
-import { csvRowsOf, type TableColumn, table, textColumn } from "../table.tsx";
-import { energyFigures } from "./energyFigures.tsx";
+import { csvRowsOf, type TableColumn, TableSection, textColumn } from "../table.tsx";
+import { EnergyFigures } from "./energyFigures.tsx";
 
 export const ENERGY_PERIODS: PeriodChoice = { units: ["week", "month", "year"], usual: "month" };
 /** The length of a reason that the service accepts. */
 const REASON_CHARACTERS = { least: 10, most: 500 } as const;
 
-export function streetChoiceScreen({ areas }: SessionView): ComponentChildren {
+export function StreetChoiceScreen({ areas }: Pick<SessionView, "areas">): VNode {
   const query = { area: parameter("area"), search: parameter("search") };
   const columns: readonly TableColumn<StreetName>[] = [
     textColumn(
       t.street,
       ({ name }) => name,
-      ({ id, name }) => <a href={linkTo(`energy/${id}`)}>{userText(name)}</a>,
+      ({ id, name }) => <NameLink href={linkTo(`energy/${id}`)} name={name} />,
     ),
     textColumn(t.area, ({ area }) => area),
     textColumn(t.streets.id, ({ id }) => id),
   ];
-  const title = t.screens.streets;
   const download = async () =>
     csvRowsOf(columns, await allRows("street-names", query, (list: StreetNameList) => list.streets));
-  return [
-    backLink("energy"),
-    head(t.inquiry.open),
-    notice(t.inquiry.logged),
-    toolbar(areaFilter(areas), searchField()),
-    whenLoaded<StreetNameList>(
-      { part: "names", path: withQuery("street-names", { ...query, ...pageQuery() }) },
-      ({ streets, total }) =>
-        section(
-          "streets",
-          title,
-          download,
-          total === 0 ? empty(t.list.noMatch) : table(title, columns, streets),
-          pager(title, total),
-        ),
-    ),
-  ];
+  const table = { title: t.screens.streets, download, columns, emptyText: t.list.noMatch };
+  return (
+    <>
+      <BackLink to="energy" />
+      <Head title={t.inquiry.open} />
+      <Remark>{t.inquiry.logged}</Remark>
+      <div class="toolbar">
+        <AreaFilter areas={areas} />
+        <SearchField />
+      </div>
+      <Loaded<StreetNameList> path={withQuery("street-names", { ...query, ...pageQuery() })}>
+        {({ streets, total }) => <TableSection id="streets" {...table} rows={streets} paging={{ total }} />}
+      </Loaded>
+    </>
+  );
 }
 
 /** Asks for a reason first, also for another period, so that opening a link never causes an entry in the log. */
-export function streetReportScreen(street: string): ComponentChildren {
-  const { first: from, after: to } = chosenPeriod(ENERGY_PERIODS);
-  // The page can be drawn after the URL has changed, but before `hashchange` has cleared the reason.
-  const reason = state.reason?.hash === location.hash ? state.reason.text : null;
-  const read = () =>
-    ask<OneStreetReport>("reports/street", "POST", {
-      street,
-      from,
-      to,
-      reason: reason ?? "",
-    } satisfies StreetReportRequest);
-  return [
-    backLink("energy"),
-    head(t.inquiry.title),
-    whenLoaded<StreetNameList>(
-      { part: "name", path: withQuery("street-names", { search: street }) },
-      ({ streets }) => {
-        const named = streets.find(({ id }) => id === street);
-        return (
-          <p class="lead">{named === undefined ? street : [userText(named.name), ` · ${named.area}`]}</p>
-        );
-      },
-    ),
-    toolbar(periodControls(ENERGY_PERIODS)),
-    reason === null
-      ? reasonForm()
-      : whenLoaded(
-          { part: "report", path: `${street}/${from}/${to}`, read, isLogged: () => true },
-          (report) => [
-            notice(t.inquiry.recorded, " ", <a href={linkTo("log")}>{t.screens.log}</a>),
-            energyFigures(report),
-          ],
-        ),
-  ];
+export function StreetReportScreen({ street }: { readonly street: string }): VNode {
+  const { bind } = useFields({ reason: "" });
+  return (
+    <>
+      <BackLink to="energy" />
+      <Head title={t.inquiry.title} />
+      <Loaded<StreetNameList> path={withQuery("street-names", { search: street })}>
+        {({ streets }) => {
+          const named = streets.find(({ id }) => id === street);
+          return (
+            <p class="lead">
+              <bdi>{named?.name ?? street}</bdi>
+              {named && ` · ${named.area}`}
+            </p>
+          );
+        }}
+      </Loaded>
+      <div class="toolbar">
+        <PeriodControls {...ENERGY_PERIODS} />
+      </div>
+      <Inquiry key={hash.value} street={street} field={bind("reason")} />
+    </>
+  );
 }
 
-function reasonForm(): ComponentChildren {
-  const typed = state.typed.reason ?? "";
-  const submit = () =>
-    typed.trim().length < REASON_CHARACTERS.least
-      ? change({ fault: { action: "reason", text: t.inquiry.tooShort(REASON_CHARACTERS.least) } })
-      : change({ reason: { text: typed.trim(), hash: location.hash } });
-  return form(
-    submit,
-    notice(t.inquiry.logged),
-    field({
-      id: "reason",
-      label: t.inquiry.reason,
-      hint: t.inquiry.reasonHint,
-      maxlength: REASON_CHARACTERS.most,
-      value: typed,
-      fault: faultOf("reason"),
-      onInput: (text) => type("reason", text),
-    }),
-    <button class="main">{t.inquiry.submit}</button>,
+function Inquiry({ street, field }: { readonly street: string; readonly field: Binding }): VNode {
+  const [request, setRequest] = useState<StreetReportRequest | null>(null);
+  const { least, most } = REASON_CHARACTERS;
+  const submit = () => {
+    const reason = field.value.trim();
+    if (reason.length < least) return { field: field.id, text: t.inquiry.tooShort(least) };
+    const { first: from, after: to } = chosenPeriod(ENERGY_PERIODS);
+    setRequest({ street, from, to, reason });
+    return null;
+  };
+  if (request === null)
+    return (
+      <Form onSubmit={submit}>
+        <Remark>{t.inquiry.logged}</Remark>
+        <Field {...field} label={t.inquiry.reason} hint={t.inquiry.reasonHint} maxlength={most} />
+        <Submit>{t.inquiry.submit}</Submit>
+      </Form>
+    );
+  const read = (path: string) => ask<OneStreetReport>(path, "POST", request);
+  return (
+    <Loaded path="reports/street" read={read} isLogged={() => true}>
+      {(report) => (
+        <>
+          <Remark>
+            {t.inquiry.recorded} <a href={linkTo("log")}>{t.screens.log}</a>
+          </Remark>
+          <EnergyFigures {...report} />
+        </>
+      )}
+    </Loaded>
   );
 }

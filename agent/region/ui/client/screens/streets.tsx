@@ -1,26 +1,25 @@
 /** The GridAdmin's view: first the streets that need attention, and then all streets. */
 
-import type { ComponentChildren } from "preact";
-import type { SessionView } from "../../../logins/sessionApi.ts";
+import type { VNode } from "preact";
 import type { Filter, Street, StreetCounts, StreetList } from "../../../streets/streetsApi.ts";
 import { answerOf, ask, valueOrThrow } from "../api.ts";
-import { empty, head, section, tiles, userText } from "../components.tsx";
-import { areaFilter, filter, toolbar } from "../controls.tsx";
+import { Head, NameLink, type ScreenProps, Section, Tile } from "../components.tsx";
+import { AreaFilter, FilterSelect } from "../controls.tsx";
 import { SEPARATOR } from "../download.tsx";
-import { icon } from "../icons.tsx";
-import { pageQuery, pager, searchField } from "../lists.tsx";
+import { Icon } from "../icons.tsx";
+import { pageQuery, SearchField } from "../lists.tsx";
+import { Loaded } from "../loaded.tsx";
 import { count } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.tsx";
-import { linkTo, linkWith, type Parameters, parameter, withQuery } from "../route.ts";
-import { countColumn, type TableColumn, table, timeColumn } from "../table.tsx";
-import { addStreetScreen } from "./addStreet.tsx";
-import { streetScreen } from "./street.tsx";
+import { linkTo, linkWith, parameter, type ViewParameters, withQuery } from "../route.ts";
+import { countColumn, type TableColumn, timeColumn, WideTable } from "../table.tsx";
+import { AddStreetScreen } from "./addStreet.tsx";
+import { StreetScreen } from "./street.tsx";
 import {
-  advice,
-  conditionBadges,
+  Advice,
+  ConditionBadges,
   PROBLEMS,
-  problemBadge,
+  ProblemBadge,
   problemFact,
   problemsOf,
 } from "./streetProblems.tsx";
@@ -30,31 +29,35 @@ const ATTENTION_ROWS = 6;
 const USUAL_TILES: readonly Filter[] = ["running", "stopped", "forked", "never-uploaded", "lagging"];
 const RARE_TILES: readonly Filter[] = ["gap", "other-currency", "clock-ahead"];
 
-export function streetsScreen(view: SessionView, item: string): ComponentChildren {
-  if (item === "add") return addStreetScreen(view);
-  if (item !== "") return streetScreen(item);
+export function StreetsScreen({ view, item }: ScreenProps): VNode {
+  if (item === "add") return <AddStreetScreen areas={view.areas} />;
+  if (item !== "") return <StreetScreen id={item} />;
   const query = { area: parameter("area"), filter: "attention" };
-  const path = withQuery("streets", query);
-  return [
-    head(
-      t.screens.streets,
-      areaFilter(view.areas),
-      <a class="button" href={linkTo("streets/add")}>
-        {t.add.title}
-      </a>,
-    ),
-    whenLoaded<StreetList>(
-      { part: "attention", path, read: () => answerOf(() => mostSerious(query.area)) },
-      (list) =>
-        list.counts.all === 0
-          ? empty(t.streets.none)
-          : [
-              summary(list.counts),
-              section("attention", t.streets.filters.attention, csvPath(query), attentionList(list)),
-            ],
-    ),
-    allStreets(),
-  ];
+  return (
+    <>
+      <Head title={t.screens.streets}>
+        <AreaFilter areas={view.areas} />
+        <a class="button" href={linkTo("streets/add")}>
+          {t.add.title}
+        </a>
+      </Head>
+      <Loaded path={withQuery("streets", query)} read={() => answerOf(() => mostSerious(query.area))}>
+        {(list) =>
+          list.counts.all === 0 ? (
+            <p class="empty">{t.streets.none}</p>
+          ) : (
+            <>
+              <Summary {...list.counts} />
+              <Section id="attention" title={t.streets.filters.attention} download={csvPath(query)}>
+                <AttentionList {...list} />
+              </Section>
+            </>
+          )
+        }
+      </Loaded>
+      <AllStreets />
+    </>
+  );
 }
 
 /** Loads a few streets with each problem, so that many streets with a minor one cannot hide a serious one. */
@@ -75,91 +78,99 @@ async function mostSerious(area: string): Promise<StreetList> {
   return { ...first, streets };
 }
 
-function allStreets(): ComponentChildren {
+function AllStreets(): VNode {
   const query = { area: parameter("area"), search: parameter("search"), filter: parameter("filter") };
-  const path = withQuery("streets", { ...query, ...pageQuery() });
-  const title = t.streets.all;
-  return section(
-    "streets",
-    title,
-    csvPath(query),
-    toolbar(
-      searchField(),
-      filter("filter", t.state, [["", t.allStates], ...Object.entries(t.streets.filters)]),
-    ),
-    whenLoaded<StreetList>({ part: "list", path }, ({ streets, total }) => (
-      <div>
-        {total === 0 ? empty(t.list.noMatch) : table(title, columns(), streets)}
-        {pager(title, total)}
+  const table = { title: t.streets.all, columns: columns(), emptyText: t.list.noMatch };
+  const filters = Object.entries({ "": t.allStates, ...t.streets.filters });
+  return (
+    <Section id="streets" title={t.streets.all} download={csvPath(query)}>
+      <div class="toolbar">
+        <SearchField />
+        <FilterSelect name="filter" label={t.state} options={filters} />
       </div>
-    )),
+      <Loaded<StreetList> path={withQuery("streets", { ...query, ...pageQuery() })}>
+        {({ streets, total }) => (
+          <div>
+            <WideTable {...table} rows={streets} paging={{ total }} />
+          </div>
+        )}
+      </Loaded>
+    </Section>
   );
 }
 
-function csvPath(query: Parameters): string {
+function csvPath(query: ViewParameters): string {
   return withQuery("reports/streets.csv", { ...query, separator: SEPARATOR });
 }
 
-function summary(counts: StreetCounts): ComponentChildren {
+function Summary(counts: StreetCounts): VNode {
   const shown = [...USUAL_TILES, ...RARE_TILES.filter((name) => counts[name] > 0)];
-  return tiles(
-    { name: t.screens.streets, value: count(counts.all), href: listLink("") },
-    ...shown.map((name) => ({
-      name: t.streets.filters[name],
-      value: count(counts[name]),
-      isBad: counts[name] > 0 && name !== "running" && name !== "never-uploaded",
-      href: listLink(name),
-    })),
+  return (
+    <dl class="tiles">
+      <Tile name={t.screens.streets} value={count(counts.all)} href={listLink("")} />
+      {shown.map((name) => (
+        <Tile
+          name={t.streets.filters[name]}
+          value={count(counts[name])}
+          isBad={counts[name] > 0 && name !== "running" && name !== "never-uploaded"}
+          href={listLink(name)}
+        />
+      ))}
+    </dl>
   );
 }
 
-function attentionList({ streets, total }: StreetList): ComponentChildren {
+function AttentionList({ streets, total }: StreetList): VNode {
   if (total === 0)
     return (
       <p class="all-well">
-        {icon("well")}
+        <Icon name="well" />
         {t.streets.allWell}
       </p>
     );
-  const entries = streets.flatMap((street) =>
-    problemsOf(street)
-      .slice(0, 1)
-      .map((problem) => (
-        <li>
-          <div>
-            {streetLink(street)}
-            <small>{street.area}</small>
-          </div>
-          <div>
-            {problemBadge(problem)}
-            <small>{problemFact(street, problem)}</small>
-          </div>
-          <div>{advice(street, problem)}</div>
-        </li>
-      )),
+  const entries = streets.map((street) => <WorstProblem key={street.id} {...street} />);
+  return (
+    <>
+      <ul class="attention">{entries}</ul>
+      {total > streets.length && (
+        <a class="aside" href={listLink("attention")}>
+          {t.streets.showAll(count(total))}
+        </a>
+      )}
+    </>
   );
-  const more = total > streets.length && (
-    <a class="aside" href={listLink("attention")}>
-      {t.streets.showAll(count(total))}
-    </a>
+}
+
+function WorstProblem(street: Street): VNode | null {
+  const [problem] = problemsOf(street);
+  if (problem === undefined) return null;
+  return (
+    <li>
+      <div>
+        <NameLink href={linkTo(`streets/${street.id}`)} name={street.name} />
+        <small>{street.area}</small>
+      </div>
+      <div>
+        <ProblemBadge problem={problem} />
+        <small>{problemFact(street, problem)}</small>
+      </div>
+      <div>
+        <Advice id={street.id} problem={problem} />
+      </div>
+    </li>
   );
-  return [<ul class="attention">{entries}</ul>, more];
 }
 
 function columns(): readonly TableColumn<Street>[] {
   return [
-    { heading: t.street, cell: streetLink },
-    { heading: t.area, cell: ({ area }) => area, isText: true },
-    { heading: t.state, cell: conditionBadges, isText: true },
+    { heading: t.street, cell: ({ id, name }) => <NameLink href={linkTo(`streets/${id}`)} name={name} /> },
+    { heading: t.area, cell: ({ area }) => area, class: "text" },
+    { heading: t.state, cell: (street) => <ConditionBadges {...street} />, class: "text" },
     countColumn(t.streets.height, ({ height }) => height),
     countColumn(t.streets.policy, ({ policyVersion }) => policyVersion),
     timeColumn(t.streets.settledUntil, ({ settledUntil }) => settledUntil),
     timeColumn(t.streets.seenAt, ({ seenAt }) => seenAt),
   ];
-}
-
-function streetLink({ id, name }: Street): ComponentChildren {
-  return <a href={linkTo(`streets/${id}`)}>{userText(name)}</a>;
 }
 
 function listLink(name: Filter | ""): string {

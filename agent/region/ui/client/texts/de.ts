@@ -24,7 +24,6 @@ export const de: Texts = {
   unknownScreen: { title: "Seite nicht gefunden", text: "Diese Seite gibt es nicht, oder sie gehört zu einer anderen Rolle." },
   foot: (zone, now) => `Alle Zeiten gelten für die Zeitzone ${zone}. Dort ist es jetzt ${now}.`,
   loading: "Wird geladen …",
-  busy: "Bitte warten …",
   retry: "Erneut versuchen",
   outdated: "Die folgenden Zahlen sind möglicherweise veraltet.",
   failures: {

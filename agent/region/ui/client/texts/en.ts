@@ -23,7 +23,6 @@ export const en = {
   unknownScreen: { title: "Page not found", text: "This page does not exist, or it belongs to another role." },
   foot: (zone: string, now: string) => `Times are in the time zone ${zone}, where it is now ${now}.`,
   loading: "Loading …",
-  busy: "Please wait …",
   retry: "Try again",
   outdated: "The figures below may be out of date.",
   failures: {

@@ -1,6 +1,8 @@
 /** Says how much of the expected data a figure contains. */
+
+import type { VNode } from "preact";
 import type { Coverage } from "../../reports/reportsApi.ts";
-import type { Tile } from "./components.tsx";
+import { Tile } from "./components.tsx";
 import { count, share } from "./measures.ts";
 import { t } from "./messages.ts";
 
@@ -11,8 +13,8 @@ export function coveredShare({ coveredPermille }: Coverage): number | null {
   return coveredPermille === null ? null : coveredPermille / WHOLE_PERMILLE;
 }
 
-export function coverageTile(coverage: Coverage): Tile {
+export function CoverageTile({ coverage }: { readonly coverage: Coverage }): VNode {
   const streets = t.streetsOf(count(coverage.streets), count(coverage.expectedStreets));
   const withheld = coverage.withheldStreets > 0 ? `, ${t.withholding(coverage.withheldStreets)}` : "";
-  return { name: t.coverage, value: share(coveredShare(coverage)), note: `${streets}${withheld}` };
+  return <Tile name={t.coverage} value={share(coveredShare(coverage))} note={`${streets}${withheld}`} />;
 }

@@ -1,22 +1,21 @@
 /** Lists the supplier's deficits and the Regulator's feed-in requests, with the energy that the streets delivered. */
 
-import type { ComponentChildren } from "preact";
-import type { SessionView } from "../../../logins/sessionApi.ts";
+import type { VNode } from "preact";
 import type { DeploymentList } from "../../../steering/api.ts";
 import { answerOf, ask, valueOrThrow } from "../api.ts";
-import { commandsFor } from "../commands.tsx";
-import { backLink, empty, head, section } from "../components.tsx";
-import { areaFilter } from "../controls.tsx";
-import { allRows, pageQuery, pager } from "../lists.tsx";
+import { Commands } from "../commands.tsx";
+import { Head, type ScreenProps } from "../components.tsx";
+import { AreaFilter } from "../controls.tsx";
+import { allRows, pageQuery } from "../lists.tsx";
+import { Loaded } from "../loaded.tsx";
 import { ENERGY } from "../measures.ts";
 import { t } from "../messages.ts";
-import { whenLoaded } from "../queries.tsx";
 import { linkTo, parameter, withQuery } from "../route.ts";
-import { csvRowsOf, measureColumn, type TableColumn, table, textColumn } from "../table.tsx";
+import { csvRowsOf, measureColumn, type TableColumn, TableSection, textColumn } from "../table.tsx";
 import { type Delivered, sumOf, withDeliveries } from "./deliveries.ts";
-import { deliveryScreen } from "./delivery.ts";
+import { DeliveryScreen } from "./delivery.tsx";
 import { periodColumn, takenColumn } from "./deploymentParts.tsx";
-import { deploymentDetail } from "./deployments.tsx";
+import { DeploymentScreen } from "./deployments.tsx";
 
 /** Each row needs a request of its own, so a page is short. */
 const ROWS = 10;
@@ -26,19 +25,23 @@ const COMMANDS = { "grid-admin": "deploy", regulator: "request", supplier: "defi
 
 type Kind = "deficit" | "feed-in";
 
-export function requestsScreen(view: SessionView, item: string): ComponentChildren {
-  if (item.startsWith(DEFICIT)) return [backLink("requests"), deploymentDetail(item.slice(DEFICIT.length))];
-  if (item !== "") return deliveryScreen(item);
-  const kinds: readonly Kind[] =
-    view.login.role === "supplier" ? ["deficit", "feed-in"] : ["feed-in", "deficit"];
-  return [
-    head(t.requests.title, areaFilter(view.areas)),
-    kinds.map(list),
-    commandsFor(view, [COMMANDS[view.login.role]]),
-  ];
+export function RequestsScreen({ view, item }: ScreenProps): VNode {
+  if (item.startsWith(DEFICIT)) return <DeploymentScreen id={item.slice(DEFICIT.length)} back="requests" />;
+  if (item !== "") return <DeliveryScreen id={item} />;
+  const isSupplier = view.login.role === "supplier";
+  return (
+    <>
+      <Head title={t.requests.title}>
+        <AreaFilter areas={view.areas} />
+      </Head>
+      <List kind={isSupplier ? "deficit" : "feed-in"} />
+      <List kind={isSupplier ? "feed-in" : "deficit"} />
+      <Commands view={view} names={[COMMANDS[view.login.role]]} />
+    </>
+  );
 }
 
-function list(kind: Kind): ComponentChildren {
+function List({ kind }: { readonly kind: Kind }): VNode {
   const query = { kind, area: parameter("area") };
   const [title, none, page] =
     kind === "deficit"
@@ -55,14 +58,13 @@ function list(kind: Kind): ComponentChildren {
     return csvRowsOf(columns, await withDeliveries(deployments, query.area));
   };
   const path = withQuery("deployments", { ...query, ...pageQuery(page, ROWS) });
-  return whenLoaded({ part: kind, path, read }, ({ total, rows }) =>
-    section(
-      kind,
-      title,
-      download,
-      total === 0 ? empty(none) : table(title, columns, rows),
-      pager(title, total, page, ROWS),
-    ),
+  const table = { id: kind, title, download, columns, emptyText: none };
+  return (
+    <Loaded path={path} read={read}>
+      {({ total, rows }) => (
+        <TableSection {...table} rows={rows} paging={{ total, name: page, limit: ROWS }} />
+      )}
+    </Loaded>
   );
 }
 
