@@ -9,7 +9,6 @@ import { networkApi } from "../adapters/http/networkApi.ts";
 import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
 import { currentGridAdmin } from "../app/founding/gridAdminSuccession.ts";
 import { genesisPath } from "../app/founding/ownGateway.ts";
-import type { PriceModules } from "../app/prices/streetPrices.ts";
 import { loadGatewayPaths } from "../config/settings/partialLoad.ts";
 import { readDirectory, readOwnStreet } from "../config/stored/directoryFiles.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
@@ -24,6 +23,7 @@ import {
   type HouseholdModules,
   householdModules,
 } from "../web/householdModules.ts";
+import type { PriceModules } from "../web/prices/priceModules.ts";
 import type { SiteModules } from "../web/site/siteQueries.ts";
 import { configIn } from "./founding.ts";
 

@@ -1,6 +1,5 @@
 /** The dependencies that the composition root passes to the web server. */
 
-import type { PriceModules } from "../app/prices/streetPrices.ts";
 import type { LoadOptions } from "../config/settings/load.ts";
 import type { GatewayTools } from "../config/stored/newGateway.ts";
 import type { ShortCode } from "../core/membership/shortCode.ts";
@@ -13,6 +12,7 @@ import type { HttpsProxy } from "./clients.ts";
 import type { HouseholdModules } from "./householdModules.ts";
 import type { ScannerTools } from "./meterScanner.ts";
 import type { AgentState } from "./pageState.ts";
+import type { PriceModules } from "./prices/priceModules.ts";
 import type { SiteModules } from "./site/siteQueries.ts";
 
 export type PageModules = {

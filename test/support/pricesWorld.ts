@@ -1,9 +1,10 @@
 /** Runs the web UI's price routes against a street of real agents. */
+
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import { sealAdminKey } from "../../agent/app/admin/sealedAdminKey.ts";
 import { currentGridAdmin } from "../../agent/app/founding/gridAdminSuccession.ts";
-import type { PriceModules } from "../../agent/app/prices/streetPrices.ts";
 import { publicKeyOf } from "../../agent/core/signature.ts";
+import type { PriceModules } from "../../agent/web/prices/priceModules.ts";
 import { SEALED_KEYS } from "./foundingStreet.ts";
 import { type StreetOptions, secretKeyOf } from "./memoryStreet.ts";
 import { type Office, withOffice } from "./office.ts";

@@ -6,13 +6,15 @@ import type { StreetInfoView } from "../../api/streetInfo.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Transaction, TransactionContent } from "../../core/ledger/state/transaction.ts";
-import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
+import type { Policy } from "../../core/membership/policy.ts";
 import { height, type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import type { Signer } from "../../ports/signer.ts";
-import { expectedStreet, tariffStreetOf, waitingTransactions } from "../prices/tariffStreet.ts";
+import { signPolicy } from "../prices/signPolicy.ts";
+import { readStreetPrices } from "../prices/streetPrices.ts";
+import { waitingTransactions } from "../prices/tariffStreet.ts";
 import { ChangeError } from "./changeError.ts";
-import { freeSequenceOf, type SubmittingAgent, submitChanges } from "./submitChanges.ts";
+import { type SubmittingAgent, submitChanges } from "./submitChanges.ts";
 
 export type SigningAgainAgent = SubmittingAgent & Pick<LocalApi, "changes" | "charter" | "tariff" | "status">;
 
@@ -46,10 +48,8 @@ export async function planSigningAgain(
 ): Promise<SigningAgainPlan> {
   const chosen = chosenAmong((await agent.changes()).changes, ids);
   const info = await agent.charter();
-  const tariff = tariffStreetOf(await agent.tariff(), Date.parse((await agent.status()).now));
-  const street = expectedStreet(tariff, context.genesis, info);
+  const { street, sequence } = await readStreetPrices(agent, context, info);
   const refused = waitingTransactions({ waitingAdminTransactions: chosen.map(({ signed }) => signed) });
-  const sequence = freeSequenceOf(info);
   const contents = refused.map((one) => renewed(one, { info, street, refused, sequence }));
   const shown = contents.map((content, at) =>
     content.kind === "policy"
@@ -146,7 +146,7 @@ function policyText(policy: Policy, { intervalMs }: TariffStreet): string {
 async function withPolicySigned(content: TransactionContent, regulator: Signer): Promise<TransactionContent> {
   if (content.kind !== "policy") return content;
   const { policy } = content.signed;
-  return { kind: "policy", signed: { policy, signature: await regulator.sign(policySignBytes(policy)) } };
+  return { kind: "policy", signed: await signPolicy(regulator, policy) };
 }
 
 function isRegulator({ gridAdmin, regulator }: StreetInfoView): boolean {

@@ -9,13 +9,13 @@ import { periodRange } from "../../core/membership/constitution.ts";
 import { CONTRACTS } from "../../core/membership/contracts.ts";
 import type { Enrolment } from "../../core/membership/enrolment.ts";
 import { encodeGenesis, type GenesisBody, INTERVAL_RANGE_MS } from "../../core/membership/genesis.ts";
-import { policySignBytes } from "../../core/membership/policy.ts";
 import { readGenesis } from "../../core/membership/readGenesis.ts";
 import { intervalAt, laterInterval } from "../../core/metering/interval.ts";
 import type { Verify } from "../../core/signature.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { StreetTerms } from "../../ports/founding.ts";
 import type { Identity } from "../../ports/signer.ts";
+import { signPolicy } from "../prices/signPolicy.ts";
 import { FoundingError } from "./foundingError.ts";
 
 /** The inputs for the genesis. */
@@ -61,7 +61,7 @@ export async function signStreetGenesis(order: GenesisInputs): Promise<Uint8Arra
     termMax: TERM_MAX,
     members,
     contracts: CONTRACTS,
-    policies: policy === undefined ? [] : [{ policy, signature: await admin.sign(policySignBytes(policy)) }],
+    policies: policy === undefined ? [] : [await signPolicy(admin, policy)],
     ...constitutionOf(terms, intervalMs),
     ...(terms.records && { records: terms.records }),
   };

@@ -7,28 +7,15 @@
 import { byFuel, compileTariff, priceOf } from "../../config/policy/compileTariff.ts";
 import { compileFaults, policyPeriod } from "../../config/policy/policyRules.ts";
 import type { PolicyFile, TariffEntry } from "../../config/policy/policySchema.ts";
-import { encode } from "../../core/codec.ts";
-import { MAX_TRANSACTION_BYTES } from "../../core/ledger/state/transaction.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import { TARIFF_CYCLES_MS } from "../../core/market/runOn.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import {
-  cborSignedPolicy,
-  MAX_POLICIES,
-  MAX_PRICE_STEPS,
-  type Policy,
-  type PriceStep,
-} from "../../core/membership/policy.ts";
-import { SIGNATURE_BYTES } from "../../core/signature.ts";
+import { MAX_POLICIES, MAX_PRICE_STEPS, type Policy, type PriceStep } from "../../core/membership/policy.ts";
 import { intervalIndex, microCoins, wh } from "../../core/units.ts";
 import { LocalTime, minutesOf } from "../../input/localTime.ts";
 import { usageError } from "../failures/appError.ts";
 import { compileDisconnectionTerms } from "./compileDisconnectionTerms.ts";
-
-/** The bytes that a transaction adds to a signed policy: signer, sequence number, kind and signature. */
-const TRANSACTION_OVERHEAD_BYTES = 128;
-/** The largest signed policy that fits into a transaction. */
-export const MAX_POLICY_BYTES = MAX_TRANSACTION_BYTES - TRANSACTION_OVERHEAD_BYTES;
+import { MAX_POLICY_BYTES, signedBytes } from "./signPolicy.ts";
 
 /**
  * Returns the policies of a valid policy file in order. The first has the file's version, and further ones
@@ -62,11 +49,6 @@ export function compilePolicy(file: PolicyFile): readonly Policy[] {
     first += length;
   }
   return policies;
-}
-
-/** Returns the encoded size of a policy once it is signed. */
-export function signedBytes(policy: Policy): number {
-  return encode(cborSignedPolicy({ policy, signature: new Uint8Array(SIGNATURE_BYTES) })).length;
 }
 
 /**

@@ -22,6 +22,8 @@ import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../.
 import { intervalFrom, isDate } from "../../input/calendar.ts";
 import { canonicalTimeZone, isNamedTimeZone, LocalTime, timeZoneFix } from "../../input/localTime.ts";
 import { isCurrency, isUsualPrice } from "../../input/writtenAmount.ts";
+import type { NewStreet } from "../../ports/founding.ts";
+import { MAX_POLICY_BYTES, signedBytes } from "./signPolicy.ts";
 import { policyBefore, type TariffChange, type TariffWarning, tariffWarnings } from "./tariffWarnings.ts";
 
 /** An unsigned policy, and what its signer should know about it. */
@@ -54,12 +56,21 @@ export function planTariff(request: TariffRequest, street: TariffStreet): Tariff
   try {
     const change = changeFor(request, street);
     refuseUnusualKept(change);
+    refuseTooLarge(change.policy);
     const { policy, before, weekBefore } = change;
     return { kind: "planned", policy, before, weekBefore, warnings: tariffWarnings(change) };
   } catch (error) {
     if (error instanceof TariffRefused) return error.refusal;
     throw error;
   }
+}
+
+/** Describes a street that is being created. Its prices start with its first interval. */
+export function newTariffStreet(
+  { microgridId, intervalMs, mode, firstInterval }: NewStreet,
+  isSite = false,
+): TariffStreet {
+  return { microgridId, intervalMs, mode, isSite, earliest: firstInterval, deployed: [] };
 }
 
 /** Returns the first interval in which prices that are signed in the next few minutes can start. */
@@ -132,6 +143,13 @@ function refuseUnusualKept({ request, policy, before }: TariffChange): void {
   if (name === undefined) return;
   const says = `the current price would become ${shortCoins(price)} ${currency} per kWh; give it in ${currency}`;
   throw new TariffRefused(name, "too-high", says);
+}
+
+function refuseTooLarge(policy: Policy): void {
+  if (signedBytes(policy) <= MAX_POLICY_BYTES) return;
+  const says =
+    "with the individual credit limits and ratings that it keeps, the policy is too large for a transaction";
+  throw new TariffRefused("periods", "too-large", says);
 }
 
 function termsOf(

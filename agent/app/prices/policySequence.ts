@@ -7,7 +7,7 @@ import { SINCE } from "../../core/membership/contracts.ts";
 import { KEEP_DAYS, type Policy } from "../../core/membership/policy.ts";
 import type { Signing } from "../admin/signingStreet.ts";
 import { AppError } from "../failures/appError.ts";
-import { refuseOldProtocol, tariffStreetAt } from "./runningStreet.ts";
+import { readStreetPrices, refuseOldProtocol } from "./streetPrices.ts";
 import { followerWarnings, moneyWarnings, policyBefore } from "./tariffWarnings.ts";
 
 /**
@@ -62,5 +62,5 @@ export async function replacementLines(
 async function replaceable(signing: Signing): Promise<TariffStreet | null> {
   const { gateway } = signing;
   if (gateway === null || gateway.streetInfo.rules.inForce.edition < SINCE.policiesReplace) return null;
-  return tariffStreetAt(signing, gateway);
+  return (await readStreetPrices(gateway.agent, signing.context, gateway.streetInfo)).street;
 }

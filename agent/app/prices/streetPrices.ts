@@ -8,26 +8,13 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
+import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
-import type { Identity } from "../../ports/signer.ts";
+import type { SigningGateway } from "../admin/signingStreet.ts";
 import { freeSequenceOf } from "../admin/submitChanges.ts";
-import { expectedStreet, isUpgradeSigned, tariffStreetOf, waitingTransactions } from "./tariffStreet.ts";
-
-/** The dependencies of the form for changing prices. */
-export type PriceModules = {
-  agent(): Pick<
-    LocalApi,
-    "charter" | "tariff" | "status" | "votes" | "submit" | "submitChanges" | "changes" | "markChangesSeen"
-  >;
-  street(): Promise<LedgerContext>;
-  /**
-   * Decrypts a key file, and checks that it holds the GridAdmin's current key.
-   *
-   * @throws AppError `ADMIN_KEY_…`; FoundingError `FOUNDING_KEY_…`
-   */
-  openAdmin(sealedKey: Uint8Array, passphrase: string): Promise<Identity>;
-};
+import { AppError } from "../failures/appError.ts";
+import { tariffStreetOf, type WaitingFacts, waitingTransactions } from "./tariffStreet.ts";
 
 /** A running street at one moment. */
 export type StreetPrices = {
@@ -51,13 +38,15 @@ const DELIVERY_MS = 2_000;
 /**
  * Reads the street.
  *
+ * @param info is read first, so that a block between the requests cannot hide a waiting policy
  * @throws ApiError if the agent is not running
  */
-export async function readStreetPrices(modules: PriceModules): Promise<StreetPrices> {
-  const agent = modules.agent();
-  // The waiting transactions are read first, so that a block between the requests cannot hide a policy.
-  const info = await agent.charter();
-  const [tariff, status, context] = await Promise.all([agent.tariff(), agent.status(), modules.street()]);
+export async function readStreetPrices(
+  agent: Pick<LocalApi, "tariff" | "status">,
+  context: LedgerContext,
+  info: StreetInfoView,
+): Promise<StreetPrices> {
+  const [tariff, status] = await Promise.all([agent.tariff(), agent.status()]);
   const nowMs = Date.parse(status.now);
   const street = tariffStreetOf(tariff, nowMs);
   const transactions = waitingTransactions(info);
@@ -88,3 +77,46 @@ function obstacleOf(
 
 /** Why the web UI cannot change a street's prices. */
 export type PriceObstacle = "needs-upgrade" | "upgrade-waiting" | "separate-regulator";
+
+/**
+ * Refuses a street whose protocol version has no tariffs, and says which step comes next.
+ *
+ * @throws AppError `TARIFF_NEEDS_UPGRADE`
+ */
+export function refuseOldProtocol({ streetInfo: { rules }, waiting }: SigningGateway): void {
+  if (rules.inForce.edition >= SINCE.tariffs) return;
+  const why = `the street uses protocol version ${rules.inForce.edition}`;
+  const isScheduled = isUpgradeSigned(rules.coming, waiting);
+  const outdated = [...(rules.known < SINCE.tariffs ? ["this gateway"] : []), ...rules.outdated];
+  const update = outdated.length === 0 ? "" : `update edso on ${outdated.join(", ")} and restart it; then `;
+  const upgrade = isScheduled ? "" : "run `edso admin upgrade` with the same gateway and key options; then ";
+  throw new AppError("TARIFF_NEEDS_UPGRADE", {
+    why: isScheduled ? `${why}; the upgrade is signed, but not in force yet` : why,
+    fix: `${update}${upgrade}repeat this command once \`edso status\` shows protocol version ${SINCE.tariffs}`,
+  });
+}
+
+/** Returns the street as it will be once the waiting transactions are in their blocks. */
+export function expectedStreet(street: TariffStreet, genesis: GenesisBody, info: WaitingFacts): TariffStreet {
+  const deployed = [...street.deployed];
+  for (const { content } of waitingTransactions(info)) {
+    const next = 1 + Math.max(0, ...deployed.map(({ version }) => version));
+    if (content.kind === "policy" && content.signed.policy.version === next)
+      deployed.push(content.signed.policy);
+  }
+  // A new site has no metering points yet, but its first gateway has no meters of its own.
+  const isNewSite = genesis.members.every(({ body }) => body.meters.length === 0);
+  const earliest = intervalIndex(street.earliest + (info.blocksBeforeAdminTransaction ?? 0));
+  return { ...street, isSite: street.isSite || isNewSite, earliest, deployed };
+}
+
+/** Returns true if an upgrade to a protocol version with tariffs is scheduled or waiting for a block. */
+function isUpgradeSigned(
+  coming: { readonly edition: number } | null,
+  waiting: readonly Transaction[],
+): boolean {
+  return (
+    (coming?.edition ?? 0) >= SINCE.tariffs ||
+    waiting.some(({ content }) => content.kind === "rules" && content.edition >= SINCE.tariffs)
+  );
+}

@@ -9,10 +9,7 @@ import {
   signedTransaction,
   type Transaction,
 } from "../../core/ledger/state/transaction.ts";
-import { SINCE } from "../../core/membership/contracts.ts";
-import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { signedPolicy } from "../../core/membership/policy.ts";
-import { intervalIndex } from "../../core/units.ts";
 import { earliestStart } from "./planTariff.ts";
 
 /** The fields of the gateway's answer that describe the street. */
@@ -50,29 +47,4 @@ export function waitingTransactions(info: WaitingFacts): readonly Transaction[] 
     const read = decode(fromHex(hex), signedTransaction, MAX_TRANSACTION_BYTES);
     return read.kind === "accept" ? [read.value.transaction] : [];
   });
-}
-
-/** Returns the street as it will be once the waiting transactions are in their blocks. */
-export function expectedStreet(street: TariffStreet, genesis: GenesisBody, info: WaitingFacts): TariffStreet {
-  const deployed = [...street.deployed];
-  for (const { content } of waitingTransactions(info)) {
-    const next = 1 + Math.max(0, ...deployed.map(({ version }) => version));
-    if (content.kind === "policy" && content.signed.policy.version === next)
-      deployed.push(content.signed.policy);
-  }
-  // A new site has no metering points yet, but its first gateway has no meters of its own.
-  const isNewSite = genesis.members.every(({ body }) => body.meters.length === 0);
-  const earliest = intervalIndex(street.earliest + (info.blocksBeforeAdminTransaction ?? 0));
-  return { ...street, isSite: street.isSite || isNewSite, earliest, deployed };
-}
-
-/** Returns true if an upgrade to a protocol version with tariffs is scheduled or waiting for a block. */
-export function isUpgradeSigned(
-  coming: { readonly edition: number } | null,
-  waiting: readonly Transaction[],
-): boolean {
-  return (
-    (coming?.edition ?? 0) >= SINCE.tariffs ||
-    waiting.some(({ content }) => content.kind === "rules" && content.edition >= SINCE.tariffs)
-  );
 }

@@ -3,24 +3,15 @@
 import { Command } from "commander";
 import type { Signing } from "../../app/admin/signingStreet.ts";
 import { AppError } from "../../app/failures/appError.ts";
-import {
-  compilePolicy,
-  MAX_POLICY_BYTES,
-  membersThatFit,
-  signedBytes,
-} from "../../app/prices/compilePolicy.ts";
+import { compilePolicy, membersThatFit } from "../../app/prices/compilePolicy.ts";
 import { refuseOutOfSequence, replacementLines } from "../../app/prices/policySequence.ts";
+import { MAX_POLICY_BYTES, signedBytes, signPolicy } from "../../app/prices/signPolicy.ts";
 import { readPolicyFile } from "../../config/policy/policyFile.ts";
 import { pricesOf } from "../../config/policy/policyRules.ts";
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import { encode } from "../../core/codec.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
-import {
-  cborSignedPolicy,
-  MAX_POLICIES,
-  type Policy,
-  policySignBytes,
-} from "../../core/membership/policy.ts";
+import { cborSignedPolicy, MAX_POLICIES, type Policy } from "../../core/membership/policy.ts";
 import { policyFault } from "../../core/membership/validatePolicy.ts";
 import { keyOf } from "../../input/configError.ts";
 import { LocalTime } from "../../input/localTime.ts";
@@ -84,9 +75,8 @@ async function signToFiles(
     });
   const files: string[] = [];
   for (const policy of checked.compiled) {
-    const signature = await regulator.sign(policySignBytes(policy));
     const file = `${flags.out}-${policy.version}.cbor`;
-    await writeNewFile(file, encode(cborSignedPolicy({ policy, signature })));
+    await writeNewFile(file, encode(cborSignedPolicy(await signPolicy(regulator, policy))));
     files.push(file);
   }
   printResult(checked, files, flags, dependencies);
@@ -108,7 +98,7 @@ async function signAndSubmit(
   const decisions = checked.compiled.map((policy, index) => {
     const decision = policyDecision(signing, policy, async () => ({
       kind: "policy",
-      signed: { policy, signature: await regulator.sign(policySignBytes(policy)) },
+      signed: await signPolicy(regulator, policy),
     }));
     return index === 0 ? { ...decision, shown: [...review, ...decision.shown] } : decision;
   });

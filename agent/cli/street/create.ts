@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { Command, Option } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
+import { newTariffStreet } from "../../app/prices/planTariff.ts";
 import { toHex } from "../../core/bytes.ts";
 import { GRID_MODES, type GridMode } from "../../core/membership/genesis.ts";
 import type { Policy } from "../../core/membership/policy.ts";
@@ -161,8 +162,7 @@ async function shownPrices(
   const request = { ...requestOf(flags), supplierPaidBy };
   return {
     currency,
-    policyFor: ({ firstInterval: earliest }) =>
-      plannedTariff(request, { ...street, earliest, isSite: false, deployed: [] }, dependencies).policy,
+    policyFor: (created) => plannedTariff(request, newTariffStreet(created), dependencies).policy,
   };
 }
 

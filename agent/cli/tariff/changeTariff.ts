@@ -2,13 +2,10 @@
 
 import type { Command } from "commander";
 import type { Signing } from "../../app/admin/signingStreet.ts";
-import { AppError } from "../../app/failures/appError.ts";
-import { MAX_POLICY_BYTES, signedBytes } from "../../app/prices/compilePolicy.ts";
-import { refuseOldProtocol, tariffStreetAt } from "../../app/prices/runningStreet.ts";
-import { bylawWarnings } from "../../app/prices/tariffWarnings.ts";
+import { planPriceChange } from "../../app/prices/priceChange.ts";
+import { readStreetPrices, refuseOldProtocol } from "../../app/prices/streetPrices.ts";
 import type { TariffRequest, TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
 import {
   type ForwardingFlags,
   forwarderOf,
@@ -54,35 +51,21 @@ export async function changeTariff(
   const { gateway, charter } = signing;
   if (gateway === null) throw new RangeError("a tariff command has no options for offline signing");
   refuseOldProtocol(gateway);
-  const planNow = async () => {
-    const street = await tariffStreetAt(signing, gateway);
-    const plan = plannedTariff({ from: flags.from, ...requestFor(street, signing) }, street, dependencies);
-    refuseTooLarge(plan.policy);
-    return { plan, street };
-  };
+  const { agent, streetInfo } = gateway;
+  const planNow = async () =>
+    planPriceChange(agent, await readStreetPrices(agent, signing.context, streetInfo), (street) =>
+      plannedTariff({ from: flags.from, ...requestFor(street, signing) }, street, dependencies),
+    );
   await planNow();
   const admin = await forwarderOf(signing, flags, "Regulator", dependencies);
   const regulator = await regulatorOf(admin, flags.keys);
   // Entering the passphrase takes time, so the earliest start may have moved.
-  const { plan, street } = await planNow();
-  const { policy } = plan;
-  const warnings = [...plan.warnings, ...(await bylawWarnings(gateway.agent))];
+  const { preview, street, sign } = await planNow();
   const nameOf = (id: MemberId) => charter.members.find(({ address }) => address === id)?.name ?? id;
   await signDecision(admin, {
-    content: async () => ({
-      kind: "policy",
-      signed: { policy, signature: await regulator.sign(policySignBytes(policy)) },
-    }),
-    what: `policy ${policy.version}`,
-    shown: planLines({ ...plan, warnings }, { ...street, nameOf }),
+    content: () => sign(regulator),
+    what: `policy ${preview.policy.version}`,
+    shown: planLines(preview, { ...street, nameOf }),
     outcome,
-  });
-}
-
-function refuseTooLarge(policy: Policy): void {
-  if (signedBytes(policy) <= MAX_POLICY_BYTES) return;
-  throw new AppError("TARIFF_REFUSED", {
-    why: "with the individual credit limits and ratings that it keeps, the policy is too large for a transaction",
-    fix: "use fewer periods, or sign a policy file that lists fewer members",
   });
 }

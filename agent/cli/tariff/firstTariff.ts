@@ -1,10 +1,11 @@
 /** Plans the first prices of a street that is being created, from the price options of a setup command. */
 
 import { usageError } from "../../app/failures/appError.ts";
-import type { TariffPlan } from "../../app/prices/planTariff.ts";
+import { newTariffStreet, type TariffPlan } from "../../app/prices/planTariff.ts";
+import { signPolicy } from "../../app/prices/signPolicy.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
-import { type Policy, policySignBytes, type SignedPolicy } from "../../core/membership/policy.ts";
+import type { Policy, SignedPolicy } from "../../core/membership/policy.ts";
 import { SUPPLIER_PAYERS, type SupplierPayer } from "../../core/membership/tariff.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
@@ -38,14 +39,14 @@ export const NO_PRICES =
  */
 export async function firstTariff(
   flags: PriceFlags,
-  { microgridId, intervalMs, mode, isSite, firstInterval }: NewStreet,
+  created: NewStreet,
   dependencies: Pick<BaseDependencies, "env" | "terminal">,
 ): Promise<FirstTariff | null> {
   if (!hasPriceOptions(flags)) return null;
-  const street = { microgridId, intervalMs, mode, isSite, earliest: firstInterval, deployed: [] };
+  const street = newTariffStreet(created, created.isSite);
   const request = requestOf(flags);
   const usual = plannedTariff(request, street, dependencies);
-  const isOpen = mode === "grid-tied" && !isSite && flags.supplierPaidBy === undefined;
+  const isOpen = street.mode === "grid-tied" && !street.isSite && flags.supplierPaidBy === undefined;
   const plan =
     isOpen && dependencies.terminal.isAttended === true
       ? plannedTariff(
@@ -59,9 +60,7 @@ export async function firstTariff(
 
 /** Signs the policies of a genesis with the Regulator's key. */
 export function signedBy(regulator: Identity, policies: readonly Policy[]): Promise<readonly SignedPolicy[]> {
-  return Promise.all(
-    policies.map(async (policy) => ({ policy, signature: await regulator.sign(policySignBytes(policy)) })),
-  );
+  return Promise.all(policies.map((policy) => signPolicy(regulator, policy)));
 }
 
 async function askPayer(terminal: Terminal): Promise<SupplierPayer> {

@@ -57,6 +57,7 @@ export type TariffFault =
   | "out-of-order"
   | "out-of-bounds"
   | "too-many"
+  | "too-large"
   | "site-pays-jointly";
 
 /** The field of a request that cannot be accepted, with the reason and an English explanation. */

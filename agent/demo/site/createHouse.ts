@@ -11,6 +11,7 @@ import { createKeys } from "../../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../../adapters/signer/nodeVerifier.ts";
 import { randomNonceSigner } from "../../adapters/signer/randomNonceSigner.ts";
 import { openStore } from "../../adapters/store/levelStore.ts";
+import { signPolicy } from "../../app/prices/signPolicy.ts";
 import type { CliDependencies, DemoSitePlan } from "../../cli/shared/dependencies.ts";
 import { BILL_FILE_NAME } from "../../config/policy/billSettings.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
@@ -33,7 +34,7 @@ import {
   type GenesisBody,
   genesisSignBytes,
 } from "../../core/membership/genesis.ts";
-import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
+import type { Policy } from "../../core/membership/policy.ts";
 import { intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import { type IntervalIndex, microCoins, pricePerKwh, unixMs } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
@@ -238,7 +239,7 @@ async function genesisOf(
     termMax: 96,
     members: [{ body: enrolled, signature: await sign(enrolmentSignBytes(enrolled)) }],
     contracts: CONTRACTS,
-    policies: [{ policy, signature: await admin.sign(policySignBytes(policy)) }],
+    policies: [await signPolicy(admin, policy)],
   };
   return { body, signature: await admin.sign(genesisSignBytes(body)) };
 }

@@ -3,11 +3,13 @@
  * free loopback port, and a socket path that is short enough for the kernel. The street has its own GridAdmin
  * and Regulator.
  */
+
 import { randomBytes } from "node:crypto";
 import { mkdir, mkdtemp, readdir, rm, writeFile } from "node:fs/promises";
 import { createServer, type Server } from "node:net";
 import { availableParallelism, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { signPolicy } from "../../app/prices/signPolicy.ts";
 import type { CliDependencies } from "../../cli/shared/dependencies.ts";
 import type { Terminal } from "../../cli/shared/terminal/terminal.ts";
 import { CODES } from "../../codes/codes.ts";
@@ -19,7 +21,7 @@ import { CONTRACTS, contractsOf } from "../../core/membership/contracts.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { type Enrolment, type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
 import { encodeGenesis, type GenesisBody, type GridMode } from "../../core/membership/genesis.ts";
-import { policySignBytes, type SignedPolicy } from "../../core/membership/policy.ts";
+import type { SignedPolicy } from "../../core/membership/policy.ts";
 import { intervalAt, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import { type IntervalIndex, type UnixMs, unixMs } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
@@ -283,7 +285,7 @@ async function signGenesis(
   { gridAdmin, regulator }: Readonly<Record<"gridAdmin" | "regulator", Identity>>,
 ): Promise<Uint8Array> {
   const policy = options.isShowcase ? showcasePolicy(firstInterval) : demoPolicy(firstInterval);
-  const signed: SignedPolicy = { policy, signature: await regulator.sign(policySignBytes(policy)) };
+  const signed: SignedPolicy = await signPolicy(regulator, policy);
   const body: GenesisBody = {
     microgridId: DEMO_MICROGRID_ID,
     gridAdminKey: gridAdmin.publicKey,

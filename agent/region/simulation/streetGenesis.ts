@@ -1,6 +1,8 @@
 /** Founds a simulated street. Its keys, enrolments, policy and genesis are as valid as those of a real one. */
+
 import { randomBytes } from "node:crypto";
 import { randomNonceSigner } from "../../adapters/signer/randomNonceSigner.ts";
+import { signPolicy } from "../../app/prices/signPolicy.ts";
 import { utcOffsets } from "../../config/policy/utcOffsets.ts";
 import { CONTRACTS } from "../../core/membership/contracts.ts";
 import { type Enrolment, type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
@@ -10,7 +12,7 @@ import {
   type GridMode,
   genesisSignBytes,
 } from "../../core/membership/genesis.ts";
-import { type Policy, policySignBytes } from "../../core/membership/policy.ts";
+import type { Policy } from "../../core/membership/policy.ts";
 import { MINUTES_PER_DAY } from "../../core/membership/tariff.ts";
 import { intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
 import { LocalTime } from "../../input/localTime.ts";
@@ -108,7 +110,7 @@ export async function foundStreet(plan: StreetPlan): Promise<FoundedStreet> {
       gateways.map((gateway, place) => enrol(plan, gateway, `gateway-${place + 1}`)),
     ),
     contracts: CONTRACTS,
-    policies: [{ policy, signature: await regulator.sign(policySignBytes(policy)) }],
+    policies: [await signPolicy(regulator, policy)],
   };
   return { genesis: { body, signature: await gridAdmin.sign(genesisSignBytes(body)) }, gateways };
 }

@@ -3,13 +3,13 @@
  *
  * @source docs/reference/web-ui.md, "The list of changes"
  */
+
 import { type Context, Hono } from "hono";
 import * as z from "zod";
 import { passphraseFor } from "../../api/boundPassphrase.ts";
 import { type ChangeView, changeIds } from "../../api/changes.ts";
 import { ChangeError } from "../../app/admin/changeError.ts";
 import { planSigningAgain } from "../../app/admin/signAgain.ts";
-import type { PriceModules } from "../../app/prices/streetPrices.ts";
 import { waitingTransactions } from "../../app/prices/tariffStreet.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
@@ -17,6 +17,7 @@ import { GRID_ADMIN, transactionId } from "../../core/ledger/state/transaction.t
 import { AccountsError } from "../accounts/accountsError.ts";
 import { withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
+import type { PriceModules } from "../prices/priceModules.ts";
 import { isOwner, ownerOrInstaller } from "../prices/priceRoutes.ts";
 import { signPricesRequest } from "../requestSchemas.ts";
 import { type ChangeList, contentOf, type SigningReview } from "./changeViews.ts";

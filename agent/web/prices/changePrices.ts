@@ -1,19 +1,18 @@
 /** The server side of the form for changing prices. It shows the prices, previews a change, and signs it. */
 
 import { passphraseFor } from "../../api/boundPassphrase.ts";
-import { submitChanges } from "../../app/admin/submitChanges.ts";
 import { planTariff } from "../../app/prices/planTariff.ts";
-import { type PriceModules, readStreetPrices, type StreetPrices } from "../../app/prices/streetPrices.ts";
-import { bylawWarnings } from "../../app/prices/tariffWarnings.ts";
+import { planPriceChange } from "../../app/prices/priceChange.ts";
+import { readStreetPrices, type StreetPrices } from "../../app/prices/streetPrices.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
-import { type Policy, policyHash, policySignBytes } from "../../core/membership/policy.ts";
+import { type Policy, policyHash } from "../../core/membership/policy.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import { isTimeZone, LocalTime } from "../../input/localTime.ts";
-import type { Identity } from "../../ports/signer.ts";
 import { PageError } from "../pageError.ts";
 import type { SignPricesRequest, TypedTariff } from "../requestSchemas.ts";
 import { planPrices, previewOf, summaryOf } from "./planPrices.ts";
+import type { PriceModules } from "./priceModules.ts";
 import type { ChangePreview, PricesState } from "./priceViews.ts";
 
 /**
@@ -22,7 +21,7 @@ import type { ChangePreview, PricesState } from "./priceViews.ts";
  * @param browserZone the time zone in which a street that has none is shown
  */
 export async function pricesState(modules: PriceModules, browserZone: string): Promise<PricesState> {
-  const { street, waiting, now, obstacle, hasRefusedChange } = await readStreetPrices(modules);
+  const { street, waiting, now, obstacle, hasRefusedChange } = await readStreet(modules);
   const zone = newestTariff(street.deployed)?.timeZone ?? browserZone;
   const time = new LocalTime(isTimeZone(zone) ? zone : "UTC");
   const { intervalMs } = street;
@@ -59,13 +58,13 @@ export async function pricesState(modules: PriceModules, browserZone: string): P
  * @throws PageError `PAGE_PRICES_INVALID`, `PAGE_NOT_NOW`
  */
 export async function previewChange(modules: PriceModules, typed: TypedTariff): Promise<ChangePreview> {
-  const { street } = withoutObstacle(await readStreetPrices(modules));
-  const plan = planPrices(typed, street);
-  const { policy, before, weekBefore } = plan;
-  const { prices, warnings } = previewOf(plan, street.intervalMs);
+  const read = withoutObstacle(await readStreet(modules));
+  const { preview, street } = await planPriceChange(modules.agent(), read, (one) => planPrices(typed, one));
+  const { policy, before, weekBefore } = preview;
+  const { prices, warnings } = previewOf(preview, street.intervalMs);
   return {
     prices,
-    warnings: [...warnings, ...(await bylawWarnings(modules.agent()))],
+    warnings,
     before: before === undefined ? null : summaryOf(before, weekBefore, prices.timeZone, street.intervalMs),
     start: policy.from,
     hash: policyHash(policy),
@@ -87,11 +86,14 @@ export async function signChange(
   if (passphrase === null) throw new PageError("PAGE_PRICES_OUTDATED");
   const admin = await modules.openAdmin(Buffer.from(asked.sealedKey, "base64"), passphrase);
   // Decrypting takes seconds on a small board, so the street is read afterwards.
-  const read = withoutObstacle(await readStreetPrices(modules));
-  const plan = planTariff(asked.tariff, { ...read.street, earliest: intervalIndex(asked.start) });
-  if (asked.start < read.soonest || plan.kind !== "planned" || policyHash(plan.policy) !== asked.hash)
-    throw new PageError("PAGE_PRICES_OUTDATED");
-  await submitPolicy(modules, read, admin, plan.policy);
+  const read = withoutObstacle(await readStreet(modules));
+  const change = await planPriceChange(modules.agent(), read, (street) => {
+    const plan = planTariff(asked.tariff, { ...street, earliest: intervalIndex(asked.start) });
+    if (asked.start < read.soonest || plan.kind !== "planned" || policyHash(plan.policy) !== asked.hash)
+      throw new PageError("PAGE_PRICES_OUTDATED");
+    return plan;
+  });
+  await change.commit(admin);
 }
 
 function withoutObstacle(read: StreetPrices): StreetPrices {
@@ -99,12 +101,7 @@ function withoutObstacle(read: StreetPrices): StreetPrices {
   return read;
 }
 
-async function submitPolicy(
-  modules: PriceModules,
-  { context, sequence }: StreetPrices,
-  admin: Identity,
-  policy: Policy,
-): Promise<void> {
-  const signed = { policy, signature: await admin.sign(policySignBytes(policy)) };
-  await submitChanges({ agent: modules.agent(), context, admin, sequence }, [{ kind: "policy", signed }]);
+async function readStreet({ agent, street }: PriceModules): Promise<StreetPrices> {
+  const info = await agent().charter();
+  return readStreetPrices(agent(), await street(), info);
 }

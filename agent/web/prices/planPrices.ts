@@ -1,6 +1,6 @@
 /** Plans the prices that were typed into the web UI, and describes policies for the browser. */
 
-import { planTariff, type TariffPlan } from "../../app/prices/planTariff.ts";
+import { newTariffStreet, planTariff, type TariffPlan } from "../../app/prices/planTariff.ts";
 import type { TariffStreet } from "../../config/policy/tariffRequest.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { PRICE_NAMES, type WeeklyPrices } from "../../core/membership/tariff.ts";
@@ -25,8 +25,8 @@ export function planPrices(typed: TypedTariff, street: TariffStreet): TariffPlan
 }
 
 /** Like {@link planPrices}, but for the genesis of a new street. */
-export function planFirstPrices(typed: TypedTariff, { firstInterval, ...street }: NewStreet): TariffPlan {
-  return planPrices(typed, { ...street, isSite: false, earliest: firstInterval, deployed: [] });
+export function planFirstPrices(typed: TypedTariff, street: NewStreet): TariffPlan {
+  return planPrices(typed, newTariffStreet(street));
 }
 
 /**

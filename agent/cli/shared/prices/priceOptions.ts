@@ -118,6 +118,9 @@ export function plannedTariff(
   const option = field === "periods" || field === "weekendPeriods" ? null : optionOf(field);
   throw new AppError("TARIFF_REFUSED", {
     why: option === null || fault === "missing" ? says : `${option}: ${says}`,
+    ...(fault === "too-large" && {
+      fix: "use fewer periods, or sign a policy file that lists fewer members",
+    }),
     ...(option !== null &&
       fault === "missing" && {
         fix: `add ${option}${field === "currency" ? ", such as --currency EUR" : ""}`,

@@ -1,6 +1,8 @@
 /** Collects the streets of a deployment, and signs and submits what was planned for them. */
+
+import { signPolicy } from "../../../app/prices/signPolicy.ts";
 import { type Instruction, instructionSignBytes } from "../../../core/grid/instruction.ts";
-import { type Policy, policySignBytes } from "../../../core/membership/policy.ts";
+import type { Policy } from "../../../core/membership/policy.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { RegionError } from "../../regionError.ts";
 import { type Deployment, type DeploymentTerms, REASONS } from "../api.ts";
@@ -150,7 +152,7 @@ async function signDraft({ street, identity, content, signer, admin }: Draft): P
   const signed: Deployable =
     "kind" in content
       ? { word: content, signature: await signer.sign(instructionSignBytes(identity.chainId, content)) }
-      : { policy: content, signature: await signer.sign(policySignBytes(content)) };
+      : await signPolicy(signer, content);
   const signature = await admin?.signer.sign(adminSignBytes(identity, transactionOf(signed, admin.sequence)));
   return {
     street,

@@ -1,5 +1,5 @@
 /** Derives each street's next policy from its own policies and the user's options. */
-import { MAX_POLICY_BYTES, signedBytes } from "../../../app/prices/compilePolicy.ts";
+
 import type { TariffPlan } from "../../../app/prices/planTariff.ts";
 import {
   PRICE_FLAGS,
@@ -96,8 +96,6 @@ function derive({ settings }: Session, request: TariffRequest, street: TariffStr
     return omitted("unverified", "the policy in force at the start is missing; check this computer's clock");
   if (plan.policy.tariff.currency !== settings.currency)
     return omitted("other-currency", plan.policy.tariff.currency);
-  if (signedBytes(plan.policy) > MAX_POLICY_BYTES)
-    return omitted("prices-refused", "the policy would be too large for a transaction");
   return changesNothing(plan)
     ? omitted("unchanged")
     : { content: plan.policy, lines: planLines(plan, street) };

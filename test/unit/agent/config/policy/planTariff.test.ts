@@ -3,10 +3,12 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { compilePolicy } from "../../../../../agent/app/prices/compilePolicy.ts";
 import { earliestStart, planTariff } from "../../../../../agent/app/prices/planTariff.ts";
+import { MAX_POLICY_BYTES } from "../../../../../agent/app/prices/signPolicy.ts";
 import { parsePolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
 import type { TariffRequest, TariffStreet } from "../../../../../agent/config/policy/tariffRequest.ts";
 import { AFTER_END_TEXTS, afterEndText } from "../../../../../agent/core/ledger/reports/policyWarning.ts";
 import { minuteOfWeek } from "../../../../../agent/core/market/tariffSteps.ts";
+import { meteringPointIdOf } from "../../../../../agent/core/membership/meteringPoints.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../agent/core/units.ts";
@@ -200,6 +202,12 @@ test("warns of each change that is allowed but can surprise", () => {
     [{ supplierBuys: "0.07" }, night],
   ];
   for (const [request, before, ...kinds] of cases) assert.equal(planned(request, [before]).warnings, kinds);
+});
+
+test("prices are refused if the limits that they keep make the policy too large for a transaction", () => {
+  const first = planned(EURO_REQUEST, []);
+  const creditLimits = Array(MAX_POLICY_BYTES / 16).fill([meteringPointIdOf("flat"), first.creditLimit]);
+  assert.is(refusal({ fee: "0.01" }, { deployed: [{ ...first, creditLimits }] }), "periods too-large");
 });
 
 test.run();
