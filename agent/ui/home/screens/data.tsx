@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { type Action, useAction } from "../../shared/action.ts";
 import { Field, useFields } from "../../shared/fields.tsx";
-import { Button, FaultText, Form, Submit } from "../../shared/form.tsx";
+import { Button, Form, FormFault, Submit } from "../../shared/form.tsx";
 import { isolateName } from "../../shared/format.ts";
 import { Head, Item, Link, Section, type ValueRow, Values } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
@@ -26,7 +26,7 @@ export function MyData({ status }: { readonly status: LastEvent | null }): VNode
     <>
       <Head screen="data" />
       <p class="lead">{texts.lead}</p>
-      <div>{action.fault && <FaultText>{action.fault.text}</FaultText>}</div>
+      <FormFault action={action} />
       <div class="columns">
         <div class="stack">
           <Choices action={action} />

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Field, useFields } from "../../shared/fields.tsx";
+import { Checkbox, Field, useFields } from "../../shared/fields.tsx";
 import { type Children, Form, FormFault, Submit } from "../../shared/form.tsx";
 import { SignInForm } from "../../shared/signInForm.tsx";
 import { Title } from "../components.tsx";
@@ -41,10 +41,7 @@ export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VN
         hint={t.door.passwordHint}
       />
       <Field {...fields.bind("again")} {...NEW_PASSWORD} label={t.door.again} />
-      <label class="tick">
-        <input type="checkbox" checked={isOpen} onChange={() => setOpen(!isOpen)} />
-        {t.door[isSite ? "isOpenOnSite" : "isOpen"]}
-      </label>
+      <Checkbox label={t.door[isSite ? "isOpenOnSite" : "isOpen"]} isChecked={isOpen} onChange={setOpen} />
       <FormFault />
       <Submit>{t.door.choose}</Submit>
       <OtherLinks />

@@ -10,7 +10,7 @@ import type { BylawsView, MotionView, ProposalView, VotesView } from "../../../a
 import { post } from "../../gateway.ts";
 import { type Action, type Fault, useAction } from "../../shared/action.ts";
 import { Field, type Option, Select, useFields } from "../../shared/fields.tsx";
-import { Button, type Children, FaultText, Form, Submit } from "../../shared/form.tsx";
+import { Button, type Children, Form, FormFault, Submit } from "../../shared/form.tsx";
 import { clock, currency, price } from "../../shared/format.ts";
 import { translated } from "../../shared/translated.ts";
 import { startOf } from "../calendar.ts";
@@ -53,7 +53,7 @@ function Votes({ live }: LiveProps): VNode {
     <>
       <Title>{t.votes.title}</Title>
       <p class="lead">{messages.lead(votes.needed, votes.households.length)}</p>
-      <div>{action.fault && <FaultText>{action.fault.text}</FaultText>}</div>
+      <FormFault action={action} />
       <div class="columns">
         <div class="stack">
           <List title={messages.open}>
