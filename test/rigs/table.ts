@@ -300,13 +300,6 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
-    name: "month",
-    description: "follows the guide to a month's accounts in Chromium, for a house and for a street",
-    module: "rigs/month/run.ts",
-    needs: ["chromium", "pdftotext"],
-    short: { kind: "load" },
-  },
-  {
     name: "site-sim",
     description: "simulates sites and checks their accounts",
     module: "rigs/site/sim.ts",

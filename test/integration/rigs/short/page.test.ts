@@ -11,6 +11,5 @@ testShortRuns([
   { rig: "page-joining", does: "loads and prints its usage", prints: [/^npm run rig -- page-joining/] },
   { rig: "forecast", does: "compares it with yesterday", prints: [/^all 24 hours +\d+ +\d+ +[\d.]+ %/m] },
   { rig: "page-best-time", does: "loads and prints its usage", prints: [/^npm run rig -- page-best-time/] },
-  { rig: "month", does: "loads and prints its usage", prints: [/^npm run rig -- month/] },
   { rig: "page-load", does: "measures commits while phones ask", prints: [/^and a flood\n +commit after/m] },
 ]);

@@ -1,7 +1,6 @@
 /** Acts as the recipients and their bank: it reads the downloaded bills, and writes a CAMT.053 statement. */
 import { execFileSync } from "node:child_process";
 import { parse } from "csv-parse/sync";
-import { openZip } from "../../../agent/input/zipArchive.ts";
 import { MONTH } from "./gateways.ts";
 
 /** `cents` is positive for money that the issuer receives. */
@@ -23,8 +22,7 @@ export function centsOfText(text = ""): number {
 }
 
 /** Returns a transfer for each open bill. The reference comes from the PDF, which must also state the amount. */
-export function transfersIn(zip: Uint8Array): readonly Transfer[] {
-  const files = openZip(zip, 1e8, (why) => new Error(why));
+export function transfersIn(files: ReadonlyMap<string, () => Uint8Array>): readonly Transfer[] {
   const content = (name = "") => files.get(name)?.() ?? new Uint8Array();
   return csvRows(content("recipients.csv")).flatMap(({ account = "", name = "", open, file }) => {
     const cents = centsOfText(open);
