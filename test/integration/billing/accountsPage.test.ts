@@ -139,7 +139,7 @@ test("only the owner gets in, and only the reviewed change is signed, once and w
   }));
 
 test("a session alone changes names, but no bank details", () =>
-  withManager(async ({ job, signed }) => {
+  withManager(async ({ job, signed, make }) => {
     const stored = async () => {
       const { details, accounts } = await job("state", {});
       return { details, recipient: accounts[0].recipient };
@@ -157,8 +157,9 @@ test("a session alone changes names, but no bank details", () =>
       (await job("commit", { ...(await commitOf(ofTenant)), sealedKey })).code,
       "PAGE_PASSWORD_WRONG",
     );
-    // This move is already recorded, so it would only store the address.
+    // Once the move and its postings are recorded, repeating it would only store the address.
     const move = { flat: "flat-1", to: "1", on: DAYS.from, name: "", address: "Elsewhere", register: "" };
+    await make({ kind: "move", move: { ...move, address: "" } });
     const unsigned = { ...(await commitOf({ kind: "move", move })), secret: undefined };
     assert.is((await job("commit", unsigned)).code, "PAGE_BAD_REQUEST");
     assert.equal(await stored(), before);
