@@ -97,7 +97,12 @@ test("a bill shows a later payment, each price, the flat's listed name and last 
     const list = await file(
       `name,meter,line,unit,serial\nFLAT 3,eastron-sdm630,1,6,${meterOf(house, "flat-3").serial}\n`,
     );
-    const reader = { head: () => store.head(), close: async () => {} } as LedgerReader;
+    const reader = {
+      ...house.past.ledger,
+      base: store.base,
+      head: () => store.head(),
+      close: async () => {},
+    } as LedgerReader;
     const imported = await run(`site import ${list} --no-compare --yes`, {
       openLedger: async () => reader,
       meterDefinitions: () => [definitionSummary(meterDefinition("eastron-sdm630"))],
