@@ -1,210 +1,179 @@
-/** What the user can do on the accounts screens. Each action runs alone, and leaves its outcome in the state. */
+/** What the user can do on an accounts screen: review a change, make it, and download files. */
 
+import { signal } from "@preact/signals";
+import { createContext } from "preact";
 import { boundPassphrase } from "../../api/boundPassphrase.ts";
-import type { StatusView } from "../../api/status.ts";
-import type { Progress } from "../../app/billing/accounting.ts";
 import type { ChangeRequest, DownloadRequest } from "../../web/accounts/accountsRequests.ts";
-import type { AccountsState, Download, Review } from "../../web/accounts/accountsViews.ts";
-import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { act, askHousehold, askOwnerState, encryptForGateway } from "../gateway.ts";
+import type { Download, JobRefusal, Previews, Review } from "../../web/accounts/accountsViews.ts";
 import { keyFileText } from "../keyFile.ts";
-import { ACCOUNTS_API, type Finished, Refused, refusalOf, resultOf, runJob, withUpload } from "./jobs.ts";
+import { type Credentials, forget, remember, remembered } from "./credentials.ts";
+import {
+  ACCOUNTS_API,
+  type Finished,
+  inTurn,
+  progress,
+  Refused,
+  refusalOf,
+  runJob,
+  withUpload,
+} from "./jobs.ts";
 import { t } from "./messages.ts";
-import { change, LOCKED, type OpenReview, state, UNTOUCHED } from "./state.ts";
+import { encrypted, isSignedIn, latestAccounts, refresh } from "./session.ts";
 
-type Show = (part: Partial<typeof UNTOUCHED>) => void;
+type Kind = ChangeRequest["kind"];
 
-/** The password or passphrase is forgotten this long after its last use. */
-const UNLOCKED_MS = 900_000;
+/** A review, with the request that it answers and the file that the request uploads. */
+export type OpenReview<Of extends Kind = Kind> = Review<Previews[Of]> & {
+  readonly change: Extract<ChangeRequest, { kind: Of }>;
+  readonly file: File | null;
+};
+
+/** The message for a change that was made, and what the screen does before it shows the message. */
+export type Success = { readonly done: string; onDone?(): unknown };
+
 const ATTEMPT_BYTES = 16;
 
-let lockTimer: ReturnType<typeof setTimeout> | undefined;
-/** Counts refreshes, so that a slow answer cannot replace a newer one. */
-let refreshes = 0;
-/** Counts the screens that were opened, so that a slow action cannot change another screen. */
-let screens = 0;
-let lastAction: Promise<unknown> = Promise.resolve();
+/** The actions of one screen and their outcome. A slow action therefore cannot change another screen. */
+export class ScreenActions {
+  readonly open = signal<OpenReview | null>(null);
+  readonly refusal = signal<JobRefusal | null>(null);
+  /** What the last action has achieved, followed by any warnings. */
+  readonly done = signal<readonly string[]>([]);
+  #isStopped = false;
 
-/** Resets the state for another screen. */
-export function leaveScreen(): void {
-  screens += 1;
-  change(UNTOUCHED);
-}
+  /** Drops the actions that have not begun. */
+  stop(): void {
+    this.#isStopped = true;
+  }
 
-/** Reads the accounts and the gateway's status. */
-export async function refresh(): Promise<void> {
-  if (state.rights?.right !== "change") return;
-  const own = ++refreshes;
-  const onProgress = (busy: Progress) => state.accounts === null && change({ busy });
-  const [read, status] = await Promise.all([
-    runJob<AccountsState>("state", {}, onProgress).catch(refusalOf),
-    askHousehold<StatusView>("/api/v1/status"),
-  ]);
-  // The first answer counts even if another refresh has begun, because signing in waits for the accounts.
-  if (own !== refreshes && state.accounts !== null) return;
-  change({
-    ...("result" in read ? { accounts: read.result, problem: null } : { problem: read }),
-    ...(state.accounts === null && { busy: null }),
-    status: status.kind === "done" ? status.value : null,
-  });
-  if ("code" in read && read.code === "PAGE_NOT_SIGNED_IN") await refreshRights().catch(() => {});
-}
+  /** Returns the open review if it is of this kind. */
+  reviewOf<Of extends Kind>(kind: Of): OpenReview<Of> | null {
+    return this.open.value?.change.kind === kind ? (this.open.value as OpenReview<Of>) : null;
+  }
 
-export function signIn(password: string): Promise<void> {
-  return inTurn(async () => {
-    const rights = resultOf(await act<OwnerState>("owner/sign-in", { password: await encrypted(password) }));
-    change({ ...UNTOUCHED, rights });
-    await refresh();
-    if (state.accounts?.signer === "password") unlock(password);
-  });
-}
+  /** Closes the review, and removes the last outcome. */
+  clear(): void {
+    this.open.value = null;
+    this.#clearOutcome();
+  }
 
-export function signOut(): Promise<void> {
-  return inTurn(async () => {
-    const rights = resultOf(await act<OwnerState>("owner/sign-out"));
-    change({ ...UNTOUCHED, ...LOCKED, rights, accounts: null, status: null });
-  });
-}
+  /** Runs a task after the earlier actions, and shows its refusal. */
+  run(task: () => Promise<void>): void {
+    this.#clearOutcome();
+    void inTurn(async () => {
+      this.#clearOutcome();
+      if (!this.#isStopped) await task().catch((error) => (this.refusal.value = refusalOf(error)));
+    });
+  }
 
-/**
- * Plans a change and opens its review.
- *
- * @param asked the change, or a function that builds it when the earlier actions have ended
- */
-export function review(asked: ChangeRequest | (() => ChangeRequest)): Promise<void> {
-  return inTurn(async (show) => {
+  /**
+   * Plans a change and opens its review.
+   *
+   * @param asked the change, or a function that builds it when the earlier actions have ended
+   */
+  review(asked: ChangeRequest | (() => ChangeRequest), file: File | null = null): void {
+    this.run(async () => {
+      try {
+        this.open.value = await planned(typeof asked === "function" ? asked() : asked, file);
+      } catch (error) {
+        this.open.value = null;
+        throw error;
+      }
+    });
+  }
+
+  /** Makes the change that is under review. If the accounts have changed meanwhile, it opens a new review. */
+  commit(open: OpenReview, credentials: Credentials, success: Success): void {
+    if (progress.value === null) this.run(() => this.#make(open, credentials, success));
+  }
+
+  /** Stores details at once, or opens their review if they need the password and this tab does not have it. */
+  saveDetails(asked: ChangeRequest, success: Success): void {
+    this.run(async () => {
+      const open = await planned(asked);
+      const password = latestAccounts.value?.signer === "password" ? remembered.value : null;
+      if (open.needsPassword && password === null) this.open.value = open;
+      else await this.#make(open, password ?? { secret: "", keyFile: null }, success);
+    });
+  }
+
+  /** Runs an action that has no review, and shows `done`. */
+  save(action: string, asked: object, done: string): void {
+    this.run(async () => {
+      await job(action, asked);
+      await refresh();
+      this.done.value = [done];
+    });
+  }
+
+  /** Has the gateway write a file, and saves it as an ordinary download. */
+  download(asked: DownloadRequest): void {
+    this.run(async () => {
+      const { id, result } = await job<Download>("download", asked);
+      const link = { href: `${ACCOUNTS_API}/files/${id}`, download: result.name };
+      Object.assign(document.createElement("a"), link).click();
+      this.done.value = [t.downloaded(result.name), ...result.warnings];
+    });
+  }
+
+  async #make(open: OpenReview, credentials: Credentials, { done, onDone }: Success): Promise<void> {
+    const attempt = randomHex();
+    const { digest, signs, needsPassword, file } = open;
+    const proof = signs || needsPassword ? await proofOf(credentials, `${digest} ${attempt}`, signs) : {};
     try {
-      show({ review: await planned(typeof asked === "function" ? asked() : asked) });
+      await withFile(open.change, file, (change) =>
+        job("commit", { change, digest, attempt, ...proof }, attempt),
+      );
     } catch (error) {
-      show({ review: null });
+      if (refusalOf(error).code !== "PAGE_REVIEW_OUTDATED") forget();
+      else this.open.value = await planned(open.change, file);
       throw error;
     }
-  });
-}
-
-/**
- * Makes the change that is under review. If the accounts have changed meanwhile, it opens a new review.
- *
- * @param after what the screen shows once the change is made
- */
-export function commit(open: OpenReview, after: () => Promise<Partial<typeof UNTOUCHED>>): Promise<void> {
-  if (state.busy !== null) return Promise.resolve();
-  return inTurn((show) => make(open, after, show));
-}
-
-/** Stores details at once, or opens their review if they need the password and this tab does not have it. */
-export function saveDetails(asked: ChangeRequest): Promise<void> {
-  return inTurn(async (show) => {
-    const open = await planned(asked);
-    if (open.needsPassword && !remembersPassword()) show({ review: open });
-    else await make(open, async () => ({ done: [t.saved] }), show);
-  });
-}
-
-/** Runs an action that has no review, and shows `done`. */
-export function save(action: string, asked: object, done: string): Promise<void> {
-  return inTurn(async (show) => {
-    await job(action, asked);
+    const canSign = signs || (needsPassword && latestAccounts.value?.signer === "password");
+    if (canSign && isSignedIn()) remember(credentials);
     await refresh();
-    show({ typed: {}, done: [done] });
-  });
-}
-
-/** Has the gateway write a file, and saves it as an ordinary download. */
-export function download(asked: DownloadRequest, done: (name: string) => string): Promise<void> {
-  return inTurn(async (show) => {
-    const { id, result } = await job<Download>("download", asked);
-    const link = { href: `${ACCOUNTS_API}/files/${id}`, download: result.name };
-    Object.assign(document.createElement("a"), link).click();
-    show({ done: [done(result.name), ...result.warnings] });
-  });
-}
-
-/** Plans a change without changing the state. */
-export async function planned(change: ChangeRequest): Promise<OpenReview> {
-  const { result } = await withFile(change, (asked) => job<Review>("review", asked));
-  return { ...result, change } as OpenReview;
-}
-
-async function make(
-  open: OpenReview,
-  after: () => Promise<Partial<typeof UNTOUCHED>>,
-  show: Show,
-): Promise<void> {
-  const attempt = randomHex();
-  const { digest, signs, needsPassword } = open;
-  const secret = needsPassword && !remembersPassword() ? state.password : state.secret;
-  const proof = signs || needsPassword ? await proofOf(secret, `${digest} ${attempt}`, signs) : {};
-  try {
-    await withFile(open.change, (change) => job("commit", { change, digest, attempt, ...proof }, attempt));
-  } catch (error) {
-    if (refusalOf(error).code === "PAGE_REVIEW_OUTDATED") show({ review: await planned(open.change) });
-    else change({ isUnlocked: false });
-    throw error;
+    await onDone?.();
+    if (this.open.value === open) this.open.value = null;
+    this.done.value = [done];
   }
-  if (signs || (needsPassword && state.accounts?.signer === "password")) unlock(secret);
-  await refresh();
-  show({ ...UNTOUCHED, ...(await after()) });
+
+  #clearOutcome(): void {
+    this.refusal.value = null;
+    this.done.value = [];
+  }
 }
 
-function remembersPassword(): boolean {
-  return state.isUnlocked && state.accounts?.signer === "password";
+export const Actions = createContext(new ScreenActions());
+
+/** Plans a change without showing its review. */
+export async function planned(change: ChangeRequest, file: File | null = null): Promise<OpenReview> {
+  const { result } = await withFile(change, file, (asked) => job<Review>("review", asked));
+  return { ...result, change, file } as OpenReview;
 }
 
+/** Runs a job. It shows progress only during an action, whose end removes the progress again. */
 function job<Result>(action: string, asked: object, id?: string): Promise<Finished<Result>> {
-  return runJob<Result>(action, asked, (busy) => change({ busy }), id);
+  return runJob<Result>(action, asked, (reached) => (progress.value &&= reached), id);
 }
 
 function withFile<Result>(
   asked: ChangeRequest,
+  file: File | null,
   run: (asked: ChangeRequest) => Promise<Result>,
 ): Promise<Result> {
-  if (!("upload" in asked) || state.file === null) return run(asked);
-  return withUpload(state.file, (upload) => run({ ...asked, upload }));
+  if (!("upload" in asked) || file === null) return run(asked);
+  return withUpload(file, (upload) => run({ ...asked, upload }));
 }
 
-async function proofOf(secret: string, purpose: string, signs: boolean): Promise<object> {
-  const { keyFile, accounts } = state;
-  const needsFile = signs && accounts?.signer === "key-file";
+async function proofOf({ secret, keyFile }: Credentials, purpose: string, signs: boolean): Promise<object> {
+  const needsFile = signs && latestAccounts.value?.signer === "key-file";
   if (secret === "" || (needsFile && keyFile === null)) throw new Refused("secretMissing");
   const sealedKey = needsFile && keyFile !== null ? await keyFileText(keyFile) : undefined;
   if (sealedKey === null) throw new Refused("ADMIN_KEY_FOREIGN");
   return { sealedKey, secret: await encrypted(boundPassphrase(purpose, secret)) };
 }
 
-function unlock(secret: string): void {
-  clearTimeout(lockTimer);
-  lockTimer = setTimeout(() => change(LOCKED), UNLOCKED_MS);
-  change({ secret, isUnlocked: true });
-}
-
-/** Encrypts a secret for the web server's current key, which changes at every restart. */
-async function encrypted(secret: string): Promise<string> {
-  return encryptForGateway(secret, (await refreshRights()).wordKey);
-}
-
-async function refreshRights(): Promise<OwnerState> {
-  const rights = resultOf(await askOwnerState());
-  change({ rights });
-  return rights;
-}
-
 function randomHex(): string {
   const bytes = crypto.getRandomValues(new Uint8Array(ATTEMPT_BYTES));
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
-}
-
-/** Runs an action after the earlier ones. `show` changes the screen only if the user has not left it. */
-function inTurn(run: (show: Show) => Promise<void>): Promise<void> {
-  const own = screens;
-  const show = (part: Partial<typeof UNTOUCHED>) => void (own === screens && change(part));
-  const start = () => change({ busy: { stage: "reading", percent: null }, refusal: null, done: [] });
-  start();
-  const action: Promise<void> = lastAction.then(async () => {
-    start();
-    if (own === screens) await run(show).catch((error) => show({ refusal: refusalOf(error) }));
-    if (lastAction === action) change({ busy: null });
-  });
-  lastAction = action;
-  return action;
 }

@@ -1,5 +1,6 @@
 /** Starts jobs on the gateway and follows them to their end. */
 
+import { signal } from "@preact/signals";
 import type { Progress } from "../../app/billing/accounting.ts";
 import { MAX_UPLOAD_BYTES } from "../../app/billing/accountingViews.ts";
 import type { JobRefusal, JobView } from "../../web/accounts/accountsViews.ts";
@@ -22,7 +23,12 @@ export class Refused extends Error {
 
 export type Finished<Result> = { readonly id: string; readonly result: Result };
 
+/** The progress of the user's actions. It is null unless one is under way. */
+export const progress = signal<Progress | null>(null);
+
+const STARTED: Progress = { stage: "reading", percent: null };
 const uploads = new WeakMap<File, string>();
+let lastAction: Promise<unknown> = Promise.resolve();
 
 /**
  * Starts a job and waits for its result. The gateway holds each request for a moment, so the loop needs no
@@ -84,4 +90,18 @@ export function resultOf<Value>(answer: Answer<Value>): Value {
 /** Returns the refusal for anything that an action has thrown. Code that is loaded on demand fails offline. */
 export function refusalOf(error: unknown): JobRefusal {
   return error instanceof Refused ? error.refusal : { code: LOST, detail: {} };
+}
+
+/** Runs an action after the earlier ones, also those of a screen that the user has left. */
+export function inTurn(run: () => Promise<void>): Promise<void> {
+  progress.value = STARTED;
+  const start = () => {
+    progress.value = STARTED;
+    return run();
+  };
+  const action = lastAction.then(start, start).finally(() => {
+    if (lastAction === action) progress.value = null;
+  });
+  lastAction = action;
+  return action;
 }

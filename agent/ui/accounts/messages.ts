@@ -1,44 +1,35 @@
 /** Loads the texts of the accounts screens in the user's language, and formats values for the user's locale. */
+
 import type { AccountState } from "../../web/accounts/accountsViews.ts";
-import { language, locale } from "../shared/locale.ts";
-import { state } from "./state.ts";
+import { dateText, money as moneyIn } from "../shared/format.ts";
+import { translated } from "../shared/translated.ts";
+import { latestAccounts } from "./session.ts";
 import type { Texts } from "./texts/en.ts";
 
 const DAY_MS = 86_400_000;
-const days = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeZone: "UTC" });
-const months = new Intl.DateTimeFormat(locale, { month: "long", year: "numeric", timeZone: "UTC" });
-const instants = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeStyle: "short" });
-const moneyFormats = new Map<string, Intl.NumberFormat>();
+const days = dateText({ dateStyle: "medium", timeZone: "UTC" });
+const months = dateText({ month: "long", year: "numeric", timeZone: "UTC" });
+const instants = dateText({ dateStyle: "medium", timeStyle: "short" });
 
 export let t: Texts;
 
 export async function loadTexts(): Promise<void> {
-  t = language === "de" ? (await import("./texts/de.ts")).de : (await import("./texts/en.ts")).en;
+  t = await translated({
+    en: async () => (await import("./texts/en.ts")).en,
+    de: async () => (await import("./texts/de.ts")).de,
+  })();
 }
 
 /** Formats an amount that is given in the currency's smallest unit. */
 export function money(cents: number): string {
-  const { currency = null, digits = 2 } = state.accounts ?? {};
-  const format =
-    moneyFormats.get(`${currency}`) ??
-    new Intl.NumberFormat(locale, {
-      ...(currency !== null && { style: "currency", currency }),
-      minimumFractionDigits: digits,
-      maximumFractionDigits: digits,
-    });
-  moneyFormats.set(`${currency}`, format);
-  return format.format(cents === 0 ? 0 : cents / 10 ** digits).replace("-", "−");
-}
-
-export function kwh(wh: number, digits = 1): string {
-  const options = { minimumFractionDigits: digits, maximumFractionDigits: digits };
-  return `${(wh / 1_000).toLocaleString(locale, options).replace("-", "−")}\u00a0kWh`;
+  const { currency = null, digits = 2 } = latestAccounts.value ?? {};
+  return moneyIn(cents / 10 ** digits, digits, currency);
 }
 
 /** Formats a local time such as `2027-01-31` or `2027-01-31 14:15`. */
 export function dayText(local: string): string {
   const [day = "", time] = local.split(" ");
-  return `${days.format(Date.parse(day))}${time === undefined ? "" : `, ${time}`}`;
+  return `${days(Date.parse(day))}${time === undefined ? "" : `, ${time}`}`;
 }
 
 /** Formats the end of a period. One that ends at midnight is shown with its last day. */
@@ -47,11 +38,11 @@ export function lastDayText(local: string): string {
 }
 
 export function monthText(firstDay: string): string {
-  return months.format(Date.parse(firstDay));
+  return months(Date.parse(firstDay));
 }
 
 export function instantText(rfc3339: string): string {
-  return instants.format(Date.parse(rfc3339));
+  return instants(Date.parse(rfc3339));
 }
 
 export function dayAfter(day: string, count = 1): string {
@@ -61,7 +52,7 @@ export function dayAfter(day: string, count = 1): string {
 /** Names an account by its number and its recipient, or else by its flat or home. */
 export function accountText(account: string): string {
   if (account === "house") return t.houseAccount;
-  const own = state.accounts?.accounts.find((one) => one.account === account);
+  const own = latestAccounts.value?.accounts.find((one) => one.account === account);
   return [account, own && nameOf(own)].filter(Boolean).join(" · ");
 }
 

@@ -1,153 +1,181 @@
 /** The import of a bank file: how its columns were understood, what happens to each row, and the questions. */
 
-import type { ComponentChildren } from "preact";
+import { type Signal, useSignal } from "@preact/signals";
+import type { VNode } from "preact";
+import { useContext, useRef } from "preact/hooks";
 import { type ImportRow, ROWS_PER_PAGE, type RowGroup } from "../../../app/billing/accountingViews.ts";
 import type { StatementColumn } from "../../../app/billing/bank/statement.ts";
 import type { ColumnMapping } from "../../../config/stored/bankImportsFile.ts";
 import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
-import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
-import { button, fileField, quiet } from "../../shared/formControls.tsx";
-import { review } from "../actions.ts";
-import {
-  accountOptions,
-  confirmation,
-  fields,
-  figures,
-  note,
-  section,
-  table,
-  written,
-} from "../components.tsx";
+import { FileField, Options } from "../../shared/fields.tsx";
+import { Button } from "../../shared/form.tsx";
+import { type Column, Table } from "../../shared/table.tsx";
+import { Actions, type OpenReview } from "../actions.ts";
+import { type AccountsProps, accountOptions, Figure, Noted, numberColumn } from "../components.tsx";
+import { Confirmation } from "../forms.tsx";
 import { accountText, dayText, money, t } from "../messages.ts";
-import { change, type OpenReview, reviewOf, state, UNTOUCHED } from "../state.ts";
-import { columnForm } from "./bankColumns.tsx";
+import { BankColumns } from "./bankColumns.tsx";
 
 type Request = Extract<ChangeRequest, { kind: "import" }>;
+
+/** The user's latest choices about the selected file. The review lags behind them while it is being updated. */
+type Choices = AccountsProps & {
+  readonly request: Request;
+  /** The rows whose account the user wants to change. */
+  readonly edited: Signal<readonly string[]>;
+  choose(part: Partial<Request>): void;
+};
+type PreviewProps = Choices & { readonly open: OpenReview<"import"> };
+type RowProps = Choices & { readonly row: ImportRow };
 
 const FIRST: Request = { kind: "import", upload: "", answers: {} };
 const GROUPS: readonly RowGroup[] = ["questions", "book", "recorded", "skipped"];
 const SKIP = "skip";
 
-/** The user's latest choices about the selected file. The review lags behind them while it is being updated. */
-let request = FIRST;
-/** The columns of the last review, for a mapping that the gateway refuses without listing them. */
-let knownColumns: readonly StatementColumn[] = [];
+export function BankImport({ accounts }: AccountsProps): VNode {
+  // A new key empties the form after an import, so that the same file can be selected again.
+  const imports = useSignal(0);
+  return <ImportForm key={imports.value} accounts={accounts} onDone={() => imports.value++} />;
+}
 
-export function bankImport(accounts: AccountsState): ComponentChildren {
-  const open = reviewOf("import");
-  const { columns: refused } = state.refusal?.detail ?? {};
-  knownColumns = open?.preview.columns ?? (Array.isArray(refused) ? refused : knownColumns);
-  const onFile = (file: File | null) => {
-    [request, knownColumns] = [FIRST, []];
-    change({ ...UNTOUCHED, file });
-    if (file !== null) void review(request);
+function ImportForm({ accounts, onDone }: AccountsProps & { onDone(): void }): VNode {
+  const actions = useContext(Actions);
+  const [open, refusal] = [actions.reviewOf("import"), actions.refusal.value];
+  const file = useSignal<File | null>(null);
+  const request = useSignal(FIRST);
+  const edited = useSignal<readonly string[]>([]);
+  // The gateway can refuse a mapping without listing the columns, so those of the last review are kept.
+  const columns = useRef<readonly StatementColumn[]>([]);
+  const listed = open?.preview.columns ?? refusal?.detail.columns;
+  if (Array.isArray(listed)) columns.current = listed;
+  const choose = (part: Partial<Request>) => {
+    request.value = { ...request.value, ...part };
+    actions.review(() => request.value, file.value);
   };
-  const onMapping = (mapping: ColumnMapping) => choose({ mapping, answers: {}, pages: {} });
-  const mapping = request.mapping ?? open?.preview.mapping ?? { columns: {} };
-  return [
-    quiet(t.bank.text),
-    // The key empties the field after an import, so that the same file can be selected again.
-    <div key={state.done.length}>{fields(fileField("statement", t.bank.file, onFile))}</div>,
-    <div>
-      {state.file !== null &&
-        (knownColumns.length > 0 || state.refusal?.code === "TABLE_INVALID") &&
-        columnForm(knownColumns, mapping, open === null, onMapping)}
-    </div>,
-    open !== null && preview(accounts, open),
-  ];
-}
-
-function choose(part: Partial<Request>): void {
-  request = { ...request, ...part };
-  void review(() => request);
-}
-
-function preview(accounts: AccountsState, open: OpenReview<"import">): ComponentChildren {
-  const { format, isBalanceChecked, bookings, inCents, outCents, unanswered, groups } = open.preview;
-  const after = async () => ({ done: [t.payments.booked(bookings)] });
-  return [
-    quiet(`${t.bank.format(format.toUpperCase())}${isBalanceChecked ? ` ${t.bank.balanceChecked}` : ""}`),
-    open.preview.guessedEncoding !== null && quiet(t.columns.encoding(open.preview.guessedEncoding)),
-    figures(
-      [t.bank.moneyIn, money(inCents)],
-      [t.bank.moneyOut, money(outCents)],
-      [t.bank.unanswered, String(unanswered)],
-    ),
-    GROUPS.map((name) => groups[name].count > 0 && group(accounts, open, name)),
-    unanswered > 0 && <p class="notice">{t.bank.notBooked(unanswered)}</p>,
-    bookings === 0 ? (
-      <p class="notice">{t.bank.nothing}</p>
-    ) : (
-      confirmation(accounts, open, t.payments.book(bookings), after)
-    ),
-  ];
-}
-
-function group(accounts: AccountsState, open: OpenReview<"import">, name: RowGroup): ComponentChildren {
-  const { count, page, rows } = open.preview.groups[name];
-  const { columns } = t.bank;
-  const cells = rows.map((row) => [
-    [written(row.payer) || t.line(row.line), note(written(row.reference))],
-    row.date === null ? "–" : dayText(row.date),
-    row.cents === null ? "–" : money(row.cents),
-    outcome(accounts, row, name),
-  ]);
-  const turn = (to: number) => () => choose({ pages: { ...request.pages, [name]: to } });
-  const first = page * ROWS_PER_PAGE;
-  return section(
-    t.bank.groups[name](count),
-    table([columns.payer, columns.date, [columns.amount], columns.account], cells),
-    count > ROWS_PER_PAGE && (
-      <p class="buttons">
-        {t.bank.rows(first + 1, first + rows.length, count)}
-        {page > 0 && button(t.bank.previous, turn(page - 1))}
-        {first + rows.length < count && button(t.bank.next, turn(page + 1))}
-      </p>
-    ),
+  const onFile = (chosen: File | null) => {
+    [file.value, request.value, edited.value, columns.current] = [chosen, FIRST, [], []];
+    actions.clear();
+    if (chosen !== null) choose({});
+  };
+  const mapping = request.value.mapping ?? open?.preview.mapping ?? { columns: {} };
+  const onMapping = (next: ColumnMapping) => choose({ mapping: next, answers: {}, pages: {} });
+  const choices = { accounts, request: request.value, edited, choose };
+  return (
+    <>
+      <p class="quiet">{t.bank.text}</p>
+      <div>
+        <div class="fields">
+          <FileField id="statement" label={t.bank.file} onChange={onFile} />
+        </div>
+      </div>
+      <div>
+        {file.value && (columns.current.length > 0 || refusal?.code === "TABLE_INVALID") && (
+          <BankColumns columns={columns.current} mapping={mapping} isNeeded={!open} onMapping={onMapping} />
+        )}
+      </div>
+      {file.value && open && <Preview {...choices} open={open} onDone={onDone} />}
+    </>
   );
 }
 
-function outcome(accounts: AccountsState, row: ImportRow, name: RowGroup): ComponentChildren {
-  const { id, booking } = row;
-  const isEdited = row.isAnswerable && (name === "questions" || state.typed[id] !== undefined);
-  const edit = () => change({ typed: { ...state.typed, [id]: "" } });
-  const texts = [
-    row.reason !== null && t.bank.reasons[row.reason],
-    booking !== null &&
-      booking.kind !== "payment" &&
-      t.bank.kinds[booking.kind](money(Math.abs(booking.cents))),
-    booking !== null && booking.feeCents > 0 && t.bank.fee(money(booking.feeCents)),
-  ];
-  return [
-    isEdited ? answerList(accounts, row) : row.account !== null && written(accountText(row.account)),
-    note([
-      texts.filter(Boolean).join(" "),
-      row.note !== "" && [" (", written(row.note), ")"],
-      " ",
-      row.isAnswerable && !isEdited && button(t.bank.change, edit, "link"),
-    ]),
-  ];
+function Preview({ onDone, ...props }: PreviewProps & { onDone(): void }): VNode {
+  const { preview } = props.open;
+  const { format, isBalanceChecked, guessedEncoding, bookings, unanswered, groups } = preview;
+  const texts = { text: t.payments.book(bookings), done: t.payments.booked(bookings) };
+  return (
+    <>
+      <p class="quiet">
+        {t.bank.format(format.toUpperCase())}
+        {isBalanceChecked && ` ${t.bank.balanceChecked}`}
+      </p>
+      {guessedEncoding !== null && <p class="quiet">{t.columns.encoding(guessedEncoding)}</p>}
+      <dl class="figures">
+        <Figure name={t.bank.moneyIn} value={money(preview.inCents)} />
+        <Figure name={t.bank.moneyOut} value={money(preview.outCents)} />
+        <Figure name={t.bank.unanswered} value={String(unanswered)} />
+      </dl>
+      {GROUPS.map((name) => groups[name].count > 0 && <Group key={name} {...props} name={name} />)}
+      {unanswered > 0 && <p class="notice">{t.bank.notBooked(unanswered)}</p>}
+      {bookings === 0 && <p class="notice">{t.bank.nothing}</p>}
+      {bookings > 0 && <Confirmation open={props.open} {...texts} onDone={onDone} />}
+    </>
+  );
 }
 
-function answerList(accounts: AccountsState, row: ImportRow): ComponentChildren {
-  const option = ([value, text]: readonly [string, string]) => <option value={value}>{text}</option>;
+function Group({ open, name, ...choices }: PreviewProps & { readonly name: RowGroup }): VNode {
+  const { count, page, rows } = open.preview.groups[name];
+  const headings = t.bank.columns;
+  const source = ({ payer, line, reference }: ImportRow) => (
+    <Noted note={reference && <bdi>{reference}</bdi>}>{payer ? <bdi>{payer}</bdi> : t.line(line)}</Noted>
+  );
+  const columns: readonly Column<ImportRow>[] = [
+    { heading: headings.payer, cell: source },
+    { heading: headings.date, cell: ({ date }) => (date === null ? "–" : dayText(date)) },
+    numberColumn(headings.amount, ({ cents }) => (cents === null ? "–" : money(cents))),
+    { heading: headings.account, cell: (row) => <RowOutcome {...choices} row={row} group={name} /> },
+  ];
+  const turn = (to: number) => choices.choose({ pages: { ...choices.request.pages, [name]: to } });
+  const first = page * ROWS_PER_PAGE;
+  return (
+    <section>
+      <h2>{t.bank.groups[name](count)}</h2>
+      <Table isList columns={columns} rows={rows} />
+      {count > ROWS_PER_PAGE && (
+        <p class="buttons">
+          {t.bank.rows(first + 1, first + rows.length, count)}
+          {page > 0 && <Button onClick={() => turn(page - 1)}>{t.bank.previous}</Button>}
+          {first + rows.length < count && <Button onClick={() => turn(page + 1)}>{t.bank.next}</Button>}
+        </p>
+      )}
+    </section>
+  );
+}
+
+function RowOutcome({ group, ...props }: RowProps & { readonly group: RowGroup }): VNode {
+  const { id, booking, reason, account, note, isAnswerable } = props.row;
+  const { edited } = props;
+  const isEdited = isAnswerable && (group === "questions" || edited.value.includes(id));
+  const texts = [
+    reason && t.bank.reasons[reason],
+    booking && booking.kind !== "payment" && t.bank.kinds[booking.kind](money(Math.abs(booking.cents))),
+    booking && booking.feeCents > 0 && t.bank.fee(money(booking.feeCents)),
+  ];
+  return (
+    <>
+      {isEdited ? <AnswerList key={id} {...props} /> : account !== null && <bdi>{accountText(account)}</bdi>}
+      <small>
+        {texts.filter(Boolean).join(" ")}
+        {note !== "" && [" (", <bdi>{note}</bdi>, ")"]}{" "}
+        {isAnswerable && !isEdited && (
+          <Button kind="link" onClick={() => (edited.value = [...edited.value, id])}>
+            {t.bank.change}
+          </Button>
+        )}
+      </small>
+    </>
+  );
+}
+
+function AnswerList({ accounts, request: { answers }, choose, row }: RowProps): VNode {
   const all = accountOptions(accounts);
   const suggested = all.filter(([account]) => row.candidates.includes(account));
-  const value = request.answers[row.id] ?? (row.kind === "question" ? "" : (row.account ?? SKIP));
-  const onChange = (event: Event) =>
-    choose({ answers: { ...request.answers, [row.id]: (event.target as HTMLSelectElement).value } });
+  const value = answers[row.id] ?? (row.kind === "question" ? "" : (row.account ?? SKIP));
+  const answer = (account: string) => choose({ answers: { ...answers, [row.id]: account } });
   const id = `answer-${row.id}`;
-  return [
-    <label class="unseen" for={id}>
-      {t.bank.answer(row.payer || t.line(row.line))}
-    </label>,
-    <select id={id} key={id} value={value} onChange={onChange}>
-      <option value="" disabled>
-        {t.choose}
-      </option>
-      {suggested.map(option)}
-      {option([SKIP, t.bank.skip])}
-      <optgroup label={t.bank.others}>{all.filter((one) => !suggested.includes(one)).map(option)}</optgroup>
-    </select>,
-  ];
+  return (
+    <>
+      <label class="unseen" for={id}>
+        {t.bank.answer(row.payer || t.line(row.line))}
+      </label>
+      <select id={id} value={value} onChange={(event) => answer(event.currentTarget.value)}>
+        <option value="" disabled>
+          {t.choose}
+        </option>
+        <Options options={[...suggested, [SKIP, t.bank.skip]]} />
+        <optgroup label={t.bank.others}>
+          <Options options={all.filter((one) => !suggested.includes(one))} />
+        </optgroup>
+      </select>
+    </>
+  );
 }

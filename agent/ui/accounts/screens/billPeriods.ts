@@ -1,4 +1,5 @@
 /** The periods that the Bills screen offers. */
+
 import type { Days } from "../../../app/billing/accounting.ts";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
 

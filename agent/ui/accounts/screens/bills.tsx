@@ -1,120 +1,178 @@
 /** The Bills screen: the preview of a period's bills, issuing and correcting them, and their files. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useContext, useLayoutEffect } from "preact/hooks";
 import type { Days } from "../../../app/billing/accounting.ts";
 import type { BillsPreview } from "../../../app/billing/accountingViews.ts";
-import type { ChangeRequest, DownloadRequest } from "../../../web/accounts/accountsRequests.ts";
+import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
-import { button, choice, form, quiet } from "../../shared/formControls.tsx";
-import { download, planned, review } from "../actions.ts";
+import { Field, type Option, Select } from "../../shared/fields.tsx";
+import { Button } from "../../shared/form.tsx";
+import { kwh } from "../../shared/format.ts";
+import { type Column, Table } from "../../shared/table.tsx";
+import { Actions, type OpenReview, planned, type ScreenActions } from "../actions.ts";
 import {
-  confirmation,
-  fields,
-  head,
-  input,
-  link,
-  note,
-  submit,
-  table,
-  type,
-  written,
+  type AccountsProps,
+  accountColumn,
+  Head,
+  NextStep,
+  Noted,
+  numberColumn,
+  type ScreenProps,
 } from "../components.tsx";
-import { accountText, dayAfter, kwh, money, monthText, t } from "../messages.ts";
-import { change, type OpenReview, reviewOf, state } from "../state.ts";
+import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
+import { progress } from "../jobs.ts";
+import { accountText, dayAfter, money, monthText, t } from "../messages.ts";
 import { wholeMonths } from "./billPeriods.ts";
 
 type Bill = BillsPreview["bills"][number];
 
 const OTHER = "other";
+const DOWNLOADS = ["pdf", "zip", "bookkeeping"] as const;
 
-export function bills(accounts: AccountsState): ComponentChildren {
-  const open = reviewOf("bills");
-  return [
-    head(t.tabs.bills),
-    periodForm(accounts),
-    state.refusal?.code === "BILL_FILE_LOST" && (
-      <p class="buttons">{button(t.bills.correct, () => void review(requestOf(accounts, true)))}</p>
-    ),
-    <div>
-      {open !== null && (open.preview.bills.length === 0 ? quiet(t.bills.none) : preview(accounts, open))}
-    </div>,
-  ];
-}
-
-/** Opens the preview when the screen is first shown, and updates it once the bills' block has arrived. */
-export async function reviewBills(accounts: AccountsState): Promise<void> {
-  const open = reviewOf("bills");
-  if (state.refusal !== null || state.busy !== null) return;
-  if (open === null) return periodOf(accounts) === OTHER ? undefined : review(requestOf(accounts));
-  if (accounts.waiting > 0 || !open.preview.bills.some(({ standing }) => standing === "waiting")) return;
-  const updated = await planned(open.change).catch(() => open);
-  if (state.review === open) change({ review: updated });
-}
-
-function periodOf(accounts: AccountsState): string {
-  const { period = wholeMonths(accounts)[0]?.from ?? OTHER } = state.typed;
-  return period;
-}
-
-function requestOf(accounts: AccountsState, corrects = false): ChangeRequest {
-  const { from = accounts.settled.from, last = dayAfter(accounts.settled.to, -1) } = state.typed;
-  const typed: Days = { from, to: last === "" ? "" : dayAfter(last) };
-  const days = wholeMonths(accounts).find((month) => month.from === periodOf(accounts)) ?? typed;
-  return { kind: "bills", days, corrects };
-}
-
-function periodForm(accounts: AccountsState): ComponentChildren {
-  const options = wholeMonths(accounts).map(({ from }) => [from, monthText(from)] as const);
-  const [period, { settled }] = [periodOf(accounts), accounts];
-  const onChoose = (chosen: string) => {
-    type("period", chosen);
-    if (chosen !== OTHER) void review(requestOf(accounts));
+export function Bills({ accounts }: ScreenProps): VNode {
+  const actions = useContext(Actions);
+  const open = actions.reviewOf("bills");
+  const months = wholeMonths(accounts);
+  const { from, to } = accounts.settled;
+  const { values, bind } = useChangeFields({
+    period: months[0]?.from ?? OTHER,
+    from,
+    last: dayAfter(to, -1),
+  });
+  const month = months.find((one) => one.from === values.period);
+  const review = (corrects: boolean) => {
+    const days = month ?? { from: values.from, to: values.last && dayAfter(values.last) };
+    actions.review({ kind: "bills", days, corrects });
   };
-  return form(
-    () => void review(requestOf(accounts)),
-    fields(
-      choice("period", t.bills.period, [...options, [OTHER, t.bills.otherPeriod]], period, onChoose),
-      period === OTHER && [
-        input({ id: "from", label: t.bills.firstDay, type: "date" }, settled.from),
-        input({ id: "last", label: t.bills.lastDay, type: "date" }, dayAfter(settled.to, -1)),
-      ],
-    ),
-    period === OTHER && reviewOf("bills") === null && submit(t.bills.preview),
+  useCurrentPreview(accounts, month);
+  const options = months.map((one): Option => [one.from, monthText(one.from)]);
+  return (
+    <>
+      <Head title={t.tabs.bills} />
+      <ChangeForm submitText={!month && !open && t.bills.preview} onSubmit={() => review(false)}>
+        <div class="fields">
+          <Select
+            {...bind("period")}
+            label={t.bills.period}
+            options={[...options, [OTHER, t.bills.otherPeriod]]}
+          />
+          {!month && <Field {...bind("from")} label={t.bills.firstDay} type="date" />}
+          {!month && <Field {...bind("last")} label={t.bills.lastDay} type="date" />}
+        </div>
+      </ChangeForm>
+      {actions.refusal.value?.code === "BILL_FILE_LOST" && <CorrectButton onClick={() => review(true)} />}
+      <div>{open && <Preview accounts={accounts} open={open} />}</div>
+    </>
   );
 }
 
-function preview(accounts: AccountsState, open: OpenReview<"bills">): ComponentChildren {
+/** Opens the preview of the chosen month, and updates a preview once the block of its bills has arrived. */
+function useCurrentPreview(accounts: AccountsState, month: Days | undefined): void {
+  const actions = useContext(Actions);
+  const review = () => month && actions.review({ kind: "bills", days: month, corrects: false });
+  useLayoutEffect(review, [month?.from]);
+  useLayoutEffect(() => {
+    const open = actions.reviewOf("bills");
+    if (actions.refusal.value !== null || progress.value !== null) return;
+    if (open === null) return review();
+    if (accounts.waiting > 0 || !open.preview.bills.some(({ standing }) => standing === "waiting")) return;
+    void replan(actions, open, open.change);
+  }, [accounts]);
+}
+
+/** Replaces a review, unless the user has opened another meanwhile or the gateway refuses. */
+async function replan(actions: ScreenActions, open: OpenReview, change: ChangeRequest): Promise<void> {
+  const updated = await planned(change).catch(() => open);
+  if (actions.open.value === open) actions.open.value = updated;
+}
+
+function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview<"bills"> }): VNode {
+  const actions = useContext(Actions);
   const { bills, check, unread, unnamed, lacksEarlierBills } = open.preview;
+  if (bills.length === 0) return <p class="quiet">{t.bills.none}</p>;
   const count = (wanted: Bill["standing"]) => bills.filter(({ standing }) => standing === wanted).length;
-  const { columns } = t.bills;
-  const rows = bills.map((bill) => [
-    written(accountText(bill.account)),
-    [
-      bill.standing === "new" ? t.bills.draft : t.bills.numbered(String(bill.number)),
-      note(standingText(bill), bill.standing === "outdated" ? "bad" : undefined),
-    ],
-    kwh(bill.wh),
-    money(bill.totalCents),
-    bill.account === "house" ? "–" : money(bill.openCents),
-    pdfButton(open, bill),
-  ]);
-  return [
-    unread.length > 0 && <p class="notice">{t.bills.unread(unread.join(", "))}</p>,
-    unnamed.length > 0 && <p class="notice">{t.bills.unnamed(unnamed.join(", "))}</p>,
-    lacksEarlierBills && <p class="notice bad">{t.bills.lacksEarlier}</p>,
-    count("outdated") > 0 && correction(open, count("outdated")),
-    count("new") > 0 && issuing(accounts, open, count("new")),
-    count("waiting") > 0
-      ? quiet(t.bills.filesWait)
-      : count("issued") + count("outdated") > 0 && downloads(open.change.days),
-    table(
-      [columns.account, columns.bill, [columns.energy], [columns.total], [columns.open], [columns.file]],
-      rows,
-      [t.total, "", "", money(check.billedCents), "", ""],
-    ),
-    quiet(checkText(check)),
-    check.unbilledWh !== 0 && quiet(t.bills.unbilled(kwh(check.unbilledWh, 3))),
+  const drafts = count("new");
+  const onDone = () => replan(actions, open, { ...open.change, corrects: false });
+  return (
+    <>
+      {unread.length > 0 && <p class="notice">{t.bills.unread(unread.join(", "))}</p>}
+      {unnamed.length > 0 && <p class="notice">{t.bills.unnamed(unnamed.join(", "))}</p>}
+      {lacksEarlierBills && <p class="notice bad">{t.bills.lacksEarlier}</p>}
+      {count("outdated") > 0 && (
+        <div class="notice bad">
+          <p>{t.bills.outdated(count("outdated"))}</p>
+          <CorrectButton onClick={() => actions.review({ ...open.change, corrects: true })} />
+        </div>
+      )}
+      {drafts > 0 &&
+        (accounts.canIssue ? (
+          <Confirmation
+            open={open}
+            text={t.bills.issue(drafts)}
+            done={t.bills.issued(drafts)}
+            onDone={onDone}
+          />
+        ) : (
+          <NextStep text={t.next.details} to="settings" action={t.next.toDetails} />
+        ))}
+      {count("waiting") > 0 && <p class="quiet">{t.bills.filesWait}</p>}
+      {count("waiting") === 0 && count("issued") + count("outdated") > 0 && <Downloads {...open.change} />}
+      <BillTable {...open} />
+      <p class="quiet">{checkText(check)}</p>
+      {check.unbilledWh !== 0 && <p class="quiet">{t.bills.unbilled(kwh(check.unbilledWh))}</p>}
+    </>
+  );
+}
+
+function BillTable({ preview, change: { days, corrects } }: OpenReview<"bills">): VNode {
+  const actions = useContext(Actions);
+  const headings = t.bills.columns;
+  const name = (bill: Bill) => (
+    <Noted note={standingText(bill)} isBad={bill.standing === "outdated"}>
+      {bill.standing === "new" ? t.bills.draft : t.bills.numbered(String(bill.number))}
+    </Noted>
+  );
+  const file = ({ standing, account, number }: Bill) => {
+    if (standing === "waiting") return null;
+    const save = () =>
+      actions.download(
+        standing === "new" ? { kind: "drafts", days, corrects, account } : { kind: "bill", number },
+      );
+    return (
+      <button type="button" class="link" onClick={save} aria-label={`PDF, ${accountText(account)}`}>
+        PDF
+      </button>
+    );
+  };
+  const columns: readonly Column<Bill>[] = [
+    accountColumn(headings.account, t.total),
+    { heading: headings.bill, cell: name },
+    numberColumn(headings.energy, ({ wh }) => kwh(wh, 1)),
+    numberColumn(headings.total, ({ totalCents }) => money(totalCents), money(preview.check.billedCents)),
+    numberColumn(headings.open, ({ account, openCents }) => (account === "house" ? "–" : money(openCents))),
+    numberColumn(headings.file, file),
   ];
+  return <Table isList columns={columns} rows={preview.bills} />;
+}
+
+function CorrectButton({ onClick }: { onClick(): void }): VNode {
+  return (
+    <p class="buttons">
+      <Button onClick={onClick}>{t.bills.correct}</Button>
+    </p>
+  );
+}
+
+function Downloads({ days }: { readonly days: Days }): VNode {
+  const actions = useContext(Actions);
+  return (
+    <p class="buttons">
+      {DOWNLOADS.map((kind) => (
+        <Button onClick={() => actions.download({ kind, days })}>{t.bills.downloads[kind]}</Button>
+      ))}
+    </p>
+  );
 }
 
 function checkText({ billedCents, ledgerCents, billRoundingCents }: BillsPreview["check"]): string {
@@ -134,54 +192,4 @@ function standingText({ standing, corrects }: Bill): string {
     corrects !== null && t.bills.corrects(corrects),
   ];
   return parts.filter(Boolean).join(", ");
-}
-
-function pdfButton({ change: { days, corrects } }: OpenReview<"bills">, bill: Bill): ComponentChildren {
-  if (bill.standing === "waiting") return "";
-  const { account, number } = bill;
-  const asked: DownloadRequest =
-    bill.standing === "new" ? { kind: "drafts", days, corrects, account } : { kind: "bill", number };
-  const onClick = () => void download(asked, t.downloaded);
-  return (
-    <button class="link" onClick={onClick} aria-label={`PDF, ${accountText(account)}`}>
-      PDF
-    </button>
-  );
-}
-
-function correction({ change }: OpenReview<"bills">, count: number): ComponentChildren {
-  return (
-    <div class="notice bad">
-      <p>{t.bills.outdated(count)}</p>
-      <p class="buttons">{button(t.bills.correct, () => void review({ ...change, corrects: true }))}</p>
-    </div>
-  );
-}
-
-function issuing(accounts: AccountsState, open: OpenReview<"bills">, count: number): ComponentChildren {
-  if (!accounts.canIssue)
-    return (
-      <div class="notice ask">
-        <p>{t.next.details}</p>
-        {link("settings", t.next.toDetails)}
-      </div>
-    );
-  const { typed } = state;
-  const after = async () => ({
-    typed,
-    done: [t.bills.issued(count)],
-    review: await planned({ ...open.change, corrects: false }).catch(() => null),
-  });
-  return confirmation(accounts, open, t.bills.issue(count), after);
-}
-
-function downloads(days: Days): ComponentChildren {
-  const kinds = ["pdf", "zip", "bookkeeping"] as const;
-  return (
-    <p class="buttons">
-      {kinds.map((kind) =>
-        button(t.bills.downloads[kind], () => void download({ kind, days }, t.downloaded)),
-      )}
-    </p>
-  );
 }

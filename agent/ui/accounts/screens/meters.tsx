@@ -1,67 +1,88 @@
 /** The Meters screen: the gateway's current faults, and the state of each meter or home. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { FaultView } from "../../../api/health.ts";
 import type { StatusView } from "../../../api/status.ts";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
-import { quiet } from "../../shared/formControls.tsx";
+import { kwh, SPACE } from "../../shared/format.ts";
 import { powerText } from "../../shared/locale.ts";
-import { head, note, section, table, written } from "../components.tsx";
-import { accountText, instantText, kwh, t } from "../messages.ts";
-import { state } from "../state.ts";
+import { type Column, Table } from "../../shared/table.tsx";
+import { Head, Noted, numberColumn, type ScreenProps } from "../components.tsx";
+import { accountText, instantText, t } from "../messages.ts";
+import { gatewayStatus } from "../session.ts";
 
 type Point = NonNullable<StatusView["points"]>[number];
+type Neighbour = NonNullable<StatusView["neighbours"]>[number];
 
-export function meters(accounts: AccountsState): ComponentChildren {
-  const { status } = state;
-  if (status === null) return [head(t.tabs.meters), quiet(t.meters.unknown)];
-  const { health, points = [], neighbours = [] } = status;
-  const faults = health?.faults.filter(({ severity }) => severity !== "info") ?? [];
-  const { columns } = t.meters;
-  const homes = neighbours.map(({ name, state: link }) => [
-    name,
-    link === "away" ? <b class="bad">{t.meters.offline}</b> : t.meters.online,
-  ]);
-  return [
-    head(t.tabs.meters),
-    faults.length === 0 ? (
-      <p class="notice">
-        <b>{t.meters.well}</b>
-      </p>
-    ) : (
-      faults.map(faultNotice)
-    ),
-    points.length > 0 &&
-      table(
-        [columns.meter, columns.state, [columns.power], [columns.reading]],
-        points.map((point) => pointRow(accounts, point)),
-      ),
-    homes.length > 0 && section(t.meters.gateways, table([columns.gateway, columns.state], homes)),
+export function Meters({ accounts }: ScreenProps): VNode {
+  const { points = [], neighbours = [] } = gatewayStatus.value ?? {};
+  const faults = currentFaults();
+  const homeColumns: readonly Column<Neighbour>[] = [
+    { heading: t.meters.columns.gateway, cell: ({ name }) => name },
+    {
+      heading: t.meters.columns.state,
+      cell: ({ state }) => (state === "away" ? <b class="bad">{t.meters.offline}</b> : t.meters.online),
+    },
   ];
+  return (
+    <>
+      <Head title={t.tabs.meters} />
+      {gatewayStatus.value === null && <p class="quiet">{t.meters.unknown}</p>}
+      {gatewayStatus.value !== null && faults.length === 0 && (
+        <p class="notice">
+          <b>{t.meters.well}</b>
+        </p>
+      )}
+      {faults.map((fault) => (
+        <FaultNotice {...fault} />
+      ))}
+      {points.length > 0 && <Table isList columns={pointColumns(accounts)} rows={points} />}
+      {neighbours.length > 0 && (
+        <section>
+          <h2>{t.meters.gateways}</h2>
+          <Table isList columns={homeColumns} rows={neighbours} />
+        </section>
+      )}
+    </>
+  );
 }
 
-function faultNotice({ code, subject, since, says, next }: FaultView): ComponentChildren {
-  const known = subject === null ? undefined : t.meters.codes[code];
+/** Returns the gateway's faults that need attention. */
+export function currentFaults(): readonly FaultView[] {
+  return gatewayStatus.value?.health?.faults.filter(({ severity }) => severity !== "info") ?? [];
+}
+
+function FaultNotice({ code, subject, since, says, next }: FaultView): VNode {
+  const known = subject === null ? undefined : t.meters.codes[code]?.(subject);
   return (
     <div class="notice bad">
-      {known === undefined ? <b lang="en">{says}</b> : <b>{known(subject ?? "")}</b>}
+      {known === undefined ? <b lang="en">{says}</b> : <b>{known}</b>}
       <p lang="en">{next}</p>
-      {note(t.meters.since(instantText(since)))}
+      <small>{t.meters.since(instantText(since))}</small>
     </div>
   );
 }
 
-function pointRow({ flats }: AccountsState, meter: Point): readonly ComponentChildren[] {
-  const { point, role, state: reading, activePowerW, importWh = null, exportWh = null, serial } = meter;
-  const account = flats.find(({ name }) => name === point)?.account ?? null;
-  const counted = role === "generation" ? exportWh : importWh;
+function pointColumns({ flats }: AccountsState): readonly Column<Point>[] {
+  const { columns, states } = t.meters;
+  const name = ({ point }: Point) => {
+    const account = flats.find((flat) => flat.name === point)?.account;
+    return <Noted note={account && <bdi>{accountText(account)}</bdi>}>{point}</Noted>;
+  };
+  const condition = ({ state, serial }: Point) => (
+    <Noted note={serial !== undefined && t.meters.serial(serial)}>
+      {state === "missing" ? <b class="bad">{states.missing}</b> : states[state]}
+    </Noted>
+  );
   return [
-    [point, note(written(account === null ? "" : accountText(account)))],
-    [
-      reading === "missing" ? <b class="bad">{t.meters.states.missing}</b> : t.meters.states[reading],
-      serial !== undefined && note(t.meters.serial(serial)),
-    ],
-    activePowerW === null ? "–" : Object.values(powerText(activePowerW)).join("\u00a0"),
-    counted === null ? "–" : kwh(counted),
+    { heading: columns.meter, cell: name },
+    { heading: columns.state, cell: condition },
+    numberColumn(columns.power, ({ activePowerW }) =>
+      activePowerW === null ? "–" : Object.values(powerText(activePowerW)).join(SPACE),
+    ),
+    numberColumn(columns.reading, ({ role, importWh = null, exportWh = null }) => {
+      const counted = role === "generation" ? exportWh : importWh;
+      return counted === null ? "–" : kwh(counted, 1);
+    }),
   ];
 }

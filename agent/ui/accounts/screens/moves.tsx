@@ -1,111 +1,99 @@
 /** The screens on which a site's manager records one move, or imports a list of moves. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useContext, useState } from "preact/hooks";
 import type { ColumnReport } from "../../../input/columnReport.ts";
-import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
-import { choice, fileField, form, quiet } from "../../shared/formControls.tsx";
-import { review } from "../actions.ts";
-import {
-  confirmation,
-  fields,
-  head,
-  input,
-  link,
-  note,
-  section,
-  select,
-  submit,
-  table,
-  type,
-  written,
-} from "../components.tsx";
-import { accountText, dayText, kwh, money, t } from "../messages.ts";
-import { change, type OpenReview, reviewOf, state } from "../state.ts";
+import type { AccountsState, Previews } from "../../../web/accounts/accountsViews.ts";
+import { Field, type Fields, FileField, type Option, Select } from "../../shared/fields.tsx";
+import { kwh } from "../../shared/format.ts";
+import { type Column, Table } from "../../shared/table.tsx";
+import { Actions, type OpenReview } from "../actions.ts";
+import { type AccountsProps, accountColumn, accountOptions, Head, Link, Noted } from "../components.tsx";
+import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
+import { accountText, dayText, money, t } from "../messages.ts";
+
+type TenancyProps = AccountsProps & Pick<Fields<"flat" | "who" | "day">, "bind">;
 
 const [NEW, VACANT] = ["new", "vacant"];
 const ACCOUNT_DIGITS = 4;
 
-export function moveForm(accounts: AccountsState): ComponentChildren {
-  const {
-    flat = "",
-    who = NEW,
-    day: on = accounts.today,
-    name = "",
-    address = "",
-    register = "",
-  } = state.typed;
-  const { account = nextAccount(accounts) } = state.typed;
+export function MoveForm({ accounts }: AccountsProps): VNode {
+  const actions = useContext(Actions);
+  const open = actions.reviewOf("move");
+  const empty = { flat: "", who: NEW, day: accounts.today, name: "", address: "", register: "" };
+  const { values, bind, reset } = useChangeFields({ ...empty, account: nextAccount(accounts) });
+  const { flat, who, day, register, account, name, address } = values;
+  const { labels, hints } = t.people;
   const isNew = who === NEW;
-  const move = {
-    flat,
-    on,
-    register,
-    to: isNew ? account : who,
-    name: isNew ? name : "",
-    address: isNew ? address : "",
-  };
-  const open = reviewOf("move");
-  return [
-    head(t.people.move, link("people", t.back, "button")),
-    form(
-      () => void review({ kind: "move", move }),
-      tenancyFields(accounts, who, on),
-      fields(
-        isNew && [
-          input({ id: "name", label: t.people.labels.name }),
-          input({ id: "address", label: t.people.labels.address, hint: t.people.hints.address ?? "" }),
-        ],
-      ),
-      fields(
-        isNew && input({ id: "account", label: t.moves.account, hint: t.moves.accountHint }, account),
-        input({ id: "register", label: t.moves.register, hint: t.moves.registerHint, inputmode: "decimal" }),
-      ),
-      open === null && submit(t.moves.review),
-    ),
-    open !== null && movesReview(accounts, open),
-  ];
-}
-
-export function moveList(accounts: AccountsState): ComponentChildren {
-  const open = reviewOf("moves");
-  const plan = () => {
-    const { dates } = state.typed;
-    if (state.file !== null)
-      void review({ kind: "moves", upload: "", ...((dates === "dmy" || dates === "mdy") && { dates }) });
-  };
-  const onFile = (file: File | null) => {
-    change({ file, review: null });
-    plan();
-  };
-  const onOrder = (order: string) => {
-    type("dates", order);
-    plan();
-  };
-  const { dates = "" } = state.typed;
-  return [
-    head(t.people.list, link("people", t.back, "button")),
-    quiet(t.moves.listText),
-    fields(
-      fileField("list", t.moves.file, onFile),
-      state.file !== null && choice("dates", t.dates.label, Object.entries(t.dates.orders), dates, onOrder),
-    ),
-    open !== null && movesReview(accounts, open),
-  ];
-}
-
-function tenancyFields(accounts: AccountsState, who: string, on: string): ComponentChildren {
-  const flats = accounts.flats.map(
-    (one) =>
-      [
-        one.name,
-        `${one.name} (${one.account === null ? t.moves.isVacant : accountText(one.account)})`,
-      ] as const,
+  const tenant = isNew ? { to: account, name, address } : { to: who, name: "", address: "" };
+  const review = () => actions.review({ kind: "move", move: { flat, on: day, register, ...tenant } });
+  return (
+    <>
+      <Head title={t.people.move}>
+        <Link to="people" text={t.back} class="button" />
+      </Head>
+      <ChangeForm submitText={open === null && t.moves.review} onSubmit={review}>
+        <TenancyFields accounts={accounts} bind={bind} />
+        <div class="fields">
+          {isNew && <Field {...bind("name")} label={labels.name} />}
+          {isNew && <Field {...bind("address")} label={labels.address} hint={hints.address} />}
+        </div>
+        <div class="fields">
+          {isNew && <Field {...bind("account")} label={t.moves.account} hint={t.moves.accountHint} />}
+          <Field
+            {...bind("register")}
+            label={t.moves.register}
+            hint={t.moves.registerHint}
+            inputmode="decimal"
+          />
+        </div>
+      </ChangeForm>
+      {open && <MovesReview open={open} onDone={reset} />}
+    </>
   );
-  const known = accounts.accounts.map((one) => [one.account, accountText(one.account)] as const);
-  return fields(
-    select("flat", t.moves.flat, [["", t.choose], ...flats], ""),
-    select("who", t.moves.who, [[NEW, t.moves.newTenant], [VACANT, t.moves.nobody], ...known], NEW),
-    input({ id: "day", label: who === VACANT ? t.moves.firstVacantDay : t.moves.firstDay, type: "date" }, on),
+}
+
+export function MoveList(): VNode {
+  const actions = useContext(Actions);
+  const open = actions.reviewOf("moves");
+  const [{ file, dates }, setChoice] = useState({ file: null as File | null, dates: "" });
+  const choose = (file: File | null, dates: string) => {
+    setChoice({ file, dates });
+    actions.clear();
+    if (file !== null)
+      actions.review(
+        { kind: "moves", upload: "", ...((dates === "dmy" || dates === "mdy") && { dates }) },
+        file,
+      );
+  };
+  const orders = { id: "dates", label: t.dates.label, options: Object.entries(t.dates.orders) };
+  return (
+    <>
+      <Head title={t.people.list}>
+        <Link to="people" text={t.back} class="button" />
+      </Head>
+      <p class="quiet">{t.moves.listText}</p>
+      <div class="fields">
+        <FileField id="list" label={t.moves.file} onChange={(chosen) => choose(chosen, dates)} />
+        {file && <Select {...orders} value={dates} onChange={(order) => choose(file, order)} />}
+      </div>
+      {open?.preview.report && <ColumnMeanings {...open.preview.report} />}
+      {open && <MovesReview open={open} onDone={() => choose(null, "")} />}
+    </>
+  );
+}
+
+function TenancyFields({ accounts, bind }: TenancyProps): VNode {
+  const holder = (account: string | null) => (account === null ? t.moves.isVacant : accountText(account));
+  const flats = accounts.flats.map(({ name, account }): Option => [name, `${name} (${holder(account)})`]);
+  const others = Object.entries({ [NEW]: t.moves.newTenant, [VACANT]: t.moves.nobody });
+  const dayLabel = bind("who").value === VACANT ? t.moves.firstVacantDay : t.moves.firstDay;
+  return (
+    <div class="fields">
+      <Select {...bind("flat")} label={t.moves.flat} options={[["", t.choose], ...flats]} />
+      <Select {...bind("who")} label={t.moves.who} options={[...others, ...accountOptions(accounts)]} />
+      <Field {...bind("day")} label={dayLabel} type="date" />
+    </div>
   );
 }
 
@@ -114,57 +102,77 @@ function nextAccount({ accounts }: AccountsState): string {
   return String(highest + 1).padStart(ACCOUNT_DIGITS, "0");
 }
 
-function movesReview(accounts: AccountsState, open: OpenReview<"move" | "moves">): ComponentChildren {
-  const { report, moves, details, backdated } = open.preview;
-  const holder = (account: string, text: string) => (account === "house" ? t.moves.isVacant : written(text));
-  const rows = moves.map(({ flat, from, before, account, name, address, registerWh }) => [
-    flat,
-    [dayText(from), registerWh !== null && note(kwh(registerWh, 3))],
-    holder(before, accountText(before)),
-    [holder(account, [account, name].filter(Boolean).join(" · ")), note(written(address))],
-  ]);
-  const { columns } = t.moves;
-  const after = async () => ({ done: [moves.length > 0 ? t.moves.recorded(moves.length) : t.saved] });
+function MovesReview(props: { readonly open: OpenReview<"move" | "moves">; onDone(): void }): VNode {
+  const { moves, details, backdated } = props.open.preview;
   const toHouse = { account: "house", cents: backdated.reduce((left, { cents }) => left - cents, 0) };
   // Each amount is rounded, so a few cents may be left although the house's account does not change.
   const charges = Math.abs(toHouse.cents) > backdated.length / 2 ? [...backdated, toHouse] : backdated;
-  return [
-    report !== null && columnReport(report),
-    section(
-      t.moves.toRecord,
-      moves.length > 0 && table([columns.flat, columns.from, columns.before, columns.after], rows),
-      details.length > 0 && detailsTable(details),
-      backdated.length > 0 && quiet(t.moves.backdated),
-      charges.map(({ account, cents }) =>
-        quiet((cents > 0 ? t.moves.charged : t.moves.credited)(accountText(account), money(Math.abs(cents)))),
-      ),
-      moves.length + details.length + backdated.length === 0
-        ? quiet(t.moves.nothing)
-        : confirmation(accounts, open, moves.length > 0 ? t.moves.record(moves.length) : t.save, after),
-    ),
+  const [text, done] =
+    moves.length > 0 ? [t.moves.record(moves.length), t.moves.recorded(moves.length)] : [t.save, t.saved];
+  const detailColumns: readonly Column<(typeof details)[number]>[] = [
+    accountColumn(t.people.columns.account),
+    { heading: t.moves.newDetails, cell: (one) => <Tenant {...one} /> },
   ];
-}
-
-function detailsTable(details: OpenReview<"moves">["preview"]["details"]): ComponentChildren {
-  return table(
-    [t.people.columns.account, t.moves.newDetails],
-    details.map(({ account, name, address }) => [
-      written(accountText(account)),
-      [written(name), note(written(address))],
-    ]),
+  return (
+    <section>
+      <h2>{t.moves.toRecord}</h2>
+      {moves.length > 0 && <Table isList columns={moveColumns()} rows={moves} />}
+      {details.length > 0 && <Table isList columns={detailColumns} rows={details} />}
+      {backdated.length > 0 && <p class="quiet">{t.moves.backdated}</p>}
+      {charges.map(({ account, cents }) => (
+        <p class="quiet">
+          {(cents > 0 ? t.moves.charged : t.moves.credited)(accountText(account), money(Math.abs(cents)))}
+        </p>
+      ))}
+      {moves.length + details.length + backdated.length === 0 ? (
+        <p class="quiet">{t.moves.nothing}</p>
+      ) : (
+        <Confirmation {...props} text={text} done={done} />
+      )}
+    </section>
   );
 }
 
-function columnReport({ columns, guessedEncoding }: ColumnReport): ComponentChildren {
-  const items = columns.map(({ heading, readAs }) => (
-    <li>
-      {written(heading)}
-      {readAs === null ? note(t.columns.ignored, "bad") : note(t.moves.meanings[readAs] ?? readAs)}
-    </li>
-  ));
-  return section(
-    t.columns.title,
-    <ul class="meanings">{items}</ul>,
-    guessedEncoding !== null && quiet(t.columns.encoding(guessedEncoding)),
+function moveColumns(): readonly Column<Previews["moves"]["moves"][number]>[] {
+  const { columns, isVacant } = t.moves;
+  const holder = (account: string, name: string) =>
+    account === "house" ? isVacant : [account, name].filter(Boolean).join(" · ");
+  return [
+    { heading: columns.flat, cell: ({ flat }) => flat },
+    {
+      heading: columns.from,
+      cell: ({ from, registerWh: wh }) => <Noted note={wh !== null && kwh(wh)}>{dayText(from)}</Noted>,
+    },
+    {
+      heading: columns.before,
+      cell: ({ before }) => (before === "house" ? isVacant : <bdi>{accountText(before)}</bdi>),
+    },
+    { heading: columns.after, cell: (move) => <Tenant {...move} name={holder(move.account, move.name)} /> },
+  ];
+}
+
+function Tenant({ name, address }: Readonly<Record<"name" | "address", string>>): VNode {
+  return (
+    <Noted note={address && <bdi>{address}</bdi>}>
+      <bdi>{name}</bdi>
+    </Noted>
+  );
+}
+
+function ColumnMeanings({ columns, guessedEncoding }: ColumnReport): VNode {
+  return (
+    <section>
+      <h2>{t.columns.title}</h2>
+      <ul class="meanings">
+        {columns.map(({ heading, readAs }) => (
+          <li>
+            <bdi>{heading}</bdi>
+            {readAs === null && <small class="bad">{t.columns.ignored}</small>}
+            {readAs !== null && <small>{t.moves.meanings[readAs] ?? readAs}</small>}
+          </li>
+        ))}
+      </ul>
+      {guessedEncoding !== null && <p class="quiet">{t.columns.encoding(guessedEncoding)}</p>}
+    </section>
   );
 }

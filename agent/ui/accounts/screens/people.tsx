@@ -1,125 +1,143 @@
 /** The screens for a site's tenants or a street's households: their list, and each one's details. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
+import { useContext } from "preact/hooks";
 import type { Recipient } from "../../../web/accounts/accountsRequests.ts";
-import type { AccountState, AccountsState } from "../../../web/accounts/accountsViews.ts";
-import { button, quiet } from "../../shared/formControls.tsx";
-import { review, save } from "../actions.ts";
-import {
-  confirmation,
-  detailsForm,
-  fields,
-  head,
-  input,
-  link,
-  note,
-  section,
-  table,
-  written,
-} from "../components.tsx";
+import type { AccountState } from "../../../web/accounts/accountsViews.ts";
+import { Field } from "../../shared/fields.tsx";
+import { Button } from "../../shared/form.tsx";
+import { type Column, Table } from "../../shared/table.tsx";
+import { Actions } from "../actions.ts";
+import { AccountLink, Head, Link, Noted, type ScreenProps } from "../components.tsx";
+import { Confirmation, DetailsForm, useChangeFields } from "../forms.tsx";
 import { accountText, staysText, t } from "../messages.ts";
-import { reviewOf, state } from "../state.ts";
-import { moveForm, moveList } from "./moves.tsx";
+import { MoveForm, MoveList } from "./moves.tsx";
 
 /** The last characters of an IBAN tell accounts apart without showing it to everyone who sees the screen. */
 const SHOWN_OF_IBAN = 4;
 
-export function people(accounts: AccountsState, [name]: readonly string[]): ComponentChildren {
-  const own = accounts.accounts.find(({ account }) => account === name);
-  if (own !== undefined) return person(accounts, own);
+export function People({ accounts, item }: ScreenProps): VNode {
   const isSite = accounts.kind === "site";
-  if (isSite && name === "move") return moveForm(accounts);
-  if (isSite && name === "list") return moveList(accounts);
+  const own = accounts.accounts.find(({ account }) => account === item);
+  if (own !== undefined) return <Person {...own} isSite={isSite} />;
+  if (isSite && item === "move") return <MoveForm accounts={accounts} />;
+  if (isSite && item === "list") return <MoveList />;
   const vacant = accounts.flats.filter(({ account }) => account === null).map((flat) => flat.name);
-  const { columns } = t.people;
-  const rows = accounts.accounts.map((one) => [
-    [link(`people/${one.account}`, written(accountText(one.account))), note(staysText(one))],
-    written(one.recipient.address) || note(t.people.noAddress, "bad"),
-    paymentText(one.recipient),
-  ]);
-  return [
-    isSite
-      ? head(
-          t.people.title.site,
-          link("people/move", t.people.move, "button main"),
-          link("people/list", t.people.list, "button"),
-        )
-      : [head(t.people.title.street), quiet(t.people.joining)],
-    vacant.length > 0 && quiet(t.people.vacant(vacant.join(", "))),
-    rows.length > 0 && table([columns.account, columns.address, columns.payment], rows),
+  const columns: readonly Column<AccountState>[] = [
+    { heading: t.people.columns.account, cell: (one) => <AccountLink {...one} /> },
+    {
+      heading: t.people.columns.address,
+      cell: ({ recipient: { address } }) =>
+        address === "" ? <small class="bad">{t.people.noAddress}</small> : <bdi>{address}</bdi>,
+    },
+    { heading: t.people.columns.payment, cell: ({ recipient }) => <PaymentMethod {...recipient} /> },
   ];
-}
-
-function paymentText({ iban, mandateId }: Recipient): ComponentChildren {
-  return [
-    mandateId === "" ? t.people.byTransfer : t.people.byDebit,
-    iban !== "" && note(`IBAN …${iban.slice(-SHOWN_OF_IBAN)}`),
-  ];
-}
-
-function person(accounts: AccountsState, own: AccountState): ComponentChildren {
-  const { account, recipient } = own;
-  const { labels, hints } = t.people;
-  const entry = (id: keyof Recipient, type = "text") =>
-    input({ id, type, label: labels[id], hint: hints[id] ?? "", maxlength: 254 }, recipient[id]);
-  const asked = { kind: "recipient" as const, account, recipient: { ...recipient, ...state.typed } };
-  return [
-    head(accountText(account), link("people", t.back, "button")),
-    quiet(staysText(own)),
-    detailsForm(
-      asked,
-      fields(entry("name"), entry("email", "email")),
-      fields(entry("address")),
-      section(
-        t.people.bank,
-        quiet(t.people.bankText),
-        fields(entry("iban"), entry("bic"), entry("holder")),
-        fields(entry("mandateId"), entry("mandateDate", "date")),
-      ),
-    ),
-    accounts.kind === "site"
-      ? access(own)
-      : own.stays.some(({ to }) => to === null) && moveOut(accounts, own),
-  ];
-}
-
-function access({ account, code }: AccountState): ComponentChildren {
-  return section(
-    t.people.access,
-    code !== null && (
-      <p>
-        {t.people.accessText(`${location.origin}/site`, account)} <b>{code}</b>
-      </p>
-    ),
-    <p class="buttons">
-      {button(t.people.newCode, () => void save("tenant-code", { account }, t.people.codeReplaced))}
-      <a class="button" href={`/site#/${account}`}>
-        {t.people.consumption}
-      </a>
-    </p>,
+  return (
+    <>
+      <Head title={t.people.title[accounts.kind]}>
+        {isSite && (
+          <>
+            <Link to="people/move" text={t.people.move} class="button main" />
+            <Link to="people/list" text={t.people.list} class="button" />
+          </>
+        )}
+      </Head>
+      {!isSite && <p class="quiet">{t.people.joining}</p>}
+      {vacant.length > 0 && <p class="quiet">{t.people.vacant(vacant.join(", "))}</p>}
+      {accounts.accounts.length > 0 && <Table isList columns={columns} rows={accounts.accounts} />}
+    </>
   );
 }
 
-function moveOut(accounts: AccountsState, { account }: AccountState): ComponentChildren {
-  const open = reviewOf("move-out");
-  return section(
-    t.people.moveOut,
-    quiet(t.people.moveOutText),
-    open === null ? (
+function PaymentMethod({ iban, mandateId }: Recipient): VNode {
+  const method = mandateId === "" ? t.people.byTransfer : t.people.byDebit;
+  return <Noted note={iban && `IBAN …${iban.slice(-SHOWN_OF_IBAN)}`}>{method}</Noted>;
+}
+
+function Person({ isSite, ...own }: AccountState & { readonly isSite: boolean }): VNode {
+  const { labels, hints } = t.people;
+  const { values, bind, reset } = useChangeFields(own.recipient);
+  const entry = (id: keyof Recipient) => ({
+    ...bind(id),
+    label: labels[id],
+    hint: hints[id],
+    maxlength: 254,
+  });
+  return (
+    <>
+      <Head title={accountText(own.account)}>
+        <Link to="people" text={t.back} class="button" />
+      </Head>
+      <p class="quiet">{staysText(own)}</p>
+      <DetailsForm asked={{ kind: "recipient", account: own.account, recipient: values }} onDone={reset}>
+        <div class="fields">
+          <Field {...entry("name")} />
+          <Field {...entry("email")} type="email" />
+        </div>
+        <div class="fields">
+          <Field {...entry("address")} />
+        </div>
+        <section>
+          <h2>{t.people.bank}</h2>
+          <p class="quiet">{t.people.bankText}</p>
+          <div class="fields">
+            <Field {...entry("iban")} />
+            <Field {...entry("bic")} />
+            <Field {...entry("holder")} />
+          </div>
+          <div class="fields">
+            <Field {...entry("mandateId")} />
+            <Field {...entry("mandateDate")} type="date" />
+          </div>
+        </section>
+      </DetailsForm>
+      {isSite ? <Access {...own} /> : own.stays.some(({ to }) => to === null) && <MoveOut {...own} />}
+    </>
+  );
+}
+
+function Access({ account, code }: AccountState): VNode {
+  const actions = useContext(Actions);
+  const replaceCode = () => actions.save("tenant-code", { account }, t.people.codeReplaced);
+  return (
+    <section>
+      <h2>{t.people.access}</h2>
+      {code !== null && (
+        <p>
+          {t.people.accessText(`${location.origin}/site`, account)} <b>{code}</b>
+        </p>
+      )}
       <p class="buttons">
-        {button(t.people.reviewMoveOut, () => void review({ kind: "move-out", account }))}
+        <Button onClick={replaceCode}>{t.people.newCode}</Button>
+        <a class="button" href={`/site#/${account}`}>
+          {t.people.consumption}
+        </a>
       </p>
-    ) : (
-      [
-        <p class="notice bad">{t.people.moveOutWarning(accountText(account))}</p>,
-        open.preview.hasOpenGaps && <p class="notice bad">{t.people.unsettledEnergy}</p>,
-        open.preview.lowerTolerance && (
-          <p class="notice">
-            {t.people.lowerTolerance(open.preview.lowerTolerance.before, open.preview.lowerTolerance.after)}
-          </p>
-        ),
-        confirmation(accounts, open, t.people.endMembership, async () => ({ done: [t.people.movedOut] })),
-      ]
-    ),
+    </section>
+  );
+}
+
+function MoveOut({ account }: AccountState): VNode {
+  const actions = useContext(Actions);
+  const open = actions.reviewOf("move-out");
+  const tolerance = open?.preview.lowerTolerance;
+  const review = () => actions.review({ kind: "move-out", account });
+  return (
+    <section>
+      <h2>{t.people.moveOut}</h2>
+      <p class="quiet">{t.people.moveOutText}</p>
+      {open === null ? (
+        <p class="buttons">
+          <Button onClick={review}>{t.people.reviewMoveOut}</Button>
+        </p>
+      ) : (
+        <>
+          <p class="notice bad">{t.people.moveOutWarning(accountText(account))}</p>
+          {open.preview.hasOpenGaps && <p class="notice bad">{t.people.unsettledEnergy}</p>}
+          {tolerance && <p class="notice">{t.people.lowerTolerance(tolerance.before, tolerance.after)}</p>}
+          <Confirmation open={open} text={t.people.endMembership} done={t.people.movedOut} />
+        </>
+      )}
+    </section>
   );
 }

@@ -1,89 +1,126 @@
 /** The screen that creates SEPA files for direct debits and payouts, and lists the earlier files. */
 
-import type { ComponentChildren } from "preact";
-import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
-import { button, quiet } from "../../shared/formControls.tsx";
-import { download, review, save } from "../actions.ts";
-import { confirmation, note, section, table, type, written } from "../components.tsx";
+import type { VNode } from "preact";
+import { useContext, useState } from "preact/hooks";
+import type { AccountsState, Previews } from "../../../web/accounts/accountsViews.ts";
+import { Button } from "../../shared/form.tsx";
+import { type Column, Table } from "../../shared/table.tsx";
+import { Actions, type OpenReview } from "../actions.ts";
+import { type AccountsProps, accountColumn, Noted, numberColumn } from "../components.tsx";
+import { Confirmation } from "../forms.tsx";
 import { accountText, dayText, money, t } from "../messages.ts";
-import { type OpenReview, reviewOf, state } from "../state.ts";
 
 type Batch = AccountsState["batches"][number];
+type Item = Previews["sepa"]["items"][number];
 
 const ORDERS = ["debit", "payout"] as const;
 
-export function sepa(accounts: AccountsState): ComponentChildren {
-  const open = reviewOf("sepa");
-  const { columns } = t.sepa;
-  const rows = accounts.batches.map((batch) => [
-    [t.sepa.orders[batch.order], note(batch.id)],
-    dayText(batch.date),
-    String(batch.count),
-    money(batch.cents),
-    batch.isCancelled ? t.sepa.cancelled : batchButtons(batch),
-  ]);
-  return [
-    quiet(t.sepa.text),
-    <p class="buttons">
-      {ORDERS.map((order) => button(t.sepa.prepare[order], () => void review({ kind: "sepa", order })))}
-    </p>,
-    <div>{open !== null && preview(accounts, open)}</div>,
-    rows.length > 0 &&
-      section(
-        t.sepa.files,
-        table([columns.file, columns.date, [columns.count], [columns.amount], [columns.actions]], rows),
-      ),
+export function Sepa({ accounts }: AccountsProps): VNode {
+  const actions = useContext(Actions);
+  const open = actions.reviewOf("sepa");
+  const headings = t.sepa.columns;
+  const columns: readonly Column<Batch>[] = [
+    { heading: headings.file, cell: ({ id, order }) => <Noted note={id}>{t.sepa.orders[order]}</Noted> },
+    { heading: headings.date, cell: ({ date }) => dayText(date) },
+    numberColumn(headings.count, ({ count }) => String(count)),
+    numberColumn(headings.amount, ({ cents }) => money(cents)),
+    numberColumn(headings.actions, (one) => (one.isCancelled ? t.sepa.cancelled : <BatchButtons {...one} />)),
   ];
+  return (
+    <>
+      <p class="quiet">{t.sepa.text}</p>
+      <p class="buttons">
+        {ORDERS.map((order) => (
+          <Button onClick={() => actions.review({ kind: "sepa", order })}>{t.sepa.prepare[order]}</Button>
+        ))}
+      </p>
+      <div>
+        {open && <Preview accounts={accounts} open={open} />}
+        {open && open.preview.skipped.length > 0 && <LeftOut {...open.preview} />}
+      </div>
+      {accounts.batches.length > 0 && (
+        <section>
+          <h2>{t.sepa.files}</h2>
+          <Table isList columns={columns} rows={accounts.batches} rowKey={({ id }) => id} />
+        </section>
+      )}
+    </>
+  );
 }
 
-function preview(accounts: AccountsState, open: OpenReview<"sepa">): ComponentChildren {
-  const { items, skipped, warnings } = open.preview;
-  const { columns } = t.sepa;
-  const rows = items.map(({ account, iban, date, cents }) => [
-    [written(accountText(account)), open.change.order === "payout" && debtNote(accounts, account, cents)],
-    iban,
-    dayText(date),
-    money(cents),
-  ]);
+function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview<"sepa"> }): VNode {
+  const { items, warnings } = open.preview;
   const total = money(items.reduce((sum, { cents }) => sum + cents, 0));
-  const left = skipped.map(({ account, reason, why }) => [
-    written(accountText(account)),
-    t.sepa.reasons[reason] ?? <span lang="en">{why}</span>,
-  ]);
-  return [
-    section(
-      t.sepa.orders[open.change.order],
-      items.length === 0
-        ? quiet(t.sepa.nothing)
-        : [
-            table([columns.account, "IBAN", columns.date, [columns.amount]], rows, [t.total, "", "", total]),
-            warnings.map((text) => (
-              <p class="notice" lang="en">
-                {text}
-              </p>
-            )),
-            confirmation(accounts, open, t.sepa.create, async () => ({ done: [t.sepa.created] })),
-          ],
-    ),
-    left.length > 0 && section(t.sepa.leftOut, table([columns.account, columns.reason], left)),
+  const holder = (item: Item) => (
+    <Noted note={open.change.order === "payout" && debtText(accounts, item)} isBad>
+      <bdi>{accountText(item.account)}</bdi>
+    </Noted>
+  );
+  const columns: readonly Column<Item>[] = [
+    { heading: t.sepa.columns.account, cell: holder, foot: t.total },
+    { heading: "IBAN", cell: ({ iban }) => iban },
+    { heading: t.sepa.columns.date, cell: ({ date }) => dayText(date) },
+    numberColumn(t.sepa.columns.amount, ({ cents }) => money(cents), total),
   ];
+  return (
+    <section>
+      <h2>{t.sepa.orders[open.change.order]}</h2>
+      {items.length === 0 ? (
+        <p class="quiet">{t.sepa.nothing}</p>
+      ) : (
+        <>
+          <Table isList columns={columns} rows={items} />
+          {warnings.map((text) => (
+            <p class="notice" lang="en">
+              {text}
+            </p>
+          ))}
+          <Confirmation open={open} text={t.sepa.create} done={t.sepa.created} />
+        </>
+      )}
+    </section>
+  );
+}
+
+function LeftOut({ skipped }: Previews["sepa"]): VNode {
+  const columns: readonly Column<(typeof skipped)[number]>[] = [
+    accountColumn(t.sepa.columns.account),
+    {
+      heading: t.sepa.columns.reason,
+      cell: ({ reason, why }) => t.sepa.reasons[reason] ?? <span lang="en">{why}</span>,
+    },
+  ];
+  return (
+    <section>
+      <h2>{t.sepa.leftOut}</h2>
+      <Table isList columns={columns} rows={skipped} />
+    </section>
+  );
 }
 
 /** A credit from an advance may be used up by now, and paying it out then creates a debt. */
-function debtNote({ accounts }: AccountsState, account: string, payoutCents: number): ComponentChildren {
-  const cents = (accounts.find((one) => one.account === account)?.dueCents ?? 0) + payoutCents;
-  return cents > 0 && note(t.sepa.owesAfter(money(cents)), "bad");
+function debtText({ accounts }: AccountsState, payout: Item): string {
+  const cents = (accounts.find(({ account }) => account === payout.account)?.dueCents ?? 0) + payout.cents;
+  return cents > 0 ? t.sepa.owesAfter(money(cents)) : "";
 }
 
-function batchButtons({ id }: Batch): ComponentChildren {
-  const { cancelling } = state.typed;
-  return [
-    button(t.sepa.download, () => void download({ kind: "sepa", id }, t.downloaded), "link"),
-    cancelling === id
-      ? [
-          note(t.sepa.cancelText, "bad"),
-          button(t.sepa.reallyCancel, () => void save("sepa-cancel", { id }, t.sepa.wasCancelled), "link"),
-        ]
-      : button(t.sepa.cancel, () => type("cancelling", id), "link"),
-  ];
+function BatchButtons({ id }: Batch): VNode {
+  const actions = useContext(Actions);
+  const [isAsking, setAsking] = useState(false);
+  const cancel = () => {
+    actions.clear();
+    if (isAsking) actions.save("sepa-cancel", { id }, t.sepa.wasCancelled);
+    else setAsking(true);
+  };
+  return (
+    <>
+      <Button kind="link" onClick={() => actions.download({ kind: "sepa", id })}>
+        {t.sepa.download}
+      </Button>
+      {isAsking && <small class="bad">{t.sepa.cancelText}</small>}
+      <Button key={isAsking} kind="link" onClick={cancel}>
+        {isAsking ? t.sepa.reallyCancel : t.sepa.cancel}
+      </Button>
+    </>
+  );
 }

@@ -1,51 +1,65 @@
 /** The Settings screen, with the details that every bill shows. */
 
-import type { ComponentChildren } from "preact";
+import type { VNode } from "preact";
 import type { BillingDetails } from "../../../config/policy/billingDetails.ts";
-import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
-import { quiet } from "../../shared/formControls.tsx";
-import { detailsForm, fields, head, input, section, select, textArea } from "../components.tsx";
+import { Field, type FieldProps, Select, TextArea } from "../../shared/fields.tsx";
+import { Head, type ScreenProps } from "../components.tsx";
+import { DetailsForm, useChangeFields } from "../forms.tsx";
 import { t } from "../messages.ts";
-import { state } from "../state.ts";
 
 const LANGUAGES = [
   ["en", "English"],
   ["de", "Deutsch"],
 ] as const;
 
-export function settings({ details, hasPricedCurrency }: AccountsState): ComponentChildren {
+export function Settings({ accounts }: ScreenProps): VNode {
   const { labels, hints } = t.settings;
-  const entry = (id: keyof BillingDetails, inputmode: "text" | "decimal" = "text") =>
-    input({ id, label: labels[id], hint: hints[id] ?? "", inputmode }, details[id]);
-  const area = (id: "issuer" | "notes" | "footer") => textArea(id, labels[id], hints[id] ?? "", details[id]);
-  return [
-    head(
-      t.tabs.settings,
-      <a class="button" href="#/prices">
-        {t.settings.prices}
-      </a>,
-      <a class="button" href="#/data">
-        {t.settings.access}
-      </a>,
-    ),
-    detailsForm(
-      { kind: "details", details: { ...details, ...state.typed } },
-      section(
-        t.settings.bills,
-        quiet(t.settings.billsText),
-        fields(area("issuer"), area("notes"), area("footer")),
-        fields(
-          select("language", labels.language, LANGUAGES, details.language),
-          entry("taxPercent", "decimal"),
-          entry("dueDays", "decimal"),
-          !hasPricedCurrency && entry("currency"),
-        ),
-      ),
-      section(
-        t.settings.bank,
-        fields(entry("iban"), entry("bic")),
-        fields(entry("accountHolder"), entry("creditorId")),
-      ),
-    ),
-  ];
+  const { values, bind, reset } = useChangeFields(accounts.details);
+  const entry = (id: keyof BillingDetails) => ({ ...bind(id), label: labels[id], hint: hints[id] });
+  return (
+    <>
+      <Head title={t.tabs.settings}>
+        <a class="button" href="#/prices">
+          {t.settings.prices}
+        </a>
+        <a class="button" href="#/data">
+          {t.settings.access}
+        </a>
+      </Head>
+      <DetailsForm asked={{ kind: "details", details: values }} onDone={reset}>
+        <section>
+          <h2>{t.settings.bills}</h2>
+          <p class="quiet">{t.settings.billsText}</p>
+          <div class="fields">
+            <TextArea {...entry("issuer")} />
+            <TextArea {...entry("notes")} />
+            <TextArea {...entry("footer")} />
+          </div>
+          <div class="fields">
+            <Select {...entry("language")} options={LANGUAGES} />
+            <Field {...entry("taxPercent")} inputmode="decimal" />
+            <Field {...entry("dueDays")} inputmode="decimal" />
+            {!accounts.hasPricedCurrency && <Field {...entry("currency")} />}
+          </div>
+        </section>
+        <BankFields entry={entry} />
+      </DetailsForm>
+    </>
+  );
+}
+
+function BankFields({ entry }: { entry(id: keyof BillingDetails): FieldProps }): VNode {
+  return (
+    <section>
+      <h2>{t.settings.bank}</h2>
+      <div class="fields">
+        <Field {...entry("iban")} />
+        <Field {...entry("bic")} />
+      </div>
+      <div class="fields">
+        <Field {...entry("accountHolder")} />
+        <Field {...entry("creditorId")} />
+      </div>
+    </section>
+  );
 }

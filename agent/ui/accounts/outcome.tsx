@@ -1,0 +1,61 @@
+/** The notices above every screen: the outcome of the last action, and the changes that wait or were lost. */
+
+import type { VNode } from "preact";
+import { useContext, useLayoutEffect } from "preact/hooks";
+import type { AccountsState } from "../../web/accounts/accountsViews.ts";
+import { Actions } from "./actions.ts";
+import { t } from "./messages.ts";
+import { RefusalNotice } from "./refusalNotice.tsx";
+import { gatewayStatus, latestAccounts, problem } from "./session.ts";
+
+export function Outcome(): VNode {
+  const actions = useContext(Actions);
+  const [refusal, [done, ...warnings]] = [actions.refusal.value, actions.done.value];
+  // The top of the page may be far from the action's button.
+  useLayoutEffect(() => {
+    if (refusal ?? done) document.getElementById("outcome")?.scrollIntoView({ block: "nearest" });
+  }, [refusal, done]);
+  return (
+    <div id="outcome">
+      {problem.value && <RefusalNotice {...problem.value} />}
+      <div>{refusal && <RefusalNotice {...refusal} />}</div>
+      <div role="status">
+        {done && (
+          <div class="notice">
+            <b>{done}</b>
+            {warnings.map((text) => (
+              <p lang="en">{text}</p>
+            ))}
+          </div>
+        )}
+      </div>
+      {latestAccounts.value && <PendingChanges {...latestAccounts.value} />}
+    </div>
+  );
+}
+
+function PendingChanges({ waiting, lost, damage }: AccountsState): VNode {
+  const isRefused = gatewayStatus.value?.health?.faults.some(({ code }) => code === "CHANGE_REFUSED");
+  const toList = <a href="#/changes">{t.changes}</a>;
+  return (
+    <>
+      {damage.map((refusal) => (
+        <RefusalNotice {...refusal} />
+      ))}
+      {(lost.length > 0 || isRefused) && (
+        <div class="notice bad">
+          <b>{lost.length > 0 ? t.lost : t.refusedChange}</b>
+          {lost.map((text) => (
+            <p lang="en">{text}</p>
+          ))}
+          <p>{toList}</p>
+        </div>
+      )}
+      {waiting > 0 && (
+        <p class="notice">
+          {t.waiting} {toList}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+/** Explains why the gateway has refused a request. */
+
+import type { VNode } from "preact";
+import type { ColumnsQuestion } from "../../app/billing/bank/columnsError.ts";
+import type { JobRefusal } from "../../web/accounts/accountsViews.ts";
+import { t } from "./messages.ts";
+
+type FileFault = Readonly<Record<"key" | "message" | "fix", string>> & { readonly line: number };
+
+/** Renders a refusal. The gateway explains details in English only. */
+export function RefusalNotice({ code, detail }: JobRefusal): VNode {
+  const { faults, why, fix, field: name, question } = detail;
+  if (question !== undefined)
+    return (
+      <p class="notice ask" role="alert">
+        {questionText(question as ColumnsQuestion)}
+      </p>
+    );
+  const lines = (Array.isArray(faults) ? (faults as readonly FileFault[]) : []).map(
+    ({ line, key, message, fix }) => (
+      <li>
+        <b>{t.line(line)}</b>{" "}
+        <span lang="en">{[`${key} ${message}`.trim(), ...adviceIn(fix)].join("; ")}</span>
+      </li>
+    ),
+  );
+  const explanation = [...(typeof why === "string" ? [why] : []), ...adviceIn(fix)].join("; ");
+  const text = (typeof name === "string" && t.faults[name]) || refusalText(code);
+  return (
+    <div class="notice bad" role="alert">
+      <b>{text}</b>
+      {explanation !== "" && <p lang="en">{explanation.replace(/^./, (first) => first.toUpperCase())}</p>}
+      {lines.length > 0 && <ul>{lines}</ul>}
+    </div>
+  );
+}
+
+export function refusalText(code: string): string {
+  return t.refusals[code] ?? t.refused(code);
+}
+
+function questionText(question: ColumnsQuestion): string {
+  return question.kind === "missing"
+    ? t.bank.whichColumns(question.fields.map((name) => t.bank.fields[name]).join(", "))
+    : t.bank.isDirection(question.key);
+}
+
+/** Returns the clauses of the gateway's advice that do not refer to a command or one of its options. */
+function adviceIn(fix: unknown): readonly string[] {
+  return typeof fix === "string"
+    ? fix.split("; ").filter((clause) => !/(^| )--[a-z]|`edso |^$/.test(clause))
+    : [];
+}

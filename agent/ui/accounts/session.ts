@@ -1,0 +1,91 @@
+/** Signs the user in and out, and holds what the gateway has last reported to that user. */
+
+import { signal } from "@preact/signals";
+import type { StatusView } from "../../api/status.ts";
+import type { Progress } from "../../app/billing/accounting.ts";
+import type { AccountsState, JobRefusal } from "../../web/accounts/accountsViews.ts";
+import type { OwnerState } from "../../web/owner/ownerState.ts";
+import { act, askHousehold, askOwnerState, encryptForGateway } from "../gateway.ts";
+import { poll } from "../shared/polling.ts";
+import { forget, remember } from "./credentials.ts";
+import { refusalOf, resultOf, runJob } from "./jobs.ts";
+
+/** The accounts are read again more often while a change waits for its block. */
+const REFRESH_MS = { waiting: 3_000, idle: 30_000 } as const;
+
+export const rights = signal<OwnerState | null>(null);
+export const latestAccounts = signal<AccountsState | null>(null);
+export const gatewayStatus = signal<StatusView | null>(null);
+/** Why the accounts could not be refreshed. */
+export const problem = signal<JobRefusal | null>(null);
+/** The progress of the first reading of the accounts. */
+export const loading = signal<Progress | null>(null);
+
+/** Counts refreshes, so that a slow answer cannot replace a newer one. */
+let refreshes = 0;
+
+/** Keeps the accounts current while the page is visible, and reads them whenever another screen opens. */
+export function startSession(first: OwnerState): void {
+  let refreshedMs = 0;
+  const refreshIfDue = async () => {
+    const known = latestAccounts.value;
+    const isWaiting = known === null || known.waiting > 0 || known.changing !== null;
+    if (!isWaiting && performance.now() - refreshedMs <= REFRESH_MS.idle) return;
+    await refresh();
+    refreshedMs = performance.now();
+  };
+  setRights(first);
+  poll(refreshIfDue, () => REFRESH_MS.waiting);
+  addEventListener("hashchange", refresh);
+}
+
+export function isSignedIn(): boolean {
+  return rights.value?.right === "change";
+}
+
+/** Reads the accounts and the gateway's status. */
+export async function refresh(): Promise<void> {
+  if (!isSignedIn()) return;
+  const own = ++refreshes;
+  const onProgress = (reached: Progress) => (loading.value = latestAccounts.value ? null : reached);
+  const [read, status] = await Promise.all([
+    runJob<AccountsState>("state", {}, onProgress).catch(refusalOf),
+    askHousehold<StatusView>("/api/v1/status"),
+  ]);
+  loading.value = null;
+  // The first answer counts even if another refresh has begun, because signing in waits for the accounts.
+  if (!isSignedIn() || (own !== refreshes && latestAccounts.value !== null)) return;
+  if ("result" in read) latestAccounts.value = read.result;
+  problem.value = "result" in read ? null : read;
+  gatewayStatus.value = status.kind === "done" ? status.value : null;
+  if (problem.value?.code === "PAGE_NOT_SIGNED_IN") await refreshRights().catch(() => {});
+}
+
+export async function signIn(password: string): Promise<void> {
+  setRights(resultOf(await act<OwnerState>("owner/sign-in", { password: await encrypted(password) })));
+  await refresh();
+  if (latestAccounts.value?.signer === "password") remember({ secret: password, keyFile: null });
+}
+
+export async function signOut(): Promise<void> {
+  setRights(resultOf(await act<OwnerState>("owner/sign-out")));
+}
+
+/** Encrypts a secret for the web server's current key, which changes at every restart. */
+export async function encrypted(secret: string): Promise<string> {
+  return encryptForGateway(secret, (await refreshRights()).wordKey);
+}
+
+async function refreshRights(): Promise<OwnerState> {
+  const next = resultOf(await askOwnerState());
+  setRights(next);
+  return next;
+}
+
+/** The user's data and credentials end with the session, also if it has expired. */
+function setRights(next: OwnerState): void {
+  rights.value = next;
+  if (isSignedIn()) return;
+  forget();
+  for (const held of [latestAccounts, gatewayStatus, problem]) held.value = null;
+}
