@@ -64,7 +64,8 @@ function Frame({ view }: { readonly view: SessionView }): VNode {
           <b>
             <bdi>{region.name}</bdi>
           </b>
-          {t.roles[login.role]} · <bdi>{login.name}</bdi>
+          {`${t.roles[login.role]} · `}
+          <bdi>{login.name}</bdi>
         </p>
         <Button kind="link" onClick={() => leaving.run(signOut)}>
           {t.signOut}
