@@ -47,13 +47,6 @@ export const RIGS: readonly RigRow[] = [
     short: run("--streets 12 --members 5 --days 2 --seconds 1"),
   },
   {
-    name: "region-pictures",
-    description: "takes the screenshots of the three parties' views from the regional demo",
-    module: "rigs/regionPictures/run.ts",
-    needs: ["chromium", "pngquant"],
-    short: { kind: "load" },
-  },
-  {
     name: "sender-memory",
     description: "measures a gateway's memory with the sender off and on",
     module: "rigs/senderMemory/run.ts",
@@ -236,7 +229,7 @@ export const RIGS: readonly RigRow[] = [
   },
   {
     name: "page",
-    description: "tours the dashboard in a browser and takes its screenshots",
+    description: "measures the dashboard's size and delay, and checks its money",
     module: "rigs/page/household.ts",
     needs: ["chromium"],
     short: run("--first-screen"),
@@ -249,13 +242,6 @@ export const RIGS: readonly RigRow[] = [
     short: run("--days 16"),
   },
   {
-    name: "page-best-time",
-    description: 'takes the screenshots of "Best time today" for a household and for a tenant',
-    module: "rigs/page/bestTime.ts",
-    needs: ["chromium"],
-    short: { kind: "load" },
-  },
-  {
     name: "page-load",
     description: "measures commit delays while phones load the dashboard",
     module: "rigs/page/load.ts",
@@ -263,18 +249,11 @@ export const RIGS: readonly RigRow[] = [
     short: run("1 --interval-seconds 2 --phones 2 --flooders 1 --ignore-timing"),
   },
   {
-    name: "page-pictures",
-    description: "shows the setup wizard's screens in any language, colour scheme and width",
-    module: "rigs/page/pictures.ts",
+    name: "screenshots",
+    description: "takes the screenshots of the web UIs, and checks each screen with axe-core",
+    module: "rigs/screenshots/run.ts",
     needs: ["chromium"],
-    short: run("TMP"),
-  },
-  {
-    name: "page-setup",
-    description: "follows the SD card guide to a dashboard with money, and takes the guide's screenshots",
-    module: "rigs/page/setup.ts",
-    needs: ["chromium"],
-    short: { kind: "load" },
+    short: run("wizard --out TMP"),
   },
   {
     name: "page-joining",
@@ -336,7 +315,7 @@ export const RIGS: readonly RigRow[] = [
   },
   {
     name: "site-year",
-    description: "issues and checks a year of bills; --pictures takes screenshots",
+    description: "issues and checks a year of bills",
     module: "rigs/bills/year.ts",
     needs: [],
     short: run("--points 2 --days 2 --hourly"),

@@ -205,11 +205,6 @@ export class Tab {
     return path;
   }
 
-  /** Returns a PNG screenshot. With `isWhole` it includes what is outside the viewport. */
-  picture(isWhole = false): Promise<Uint8Array> {
-    return this.page.screenshot({ fullPage: isWhole, animations: "disabled" });
-  }
-
   #fields(label: string, among: string): Locator {
     return this.page.getByLabel(containing(label)).and(this.page.locator(among));
   }

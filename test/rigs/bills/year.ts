@@ -16,8 +16,9 @@ import { intervalPostings } from "../../../agent/core/ledger/settlement/settledI
 import { height } from "../../../agent/core/units.ts";
 import { buildProgram, edso } from "../../support/demoProcess.ts";
 import { parseFlags, runRig } from "../rig.ts";
-import { type BillClaim, takePictures } from "./pictures.ts";
 import { SiteGateway } from "./siteGateway.ts";
+
+type BillClaim = readonly [claim: string, holds: boolean];
 
 /** The time that the gateway needs to start and to sum the bills. It grows with the length of the ledger. */
 const LEAD_MS = { least: 5_000, perDay: 250 } as const;
@@ -30,19 +31,18 @@ const read = (args: readonly string[]) =>
       days: { type: "string", default: "365" },
       hourly: { type: "boolean" },
       data: { type: "string" },
-      pictures: { type: "string" },
     },
   }).values;
 
 process.exitCode = await runRig({
   name: "site-year",
   usage:
-    "npm run rig -- site-year [--points 24] [--days 365] [--hourly] [--data DIR] [--pictures DIR]\n  a --data that has its past already, told in demo.txt, is billed as it is",
+    "npm run rig -- site-year [--points 24] [--days 365] [--hourly] [--data DIR]\n  a --data that has its past already, told in demo.txt, is billed as it is",
   read,
   run,
 });
 
-async function run({ points, days, hourly, data: kept, pictures }: ReturnType<typeof read>) {
+async function run({ points, days, hourly, data: kept }: ReturnType<typeof read>) {
   const data = kept ?? (await mkdtemp(join(tmpdir(), "edso-year-")));
   const story = join(data, "demo.txt");
   await buildProgram();
@@ -86,7 +86,6 @@ async function run({ points, days, hourly, data: kept, pictures }: ReturnType<ty
     const claims = [
       ...(await againstLedger(view, gateway.agent)),
       ...againstSupplier(view, invoice.map(Number)),
-      ...(pictures ? await takePictures(data, view, pictures) : []),
     ];
     const failed = claims.filter(([, holds]) => !holds);
     for (const [claim] of failed) console.log(`FAILED: ${claim}`);

@@ -15,6 +15,7 @@ import { buildProgram } from "../../support/demoProcess.ts";
 import { Board } from "../../support/foundingStreet.ts";
 import { PHONE } from "../../support/pageFlaws.ts";
 import { closingLine, exitCodeOf, optionsOrExit, parseFlags, UsageError, valueFlag, whole } from "../rig.ts";
+import { Screenshots, WHOLE_PAGE } from "../screenshots/screenshots.ts";
 import {
   bookPayment,
   changePrice,
@@ -27,7 +28,6 @@ import {
   WIZARD,
 } from "./joining/steps.ts";
 import { withEmptyGateway } from "./setup/emptyGateway.ts";
-import { GuideReader } from "./setup/guideReader.ts";
 
 const { directory, intervalSeconds } = optionsOrExit({
   name: "page-joining",
@@ -57,7 +57,7 @@ const MAX_ATTEMPTS = 5;
 
 const totals = { passed: 0, failed: 0, what: "checks" };
 const joinedAtMs = new Map<string, number>();
-const [reader, board] = [new GuideReader(directory), new Board()];
+const [shots, board] = [new Screenshots(directory), new Board()];
 await mkdir(directory, { recursive: true });
 const root = await mkdtemp(join(directory, "data-"));
 await buildProgram();
@@ -65,7 +65,7 @@ const browser = await Chromium.start("en-GB", { "*.local": "127.0.0.1" });
 await withHomes([])
   .catch(fails)
   .finally(() => browser.close());
-console.log([...reader.flaws, closingLine(totals)].join("\n"));
+console.log([...shots.flaws, closingLine(totals)].join("\n"));
 process.exitCode = exitCodeOf(totals);
 
 /** Starts the remaining gateways, and runs the scenario with all of them. */
@@ -185,7 +185,7 @@ async function photograph(home: Home, fragment: string, name: string): Promise<v
       'document.querySelector("h1") !== null && !document.body.innerText.includes("Please wait")',
     );
     await sleep(POLL_MS);
-    await reader.photographs(home.tab, name, true);
+    await shots.take(home.tab, `page-${name}`, WHOLE_PAGE);
     await home.tab.go("about:blank");
   };
   const fault = await Promise.race([take().catch(String), sleep(PICTURE_MS, "timed out", { ref: false })]);

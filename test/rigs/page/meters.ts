@@ -14,13 +14,14 @@ import { buildProgram, edso } from "../../support/demoProcess.ts";
 import { keyFileText } from "../../support/dlmsFrames.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../../support/edsoProcess.ts";
 import { freePorts } from "../../support/freePorts.ts";
+import { guideReader } from "../../support/guideReader.ts";
 import { PHONE } from "../../support/pageFlaws.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { closingLine, exitCodeOf, optionsOrExit, parseFlags, UsageError } from "../rig.ts";
+import { Screenshots } from "../screenshots/screenshots.ts";
 import { HomeClock } from "./meters/homeClock.ts";
 import { METER_KINDS, type MeterKind } from "./meters/meterKinds.ts";
 import { type Home, LIMIT_MS, settle } from "./meters/settle.ts";
-import { GuideReader } from "./setup/guideReader.ts";
 
 const { kinds, pictures } = optionsOrExit({
   name: "page-meters",
@@ -37,11 +38,12 @@ const { kinds, pictures } = optionsOrExit({
 
 await buildProgram();
 const browser = await Chromium.start();
+const does = guideReader("get-started/setup-wizard.md");
 const startedMs = performance.now();
 const failures = await withTemporaryDirectory(async (root) => {
-  const reader = new GuideReader(pictures ?? root);
+  const shots = new Screenshots(pictures ?? root);
   const tried = kinds.map((kind) =>
-    tryKind(kind, root, reader).then(
+    tryKind(kind, root, shots).then(
       () => [],
       (error: Error) => {
         report(`${kind.name}: ${error.message} ${Reflect.get(error, "details") ?? ""}`);
@@ -49,7 +51,7 @@ const failures = await withTemporaryDirectory(async (root) => {
       },
     ),
   );
-  return [...(await Promise.all(tried)).flat(), ...reader.flaws];
+  return [...(await Promise.all(tried)).flat(), ...shots.flaws];
 }).finally(() => browser.close());
 const totals = {
   passed: Math.max(0, kinds.length - failures.length),
@@ -59,7 +61,7 @@ const totals = {
 console.log([...failures, closingLine(totals)].join("\n"));
 process.exitCode = exitCodeOf(totals);
 
-async function tryKind(kind: MeterKind, root: string, reader: GuideReader): Promise<void> {
+async function tryKind(kind: MeterKind, root: string, shots: Screenshots): Promise<void> {
   const [data, registers] = [
     join(root, kind.name),
     { importWh: 5_000_000, exportWh: 2_000_000, powerW: 430 },
@@ -68,7 +70,7 @@ async function tryKind(kind: MeterKind, root: string, reader: GuideReader): Prom
   const home = { kind, data, registers, clock: new HomeClock(`${data}-clock`) };
   const meter = await kind.connect(registers, () => home.clock.nowMs());
   try {
-    const shown = await withWizard(home, meter.port, (tab) => setUp(tab, home, meter.port, reader));
+    const shown = await withWizard(home, meter.port, (tab) => setUp(tab, home, meter.port, shots));
     const [line] = loadConfig(join(data, "edso.yaml"), {}).lines;
     assert.equal(
       line?.meters.map(({ definition }) => definition),
@@ -114,7 +116,7 @@ async function withWizard({ data }: Home, port: string, act: (tab: Tab) => Promi
   }
 }
 
-async function setUp(tab: Tab, { kind }: Home, port: string, reader: GuideReader): Promise<void> {
+async function setUp(tab: Tab, { kind }: Home, port: string, shots: Screenshots): Promise<void> {
   const { name, keys, role = "Grid meter", shows } = kind;
   // If no time server has set this machine's clock, the rig leaves it as it is.
   let title = "";
@@ -123,29 +125,23 @@ async function setUp(tab: Tab, { kind }: Home, port: string, reader: GuideReader
   if (title.includes("clock")) await tab.press("Continue without it");
   if (port.includes("://")) {
     await tab.fill("Network meter address", port.replace("tcp://", ""));
-    await reader.does(name, tab, "Scan this address");
+    await does(tab, "Scan this address");
   }
   await tab.sees(" found");
   await tab.sees("What does this meter measure?");
   report(`${name}: found by the scan`);
   if (keys !== undefined) {
     const [encryption = "", authentication = ""] = keyFileText(keys).split("\n");
-    await reader.does(name, tab, ["Encryption key", "0".repeat(32)], "Check key");
+    await does(tab, ["Encryption key", "0".repeat(32)], "Check key");
     await tab.sees("This key does not decrypt");
-    if (authentication !== "") await reader.photographs(tab, "meter-key");
-    await reader.does(
-      name,
-      tab,
-      ["Encryption key", encryption],
-      ["Authentication key", authentication],
-      "Check key",
-    );
+    if (authentication !== "") await shots.take(tab, "page-meter-key");
+    await does(tab, ["Encryption key", encryption], ["Authentication key", authentication], "Check key");
     await tab.sees("The key is correct.");
   }
   await tab.sees("Serial number ");
   await tab.sees(shows ?? (role === "Grid meter" ? "430" : "kWh"));
   await tab.choose("What does this meter measure?", role);
-  await reader.does(name, tab, ["Name of this home", name], "Save and continue");
+  await does(tab, ["Name of this home", name], "Save and continue");
   await tab.sees("Join or create a street");
 }
 

@@ -3,13 +3,11 @@ import { testShortRuns } from "./shortRuns.ts";
 
 testShortRuns([
   {
-    rig: "page-pictures",
-    does: "takes a screenshot of each step",
-    prints: [/^page-code.png \d+ bytes/m, /^page-settled.png \d+ bytes/m],
+    rig: "screenshots",
+    does: "takes each step of the wizard in both languages",
+    prints: [/wizard-settled-de-DE.png$/m, /^20 screens passed, 0 failed/m],
   },
-  { rig: "page-setup", does: "loads and prints its usage", prints: [/^npm run rig -- page-setup/] },
   { rig: "page-joining", does: "loads and prints its usage", prints: [/^npm run rig -- page-joining/] },
   { rig: "forecast", does: "compares it with yesterday", prints: [/^all 24 hours +\d+ +\d+ +[\d.]+ %/m] },
-  { rig: "page-best-time", does: "loads and prints its usage", prints: [/^npm run rig -- page-best-time/] },
   { rig: "page-load", does: "measures commits while phones ask", prints: [/^and a flood\n +commit after/m] },
 ]);

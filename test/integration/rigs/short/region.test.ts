@@ -14,5 +14,4 @@ testShortRuns([
     does: "measures the sender",
     prints: [/^the sender adds \S+ MiB in steady state/m],
   },
-  { rig: "region-pictures", does: "loads", prints: [/^npm run rig -- region-pictures/] },
 ]);

@@ -1,7 +1,6 @@
 /** What the people of a street do in their browsers, from empty gateways to invitations, new prices and payments. */
 import type { Tab } from "../../../support/chromium.ts";
 import type { EmptyGateway } from "../setup/emptyGateway.ts";
-import { perform } from "../setup/guideReader.ts";
 
 /** A gateway with the phone that operates it. */
 export type Home = EmptyGateway & { readonly tab: Tab };
@@ -22,7 +21,7 @@ export async function open({ tab, url, name }: Home, fragment: string): Promise<
 export async function setUpMeters(home: Home, count: number): Promise<void> {
   const { tab, code, name } = home;
   await open(home, "");
-  await perform(tab, ["Setup code", code], "Continue");
+  await tab.does(["Setup code", code], "Continue");
   await tab.waitsFor(shows("Continue without it|meters? found"));
   if (await tab.evaluate(shows("Continue without it"))) await tab.press("Continue without it");
   for (let scans = 1; ; scans += 1) {
@@ -35,7 +34,7 @@ export async function setUpMeters(home: Home, count: number): Promise<void> {
   }
   // The wizard recognises a solar meter by its first live reading.
   await tab.sees(count > 1 ? "Direction OK" : "turn on a kettle");
-  await perform(tab, ["Name of this home", name], "Save and continue");
+  await tab.does(["Name of this home", name], "Save and continue");
   await tab.sees("Join or create a street");
 }
 
@@ -43,29 +42,17 @@ export async function setUpMeters(home: Home, count: number): Promise<void> {
 export async function createStreet(founder: Home, neighbour: Home, downloadPath: string): Promise<string> {
   const { tab } = founder;
   await neighbour.tab.close();
-  await perform(
-    tab,
-    "Create a street",
-    "Yes, grid-connected",
-    ["Name of the street", "Oak Road"],
-    "Continue",
-  );
-  await perform(tab, ["Setup code of", neighbour.code], "Add", "Continue with 2 homes");
-  await perform(tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Continue");
-  await perform(tab, ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
+  await tab.does("Create a street", "Yes, grid-connected", ["Name of the street", "Oak Road"], "Continue");
+  await tab.does(["Setup code of", neighbour.code], "Add", "Continue with 2 homes");
+  await tab.does(["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Continue");
+  await tab.does(["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
   await tab.sees("Save the admin key now");
   await Promise.all([founder.hasStarted(), neighbour.hasStarted()]);
   await open(founder, WIZARD);
   await tab.press("Download file");
   const keyFile = await tab.saveDownload(downloadPath);
-  await perform(tab, "saved the key file", "Delete key from gateway", "Open dashboard");
-  await perform(
-    tab,
-    ["Password", PASSWORD],
-    ["Confirm password", PASSWORD],
-    "Set password",
-    "Open dashboard",
-  );
+  await tab.does("saved the key file", "Delete key from gateway", "Open dashboard");
+  await tab.does(["Password", PASSWORD], ["Confirm password", PASSWORD], "Set password", "Open dashboard");
   return keyFile;
 }
 
@@ -75,11 +62,11 @@ export async function invite(founder: Home, home: Home, file: string): Promise<v
   await open(founder, WIZARD);
   await tab.waitsFor('document.getElementById("invite-name") !== null');
   await tab.evaluate('document.getElementById("invite-name").closest("details").open = true');
-  await perform(tab, ["Name of the new home", home.name], ["Public address", listen]);
-  await perform(tab, ["Admin key file", { file }], ["Passphrase", PASSPHRASE], "Create invitation");
+  await tab.does(["Name of the new home", home.name], ["Public address", listen]);
+  await tab.does(["Admin key file", { file }], ["Passphrase", PASSPHRASE], "Create invitation");
   await succeeds(tab, 'document.querySelector(".invitation") !== null');
   const code = await tab.evaluate('document.querySelector(".invitation").innerText');
-  await perform(home.tab, "Join with an invitation", ["Invitation code", code]);
+  await home.tab.does("Join with an invitation", ["Invitation code", code]);
 }
 
 export async function submitInvitation({ tab }: Home): Promise<void> {
@@ -96,7 +83,7 @@ export async function changePrice(founder: Home, file: string): Promise<void> {
   if (await tab.evaluate(shows("€0.18"))) return;
   await tab.press("Review new prices");
   await succeeds(tab, shows("Admin key file"));
-  await perform(tab, ["Admin key file", { file }], ["Passphrase", PASSPHRASE], "Sign and submit");
+  await tab.does(["Admin key file", { file }], ["Passphrase", PASSPHRASE], "Sign and submit");
   await succeeds(tab, shows("The new prices are signed"));
 }
 
@@ -109,7 +96,7 @@ export async function bookPayment(founder: Home, file: string, euros: number): P
   await tab.press("Review the payment");
   await succeeds(tab, shows("Admin key file"));
   if (await tab.evaluate(shows("already has such a payment"))) return;
-  await perform(tab, ["Admin key file", { file }], ["Passphrase", PASSPHRASE], "Book 1 payment");
+  await tab.does(["Admin key file", { file }], ["Passphrase", PASSPHRASE], "Book 1 payment");
   await succeeds(tab, shows("You have booked 1 payment"));
 }
 

@@ -1,0 +1,58 @@
+/** The screenshots of a house of 24 flats, as its manager and a tenant see it. */
+import { join } from "node:path";
+import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
+import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
+import type { Chromium, Tab } from "../../support/chromium.ts";
+import {
+  type MonthGateway,
+  PASSWORD,
+  setPassword,
+  startHouse,
+  untilFinal,
+  withMonth,
+} from "../../support/month/gateways.ts";
+import { PHONE } from "../../support/pageFlaws.ts";
+import { BEST_TIME } from "./bestTime.ts";
+import type { Screenshots } from "./screenshots.ts";
+
+export function site(browser: Chromium, shots: Screenshots): Promise<void> {
+  return withMonth(startHouse, async (house) => {
+    const manager = await browser.open(house.url, { width: 1280, height: 860 });
+    await manager.press("Set a password");
+    await setPassword(manager, house);
+    await manager.does("Tenants", "Record a move", ["Name", "Ada Example"], ["Flat", { option: "flat-20 " }]);
+    await manager.does(["Address", "2 Elm Street, 12345 Exampletown"], ["First day", "2026-03-16"]);
+    await manager.does("Review the move", ["Your password", PASSWORD]);
+    await shots.take(manager, "month-move", { downTo: "main" });
+    await manager.press("Record 1 move");
+    await manager.sees("You have recorded");
+    await untilFinal(manager, house);
+    await manager.press("Bills");
+    await manager.sees("The ledger has charged");
+    await shots.take(manager, "month-bills");
+    await manager.press("Issue ");
+    await manager.sees("You have issued");
+    await untilFinal(manager, house);
+    await manager.look({ width: 1100, height: 900 });
+    await manager.does("Balances", "Energy of the building");
+    await manager.sees("Owed by tenants");
+    await shots.take(manager, "site-manager");
+
+    const tenant = await signInTenant(browser, house);
+    await tenant.sees("Your bills");
+    await shots.take(tenant, "site-tenant");
+    await shots.take(tenant, "best-time-tenant", BEST_TIME);
+    await tenant.go(`${house.url}/site#/0001/2026-03-13`);
+    await tenant.press("Verify");
+    await tenant.sees("Verified in this browser");
+    await shots.take(tenant, "site-proof");
+  });
+}
+
+export async function signInTenant(browser: Chromium, { url, directory }: MonthGateway): Promise<Tab> {
+  const code = (await readTenants(join(directory, "data")))[accountNumbered(1)]?.code ?? "";
+  const tab = await browser.open(`${url}/site`, PHONE);
+  await tab.does(["Account number", "0001"], ["Tenant code", code], "Sign in");
+  await tab.sees("the forecast was off by");
+  return tab;
+}

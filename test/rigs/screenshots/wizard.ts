@@ -1,0 +1,94 @@
+/** The setup wizard's screens with a fake gateway, in English on a phone and in German on a dark desktop. */
+import { de } from "../../../agent/ui/texts/de.ts";
+import { en } from "../../../agent/ui/texts/en.ts";
+import type { Chromium, Tab } from "../../support/chromium.ts";
+import { type FakeBench, fakeBench } from "../../support/fakeBench.ts";
+import { fakeHome } from "../../support/fakeFounding.ts";
+import { DESK, PHONE } from "../../support/pageFlaws.ts";
+import { OWN_CODE, type PageWorld, withPage } from "../../support/pageWorld.ts";
+import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
+
+type Visit = { readonly tab: Tab; readonly t: typeof en; take(name: string): Promise<void> };
+
+const VISITS = [
+  { locale: "en-GB", t: en, look: PHONE },
+  { locale: "de-DE", t: de, look: { ...DESK, scheme: "dark" } },
+] as const;
+const PASSPHRASE = "teapot violin harbour moss";
+
+const agentState = async () => ({
+  height: 12,
+  isClockSet: true,
+  meters: [
+    { role: "generation", powerW: -1_300, ageSeconds: 4 },
+    { role: "consumption", powerW: 430, ageSeconds: 4 },
+  ],
+  connected: 2,
+  others: 2,
+});
+
+export async function wizard(browser: Chromium, shots: Screenshots): Promise<void> {
+  for (const { locale, t, look } of VISITS) {
+    const bench = fakeBench();
+    await withPage({ bench, agentState }, async (world) => {
+      const tab = await browser.open(world.url, look, { locale });
+      const visit: Visit = {
+        tab,
+        t,
+        take: (name) => shots.take(tab, `wizard-${name}-${locale}`, WHOLE_PAGE),
+      };
+      await setUp(visit, bench);
+      await joinAndBegin(visit, world);
+      await tab.close();
+    });
+  }
+}
+
+async function setUp({ tab, t, take }: Visit, { powerW }: FakeBench): Promise<void> {
+  await tab.sees(t.code.title);
+  await tab.fill(t.code.label, OWN_CODE);
+  await take("code");
+  await tab.press(t.next);
+  await tab.sees(t.meters.kettle);
+  powerW.set(2, 2_430);
+  await tab.sees(t.meters.rose("").replace(".", "").trim());
+  await take("meters");
+  await tab.fill(t.meters.name, "Haus 5");
+  await tab.press(t.meters.done);
+}
+
+async function joinAndBegin({ tab, t, take }: Visit, { founding }: PageWorld): Promise<void> {
+  founding.homes = [fakeHome("haus-7", "H7CD-4MNP"), fakeHome("haus-9", "T2WX-8RKQ")];
+  await tab.sees(t.street.title);
+  await take("street");
+  await tab.press(t.street.join);
+  await tab.sees(t.street.codeText);
+  await take("join");
+  await tab.press(t.back);
+  await tab.press(t.street.begin);
+  await tab.press(t.terms.gridTied);
+  await tab.fill(t.terms.name, "Lindenweg");
+  await take("grid");
+  await tab.press(t.next);
+  await tab.fill(t.neighbours.code("haus-7"), "h7cd4mnp");
+  await tab.press(t.neighbours.confirm);
+  await tab.sees(t.neighbours.confirmed);
+  await tab.fill(t.neighbours.code("haus-9"), "T2WX-8RKQ");
+  await take("neighbours");
+  await tab.press(t.neighbours.confirm);
+  await tab.press(t.neighbours.done(3));
+  await tab.fill(t.prices.labels.supplierSells, "0.32");
+  await tab.fill(t.prices.labels.supplierBuys, "0.08");
+  await take("prices");
+  await tab.press(t.next);
+  await tab.fill(t.key.first, PASSPHRASE);
+  await tab.fill(t.key.second, PASSPHRASE);
+  await take("key");
+  await tab.press(t.key.begin);
+  await tab.sees(t.key.saveTitle);
+  await take("save");
+  await tab.press(t.key.saved);
+  await tab.press(t.key.savedDone);
+  await tab.sees(t.settled.title);
+  await take("settled");
+}
