@@ -20,6 +20,14 @@ export function site(browser: Chromium, shots: Screenshots): Promise<void> {
     const manager = await browser.open(house.url, { width: 1280, height: 860 });
     await manager.press("Set a password");
     await setPassword(manager, house);
+    // These two pictures come first, because the intervals that `untilFinal` skips have no readings.
+    const tenant = await signInTenant(browser, house);
+    await shots.take(tenant, "best-time-tenant", BEST_TIME);
+    await manager.press("Energy of the building");
+    await manager.sees("Owed by tenants");
+    await shots.take(manager, "site-manager");
+
+    await manager.press("Moves, bills and payments");
     await manager.does("Tenants", "Record a move", ["Name", "Ada Example"], ["Flat", { option: "flat-20 " }]);
     await manager.does(["Address", "2 Elm Street, 12345 Exampletown"], ["First day", "2026-03-16"]);
     await manager.does("Review the move", ["Your password", PASSWORD]);
@@ -27,21 +35,17 @@ export function site(browser: Chromium, shots: Screenshots): Promise<void> {
     await manager.press("Record 1 move");
     await manager.sees("You have recorded");
     await untilFinal(manager, house);
+    await manager.page.reload();
     await manager.press("Bills");
     await manager.sees("The ledger has charged");
     await shots.take(manager, "month-bills");
-    await manager.press("Issue ");
+    await manager.does(["Your password", PASSWORD], "Issue ");
     await manager.sees("You have issued");
     await untilFinal(manager, house);
-    await manager.look({ width: 1100, height: 900 });
-    await manager.does("Balances", "Energy of the building");
-    await manager.sees("Owed by tenants");
-    await shots.take(manager, "site-manager");
 
-    const tenant = await signInTenant(browser, house);
+    await tenant.page.reload();
     await tenant.sees("Your bills");
     await shots.take(tenant, "site-tenant");
-    await shots.take(tenant, "best-time-tenant", BEST_TIME);
     await tenant.go(`${house.url}/site#/0001/2026-03-13`);
     await tenant.press("Verify");
     await tenant.sees("Verified in this browser");
