@@ -139,16 +139,15 @@ const MONEY: Rows = {
   },
   bill: {
     summary: "issue bills as PDF, HTML and CSV",
-    load: async (base) => (await import("./site/accounts/bill.ts")).billCommand(await withVerify(base)),
+    load: async (base) => (await import("./accounts/bill.ts")).billCommand(await withVerify(base)),
   },
   pay: {
     summary: "import payments from a bank file",
-    load: async (base) =>
-      (await import("./site/accounts/pay.ts")).importPaymentsCommand(await withVerify(base)),
+    load: async (base) => (await import("./accounts/pay.ts")).importPaymentsCommand(await withVerify(base)),
   },
   sepa: {
     summary: "create SEPA files for direct debits and payouts",
-    load: async (base) => (await import("./site/accounts/sepa.ts")).sepaCommand(await withVerify(base)),
+    load: async (base) => (await import("./accounts/sepa.ts")).sepaCommand(await withVerify(base)),
   },
 };
 

@@ -2,6 +2,7 @@
 
 import { MAX_PRICE } from "../core/codec.ts";
 import { shortCoins } from "../core/market/coins.ts";
+import { amountReader, type Parsed } from "./valueParsers.ts";
 
 /** Why a typed amount was refused. */
 export type AmountFault = "not-a-number" | "ambiguous" | "other-currency" | "too-precise" | "too-high";
@@ -70,9 +71,28 @@ export function isUsualPrice(price: bigint, currency: string): boolean {
   return limit === undefined || (price <= limit * MICRO && -price <= limit * MICRO);
 }
 
-/** Reads an amount of money, such as `250` or `0,30 €`. */
-export function readAmount(typed: string, currency: string): ReadAmount {
-  return readWritten(typed, currency, false);
+/** Reads an amount of money, such as `250` or `0,30 €`, or one copied from a bank, such as `1.234,50-`. */
+export function readAmount(typed: string, currency: string | null): ReadAmount {
+  const read = readWritten(typed, currency, false);
+  if (read.kind === "read" || typed.length > MAX_LENGTH) return read;
+  const copied = amountReader([], currency)(typed);
+  return "value" in copied ? { kind: "read", micro: copied.value } : read;
+}
+
+/** Reads an amount as {@link readAmount} does, and adds advice to a refusal. */
+export function parseAmount(typed: string, currency: string | null): Parsed<bigint> {
+  const read = readAmount(typed, currency);
+  if (read.kind === "read") return { value: read.micro };
+  return { message: read.says, fix: "use a format such as 1234.50 or 1234,50" };
+}
+
+/**
+ * Reads an amount or a price where the currency is not known, so that a unit cannot be checked and is refused.
+ * `1.200` is read as 1.2, as in a price. Returns null if the text is not such a number.
+ */
+export function readBareAmount(typed: string): bigint | null {
+  const read = /^[-+\u2212\d.,\s]+$/.test(typed) ? readWritten(typed, null, true) : null;
+  return read?.kind === "read" ? read.micro : null;
 }
 
 /** Returns true for a currency code that this system's Unicode data lists. */
@@ -86,7 +106,7 @@ export function minorDigits(currency: string): number {
   return format.resolvedOptions().maximumFractionDigits ?? 2;
 }
 
-function readWritten(typed: string, currency: string, isPrice: boolean): ReadAmount {
+function readWritten(typed: string, currency: string | null, isPrice: boolean): ReadAmount {
   const text = typed
     .trim()
     .toLowerCase()
@@ -108,22 +128,22 @@ function readWritten(typed: string, currency: string, isPrice: boolean): ReadAmo
   if (mayBeGrouped && part.length === 3 && Number(whole) > 0 && whole.length <= 3)
     return refused(
       "ambiguous",
-      `"${typed}" can mean ${whole}${part} or ${whole}.${part}0; write one of these`,
+      `"${typed}" is ambiguous: it can mean ${whole}${part} or ${whole}.${part}0; write one of these`,
     );
   const other = [before, isCents ? "" : after].find((unit) => unit !== "" && !namesCurrency(unit, currency));
   if (other !== undefined)
-    return isMoneyUnit(other)
+    return currency !== null && isMoneyUnit(other)
       ? refused("other-currency", `"${typed}" names "${other}", but the currency is ${currency}`)
       : notANumber;
   const divisor = 10n ** BigInt(part.length) * (isCents ? 100n : 1n) * (per === "mwh" ? 1_000n : 1n);
   const scaled = BigInt(whole + part) * MICRO;
   if (scaled % divisor !== 0n)
-    return refused("too-precise", `"${typed}" is finer than a millionth of 1 ${currency}`);
+    return refused("too-precise", `"${typed}" is finer than a millionth of 1 ${currency ?? "unit"}`);
   return { kind: "read", micro: (sign + innerSign === "-" ? -scaled : scaled) / divisor };
 }
 
-function namesCurrency(unit: string, currency: string): boolean {
-  return unit === currency.toLowerCase() || isListed(SIGNS, unit, currency);
+function namesCurrency(unit: string, currency: string | null): boolean {
+  return unit === currency?.toLowerCase() || isListed(SIGNS, unit, currency);
 }
 
 function isMoneyUnit(unit: string): boolean {
@@ -133,9 +153,9 @@ function isMoneyUnit(unit: string): boolean {
 function isListed(
   table: Readonly<Record<string, readonly string[]>>,
   unit: string,
-  currency: string,
+  currency: string | null,
 ): boolean {
-  return Object.hasOwn(table, unit) && table[unit]?.includes(currency) === true;
+  return currency !== null && Object.hasOwn(table, unit) && table[unit]?.includes(currency) === true;
 }
 
 function refused(fault: AmountFault, says: string): ReadAmount {

@@ -16,7 +16,7 @@ const TRACE = join(import.meta.dirname, "../support/traceParts.cjs");
 /** Code that only the agent, the web UI or a meter bus needs. A command may load it only by calling a dependency. */
 const HEAVY =
   /^node_modules\/.*(libp2p|modbus|serialport|hono|pino|bonjour|mqtt|prom-client)|^(drivers|agent\/web|agent\/services)\//;
-const COMMAND_FILE = /^agent\/cli\/\w+\//;
+const COMMAND_FILE = /^agent\/cli\/(?!shared\/)\w+\//;
 
 let outputs: Metafile["outputs"];
 let pieces: Index["pieces"];

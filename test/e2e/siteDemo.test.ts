@@ -24,7 +24,9 @@ test("its gateway opens the generated ledger, accepts a payment from the command
       while (demo.exitCode === null && !(await agent.status().catch(() => null))) await sleep(250);
       assert.not.match(JSON.stringify(await agent.status()), "AMNESIA");
       const pay = () => edso("site", "book", "5", "--from", "cash", "--to", "1", "--yes", "--data", data);
-      for (const { code, stderr } of [await pay(), await pay()]) assert.equal([code, stderr], [0, ""]);
+      const [first, second] = [await pay(), await pay()];
+      assert.equal([first.code, first.stderr, second.code], [0, "", 0]);
+      assert.match(second.stderr, /^edso: warning: .* already /);
     } finally {
       demo.kill("SIGINT");
     }

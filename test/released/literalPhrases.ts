@@ -8,7 +8,7 @@ import type { Surface } from "./surface.ts";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 /** The code that runs on a gateway as `edso`. The web UI's browser code is left out. */
-const PRODUCT = /^(agent|drivers)\/(?!.*\/client\/).*\.ts$/;
+const PRODUCT = /^(agent|drivers)\/(?!ui\/|.*\/client\/).*\.ts$/;
 const COMMENT = /^\s*(\/\/.*|\/\*[\s\S]*?\*\/)/gm;
 
 /** A call of a logger, up to the end of its first argument. */

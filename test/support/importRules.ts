@@ -186,7 +186,7 @@ function runningPort(file: string, source: string): readonly Violation[] {
 
 function compatFirst(imports: readonly Import[]): readonly Violation[] {
   const first = imports.find(({ isTypeOnly }) => !isTypeOnly);
-  if (first === undefined || first.specifier === "./compat.ts") return [];
+  if (first === undefined || first.specifier === "./base/compat.ts") return [];
   return [at("compat-first", MAIN, first.line, "main.ts imports compat.ts before anything else")];
 }
 

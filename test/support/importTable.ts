@@ -3,7 +3,7 @@
 /** Every rule that can be broken. */
 export const RULES = [
   "main-imports",
-  "compat-imports",
+  "base-imports",
   "core-imports",
   "codes-imports",
   "ports-imports",
@@ -13,14 +13,13 @@ export const RULES = [
   "files-imports",
   "config-imports",
   "app-imports",
-  "founding-imports",
-  "billing-imports",
-  "estimate-imports",
-  "totals-imports",
+  "input-imports",
+  "history-imports",
   "demo-imports",
   "region-imports",
   "rewind-imports",
-  "page-imports",
+  "web-imports",
+  "ui-imports",
   "cli-imports",
   "firmware-imports",
   "definitions-imports",
@@ -65,43 +64,34 @@ export type Row = {
 /** A package and the one place that may import it. */
 export type Home = { readonly library: RegExp; readonly home: RegExp };
 
-const TURNS = /^agent\/turns\.ts$/;
-const TICKS = /^agent\/ticks\.ts$/;
-const TIMERS = /^agent\/timers\.ts$/;
-const BILLING = /^agent\/(billing\/|markup\.ts$)/;
-const TOTALS = /^agent\/totals\//;
-const REPLAY = /^agent\/replay\.ts$/;
-const STORED_BLOCKS = /^agent\/storedBlocks\.ts$/;
+const BASE = /^agent\/base\/(?!compat\.ts$)/;
+const TIMERS = /^agent\/base\/(ticks|timers)\.ts$/;
+const CONTRACTS = /^agent\/(ports|api)\//;
+/** The operations, and the layers that they build on. */
+const APP = /^agent\/(app|history|config|input|files|core|codes)\//;
 const NODE = /^node:/;
 /** Matches any package. {@link HOMES} decides where each one may be imported. */
 const NPM = /^npm:/;
 
 /** The row of each layer. A layer without a row may import nothing. Tests may import everything except main.ts. */
 export const ROWS: readonly Row[] = [
-  // The region's web UI runs in a browser, and shares the parts of the gateway's web UI that keep no state of a gateway.
   {
     rule: "region-imports",
     from: /^agent\/region\/ui\/client\//,
-    may: [
-      /^agent\/(core|region\/ui\/client)\//,
-      /^agent\/page\/client\/(dom|formControls|locale|slider|tickStep|home\/messages)\.ts$/,
-      /^agent\/(config\/policy\/localTime|region\/steering\/api)\.ts$/,
-    ],
+    may: [/^agent\/(core|input|ui\/shared|region\/ui\/client)\//, /^agent\/region\/steering\/api\.ts$/, NPM],
     mayTypes: [/^agent\/region\//],
   },
-  { rule: "region-imports", from: /^agent\/region\/ui\//, may: [/^agent\/(region\/|page\/assets\.ts$)/] },
   {
     rule: "region-imports",
     from: /^agent\/region\//,
     may: [
-      /^agent\/(codes|core|files|config|cli|region|adapters\/(signer|log|systemd))\//,
-      /^agent\/(compat|markup|turns|page\/lruCache)\.ts$/,
-      /^drivers\/simulator\/seededRandom\.ts$/,
-      /^package\.json$/,
+      /^agent\/(region|(cli|web)\/shared|adapters\/(signer|log|systemd))\//,
+      /^(drivers\/simulator\/seededRandom\.ts|agent\/base\/.*|package\.json)$/,
+      APP,
       NODE,
       NPM,
     ],
-    mayTypes: [/^agent\/(ports|api)\//],
+    mayTypes: [CONTRACTS],
   },
   // The gateway's build replaces the service with a stub.
   {
@@ -114,21 +104,27 @@ export const ROWS: readonly Row[] = [
     from: /^agent\/(main\.ts$|composition\/)/,
     may: [/^agent\/(?!region\/)/, /^drivers\//, /^package\.json$/, NODE, NPM],
   },
-  { rule: "demo-imports", from: /^agent\/siteDemo\//, may: [/^(agent|drivers)\/(?!region\/)/, NODE] },
+  {
+    rule: "demo-imports",
+    from: /^agent\/demo\/street\//,
+    may: [/^agent\/(demo\/street|cli\/shared)\//, APP, NODE],
+    mayTypes: [CONTRACTS],
+  },
+  { rule: "demo-imports", from: /^agent\/demo\/site\//, may: [/^(agent|drivers)\/(?!region\/)/, NODE] },
   {
     rule: "rewind-imports",
     from: /^agent\/rewind\//,
     may: [/^agent\/(core|files|config|app|ports|services\/ledger|adapters\/(store|journal))\//, NODE],
   },
-  { rule: "compat-imports", from: /^agent\/compat\.ts$/, may: [NODE] },
+  { rule: "base-imports", from: /^agent\/base\//, may: [NODE] },
   { rule: "core-imports", from: /^agent\/core\//, may: [/^agent\/core\//, NPM] },
-  { rule: "services-imports", from: REPLAY, may: [/^agent\/core\//], mayTypes: [/^agent\/ports\//] },
   {
-    rule: "services-imports",
-    from: STORED_BLOCKS,
-    may: [/^agent\/core\//],
-    mayTypes: [/^agent\/(ports|api)\//],
+    rule: "history-imports",
+    from: /^agent\/history\/totals\//,
+    may: [/^agent\/(core|files|history)\//, NODE],
+    mayTypes: [CONTRACTS],
   },
+  { rule: "history-imports", from: /^agent\/history\//, may: [/^agent\/core\//], mayTypes: [CONTRACTS] },
   { rule: "codes-imports", from: /^agent\/codes\//, may: [/^agent\/codes\//] },
   { rule: "ports-imports", from: /^agent\/ports\//, may: [], mayTypes: [/^agent\/(core|ports)\//] },
   {
@@ -140,13 +136,13 @@ export const ROWS: readonly Row[] = [
   {
     rule: "services-imports",
     from: /^agent\/services\//,
-    may: [/^agent\/(codes|core|ports|services)\//, REPLAY, STORED_BLOCKS, TURNS, TICKS],
+    may: [/^agent\/(codes|core|ports|services)\//, /^agent\/(history\/\w+|base\/(ticks|turns))\.ts$/],
     mayTypes: [/^agent\/api\//],
   },
   {
     rule: "adapters-imports",
     from: /^agent\/adapters\//,
-    may: [/^agent\/(codes|core|files|ports|api|adapters)\//, TURNS, TICKS, TIMERS, NODE, NPM],
+    may: [/^agent\/(codes|core|files|ports|api|adapters)\//, BASE, NODE, NPM],
   },
   {
     rule: "files-imports",
@@ -156,68 +152,41 @@ export const ROWS: readonly Row[] = [
   {
     rule: "config-imports",
     from: /^agent\/config\//,
-    may: [/^agent\/(core|files|config)\//, /^node:(fs|fs\/promises|path|zlib)$/, NPM],
+    may: [/^agent\/(core|files|input|config)\//, /^node:(fs|fs\/promises|path)$/, NPM],
     mayTypes: [/^agent\/ports\/changeStore\.ts$/],
+  },
+  {
+    rule: "input-imports",
+    from: /^agent\/input\//,
+    may: [/^agent\/(core|files|input)\//, /^node:(fs|zlib)$/, NPM],
   },
   {
     rule: "app-imports",
     from: /^agent\/app\//,
-    may: [/^agent\/(codes|core|files|config|app|services)\//, /^node:(path|timers\/promises)$/],
-    mayTypes: [/^agent\/(ports|api)\//],
+    may: [APP, BASE, /^agent\/api\/changes\.ts$/, /^node:(?!readline|tty)/, NPM],
+    mayTypes: [CONTRACTS, /^agent\/services\/startAgent\.ts$/],
   },
+  { rule: "web-imports", from: /^agent\/web\/shared\//, may: [NODE, NPM] },
+  { rule: "web-imports", from: /^agent\/web\//, may: [/^agent\/web\//, APP, CONTRACTS, BASE, NODE, NPM] },
+  { rule: "ui-imports", from: /^agent\/ui\/shared\//, may: [/^agent\/(ui\/shared|core)\//, BASE, NPM] },
+  // A browser can also run the few files of other layers that only compute or format.
   {
-    rule: "founding-imports",
-    from: /^agent\/founding\//,
-    may: [/^agent\/(codes|core|ports|files|config|app|founding)\//, TURNS, TICKS, NODE, NPM],
-    mayTypes: [/^agent\/api\//],
-  },
-  {
-    rule: "billing-imports",
-    from: /^agent\/billing\//,
-    may: [/^agent\/(core|files|config|app)\//, BILLING, STORED_BLOCKS, NODE, NPM],
-    mayTypes: [/^agent\/(ports|api)\//],
-  },
-  {
-    rule: "estimate-imports",
-    from: /^agent\/estimate\//,
-    may: [/^agent\/(core|files|config|estimate)\//, BILLING, /^node:path$/],
-    mayTypes: [/^agent\/api\//],
-  },
-  {
-    rule: "totals-imports",
-    from: TOTALS,
-    may: [/^agent\/(core|files)\//, TOTALS, STORED_BLOCKS, NODE],
-    mayTypes: [/^agent\/(ports|api)\//],
-  },
-  {
-    rule: "page-imports",
-    from: /^agent\/page\//,
+    rule: "ui-imports",
+    from: /^agent\/ui\//,
     may: [
-      /^agent\/(codes|core|ports|api|files|config|app|page)\//,
-      BILLING,
-      TOTALS,
-      STORED_BLOCKS,
-      TURNS,
-      TICKS,
-      TIMERS,
-      NODE,
+      /^agent\/(ui|core|input)\//,
+      /^agent\/app\/(statements\/(intervalRow|lineFacts)|billing\/(accountingViews|bills\/bill(Messages|Parts)))\.ts$/,
+      /^agent\/(api\/boundPassphrase|config\/stored\/passphraseWeakness)\.ts$/,
+      BASE,
       NPM,
     ],
+    mayTypes: [APP, CONTRACTS, /^agent\/web\//],
   },
   {
     rule: "cli-imports",
     from: /^agent\/cli\//,
-    may: [
-      /^agent\/(codes|core|files|config|app|estimate|cli)\//,
-      /^firmware-config\/(?!main\.ts$)/,
-      BILLING,
-      TOTALS,
-      REPLAY,
-      STORED_BLOCKS,
-      NODE,
-      NPM,
-    ],
-    mayTypes: [/^agent\/(ports|api)\//],
+    may: [/^agent\/(cli|demo\/street)\//, /^firmware-config\/(?!main\.ts$)/, APP, NODE, NPM],
+    mayTypes: [CONTRACTS],
   },
   {
     rule: "firmware-imports",
@@ -227,7 +196,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "firmware-imports",
     from: /^firmware-config\//,
-    may: [/^firmware-config\//, /^agent\/config\/text\/nearest\.ts$/],
+    may: [/^firmware-config\//, /^agent\/input\/nearest\.ts$/],
   },
   {
     rule: "definitions-imports",
@@ -242,7 +211,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "drivers-imports",
     from: /^drivers\/(modbus|mbus|telegram|simulator)\//,
-    may: [/^drivers\//, /^agent\/core\/(errors|units)\.ts$/, TICKS, TIMERS, NODE, NPM],
+    may: [/^drivers\//, /^agent\/core\/(errors|units)\.ts$/, TIMERS, NODE, NPM],
     mayTypes: [/^agent\/ports\/(meter|actuator|dispatchable|commissioning|simulatedLine)\.ts$/],
   },
   {
@@ -256,7 +225,7 @@ export const ROWS: readonly Row[] = [
     from: /^deploy\//,
     may: [
       /^deploy\//,
-      /^agent\/(codes|core|files|config)\//,
+      /^agent\/(codes|core|files|input|config)\//,
       /^firmware-config\/boards\.ts$/,
       /^package\.json$/,
       NODE,
@@ -270,18 +239,19 @@ export const HOMES: readonly Home[] = [
   { library: /^@noble\/(ciphers|curves|hashes)\//, home: /^agent\/core\// },
   // Not a package: `imports` in package.json maps it to OpenSSL on Node and to noble in a browser.
   { library: /^#sha256$/, home: /^agent\/core\/hash\.ts$/ },
-  { library: /^cborg$/, home: /^agent\/page\/client\/messageCbor\.ts$/ },
+  { library: /^cborg$/, home: /^agent\/ui\/messageCbor\.ts$/ },
   { library: /^@ipld\/dag-cbor$/, home: /^agent\/(core\/|adapters\/records\/carFile\.ts$)/ },
   { library: /^(@ipld\/car\/|aws4fetch$)/, home: /^agent\/adapters\/records\// },
   { library: /^multiformats(\/|$)/, home: /^agent\/core\// },
   { library: /^@scure\/base$/, home: /^agent\/core\/(membership|records)\// },
   { library: /^(libp2p$|@libp2p\/|@chainsafe\/|@multiformats\/)/, home: /^agent\/adapters\/transport\// },
   { library: /^level$/, home: /^agent\/adapters\/store\// },
-  { library: /^(hono|@hono)(\/|$)/, home: /^agent\/(adapters\/http|page|region)\// },
+  { library: /^(hono|@hono)(\/|$)/, home: /^agent\/(adapters\/http|web|region)\// },
   { library: /^(pg|@electric-sql\/pglite)$/, home: /^agent\/region\/database\// },
+  { library: /^(preact(\/hooks)?|@preact\/signals)$/, home: /^agent\/(ui|region\/ui\/client)\// },
   { library: /^bonjour-service$/, home: /^agent\/adapters\/mdns\// },
-  { library: /^uqr$/, home: /^(agent\/(page|cli|billing\/document)|deploy)\// },
-  { library: /^(pdfkit|fontkit)$/, home: /^agent\/billing\/document\/pdf\/pdfWriter\.ts$/ },
+  { library: /^uqr$/, home: /^(agent\/(ui|cli|app\/billing\/document)|deploy)\// },
+  { library: /^(pdfkit|fontkit)$/, home: /^agent\/app\/billing\/document\/pdf\/pdfWriter\.ts$/ },
   { library: /^esbuild$/, home: /^deploy\/build\// },
   { library: /^smol-toml$/, home: /^deploy\/firstBoot\// },
   { library: /^prom-client$/, home: /^agent\/(adapters\/metrics|region)\// },
@@ -290,12 +260,12 @@ export const HOMES: readonly Home[] = [
   { library: /^(serialport|modbus-serial)(\/|$)/, home: /^drivers\/modbus\// },
   { library: /^@lydell\/node-pty$/, home: /^drivers\/simulator\// },
   { library: /^commander$/, home: /^agent\/(cli|region)\// },
-  { library: /^csv-parse\/sync$/, home: /^agent\/config\/text\/tableFile\.ts$/ },
-  { library: /^sax$/, home: /^agent\/config\/text\/xmlElements\.ts$/ },
-  { library: /^yaml$/, home: /^agent\/config\// },
+  { library: /^csv-parse\/sync$/, home: /^agent\/input\/tableFile\.ts$/ },
+  { library: /^sax$/, home: /^agent\/input\/xmlElements\.ts$/ },
+  { library: /^yaml$/, home: /^agent\/(config|input)\// },
   {
     library: /^zod$/,
-    home: /^(agent\/(config|api|page|region)\/|drivers\/definition\/(schema|registerSchema)\.ts$)/,
+    home: /^(agent\/(config|api|web|region)\/|drivers\/definition\/(schema|registerSchema)\.ts$)/,
   },
 ];
 
@@ -380,13 +350,13 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
     rule: "cli-order",
     below: "agent/cli/",
     layers: [
-      ["failures"],
-      ["terminal"],
-      ["dependencies", "lazyObject"],
-      ["options", "bankImport"],
+      ["shared"],
+      ["lazyObject", "bankImport"],
       ["ledger"],
       ["grid"],
-      ["gateway", "meter", "statement", "market", "tariff", "admin", "backup", "street", "update", "demo"],
+      ["gateway", "meter", "statement", "market", "tariff", "admin", "backup", "update", "demo"],
+      ["accounts"],
+      ["street"],
       ["board", "council", "estimate", "surplus"],
       ["site"],
       ["proof"],
@@ -395,8 +365,7 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
       ["field"],
       ["commandEntry"],
       ["commands"],
-      ["help"],
-      ["commandLine", "overview"],
+      ["overview"],
       ["program"],
     ],
   },
@@ -426,10 +395,10 @@ export const LAYERS: readonly RegExp[] = [
   /^(README|CONTRIBUTING|SECURITY|BENCHMARKS|CHANGELOG)\.md$/,
   /^(LICENSE|package\.json|package-lock\.json|tsconfig\.json|biome\.json|build\.js|\.gitignore)$/,
   /^(\.ci|\.github|docs)\//,
-  /^agent\/(main|compat|replay|markup|storedBlocks|ticks|timers|turns)\.ts$/,
-  /^agent\/(codes|files|config|ports|api|app|services|composition|siteDemo|rewind|billing|estimate|totals|founding|page|region)\//,
-  /^agent\/cli\/(program|commandEntry|commands|commandLine|help|overview|dependencies|lazyObject)\.ts$/,
-  /^agent\/cli\/(failures|bankImport|records|field|manual|proof|terminal|options|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|board|demo|estimate|council|grid|surplus)\//,
+  /^agent\/main\.ts$/,
+  /^agent\/(base|codes|files|input|config|ports|api|history|app|services|composition|demo\/(site|street)|rewind|web|ui|region)\//,
+  /^agent\/cli\/(program|commandEntry|commands|overview|lazyObject)\.ts$/,
+  /^agent\/cli\/(shared|accounts|bankImport|records|field|manual|proof|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|board|demo|estimate|council|grid|surplus)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|cborDecoder|codec|hash|portableSha256|signature|sealing|verdict)\.ts$/,
   /^agent\/core\/(council|forecast|metering|records|market|grid|site|surplus|membership|consensus|ledger|wire|region|exchange)\//,
   /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|evcc|router|transport|signer|journal|store|rings|records|region|prices|log|http|systemd|mdns)\//,

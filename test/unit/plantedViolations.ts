@@ -11,7 +11,7 @@ export type Plant = {
 
 /** Imports that a layer's row forbids. Each entry has the rules, the file and what it imports. */
 const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
-  [["compat-imports"], "agent/base/compat.ts", "./core/units.ts"],
+  [["base-imports"], "agent/base/compat.ts", "../core/units.ts"],
   [["codes-imports"], "agent/codes/plantedCore.ts", "../core/units.ts"],
   [["core-imports"], "agent/core/metering/plantedNode.ts", "node:fs"],
   [["core-imports"], "agent/core/metering/plantedPort.ts", "../../ports/clock.ts"],
@@ -29,16 +29,22 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["adapters-apart"], "agent/adapters/clock/plantedAdapter.ts", "../store/keySpace.ts"],
   [["deploy-imports"], "deploy/deb/plantedService.ts", "../../agent/services/exchange/inbox.ts"],
   [["app-imports"], "agent/app/admin/plantedCommand.ts", "../../cli/program.ts"],
-  [["founding-imports"], "agent/app/founding/plantedService.ts", "../services/exchange/inbox.ts"],
-  [["founding-imports"], "agent/app/founding/plantedAdapter.ts", "../adapters/store/ledgerStore.ts"],
-  [["billing-imports"], "agent/app/billing/plantedService.ts", "../services/exchange/inbox.ts"],
-  [["estimate-imports"], "agent/app/estimate/plantedService.ts", "../services/exchange/inbox.ts"],
-  [["totals-imports"], "agent/history/totals/plantedService.ts", "../services/exchange/inbox.ts"],
+  [["app-imports"], "agent/app/billing/plantedRoute.ts", "../../web/planted.ts"],
+  [["app-imports"], "agent/app/billing/plantedScreen.ts", "../../ui/planted.tsx"],
+  [["app-imports"], "agent/app/billing/plantedPrompt.ts", "node:readline/promises"],
+  [["app-imports"], "agent/app/founding/plantedService.ts", "../../services/exchange/inbox.ts"],
+  [["app-imports"], "agent/app/founding/plantedAdapter.ts", "../../adapters/store/ledgerStore.ts"],
+  [["history-imports"], "agent/history/totals/plantedService.ts", "../../services/exchange/inbox.ts"],
+  [["input-imports"], "agent/input/plantedConfig.ts", "../config/schema.ts"],
+  [["ui-imports"], "agent/ui/plantedNode.tsx", "node:fs"],
+  [["ui-imports"], "agent/ui/shared/plantedGateway.ts", "../gateway.ts"],
+  [["region-imports"], "agent/region/plantedCommand.ts", "../cli/program.ts"],
+  [["region-imports"], "agent/region/ui/client/plantedGateway.ts", "../../../ui/gateway.ts"],
   [["region-imports"], "agent/region/plantedService.ts", "../services/exchange/inbox.ts"],
   [["main-imports"], "agent/composition/plantedRegion.ts", "../region/region.ts"],
-  [["demo-imports"], "agent/demo/site/plantedDeploy.ts", "../../deploy/runTool.ts"],
-  [["page-imports"], "agent/web/plantedService.ts", "../services/exchange/inbox.ts"],
-  [["page-imports"], "agent/web/plantedCommand.ts", "../cli/program.ts"],
+  [["demo-imports"], "agent/demo/site/plantedDeploy.ts", "../../../deploy/runTool.ts"],
+  [["web-imports"], "agent/web/plantedService.ts", "../services/exchange/inbox.ts"],
+  [["web-imports"], "agent/web/plantedCommand.ts", "../cli/program.ts"],
   [["files-imports"], "agent/files/plantedConfig.ts", "../config/schema.ts"],
   [["config-imports"], "agent/config/plantedService.ts", "../services/exchange/inbox.ts"],
   [["config-imports"], "agent/config/plantedNode.ts", "node:http"],
@@ -56,7 +62,7 @@ const REFUSED: readonly (readonly [readonly Rule[], string, string])[] = [
   [["main-imported"], "test/support/plantedMain.ts", "../../agent/main.ts"],
   [["rewind-imports"], "agent/rewind/planted.ts", "../cli/program.ts"],
   [["main-imported"], "test/support/plantedComposition.ts", "../../agent/composition/disk.ts"],
-  [["cli-imports"], "agent/cli/plantedCompat.ts", "../compat.ts"],
+  [["cli-imports"], "agent/cli/plantedCompat.ts", "../base/compat.ts"],
 ];
 
 /** Libraries that are imported outside their allowed place. */
@@ -71,6 +77,8 @@ const STRAYS: readonly (readonly [string, string])[] = [
   ["drivers/modbus/plantedPty.ts", "@lydell/node-pty"],
   ["agent/cli/plantedHono.ts", "hono"],
   ["agent/app/founding/plantedMdns.ts", "bonjour-service"],
+  ["agent/app/billing/plantedHono.ts", "hono"],
+  ["agent/app/billing/plantedCommander.ts", "commander"],
   ["agent/cli/plantedToml.ts", "smol-toml"],
   ["agent/cli/plantedServer.ts", "@hono/node-server"],
   ["agent/adapters/http/plantedPino.ts", "pino"],
@@ -108,8 +116,7 @@ const DISORDER: readonly (readonly [Rule, string, string])[] = [
   ["services-order", "agent/services/views/planted.ts", "../nowhere/planted.ts"],
   ["drivers-order", "drivers/definition/plantedReading.ts", "../reading/plan.ts"],
   ["drivers-order", "drivers/modbus/plantedLine.ts", "../line.ts"],
-  ["cli-order", "agent/app/failures/planted.ts", "../demo/demo.ts"],
-  ["cli-order", "agent/cli/shared/dependencies.ts", "./options/gatewayOption.ts"],
+  ["cli-order", "agent/cli/shared/planted.ts", "../demo/demo.ts"],
   ["cli-order", "agent/cli/ledger/planted.ts", "../statement/statement.ts"],
   ["consensus-opaque", "agent/core/consensus/plantedMetering.ts", "../metering/reading.ts"],
   ["consensus-opaque", "agent/core/consensus/plantedMarket.ts", "../market/position.ts"],
@@ -204,7 +211,8 @@ export const PLANTS: readonly Plant[] = [
   {
     rules: ["main-imports", "compat-first"],
     path: "agent/main.ts",
-    source: 'import { tokens } from "../test/support/tokens.ts";\nimport "./compat.ts";\nexport { tokens };',
+    source:
+      'import { tokens } from "../test/support/tokens.ts";\nimport "./base/compat.ts";\nexport { tokens };',
   },
   {
     rules: ["computed-import"],

@@ -3,7 +3,6 @@
  * file or writing a PDF, is the same for both and builds on them. Commands and routes call the same operations.
  */
 
-import type { TransactionView } from "../../api/governance.ts";
 import type { Bill } from "../../api/printed/bills.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { Tenants } from "../../config/stored/tenantsFile.ts";
@@ -11,7 +10,7 @@ import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { dateAt } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
-import type { Identity } from "../../ports/signer.ts";
+import type { LedgerPlan } from "../plan.ts";
 import type { AccountsOverview } from "./accountingViews.ts";
 import type { OpenAccounts } from "./accounts/openAccounts.ts";
 import type { BillOrder, BillsPlan } from "./bills/billsPlan.ts";
@@ -31,27 +30,6 @@ export type Progress = {
   readonly stage: "reading" | "signing" | "writing";
   readonly percent: number | null;
 };
-
-/**
- * A change that is planned but not made. Before the web UI commits a change, it plans it again and compares
- * the previews. A preview must therefore hold everything that is booked, and nothing that depends on chance
- * or on the time of day.
- */
-export type Plan<Preview> = {
-  readonly preview: Preview;
-  /**
-   * Makes the change and returns its transactions, without waiting for their block.
-   *
-   * @param signer returns the keys. It is called before anything is stored, and only if there is something to sign.
-   */
-  commit(signer: () => Promise<Identity>): Promise<readonly TransactionView[]>;
-};
-
-/** A plan that changes only this gateway's files. */
-export type LocalPlan<Preview> = { readonly preview: Preview; commit(): Promise<void> };
-
-/** A plan that can describe each step that it puts on the ledger. */
-export type LedgerPlan<Preview> = Plan<Preview> & { stepTexts(): readonly string[] };
 
 /** The accounts at the ledger's head, including the transactions that are waiting for a block. */
 export type Accounting = (

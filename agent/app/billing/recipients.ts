@@ -5,7 +5,8 @@ import { type BankDetails, changeBankDetails, readBankDetails } from "../../conf
 import { changeTenants, type Tenant } from "../../config/stored/tenantsFile.ts";
 import { readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf } from "../../core/membership/shortCode.ts";
-import type { Accounting, LocalPlan } from "./accounting.ts";
+import type { LocalPlan } from "../plan.ts";
+import type { Accounting } from "./accounting.ts";
 import { BillingError } from "./billingError.ts";
 
 /** A part that is null is deleted, and one that is missing stays as it is. */

@@ -19,8 +19,9 @@ import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import type { PolicyTariff, SupplierPayer } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";
-import { intervalFrom, isDate } from "../../input/calendar.ts";
+import { intervalFrom } from "../../input/calendar.ts";
 import { canonicalTimeZone, isNamedTimeZone, LocalTime, timeZoneFix } from "../../input/localTime.ts";
+import { timeIn } from "../../input/typedTime.ts";
 import { isCurrency, isUsualPrice } from "../../input/writtenAmount.ts";
 import type { NewStreet } from "../../ports/founding.ts";
 import { MAX_POLICY_BYTES, signedBytes } from "./signPolicy.ts";
@@ -35,7 +36,6 @@ export type TariffPlan = Pick<TariffChange, "policy" | "before" | "weekBefore"> 
 /** The time that an administrator has for confirming and signing, at most. */
 const SIGNING_MS = 300_000;
 const SIGNING_INTERVALS = 6;
-const LOCAL_START = /^(\d{4}-\d\d-\d\d)(?:[ T]((?:[01]\d|2[0-3]):[0-5]\d))?$/;
 
 /** The terms of a street's first policy that a request cannot set. */
 const FIRST_TERMS = {
@@ -190,14 +190,14 @@ function startOf(
   time: LocalTime,
 ): IntervalIndex {
   if (from === undefined || from.trim() === "now") return earliest;
-  const [, date = "", clock = "00:00"] = LOCAL_START.exec(from.trim()) ?? [];
-  if (!isDate(date))
+  const typed = timeIn(["day", "local", "offset"], from, { time });
+  if (typed === null)
     throw new TariffRefused(
       "from",
       "unknown",
       `"${from}" is not a date such as 2027-01-01 or 2027-01-01 06:00`,
     );
-  const start = intervalFrom(time.instantOf(`${date} ${clock}`), intervalMs);
+  const start = intervalFrom(typed.atMs, intervalMs);
   if (start >= earliest) return start;
   const soonest = time.textOf(earliest * intervalMs).replace(/:00$/, "");
   throw new TariffRefused("from", "past", `prices never change backwards; the earliest start is ${soonest}`);

@@ -4,7 +4,6 @@
  */
 
 import { resolve } from "node:path";
-import { ratingOption } from "../../cli/shared/options/values.ts";
 import { isNetworkAddress } from "../../config/settings/lineAddress.ts";
 import { isMbus, isUnitOn, MAX_UNIT, MBUS_SETTINGS, unitForm } from "../../config/settings/lineSettings.ts";
 import type { MeterOnLine } from "../../config/settings/meteringPointsInConfig.ts";
@@ -31,6 +30,7 @@ import { type TableRow, tableFault } from "../../input/tableFile.ts";
 import type { MeterDefinitionInfo } from "../../ports/commissioning.ts";
 import type { LineTarget, PacedReadOut } from "../dependencies.ts";
 import { escapeControls } from "../failures/escapeControls.ts";
+import { parseRating } from "../meters/rating.ts";
 
 const HEADINGS = {
   name: ["point", "flat", "pitch", "berth", "wohnung", "stellplatz", "bezeichnung"],
@@ -240,11 +240,10 @@ function serialOf(cell: string, reportFault: ReportFault): string | undefined {
 }
 
 function ratingOf(cell: string, reportFault: ReportFault): number | undefined {
-  try {
-    return ratingOption("rating", unformatted(cell).replace(/,(?=\d{1,2}kW$)/i, "."));
-  } catch {
-    return reportFault("rating", "use watts or kilowatts, such as 17250 or 17.25 kW");
-  }
+  const rating = parseRating(unformatted(cell).replace(/,(?=\d{1,2}kW$)/i, "."));
+  return "value" in rating
+    ? rating.value
+    : reportFault("rating", "use watts or kilowatts, such as 17250 or 17.25 kW");
 }
 
 /**

@@ -82,3 +82,17 @@ function withKeyOptions(command: Command, whose: string, defaultText: string): C
 function keyMissing(): Error {
   return usageError("the GridAdmin's key was not given", "add --admin-key FILE or --admin-keys DIR");
 }
+
+export function adminKeysOf({ adminKeys }: { readonly adminKeys?: string }, dataDirectory: string): string {
+  return adminKeys ?? join(dataDirectory, SITE_ADMIN_KEYS);
+}
+
+/** Loads the GridAdmin's key of a site. If the default directory is missing, the error names it. */
+export function loadSiteAdminKey(flags: AdminKeyFlags, dataDirectory: string, dependencies: CliDependencies) {
+  const usesFile = (flags.adminKey ?? flags.passphraseFile) !== undefined;
+  return loadAdminKey(
+    usesFile ? flags : { adminKeys: adminKeysOf(flags, dataDirectory) },
+    null,
+    dependencies,
+  );
+}

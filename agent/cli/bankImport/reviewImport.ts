@@ -1,11 +1,12 @@
 /** Reads a bank file, asks about its doubtful rows, and shows what would be recorded. The caller signs it. */
 
 import type { BankImportView } from "../../api/printed/bankImport.ts";
-import type { Accounting, LedgerPlan } from "../../app/billing/accounting.ts";
+import type { Accounting } from "../../app/billing/accounting.ts";
 import { MAX_STATEMENT_BYTES } from "../../app/billing/bank/statement.ts";
 import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/billing/payments/importPlan.ts";
 import { checkDigest } from "../../app/billing/payments/planImport.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { LedgerPlan } from "../../app/plan.ts";
 import { type Answers, SKIP } from "../../config/stored/bankImportsFile.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { readInputFile } from "../../files/inputFile.ts";

@@ -13,8 +13,9 @@ import { type Street, settleHomes, type Tallies } from "../../app/estimate/settl
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { compilePolicy } from "../../app/prices/compilePolicy.ts";
-import { dateAt, firstOfDate, isDate, laterDate } from "../../input/calendar.ts";
+import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
 import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
+import { timeIn } from "../../input/typedTime.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { print } from "../shared/terminal/print.ts";
@@ -105,7 +106,9 @@ async function estimate(
 }
 
 function dayOption(option: string, text: string | undefined): string | undefined {
-  if (text === undefined || (/^(199|20\d)\d-\d\d-\d\d$/.test(text) && isDate(text))) return text;
+  if (text === undefined) return undefined;
+  const day = timeIn(["day"], text)?.date;
+  if (day !== undefined && day >= "1990" && day < "2100") return day;
   throw usageError(`invalid ${option} ${JSON.stringify(text)}`, "use a day such as 2026-01-31");
 }
 

@@ -4,6 +4,7 @@ import { Command } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { type UnixMs, unixMs } from "../../core/units.ts";
+import { timeIn } from "../../input/typedTime.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { placesOf } from "../shared/options/gatewayOption.ts";
@@ -17,11 +18,6 @@ type ConfirmFlags = GatewayFlags & { readonly time: string; readonly json?: bool
  * Two clocks that are off by this much are still within the longest grace period.
  */
 const MAX_OFFSET_MS = 10_000;
-/**
- * A timestamp with a UTC offset. The offset is required, because a gateway's time zone often differs from the
- * user's.
- */
-const INSTANT = /^\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(\.\d{1,9})?(Z|[+-]\d\d:\d\d)$/;
 const EXAMPLE = "2026-03-14T09:30:00+01:00";
 
 export function clockCommand(dependencies: CliDependencies): Command {
@@ -48,8 +44,9 @@ export function clockCommand(dependencies: CliDependencies): Command {
  * @throws AppError `CLOCK_DIFFERS`
  */
 function comparedWith(time: string): { readonly nowMs: UnixMs; readonly aheadMs: number } {
-  const saidMs = INSTANT.test(time) ? Date.parse(time) : Number.NaN;
-  if (Number.isNaN(saidMs))
+  // The offset is required, because a gateway's time zone often differs from the user's.
+  const saidMs = timeIn(["offset"], time)?.atMs;
+  if (saidMs === undefined)
     throw usageError(
       `invalid --time ${JSON.stringify(time)}`,
       `give the date, time and UTC offset, such as ${EXAMPLE}`,

@@ -2,9 +2,8 @@
 import type { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
 import { DAY_SECONDS, dayStart, LATEST_SECONDS, type TimeRange } from "../../core/records/timeRange.ts";
-import { isDate, laterDate } from "../../input/calendar.ts";
-
-const DAY_LENGTH = "2027-01-31".length;
+import { laterDate } from "../../input/calendar.ts";
+import { type TypedTime, timeIn } from "../../input/typedTime.ts";
 
 /** The options that {@link withDays} adds. */
 export type DayFlags = { readonly from?: string; readonly to?: string };
@@ -23,7 +22,8 @@ export function withDays(command: Command): Command {
 export function dayRangeOption({ from, to }: DayFlags): TimeRange {
   if (from === undefined)
     throw usageError("--from is missing", "add a day or a month, such as --from yesterday");
-  const span = { from: dayOption("--from", from), to: dayOption("--to", to ?? laterDate(dateOf(from), 1)) };
+  const first = typedDay("--from", from);
+  const span = { from: first.atMs / 1_000, to: dayOption("--to", to ?? laterDate(first.date, 1)) };
   if (span.from < span.to) return span;
   throw usageError(
     "--to must be later than --from",
@@ -37,8 +37,12 @@ export function dayRangeOption({ from, to }: DayFlags): TimeRange {
  * @throws AppError `CLI_USAGE`
  */
 export function dayOption(option: string, typed: string): number {
-  const date = dateOf(typed);
-  if (isDate(date) && date >= "1970" && date < "9999") return Date.parse(date) / 1_000;
+  return typedDay(option, typed).atMs / 1_000;
+}
+
+function typedDay(option: string, typed: string): TypedTime {
+  const day = timeIn(["month", "day"], typed, { nowMs: Date.now() });
+  if (day !== null && day.date >= "1970" && day.date < "9999") return day;
   throw usageError(
     `invalid ${option} ${JSON.stringify(typed)}`,
     "use a day (2027-01-31, yesterday, today) or a month (2027-01)",
@@ -59,9 +63,4 @@ export function dayRangeText({ from, to }: TimeRange): string {
   const isWholeDays = from === dayStart(from) && to === dayStart(to);
   const last = isWholeDays ? to - DAY_SECONDS : to;
   return last === from ? instantText(from) : `${instantText(from)} to ${instantText(last)}`;
-}
-
-function dateOf(typed: string): string {
-  const back = ["today", "yesterday"].indexOf(typed);
-  return back < 0 ? typed : laterDate(new Date(Date.now()).toISOString().slice(0, DAY_LENGTH), -back);
 }

@@ -14,10 +14,10 @@ import { DemoError, DemoGateways, type GatewayExit } from "../../demo/street/gat
 import { commandLineOf } from "../../demo/street/report.ts";
 import { prepareDataDirectory } from "../../demo/street/setup.ts";
 import { machineTimeZone } from "../../input/localTime.ts";
+import { billCommand } from "../accounts/bill.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 import { wrapped } from "../shared/terminal/text.ts";
-import { billCommand } from "./accounts/bill.ts";
 
 type Flags = {
   readonly points: string;

@@ -18,20 +18,19 @@ import { labelOf } from "../../core/membership/label.ts";
 import { disconnectionActText } from "../../core/site/disconnectionRecord.ts";
 import { holderAt } from "../../core/site/tenancy.ts";
 import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
+import {
+  type AccountsSession,
+  accountsSubcommand,
+  amountText,
+  withAccountsSession,
+} from "../accounts/accountsSession.ts";
+import { type AccountsFlags, partyText, printLines } from "../accounts/session.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { agentCurrency } from "../shared/options/agentCurrency.ts";
 import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
 import { agentOf } from "../shared/options/gatewayOption.ts";
 import { sumText } from "../shared/terminal/money.ts";
 import { textTable } from "../shared/terminal/text.ts";
-import {
-  type AccountsFlags,
-  type AccountsSession,
-  accountsSubcommand,
-  amountText,
-  withAccountsSession,
-} from "./accounts/accountsSession.ts";
-import { partyText, printLines } from "./accounts/session.ts";
 
 export function disconnectionsCommand(dependencies: CliDependencies): Command {
   return withAgentOptions(

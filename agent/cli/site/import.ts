@@ -46,7 +46,7 @@ import { meteringPointsOf, rosterOf } from "../../core/membership/roster.ts";
 import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
 import { readBounded } from "../../input/boundedFile.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { type AdminKeyFlags, withAdminKey } from "../admin/adminKey.ts";
+import { type AdminKeyFlags, loadSiteAdminKey, withAdminKey } from "../admin/adminKey.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { collect } from "../shared/options/values.ts";
@@ -54,7 +54,7 @@ import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { printColumns } from "../shared/terminal/printColumns.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { busTimingText, pollMeters, pollTable, throwIfFaulty } from "./pollMeters.ts";
-import { loadSiteAdminKey, withHeadState } from "./stoppedGateway.ts";
+import { withHeadState } from "./stoppedGateway.ts";
 
 /**
  * The delay until new metering points are counted: three intervals until the ledger has them, and one until

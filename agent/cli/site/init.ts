@@ -32,6 +32,7 @@ import { labelOf } from "../../core/membership/label.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { replaceDurably } from "../../files/durableFile.ts";
 import { readBounded } from "../../input/boundedFile.ts";
+import { adminKeysOf } from "../admin/adminKey.ts";
 import { encodeValidatedGenesis, SEED_BYTES, timingOf } from "../admin/genesis.ts";
 import { checkAddresses, checkedPlan, invalidNameError } from "../gateway/init.ts";
 import { checkedPolicy } from "../market/policyCheck.ts";
@@ -41,7 +42,7 @@ import { collect, portOption } from "../shared/options/values.ts";
 import { PRICE_FLAGS, type PriceFlags, withPriceOptions } from "../shared/prices/priceOptions.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
-import { ADMIN_KEYS_OPTION, adminKeysOf } from "./stoppedGateway.ts";
+import { ADMIN_KEYS_OPTION } from "./stoppedGateway.ts";
 
 type Flags = PriceFlags & {
   readonly name: string;

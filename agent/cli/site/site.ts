@@ -1,11 +1,11 @@
 /** `edso site`: the commands for a site, which has many meters behind one grid connection. */
 
 import { Command } from "commander";
+import { bookCommand, cashierCommand, invoiceCommand } from "../accounts/money.ts";
+import { moveCommand } from "../accounts/move.ts";
+import { payCommand } from "../accounts/pay.ts";
+import { siteAccountsCommand, tenantCommand } from "../accounts/tenants.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
-import { bookCommand, cashierCommand, invoiceCommand } from "./accounts/money.ts";
-import { moveCommand } from "./accounts/move.ts";
-import { payCommand } from "./accounts/pay.ts";
-import { siteAccountsCommand, tenantCommand } from "./accounts/tenants.ts";
 import { siteCheckCommand } from "./check.ts";
 import { siteDemoCommand } from "./demo.ts";
 import { disconnectCommand, disconnectionsCommand, protectCommand } from "./disconnections.ts";

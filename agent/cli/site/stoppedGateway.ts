@@ -9,27 +9,12 @@ import { SITE_ADMIN_KEYS } from "../../config/stored/siteFiles.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { genesisState, type LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
-import { type AdminKeyFlags, loadAdminKey } from "../admin/adminKey.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 
 export const ADMIN_KEYS_OPTION = [
   "--admin-keys <dir>",
   `directory with the GridAdmin's keys (default: ${SITE_ADMIN_KEYS} in the data directory)`,
 ] as const;
-
-export function adminKeysOf({ adminKeys }: { readonly adminKeys?: string }, dataDirectory: string): string {
-  return adminKeys ?? join(dataDirectory, SITE_ADMIN_KEYS);
-}
-
-/** Loads the GridAdmin's key of a site. If the default directory is missing, the error names it. */
-export function loadSiteAdminKey(flags: AdminKeyFlags, dataDirectory: string, dependencies: CliDependencies) {
-  const usesFile = (flags.adminKey ?? flags.passphraseFile) !== undefined;
-  return loadAdminKey(
-    usesFile ? flags : { adminKeys: adminKeysOf(flags, dataDirectory) },
-    null,
-    dependencies,
-  );
-}
 
 /**
  * Calls `act` with the state after the newest block. The ledger stays locked meanwhile, so that no agent can

@@ -14,10 +14,10 @@ import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { chainIdOf } from "../../core/membership/genesis.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { centsText, printLines } from "../accounts/session.ts";
+import { type StreetSession, withStreetSession } from "../accounts/streetSession.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
-import { centsText, printLines } from "../site/accounts/session.ts";
-import { type StreetSession, withStreetSession } from "./streetSession.ts";
 
 /** A street's bill has a few dozen lines and payments. */
 const MAX_BILL_BYTES = 1_048_576;

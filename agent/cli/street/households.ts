@@ -5,12 +5,12 @@ import { planRecipients } from "../../app/billing/recipients.ts";
 import { householdOf } from "../../app/billing/street/streetAccounts.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
+import { tenantOptions } from "../accounts/optionValues.ts";
+import { centsText, printLines } from "../accounts/session.ts";
+import { type StreetSession, withStreetSession } from "../accounts/streetSession.ts";
 import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { figureTable } from "../shared/terminal/text.ts";
-import { tenantOptions } from "../site/accounts/optionValues.ts";
-import { centsText, printLines } from "../site/accounts/session.ts";
-import { type StreetSession, withStreetSession } from "./streetSession.ts";
 
 type RecipientFlags = GatewayFlags & {
   readonly name?: string;

@@ -13,16 +13,14 @@ import {
 } from "../../core/grid/periods.ts";
 import { isCoins, microCoinsOf } from "../../core/market/coins.ts";
 import { intervalIndex, type PricePerKwh, pricePerKwh, type Wh, wh } from "../../core/units.ts";
-import { isDate } from "../../input/calendar.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import { ConfigError, type ConfigFault, type FaultAdvice } from "../../input/configError.ts";
 import { readTable } from "../../input/listFile.ts";
 import type { LocalTime } from "../../input/localTime.ts";
 import { numberTypo, thousandsWarnings } from "../../input/numberTypo.ts";
 import { type Table, type TableRow, tableFault } from "../../input/tableFile.ts";
+import { timeIn } from "../../input/typedTime.ts";
 
-const TIME =
-  /^(2\d{3}-\d\d-\d\d)(?:[T ]((?:[01]\d|2[0-3]):[0-5]\d)(?::([0-5]\d))?(?:\.0+)?(Z|[+-](?:0\d|1[0-4]):[0-5]\d)?)?$/;
 const TIMES = { from: [], to: [] };
 
 /** The time zone and interval length used to interpret a table's times. */
@@ -77,11 +75,8 @@ export async function readSupplyTable(path: string, clock: TableClock): Promise<
 
 /** Converts a date or a time to Unix milliseconds, or returns null. It is local unless it has a UTC offset. */
 export function instantOfText(text: string, time: LocalTime): number | null {
-  const [, date = "", minute = "00:00", second = "00", offset] = TIME.exec(text) ?? [];
-  if (!isDate(date)) return null;
-  const minuteMs =
-    offset === undefined ? time.instantOf(`${date} ${minute}`) : Date.parse(`${date}T${minute}${offset}`);
-  return minuteMs + Number(second) * 1_000;
+  const read = timeIn(["day", "local", "offset"], text, { time });
+  return read !== null && read.date >= "2000" && read.date < "3000" ? read.atMs : null;
 }
 
 function periodsOf<Column extends string, Some extends GridPeriod>(

@@ -22,6 +22,7 @@ import { FOSSIL_FUELS } from "../../core/membership/validatePolicy.ts";
 import { isDate } from "../../input/calendar.ts";
 import type { FaultAdvice } from "../../input/configError.ts";
 import { isTimeZone, timeZoneFix } from "../../input/localTime.ts";
+import { TIME_OF_DAY } from "../../input/typedTime.ts";
 import { isCurrency } from "../../input/writtenAmount.ts";
 import type { SettingSchema } from "../settings/schema.ts";
 import { disconnectionTermsSchema } from "./disconnectionTermsSchema.ts";
@@ -29,7 +30,6 @@ import { disconnectionTermsSchema } from "./disconnectionTermsSchema.ts";
 const MONEY = /^\d{1,12}(\.\d{1,6})?$/;
 const PRICE = /^[-\u2212]?\d{1,12}(\.\d{1,6})?$/;
 const MONEY_FORM = "an amount in ledger units with at most six decimal places, such as 0.25";
-const TIME = /^([01]?\d|2[0-3]):[0-5]\d$/;
 const DAY = /^(19[7-9]\d|[2-9]\d{3})-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])( ([01]\d|2[0-3]):[0-5]\d)?$/;
 const DAY_FORM = "a local date such as 2027-01-01, or a date and time such as 2027-01-01 06:00";
 const NO_SUCH_DAY: FaultAdvice = {
@@ -63,7 +63,7 @@ export const money = (description: string, example: string, pattern = MONEY) =>
 const timeOfDay = (description: string) =>
   z
     .string()
-    .regex(TIME)
+    .regex(TIME_OF_DAY)
     .transform((time) => time.padStart("06:00".length, "0"))
     .meta({ description, form: "a time from 00:00 to 23:59, such as 06:00", examples: ["06:00"] });
 

@@ -16,6 +16,7 @@ import {
 } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, intervalIndex, pricePerKwh } from "../../core/units.ts";
 import { type LocalTime, minutesOf } from "../../input/localTime.ts";
+import { TIME_OF_DAY } from "../../input/typedTime.ts";
 import {
   TariffRefused,
   type TariffRequest,
@@ -31,7 +32,6 @@ type KnownPeriod = KnownPrices & { readonly minute: number };
 type PeriodsField = "periods" | "weekendPeriods";
 type Terms = Pick<TariffStreet, "mode"> & { readonly currency: string };
 
-const TIME_OF_DAY = /^([01]?\d|2[0-3]):[0-5]\d$/;
 const HALFWAY = "halfway";
 /** A week and an hour, which covers every local time even when the clocks go back. */
 const READ_MS = (MINUTES_PER_WEEK + 60) * 60_000;

@@ -10,8 +10,8 @@ import { usageError } from "../../app/failures/appError.ts";
 import { wholeNumber } from "../../cli/shared/options/values.ts";
 import { print } from "../../cli/shared/terminal/print.ts";
 import { pause, untilInterrupted } from "../../cli/shared/terminal/terminal.ts";
-import { isDate } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
+import { timeIn } from "../../input/typedTime.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";
 import type { Database } from "../database/database.ts";
 import { openPglite } from "../database/pglite.ts";
@@ -31,7 +31,6 @@ const MOST_DAYS = 92;
 const UPLOAD_EVERY_MS = 15_000;
 /** The status with which shells report Ctrl-C. It tells a script that `--no-live` has printed no summary. */
 const EXIT_INTERRUPTED = 130;
-const LOCAL_TIME = /^(20\d\d-\d\d-\d\d)(?:[ T](?:[01]\d|2[0-3]):[0-5]\d)?$/;
 
 type Flags = {
   readonly port: string;
@@ -142,7 +141,8 @@ async function keepUploading(demo: DemoRegion, signal: AbortSignal): Promise<voi
 }
 
 function optionsOf({ port, days, at }: Flags, nowMs: number): DemoOptions {
-  if (at !== undefined && !isDate(LOCAL_TIME.exec(at)?.[1] ?? ""))
+  const start = timeIn(["day", "local"], at ?? "", { time: new LocalTime(DEMO_SETTINGS.timeZone) });
+  if (at !== undefined && !start?.date.startsWith("20"))
     throw usageError(
       `invalid --at ${JSON.stringify(at)}`,
       'use a time from 2000 to 2099, such as "2027-04-28 14:00"',
@@ -150,7 +150,7 @@ function optionsOf({ port, days, at }: Flags, nowMs: number): DemoOptions {
   return {
     port: wholeNumber("--port", port, 0, 65_535),
     days: days === undefined ? null : wholeNumber("--days", days, LEAST_DAYS, MOST_DAYS),
-    aheadMs: at === undefined ? 0 : new LocalTime(DEMO_SETTINGS.timeZone).instantOf(at) - nowMs,
+    aheadMs: start === null ? 0 : start.atMs - nowMs,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Parses each kind of change that the accounts screens can make, and turns its plan into a review. */
 
-import type { Accounting, LocalPlan, NamedFile, Plan } from "../../app/billing/accounting.ts";
+import type { Accounting, NamedFile } from "../../app/billing/accounting.ts";
 import type { MovesPreview, SepaPreview } from "../../app/billing/accountingViews.ts";
 import type { OpenAccounts } from "../../app/billing/accounts/openAccounts.ts";
 import { centsOf } from "../../app/billing/bills/figures.ts";
@@ -10,10 +10,12 @@ import { planTenancies } from "../../app/billing/moves/planMoves.ts";
 import { typedMove } from "../../app/billing/moves/typedMove.ts";
 import { planPayment, type TypedPayment } from "../../app/billing/payments/planPayment.ts";
 import { planSepaFile } from "../../app/billing/sepa/sepaFile.ts";
+import type { LocalPlan, Plan } from "../../app/plan.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
 import { hashOf } from "../../core/hash.ts";
 import { listAsCsv } from "../../input/listFile.ts";
-import { amountReader, type DateOrder } from "../../input/valueParsers.ts";
+import type { DateOrder } from "../../input/valueParsers.ts";
+import { parseAmount } from "../../input/writtenAmount.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { existingAccount } from "./accountsState.ts";
@@ -88,7 +90,7 @@ function typedPayment(
   { account, amount: typed, direction, date }: Extract<ChangeRequest, { kind: "payment" }>,
 ): TypedPayment {
   existingAccount(accounting, account);
-  const size = entered("amount", amountReader([], accounting.settings.currency)(typed));
+  const size = entered("amount", parseAmount(typed, accounting.settings.currency));
   if (size <= 0n) throw new EntryError("ENTRY_INVALID", { field: "amount" });
   return { account, date, amount: direction === "in" ? size : -size };
 }

@@ -5,11 +5,12 @@
  * @source docs/reference/web-ui.md, "Accounts"
  */
 
-import { type Accounting, type LocalPlan, todayOf } from "../../app/billing/accounting.ts";
+import { type Accounting, todayOf } from "../../app/billing/accounting.ts";
 import { siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
 import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
 import { EntryError, entered } from "../../app/billing/entryError.ts";
 import { planRecipients } from "../../app/billing/recipients.ts";
+import type { LocalPlan } from "../../app/plan.ts";
 import { type BillingDetails, planBillingDetails } from "../../config/policy/billingDetails.ts";
 import { checkBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { ConfigError } from "../../input/configError.ts";

@@ -13,7 +13,7 @@ import { type AccountStep, accountStepText, MAX_STEPS } from "../../../core/site
 import type { Identity } from "../../../ports/signer.ts";
 import { type AdminQueue, queueAfter } from "../../admin/readQueue.ts";
 import { type SubmittingAgent, submitChanges } from "../../admin/submitChanges.ts";
-import type { LedgerPlan } from "../accounting.ts";
+import type { LedgerPlan } from "../../plan.ts";
 import { BillingError } from "../billingError.ts";
 import type { Bookkeeper } from "./bookkeeper.ts";
 import { pointName, type SiteAccounts, withSteps } from "./siteAccounts.ts";

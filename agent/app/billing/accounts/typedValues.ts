@@ -4,7 +4,8 @@ import { TENANT_TEXT } from "../../../config/stored/tenantsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { IntervalIndex } from "../../../core/units.ts";
-import { dateAt, intervalFrom } from "../../../input/calendar.ts";
+import { intervalFrom } from "../../../input/calendar.ts";
+import { readTime } from "../../../input/typedTime.ts";
 import { dateReader, type Parsed } from "../../../input/valueParsers.ts";
 import { BillingError } from "../billingError.ts";
 import { ALL_TIME, accountsOf, localText, type SiteAccounts, settledPart } from "./siteAccounts.ts";
@@ -49,23 +50,13 @@ export function intervalOf(
   readDate = dateReader([]),
 ): Parsed<IntervalIndex> {
   const { time, genesis, state } = siteAccounts;
-  const [, day = "", clock = "0:00"] =
-    /^(.*?)(?:[T ]+((?:[01]?\d|2[0-3]):[0-5]\d)(?::00)?)?$/s.exec(text) ?? [];
-  if (day.includes(":"))
-    return {
-      message: `${text} is not a valid local time`,
-      fix: "use a format like 2027-07-01 or 2027-07-01 14:15",
-    };
-  const date =
-    day === "today"
-      ? { value: dateAt(time, Date.now()) }
-      : readDate(/^\d{4}-\d\d$/.test(day) ? `${day}-01` : day);
-  if (!("value" in date)) return date;
-  const atMs = time.instantOf(`${date.value} ${clock.padStart("00:00".length, "0")}`);
+  const read = readTime(text, { time, nowMs: Date.now(), readDate });
+  if (!("value" in read)) return read;
+  const { form, atMs } = read.value;
   if (atMs < 0 || atMs > state.nextInterval * genesis.intervalMs + MOST_YEARS_AHEAD * YEAR_MS)
     return { message: `${text} is too far from today`, fix: "check the year" };
   const value = intervalFrom(atMs, genesis.intervalMs);
-  return day === text || atMs % genesis.intervalMs === 0
+  return form === "month" || form === "day" || atMs % genesis.intervalMs === 0
     ? { value }
     : { message: `no interval starts at ${text}`, fix: `use ${localText(siteAccounts, value)}` };
 }

@@ -2,11 +2,11 @@
 
 import type { TransactionView } from "../../../api/governance.ts";
 import type { BillsView, CrossCheck } from "../../../api/printed/bills.ts";
-import { BILL_FILE_NAME, missingSettings } from "../../../config/policy/billSettings.ts";
+import { BILL_FILE_NAME, type BillSettings, missingSettings } from "../../../config/policy/billSettings.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
-import type { Accounting, Plan } from "../accounting.ts";
+import type { Plan } from "../../plan.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { openCents } from "../document/billDocument.ts";
 import { TreasuryError } from "../street/treasuryError.ts";
@@ -68,7 +68,7 @@ export function asDrafts({ bills, preview }: BillsPlan): BillsView["bills"] {
 }
 
 /** Throws `BILL_NO_ISSUER` unless bills would name their issuer and their currency. */
-export function assertIssuable({ settings }: Pick<Accounting, "settings">): void {
+export function assertIssuable({ settings }: { readonly settings: BillSettings }): void {
   const missing = missingSettings(settings);
   if (missing.length > 0)
     throw new TreasuryError("BILL_NO_ISSUER", {

@@ -1,7 +1,7 @@
 /** Plans to end the membership of a street's household, which keeps its account. */
 
 import { toleranceWithout } from "../../admin/lowerTolerance.ts";
-import type { Plan } from "../accounting.ts";
+import type { Plan } from "../../plan.ts";
 import type { MoveOutPreview } from "../accountingViews.ts";
 import { householdOf, type StreetAccounts } from "../street/streetAccounts.ts";
 import { submitPlanned } from "../street/submitPlanned.ts";

@@ -1,7 +1,8 @@
 /** Imports a bank file. Load this module on demand, because it brings the XML parser. */
 
 import { type Answers, keepBankImport, readBankImports } from "../../../config/stored/bankImportsFile.ts";
-import type { Accounting, LedgerPlan, NamedFile } from "../accounting.ts";
+import type { LedgerPlan } from "../../plan.ts";
+import type { Accounting, NamedFile } from "../accounting.ts";
 import { readStatement } from "../bank/readStatement.ts";
 import type { Statement } from "../bank/statement.ts";
 import type { ImportPlan, ImportTerms } from "./importPlan.ts";

@@ -2,7 +2,8 @@
 
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
-import type { Accounting, Plan } from "../accounting.ts";
+import type { Plan } from "../../plan.ts";
+import type { Accounting } from "../accounting.ts";
 import type { PaymentPreview } from "../accountingViews.ts";
 import { centsOf, microCoinsPerCent } from "../bills/figures.ts";
 import { EntryError, entered } from "../entryError.ts";

@@ -2,7 +2,8 @@
 
 import type { SepaBatch } from "../../../api/printed/sepa.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
-import type { Accounting, LocalPlan, NamedFile } from "../accounting.ts";
+import type { LocalPlan } from "../../plan.ts";
+import type { Accounting, NamedFile } from "../accounting.ts";
 import { readBatches, saveBatch } from "./batchFiles.ts";
 import { planSepa, type SepaPlan, type SepaRequest } from "./planSepa.ts";
 import { sepaXml } from "./sepaXml.ts";

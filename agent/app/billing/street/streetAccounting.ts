@@ -6,7 +6,8 @@ import { transactionText } from "../../../core/ledger/reports/transactionText.ts
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { dateAt, firstOfDate } from "../../../input/calendar.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
-import type { Accounting, Days, LedgerPlan } from "../accounting.ts";
+import type { LedgerPlan } from "../../plan.ts";
+import type { Accounting, Days } from "../accounting.ts";
 import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
 import { totalOf } from "../accounts/tally.ts";
 import { type BillOrder, type BillsPlan, summariseBills } from "../bills/billsPlan.ts";

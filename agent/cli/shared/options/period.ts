@@ -4,23 +4,13 @@ import { usageError } from "../../../app/failures/appError.ts";
 import type { WantedPeriod } from "../../../app/statements/householdLedger.ts";
 import type { GenesisBody } from "../../../core/membership/genesis.ts";
 import { type IntervalIndex, intervalIndex } from "../../../core/units.ts";
-import { dateAt, firstOfDate, intervalFrom, isDate, laterDate } from "../../../input/calendar.ts";
+import { intervalFrom, isDate } from "../../../input/calendar.ts";
 import { isTimeZone, LocalTime, machineTimeZone, timeZoneFix } from "../../../input/localTime.ts";
+import { isRelativeDay, timeIn } from "../../../input/typedTime.ts";
 import type { CliDependencies } from "../dependencies.ts";
 
-const DATE = /^\d{4}-\d\d(-\d\d)?$/;
-/**
- * A timestamp with at least minutes and a UTC offset.
- *
- * @source RFC 3339
- */
-const INSTANT = /^(\d{4}-\d\d-\d\d)[T ]\d\d:\d\d(:\d\d(\.\d{1,3})?)?(Z|[+-]\d\d:\d\d)$/;
 const NUMBER = /^\d{1,12}$/;
 const DATE_IN_DIGITS = /^(20\d\d)(?:(\d\d)(\d\d)?)?$/;
-const DAYS_FROM_TODAY = new Map([
-  ["today", 0],
-  ["yesterday", -1],
-]);
 /** The last day that has a four-digit year. */
 const LATEST_MS = Date.UTC(9999, 11, 31);
 const FORMS =
@@ -58,10 +48,11 @@ export function timeOf(
 ): LocalTime {
   const isOfStreet = timeZone === undefined && streetZone !== null && isTimeZone(streetZone);
   const local = isOfStreet ? streetZone : machineTimeZone(env);
-  const named = timeZone ?? ([from, to].some((text) => DAYS_FROM_TODAY.has(text)) ? "local" : usual);
+  const named = timeZone ?? ([from, to].some(isRelativeDay) ? "local" : usual);
   const zone = named === "local" ? local : named;
   if (!isTimeZone(zone)) throw usageError(`invalid --time-zone ${JSON.stringify(zone)}`, timeZoneFix(zone));
-  if (timeZone === undefined && zone !== local && !local.endsWith("UTC") && [from, to].some(isDate))
+  const hasDay = [from, to].some((text) => !NUMBER.test(text) && timeIn(["month", "day"], text) !== null);
+  if (timeZone === undefined && zone !== local && !local.endsWith("UTC") && hasDay)
     terminal.error(
       `edso: days are in UTC; add --time-zone ${isOfStreet ? `${local} for local days` : `local to use ${local}`}\n`,
     );
@@ -88,19 +79,15 @@ export function intervalOption(
   street: Intervals,
 ): IntervalIndex {
   if (NUMBER.test(text)) return numbered(option, text, street);
-  const days = DAYS_FROM_TODAY.get(text);
-  const written = days === undefined ? text : laterDate(dateAt(time, Date.now()), days);
-  const date = DATE.test(written) ? written : INSTANT.exec(written)?.[1];
-  if (date !== undefined && !isDate(date))
-    throw usageError(
-      `${option} ${text}: there is no such day`,
-      "use year-month-day; to include a whole month, end at the first day of the next",
-    );
-  const atMs = date === undefined ? Number.NaN : Date.parse(written.replace(" ", "T"));
-  if (!(atMs >= 0 && atMs <= LATEST_MS)) throw usageError(`${option} ${text} is not a valid time`, FORMS);
-  return date === written
-    ? firstOfDate(time, date, street.intervalMs)
-    : intervalFrom(atMs, street.intervalMs);
+  const read = timeIn(["month", "day", "offset"], text, { time, nowMs: Date.now() });
+  if (read !== null && read.date >= "1970")
+    return intervalFrom(Math.min(read.atMs, LATEST_MS), street.intervalMs);
+  const date = /^\d{4}-\d\d(-\d\d)?/.exec(text)?.[0];
+  if (date === undefined || isDate(date)) throw usageError(`${option} ${text} is not a valid time`, FORMS);
+  throw usageError(
+    `${option} ${text}: there is no such day`,
+    "use year-month-day; to include a whole month, end at the first day of the next",
+  );
 }
 
 /**

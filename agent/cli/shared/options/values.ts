@@ -1,20 +1,13 @@
 /** Parses option values: numbers, amounts of money, ratings, ports and repeated options. */
 
 import { usageError } from "../../../app/failures/appError.ts";
+import { parseRating } from "../../../app/meters/rating.ts";
 import { portTypo } from "../../../config/settings/pathRules.ts";
-import { MAX_RATING_W } from "../../../config/stored/newGateway.ts";
-import { isCoins, microCoinsOf, shortCoins } from "../../../core/market/coins.ts";
+import { shortCoins } from "../../../core/market/coins.ts";
 import { numberTypo } from "../../../input/numberTypo.ts";
+import { readBareAmount } from "../../../input/writtenAmount.ts";
 
-/**
- * No household connection is rated lower. A smaller number without a unit was probably meant as kW or
- * amperes.
- */
-const LEAST_BARE_RATING_W = 500;
 const UNIT_SECONDS: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400 };
-const KILOWATTS = /^(\d{1,6}(?:\.\d{1,3})?) ?kW$/i;
-/** The comma in `1,500` separates thousands in some countries, so such an amount is refused. */
-const MAYBE_THOUSANDS = /^[-\u2212]?[1-9]\d{0,2}(,\d{3})+$/;
 
 const WH_DIGITS = 3;
 
@@ -45,8 +38,7 @@ export function coinsOption(
   text: string,
   { least, most }: { readonly least: bigint; readonly most?: bigint },
 ): bigint {
-  const pointed = MAYBE_THOUSANDS.test(text) ? text : text.replace(",", ".");
-  const amount = isCoins(pointed) ? microCoinsOf(pointed) : null;
+  const amount = readBareAmount(text);
   if (amount !== null && amount >= least && amount <= (most ?? amount)) return amount;
   const typo = amount === null ? numberTypo(text, false) : undefined;
   if (typo !== undefined) throw usageError(`${option} ${typo.message}`, typo.fix);
@@ -57,21 +49,11 @@ export function coinsOption(
   );
 }
 
-/**
- * Parses a rating such as `17250`, `300W` or `17.25kW` into watts.
- *
- * @throws AppError `CLI_USAGE`
- */
+/** @throws AppError `CLI_USAGE` */
 export function ratingOption(option: string, text: string): number {
-  const kilowatts = KILOWATTS.exec(text)?.[1];
-  const watts =
-    kilowatts === undefined ? text.replace(/(?<=\d) ?W$/i, "") : `${Math.round(Number(kilowatts) * 1_000)}`;
-  const ratingW = wholeNumber(option, watts, 1, MAX_RATING_W);
-  if (ratingW >= LEAST_BARE_RATING_W || watts !== text) return ratingW;
-  throw usageError(
-    `${option} is only ${text} W, and energy above the rating is not settled`,
-    `add the unit: ${text}kW, or ${text}W if you really mean watts`,
-  );
+  const rating = parseRating(text);
+  if ("value" in rating) return rating.value;
+  throw usageError(`${option} ${rating.message}`, rating.fix);
 }
 
 /**

@@ -7,6 +7,7 @@ import { signal } from "@preact/signals";
 import { type FunctionComponent, toChildArray, type VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { BylawsView, MotionView, ProposalView, VotesView } from "../../../api/votes.ts";
+import { readBareAmount } from "../../../input/writtenAmount.ts";
 import { post } from "../../gateway.ts";
 import { type Action, type Fault, useAction } from "../../shared/action.ts";
 import { Field, type Option, Select, useFields } from "../../shared/fields.tsx";
@@ -23,8 +24,6 @@ import { useLedger } from "../queries.ts";
 import type { VoteTexts } from "../texts/enVotes.ts";
 
 const VOTES = "/api/v1/votes";
-
-const COINS = /^-?\d{1,6}([.,]\d{1,6})?$/;
 
 let messages: VoteTexts;
 /** Counts the votes and proposals from this page. It is part of the URL, so each one refreshes the list. */
@@ -133,8 +132,8 @@ function NewProposal({ votes, action }: Readonly<{ votes: VotesView; action: Act
   };
   const propose = async () => {
     const { value } = fields.values;
-    if (offered === null && !COINS.test(value.trim())) return { text: messages.number };
-    const wanted = offered === null ? `${Math.round(Number(value.replace(",", ".")) * 1e6)}` : value;
+    const wanted = offered === null ? readBareAmount(value)?.toString() : value;
+    if (wanted === undefined) return { text: messages.number };
     const motion = isBylaw ? { kind: "bylaws", bylaws: { [what]: wanted } } : { kind: what, member: value };
     const fault = await send("proposal", motion);
     if (fault === null) choose("pricing");

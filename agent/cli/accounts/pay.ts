@@ -1,17 +1,16 @@
 /** `edso pay` and `edso site pay`: import payments from a bank file or a list. */
 
 import { Command } from "commander";
-import { untilApplied } from "../../../app/billing/street/submitPlanned.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import { withAdminKey } from "../../admin/adminKey.ts";
-import { type SubmitFlags, withSubmitOptions } from "../../admin/confirmAndSubmit.ts";
-import { type ImportFlags, withImportOptions } from "../../bankImport/importOptions.ts";
-import { reviewImport } from "../../bankImport/reviewImport.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { withGateway } from "../../shared/options/gatewayFlags.ts";
-import { print } from "../../shared/terminal/print.ts";
+import { untilApplied } from "../../app/billing/street/submitPlanned.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { withAdminKey } from "../admin/adminKey.ts";
+import { type SubmitFlags, withSubmitOptions } from "../admin/confirmAndSubmit.ts";
+import { type ImportFlags, withImportOptions } from "../bankImport/importOptions.ts";
+import { reviewImport } from "../bankImport/reviewImport.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { print } from "../shared/terminal/print.ts";
 import {
-  type AccountsFlags,
   accountsSubcommand,
   stepsView,
   submittedText,
@@ -19,7 +18,7 @@ import {
   withSession,
 } from "./accountsSession.ts";
 import { CASHIER_KEYS } from "./optionValues.ts";
-import { partyText, printLines, type Session } from "./session.ts";
+import { type AccountsFlags, partyText, printLines, type Session } from "./session.ts";
 
 type Flags = AccountsFlags & ImportFlags & SubmitFlags;
 

@@ -1,7 +1,12 @@
 /** Prices and amounts as people type them. @source docs/reference/tariff-settings.md, "Accepted forms" */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { type ReadAmount, readAmount, readPrice } from "../../../../../agent/input/writtenAmount.ts";
+import {
+  type ReadAmount,
+  readAmount,
+  readBareAmount,
+  readPrice,
+} from "../../../../agent/input/writtenAmount.ts";
 
 const outcome = (read: ReadAmount) => (read.kind === "read" ? read.micro : read.fault);
 
@@ -63,6 +68,19 @@ test("refuses a separator that can mean decimals or thousands", () => {
   ]);
 });
 
+test("reads an amount copied from a bank, but does not join two numbers", () => {
+  check(readAmount, [
+    [1_234_500_000n, "1.234,50 €", "1,234.50", "1 234,50", "1'234.50"],
+    [-12_000_000n, "12,00-", "(12.00)"],
+    ["not-a-number", "12 50", "12'5", "1 234 50"],
+  ]);
+});
+
+test("reads an amount of an unknown currency only without a unit", () => {
+  const typed = ["0,25", "1.200", "1,200", "5 €", "5ct", "0.1234567"];
+  assert.equal(typed.map(readBareAmount), [250_000n, 1_200_000n, null, null, null, null]);
+});
+
 test("refuses another currency, and its hundredths", () => {
   check(readPrice, [["other-currency", "$0.32", "0.32 USD", "24p", "27 Rp", "£0.32"]]);
 });
@@ -88,7 +106,7 @@ test("refuses text that is not one number, and never rounds", () => {
     ["not-a-number", "20%", "0.32 kWh", "0.32/Wh", "0.32 constructor", "0.2-0.3", "1".repeat(50)],
     ["too-precise", "0.1234567", "0.00001 ct", "0.0001/MWh"],
   ]);
-  check(readAmount, [["not-a-number", "250/kWh", "1 000"]]);
+  check(readAmount, [["not-a-number", "250/kWh"]]);
 });
 
 test.run();

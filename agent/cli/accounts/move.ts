@@ -5,18 +5,17 @@
 
 import type { Command } from "commander";
 import { Option } from "commander";
-import { parseMoveList } from "../../../app/billing/moves/moveList.ts";
-import { planTenancies } from "../../../app/billing/moves/planMoves.ts";
-import { type Move, type MoveTexts, typedMove } from "../../../app/billing/moves/typedMove.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import { readList } from "../../../input/listFile.ts";
-import { type DateOrder, dateReader } from "../../../input/valueParsers.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { print } from "../../shared/terminal/print.ts";
-import { printColumns } from "../../shared/terminal/printColumns.ts";
-import { textTable } from "../../shared/terminal/text.ts";
+import { parseMoveList } from "../../app/billing/moves/moveList.ts";
+import { planTenancies } from "../../app/billing/moves/planMoves.ts";
+import { type Move, type MoveTexts, typedMove } from "../../app/billing/moves/typedMove.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { readList } from "../../input/listFile.ts";
+import { type DateOrder, dateReader } from "../../input/valueParsers.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { print } from "../shared/terminal/print.ts";
+import { printColumns } from "../shared/terminal/printColumns.ts";
+import { textTable } from "../shared/terminal/text.ts";
 import {
-  type AccountsFlags,
   type AccountsSession,
   accountsSubcommand,
   amountText,
@@ -25,7 +24,7 @@ import {
   withAccountsSession,
 } from "./accountsSession.ts";
 import { datesOption, optionOf } from "./optionValues.ts";
-import { confirm, partyText, printLines } from "./session.ts";
+import { type AccountsFlags, confirm, partyText, printLines } from "./session.ts";
 
 type Flags = AccountsFlags & MoveTexts & { readonly file?: string; readonly dates?: DateOrder };
 

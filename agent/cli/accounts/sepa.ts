@@ -2,23 +2,23 @@
 
 import { join } from "node:path";
 import { Command } from "commander";
-import type { SepaBatch, SepaFilesView, SepaPlanView } from "../../../api/printed/sepa.ts";
-import { type Accounting, todayOf } from "../../../app/billing/accounting.ts";
-import { centsIn } from "../../../app/billing/document/billDocument.ts";
-import { recipientAccount } from "../../../app/billing/recipients.ts";
-import { batchNamed, cancelBatch, readBatches } from "../../../app/billing/sepa/batchFiles.ts";
-import type { SepaPlan } from "../../../app/billing/sepa/planSepa.ts";
-import { planSepaFile, sepaFile } from "../../../app/billing/sepa/sepaFile.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import { escapeControls } from "../../../app/failures/escapeControls.ts";
-import type { GatewayFlags } from "../../../config/settings/configPath.ts";
-import { readSiteAccount } from "../../../core/market/siteAccount.ts";
-import { isDate } from "../../../input/calendar.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { withGateway } from "../../shared/options/gatewayFlags.ts";
-import { placesOf } from "../../shared/options/gatewayOption.ts";
-import { print } from "../../shared/terminal/print.ts";
-import { figureTable, wrapped } from "../../shared/terminal/text.ts";
+import type { SepaBatch, SepaFilesView, SepaPlanView } from "../../api/printed/sepa.ts";
+import { type Accounting, todayOf } from "../../app/billing/accounting.ts";
+import { centsIn } from "../../app/billing/document/billDocument.ts";
+import { recipientAccount } from "../../app/billing/recipients.ts";
+import { batchNamed, cancelBatch, readBatches } from "../../app/billing/sepa/batchFiles.ts";
+import type { SepaPlan } from "../../app/billing/sepa/planSepa.ts";
+import { planSepaFile, sepaFile } from "../../app/billing/sepa/sepaFile.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
+import { readSiteAccount } from "../../core/market/siteAccount.ts";
+import { timeIn } from "../../input/typedTime.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { placesOf } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
+import { figureTable, wrapped } from "../shared/terminal/text.ts";
 import { withSession } from "./accountsSession.ts";
 import { bankDetailsCommand } from "./bankDetails.ts";
 import { confirm } from "./session.ts";
@@ -76,8 +76,9 @@ function createCommand(kind: SepaBatch["kind"], description: string, dependencie
 }
 
 function executionDay(accounting: Accounting, { on }: Flags): string | undefined {
-  if (on === undefined || (on.length === "2027-01-31".length && isDate(on) && on >= todayOf(accounting)))
-    return on;
+  if (on === undefined) return undefined;
+  const day = timeIn(["day"], on)?.date;
+  if (day !== undefined && day >= todayOf(accounting)) return day;
   throw usageError("--on is not a day from today on", "use a date such as 2027-01-31, or leave --on out");
 }
 

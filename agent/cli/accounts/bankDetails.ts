@@ -1,27 +1,27 @@
 /** `edso sepa details`: shows, changes and imports the bank details of the recipients of bills. */
 
 import { Command, Option } from "commander";
-import { type Accounting, todayOf } from "../../../app/billing/accounting.ts";
-import { planRecipients, type RecipientChange, recipientAccount } from "../../../app/billing/recipients.ts";
-import { parseBankDetailsList } from "../../../app/billing/sepa/bankDetailsList.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import { escapeControls } from "../../../app/failures/escapeControls.ts";
-import type { GatewayFlags } from "../../../config/settings/configPath.ts";
+import { type Accounting, todayOf } from "../../app/billing/accounting.ts";
+import { planRecipients, type RecipientChange, recipientAccount } from "../../app/billing/recipients.ts";
+import { parseBankDetailsList } from "../../app/billing/sepa/bankDetailsList.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import {
   type BankDetails,
   type BankDetailsByAccount,
   checkBankDetails,
   NO_BANK_DETAILS,
   readBankDetails,
-} from "../../../config/stored/bankDetailsFile.ts";
-import type { SiteAccount } from "../../../core/market/siteAccount.ts";
-import { inGroupsOfFour } from "../../../input/bankIdentifiers.ts";
-import { readList } from "../../../input/listFile.ts";
-import type { DateOrder } from "../../../input/valueParsers.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { withGateway } from "../../shared/options/gatewayFlags.ts";
-import { printColumns } from "../../shared/terminal/printColumns.ts";
-import { figureTable } from "../../shared/terminal/text.ts";
+} from "../../config/stored/bankDetailsFile.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import { inGroupsOfFour } from "../../input/bankIdentifiers.ts";
+import { readList } from "../../input/listFile.ts";
+import type { DateOrder } from "../../input/valueParsers.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { printColumns } from "../shared/terminal/printColumns.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 import { withSession } from "./accountsSession.ts";
 import { datesOption } from "./optionValues.ts";
 

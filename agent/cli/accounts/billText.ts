@@ -1,11 +1,11 @@
 /** Formats a plan of bills for the terminal. */
 
-import type { CrossCheck } from "../../../api/printed/bills.ts";
-import type { BillsPreview } from "../../../app/billing/accountingViews.ts";
-import type { BillsPlan } from "../../../app/billing/bills/billsPlan.ts";
-import { openCents } from "../../../app/billing/document/billDocument.ts";
-import { BILL_FILE_NAME, type BillSettings, missingSettings } from "../../../config/policy/billSettings.ts";
-import { figureTable } from "../../shared/terminal/text.ts";
+import type { CrossCheck } from "../../api/printed/bills.ts";
+import type { BillsPreview } from "../../app/billing/accountingViews.ts";
+import type { BillsPlan } from "../../app/billing/bills/billsPlan.ts";
+import { openCents } from "../../app/billing/document/billDocument.ts";
+import { BILL_FILE_NAME, type BillSettings, missingSettings } from "../../config/policy/billSettings.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 import { bookingLines } from "./money.ts";
 import { centsText, partyText, type Session } from "./session.ts";
 

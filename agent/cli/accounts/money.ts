@@ -6,18 +6,17 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { todayOf } from "../../../app/billing/accounting.ts";
-import { knownAccount, parseTenantText } from "../../../app/billing/accounts/typedValues.ts";
-import { planCashier, planInvoice, planTransfer } from "../../../app/billing/payments/siteBookings.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import { isNamedAccount } from "../../../core/market/accounts.ts";
-import { type AccountStep, CASH } from "../../../core/site/accountSteps.ts";
-import { microCoins } from "../../../core/units.ts";
-import { dateReader } from "../../../input/valueParsers.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { figureTable } from "../../shared/terminal/text.ts";
+import { todayOf } from "../../app/billing/accounting.ts";
+import { knownAccount, parseTenantText } from "../../app/billing/accounts/typedValues.ts";
+import { planCashier, planInvoice, planTransfer } from "../../app/billing/payments/siteBookings.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { isNamedAccount } from "../../core/market/accounts.ts";
+import { type AccountStep, CASH } from "../../core/site/accountSteps.ts";
+import { microCoins } from "../../core/units.ts";
+import { dateReader } from "../../input/valueParsers.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { figureTable } from "../shared/terminal/text.ts";
 import {
-  type AccountsFlags,
   type AccountsSession,
   accountsSubcommand,
   amountText,
@@ -25,7 +24,7 @@ import {
   withAccountsSession,
 } from "./accountsSession.ts";
 import { amountOption, CASHIER_KEYS, optionOf, periodOptions, withSettledPeriod } from "./optionValues.ts";
-import { partyText, type Session, warn } from "./session.ts";
+import { type AccountsFlags, partyText, type Session, warn } from "./session.ts";
 
 type Between = AccountsFlags & Readonly<Record<"from" | "to", string>>;
 type BookFlags = Between & { readonly on?: string; readonly text?: string };

@@ -2,20 +2,20 @@
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Accounting } from "../../../app/billing/accounting.ts";
-import { billsCsv } from "../../../app/billing/bills/billCsv.ts";
-import { billJson } from "../../../app/billing/bills/billFiles.ts";
-import type { BillsPlan } from "../../../app/billing/bills/billsPlan.ts";
-import type { BillDocument } from "../../../app/billing/document/billDocument.ts";
+import type { Accounting } from "../../app/billing/accounting.ts";
+import { billsCsv } from "../../app/billing/bills/billCsv.ts";
+import { billJson } from "../../app/billing/bills/billFiles.ts";
+import type { BillsPlan } from "../../app/billing/bills/billsPlan.ts";
+import type { BillDocument } from "../../app/billing/document/billDocument.ts";
 import {
   billExports,
   billFileName,
   type ExportFile,
   separatorOf,
-} from "../../../app/billing/document/billExports.ts";
-import { replacedBills } from "../../../app/billing/document/bookkeepingCsv.ts";
-import { AppError } from "../../../app/failures/appError.ts";
-import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
+} from "../../app/billing/document/billExports.ts";
+import { replacedBills } from "../../app/billing/document/bookkeepingCsv.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 
 /** Only the owner may read the files, because they contain personal data. */
 const PRIVATE = { file: 0o600, directory: 0o700 } as const;

@@ -4,43 +4,33 @@
  */
 
 import { Command } from "commander";
-import type { TransactionView } from "../../../api/governance.ts";
-import type { SiteStepsView } from "../../../api/printed/bills.ts";
-import { readQueue } from "../../../app/admin/readQueue.ts";
-import type { LedgerPlan } from "../../../app/billing/accounting.ts";
-import { Bookkeeper, siteTariff } from "../../../app/billing/accounts/bookkeeper.ts";
-import { type OpenAccounts, openAccounts } from "../../../app/billing/accounts/openAccounts.ts";
-import { siteAccounting } from "../../../app/billing/accounts/siteAccounting.ts";
-import type { SiteAccounts } from "../../../app/billing/accounts/siteAccounts.ts";
-import { centsOf } from "../../../app/billing/bills/figures.ts";
-import { AppError } from "../../../app/failures/appError.ts";
-import { escapeControls } from "../../../app/failures/escapeControls.ts";
-import { BILL_FILE_NAME, readBillSettings } from "../../../config/policy/billSettings.ts";
-import type { GatewayFlags } from "../../../config/settings/configPath.ts";
-import { equalBytes } from "../../../core/bytes.ts";
-import { holderOf } from "../../../core/ledger/state/successions.ts";
-import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
-import { LocalTime } from "../../../input/localTime.ts";
-import type { Identity } from "../../../ports/signer.ts";
-import { type AdminKeyFlags, withAdminKey } from "../../admin/adminKey.ts";
-import { withLedger } from "../../ledger/ledger.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { withGateway } from "../../shared/options/gatewayFlags.ts";
-import { agentOf, placesOf } from "../../shared/options/gatewayOption.ts";
-import { print } from "../../shared/terminal/print.ts";
-import { withProgress } from "../../shared/terminal/progress.ts";
-import type { Terminal } from "../../shared/terminal/terminal.ts";
-import { withStreetSession } from "../../street/streetSession.ts";
-import { loadSiteAdminKey } from "../stoppedGateway.ts";
-import { centsText, confirm, printLines, type Session } from "./session.ts";
-
-/** The options that {@link accountsSubcommand} adds. */
-export type AccountsFlags = GatewayFlags &
-  AdminKeyFlags & {
-    readonly cashierKeys?: string;
-    readonly yes?: boolean;
-    readonly json?: boolean;
-  };
+import type { TransactionView } from "../../api/governance.ts";
+import type { SiteStepsView } from "../../api/printed/bills.ts";
+import { readQueue } from "../../app/admin/readQueue.ts";
+import { Bookkeeper, siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
+import { type OpenAccounts, openAccounts } from "../../app/billing/accounts/openAccounts.ts";
+import { siteAccounting } from "../../app/billing/accounts/siteAccounting.ts";
+import type { SiteAccounts } from "../../app/billing/accounts/siteAccounts.ts";
+import { centsOf } from "../../app/billing/bills/figures.ts";
+import { AppError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { LedgerPlan } from "../../app/plan.ts";
+import { BILL_FILE_NAME, readBillSettings } from "../../config/policy/billSettings.ts";
+import { equalBytes } from "../../core/bytes.ts";
+import { holderOf } from "../../core/ledger/state/successions.ts";
+import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import type { Identity } from "../../ports/signer.ts";
+import { loadSiteAdminKey, withAdminKey } from "../admin/adminKey.ts";
+import { withLedger } from "../ledger/ledger.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { print } from "../shared/terminal/print.ts";
+import { withProgress } from "../shared/terminal/progress.ts";
+import type { Terminal } from "../shared/terminal/terminal.ts";
+import { type AccountsFlags, centsText, confirm, printLines, type Session } from "./session.ts";
+import { withStreetSession } from "./streetSession.ts";
 
 /** The data and services that a command needs to work on a site's accounts. */
 export type AccountsSession = OpenAccounts & Session & { readonly flags: AccountsFlags };

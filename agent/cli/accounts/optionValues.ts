@@ -5,11 +5,12 @@
 
 import type { Command } from "commander";
 import { Option } from "commander";
-import { intervalOf, parseTenantText } from "../../../app/billing/accounts/typedValues.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import type { Tenant } from "../../../config/stored/tenantsFile.ts";
-import type { Period } from "../../../core/ledger/reports/statement.ts";
-import { amountReader, DATE_ORDERS, type Parsed } from "../../../input/valueParsers.ts";
+import { intervalOf, parseTenantText } from "../../app/billing/accounts/typedValues.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import type { Tenant } from "../../config/stored/tenantsFile.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import { DATE_ORDERS, type Parsed } from "../../input/valueParsers.ts";
+import { parseAmount } from "../../input/writtenAmount.ts";
 import type { AccountsSession } from "./accountsSession.ts";
 import type { Session } from "./session.ts";
 
@@ -24,7 +25,7 @@ export function optionOf<Value>(option: string, read: Parsed<Value>): Value {
 }
 
 export function amountOption({ settings }: AccountsSession, option: string, text: string): bigint {
-  return optionOf(option, amountReader([], settings.currency)(text));
+  return optionOf(option, parseAmount(text, settings.currency));
 }
 
 export function withSettledPeriod(command: Command): Command {

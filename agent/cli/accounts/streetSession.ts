@@ -10,8 +10,7 @@ import { TreasuryError } from "../../app/billing/street/treasuryError.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
-import type { AccountsFlags } from "../site/accounts/accountsSession.ts";
-import { confirm, type Session } from "../site/accounts/session.ts";
+import { type AccountsFlags, confirm, type Session } from "./session.ts";
 
 export type StreetSession = Session & { readonly street: StreetAccounts };
 

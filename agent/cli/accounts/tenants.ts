@@ -4,22 +4,22 @@
  */
 
 import { Command, Option } from "commander";
-import { knownAccount } from "../../../app/billing/accounts/typedValues.ts";
-import { overviewOf } from "../../../app/billing/bills/overview.ts";
-import { newTenantCode, planRecipients } from "../../../app/billing/recipients.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import { escapeControls } from "../../../app/failures/escapeControls.ts";
-import type { GatewayFlags } from "../../../config/settings/configPath.ts";
-import { readTenants } from "../../../config/stored/tenantsFile.ts";
-import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
-import { showShortCode } from "../../../core/membership/shortCode.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { withGateway } from "../../shared/options/gatewayFlags.ts";
-import { print } from "../../shared/terminal/print.ts";
-import { figureTable } from "../../shared/terminal/text.ts";
-import { type AccountsFlags, type AccountsSession, withAccountsSession } from "./accountsSession.ts";
+import { knownAccount } from "../../app/billing/accounts/typedValues.ts";
+import { overviewOf } from "../../app/billing/bills/overview.ts";
+import { newTenantCode, planRecipients } from "../../app/billing/recipients.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
+import { readTenants } from "../../config/stored/tenantsFile.ts";
+import { HOUSE, type SiteAccount } from "../../core/market/siteAccount.ts";
+import { showShortCode } from "../../core/membership/shortCode.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { print } from "../shared/terminal/print.ts";
+import { figureTable } from "../shared/terminal/text.ts";
+import { type AccountsSession, withAccountsSession } from "./accountsSession.ts";
 import { tenantOptions } from "./optionValues.ts";
-import { centsText, printLines } from "./session.ts";
+import { type AccountsFlags, centsText, printLines } from "./session.ts";
 
 type Flags = GatewayFlags & {
   readonly name?: string;

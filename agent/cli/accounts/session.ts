@@ -1,15 +1,21 @@
 /** What the commands for the accounts of a site and of a street share: their output and their confirmation. */
 
-import type { Accounting } from "../../../app/billing/accounting.ts";
-import { BillingError } from "../../../app/billing/billingError.ts";
-import { householdOf } from "../../../app/billing/street/streetAccounts.ts";
-import { escapeControls } from "../../../app/failures/escapeControls.ts";
-import type { BillSettings } from "../../../config/policy/billSettings.ts";
-import { isSiteAccount } from "../../../core/market/siteAccount.ts";
-import type { Identity } from "../../../ports/signer.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { type ConfirmFlags, isConfirmed } from "../../shared/terminal/confirm.ts";
-import { wrapped } from "../../shared/terminal/text.ts";
+import type { Accounting } from "../../app/billing/accounting.ts";
+import { BillingError } from "../../app/billing/billingError.ts";
+import { householdOf } from "../../app/billing/street/streetAccounts.ts";
+import { escapeControls } from "../../app/failures/escapeControls.ts";
+import type { BillSettings } from "../../config/policy/billSettings.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
+import { isSiteAccount } from "../../core/market/siteAccount.ts";
+import type { Identity } from "../../ports/signer.ts";
+import type { AdminKeyFlags } from "../admin/adminKey.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { type ConfirmFlags, isConfirmed } from "../shared/terminal/confirm.ts";
+import { wrapped } from "../shared/terminal/text.ts";
+
+/** The options of a command that signs changes to accounts. */
+export type AccountsFlags = GatewayFlags &
+  AdminKeyFlags & { readonly cashierKeys?: string; readonly yes?: boolean; readonly json?: boolean };
 
 export type Session = {
   readonly flags: ConfirmFlags;

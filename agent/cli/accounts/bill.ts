@@ -1,15 +1,15 @@
 /** `edso bill`: creates the bills of a street or a site for a period. */
 
 import { Command } from "commander";
-import type { BillsView } from "../../../api/printed/bills.ts";
-import { asDrafts, assertIssuable, type BillsPlan } from "../../../app/billing/bills/billsPlan.ts";
-import { usageError } from "../../../app/failures/appError.ts";
-import type { CliDependencies } from "../../shared/dependencies.ts";
-import { print } from "../../shared/terminal/print.ts";
-import { type AccountsFlags, withAccountsOptions, withSession } from "./accountsSession.ts";
+import type { BillsView } from "../../api/printed/bills.ts";
+import { asDrafts, assertIssuable, type BillsPlan } from "../../app/billing/bills/billsPlan.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { print } from "../shared/terminal/print.ts";
+import { withAccountsOptions, withSession } from "./accountsSession.ts";
 import { billPlanLines, settingsWarnings } from "./billText.ts";
 import { periodOptions, withSettledPeriod } from "./optionValues.ts";
-import { confirm, printLines, type Session, warn } from "./session.ts";
+import { type AccountsFlags, confirm, printLines, type Session, warn } from "./session.ts";
 import { writeBills, writePrivateFiles } from "./writeBills.ts";
 
 type Flags = AccountsFlags &
