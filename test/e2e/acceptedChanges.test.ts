@@ -3,10 +3,14 @@
  * Accepted changes in the built program, with real processes, disks and libp2p. The intervals have a few seconds,
  * except where a test must not see a block.
  */
+
+import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ChangesView } from "../../agent/api/changes.ts";
+import { submitJoinRequest } from "../../agent/app/founding/invitations/joinRequest.ts";
 import { type GuideShell, type Started, withGuideShell } from "../support/guideShell.ts";
+import { liveClock } from "../support/liveClock.ts";
 
 const test = suite("accepted changes");
 
@@ -75,17 +79,18 @@ test("a payment and prices survive a restart and a power cut, and expired prices
     assert.not.match(await shell.run("edso status --json --data h1 || true"), "CHANGE_REFUSED");
   }));
 
-test("a payment before two invited homes join and a price change after them cancel nothing", () =>
+test("a payment before two invited homes join and a price change after them all survive a power cut", () =>
   withGuideShell(async (shell) => {
     await createStreet(shell, 4, 2, "--protocol-version 5");
-    await start(shell, "h1");
+    const first = await start(shell, "h1");
     await shell.run(`edso admin payment --account h1 --paid-in 5 --reason rent --yes ${ADMIN}
       for home in h3 h4; do
         edso street invite $home --address ${addressOf(1)} --out $home.txt ${ADMIN}
         edso street join --file $home.txt --data $home
       done
       edso tariff set --supplier-sells 0.34 --from $(date -d '3 days' +%F) --yes ${ADMIN}`);
-    await start(shell, "h2");
+    await kill(first);
+    for (const name of ["h1", "h2"]) await start(shell, name);
     assert.equal(await decided(shell), [
       "payment applied",
       "roster applied",
@@ -93,6 +98,22 @@ test("a payment before two invited homes join and a price change after them canc
       "policy applied",
     ]);
     assert.match(await shell.run("edso street-info --data h1"), /h3.*h4/s);
+  }));
+
+test("an invitation from the setup wizard admits a home through a relay", () =>
+  withGuideShell(async (shell) => {
+    await createStreet(shell, 2, 1);
+    shell.start(`edso relay genesis.cbor --data relay --listen ${addressOf(0)} > relay.log`);
+    const relay = await shell.until("grep -o '/p2p/[[:alnum:]]*' relay.log | head -1", /p2p/);
+    await shell.run(`echo 'relays: [${addressOf(0)}${relay.trim()}]' >> h1/edso.yaml`);
+    await start(shell, "h1");
+    const { code, ways } = JSON.parse(await shell.run(`edso street invite h2 --json ${ADMIN} 2> /dev/null`));
+    assert.equal(ways, [addressOf(0)]);
+    await Promise.all([
+      submitJoinRequest(join(shell.directory, "h2"), code, [], liveClock),
+      shell.until("ls h2/founding/join-asked && edso street join --from-page --data h2", /asked/),
+    ]);
+    assert.equal(await decided(shell), ["roster applied"]);
   }));
 
 test("a site keeps what was submitted through its socket before an import, and reports a damaged queue", () =>

@@ -56,8 +56,16 @@ async function follow(root: string, url: string): Promise<void> {
   }
 }
 
+/** The gateway starts after the signing, because it would otherwise contact the service only after the next block. */
+async function deliverPrices(login: readonly string[]): Promise<void> {
+  const prices = "prices --area north --fee 0.004 --keys site/grid-admin --admin-keys site/grid-admin --yes";
+  await command("region", ...prices.split(" "), ...login);
+  const gateway = new EdsoProcess(["start", "--no-page", "--data", "site"]);
+  await gateway.logged("region.transaction-submitted").finally(() => gateway.stop());
+}
+
 if (hasPostgres("the guide that connects a street") && hasPrograms("that guide", "openssl"))
-  test("a street uploads over HTTPS and as files, as the guide says", async () => {
+  test("a street uploads over HTTPS and as files, as the guide says, and receives the region's prices", async () => {
     await buildProgram();
     const before = process.cwd();
     await withTemporaryDirectory((root) =>
@@ -66,6 +74,7 @@ if (hasPostgres("the guide that connects a street") && hasPrograms("that guide",
         process.chdir(root);
         await command("region", "street", "add", "site/genesis.cbor", "--area", "north", ...as("grid-admin"));
         await follow(root, settings.EDSO_REGION_URL);
+        await deliverPrices(as("regulator"));
       }).finally(() => process.chdir(before)),
     );
   });

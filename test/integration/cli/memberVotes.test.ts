@@ -4,13 +4,13 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
-import { testEnrolment } from "../../support/chainBuilder.ts";
+import { enrolmentOf } from "../../support/memoryStreet.ts";
 import { withOffice } from "../../support/office.ts";
 
-test("proposals mark a home as critical, admit one and remove one, and the blocks show each decision", () =>
-  withOffice({ gateways: 4 }, async ({ street, file, ask, read, admin, settle }) => {
+test("proposals mark a home as critical, admit one that then trades, and remove it, and the blocks show each decision", () =>
+  withOffice({ gateways: 5, newcomers: ["dep5"] }, async ({ street, file, ask, read, admin, settle }) => {
     await settle(admin("grid-admin", "majority", "2/3"));
-    await writeFile(file("enrolment"), encode(cborEnrolment(testEnrolment("dep5"))));
+    await writeFile(file("enrolment"), encode(cborEnrolment(enrolmentOf("dep5"))));
     const refused = async (line: string, code: string) =>
       assert.match((await ask("vote", ...line.split(" "))).error, `code: ${code}`);
     for (const [proposal, words, isYes, decision] of [
@@ -28,7 +28,13 @@ test("proposals mark a home as critical, admit one and remove one, and the block
       const { height } = (await street.gateway("dep1").agent.status()).ledger;
       assert.match((await read("ledger", "show", `${height}`)).out, `proposal ${proposal} ${decision}`);
       await refused(`no ${proposal}`, "VOTE_AFTER_END");
-      await street.pass(3, {});
+      await street.pass(6, { dep1: [700, 200], dep5: [0, 300] });
+      const { agent } = street.gateway("dep1");
+      const [last] = (await agent.intervals((await agent.status()).ledger.height as never)) ?? [];
+      assert.is(
+        last?.members.find(({ name }) => name === "dep5")?.boughtWh,
+        proposal === 3 ? 300 : undefined,
+      );
     }
     await refused("propose critical dep1", "CRITICAL_TOO_MANY");
   }));

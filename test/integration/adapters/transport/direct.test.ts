@@ -9,6 +9,7 @@ import * as assert from "uvu/assert";
 import { messageIdOf } from "../../../../agent/adapters/transport/gossip/gossipOptions.ts";
 import { routerOf } from "../../../../agent/adapters/transport/gossip/gossipRouter.ts";
 import { recipientsNotes } from "../../../../agent/adapters/transport/gossip/recipientsNote.ts";
+import { accept } from "../../../../agent/core/verdict.ts";
 import { MAX_DISPLAY_NAME_RECORDS_BYTES } from "../../../../agent/core/wire/displayNameRecords.ts";
 import type { PeerRequest } from "../../../../agent/ports/transport.ts";
 import { type RawGateway, startRawGateway, TEST_TOPICS } from "../../../support/rawGateway.ts";
@@ -103,6 +104,21 @@ test("display names have their own protocol, and an older release that refuses i
     assert.is(await publish("a", "afterwards"), 2);
     await until("the plain one has the message", () => sendersOf("afterwards").length > 0);
     assert.equal([a.faults, b.faults], [[], []]);
+  }));
+
+test("a surplus note reaches a gateway of this release, and is not sent to an older one", () =>
+  inScene(ALL_LINKS, async ({ street, publish, sendersOf }) => {
+    const [topic, b] = [street.gateway("a").transport.surplusTopic!, street.gateway("b")];
+    const notes: string[] = [];
+    b.transport.surplusTopic?.serve(async (bytes) => {
+      notes.push(new TextDecoder().decode(bytes));
+      return accept(null);
+    });
+    await until("b has subscribed", () => topic.isSubscribed(b.peerId));
+    await topic.publish(Buffer.from("note"));
+    await publish("a", "afterwards");
+    await until("both have arrived", () => notes.includes("note") && sendersOf("afterwards").length > 0);
+    assert.equal([topic.isSubscribed(street.gateway("plain").peerId), sendersOf("note")], [false, []]);
   }));
 
 test("a gateway without a link to the author gets the message from a neighbour without asking", () =>
