@@ -6,9 +6,9 @@ import { eastronSdm120 } from "../../drivers/definitions/eastronSdm120.ts";
 import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
 import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
-import { pullAndReplug } from "../bench/pullAndReplug.ts";
 import { buildProgram, edso } from "../support/demoProcess.ts";
 import { startGateway } from "../support/edsoProcess.ts";
+import { pullAndReplug } from "../support/pullAndReplug.ts";
 import { SETTINGS, systemNowMs } from "../support/simulatedLine.ts";
 import { setUpSolo } from "../support/soloGateway.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
@@ -26,6 +26,7 @@ test("after the adapter returns under another name, the same process logs two li
     );
     assert.match(seen.deviceName, /ttyUSB1$/);
     assert.ok(seen.isSameProcess);
+    assert.ok(seen.backAfterMs < 30_000, `${seen.backAfterMs} ms`);
     assert.is(seen.interval, "measured");
   }));
 

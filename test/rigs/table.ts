@@ -25,13 +25,6 @@ export const RIGS: readonly RigRow[] = [
     short: run("--count 2 --seed 1 --kind keys"),
   },
   {
-    name: "start-kills",
-    description: "kills a lone site's agent while it starts on a nearly full disk",
-    module: "rigs/startKills/run.ts",
-    needs: ["root", "mount"],
-    short: run("--kills 5 --blocks 2 --seed 1"),
-  },
-  {
     name: "region-faults",
     description: "causes faults in a regional service and compares every row with the blocks",
     module: "rigs/regionFaults/run.ts",
@@ -82,13 +75,6 @@ export const RIGS: readonly RigRow[] = [
     module: "rigs/health/run.ts",
     needs: ["root", "ip", "nft"],
     short: { kind: "load" },
-  },
-  {
-    name: "invitations",
-    description: "lets homes behind routers join a street by invitation",
-    module: "rigs/homes/invitations/run.ts",
-    needs: ["root", "ip", "nft"],
-    short: run("--through relay --first-join"),
   },
   {
     name: "releases",
@@ -149,13 +135,6 @@ export const RIGS: readonly RigRow[] = [
     needs: [],
     nodeFlags: ["--single-threaded-gc"],
     short: run("--inputs 200 --seed 1 --ignore-timing"),
-  },
-  {
-    name: "proofs",
-    description: "measures proofs and checks that no altered proof verifies",
-    module: "rigs/proofs/run.ts",
-    needs: [],
-    short: run("--members 4 --changes 10 --blocks 10"),
   },
   {
     name: "grid",
@@ -256,14 +235,6 @@ export const RIGS: readonly RigRow[] = [
     short: run("wizard --out TMP"),
   },
   {
-    name: "page-joining",
-    description: "has homes join while prices and payments are signed, and then kills every gateway",
-    module: "rigs/page/joining.ts",
-    needs: ["chromium", "ip", "pgrep"],
-    hasOwnNetwork: true,
-    short: { kind: "load" },
-  },
-  {
     name: "page-meters",
     description: "takes each kind of utility and M-Bus meter from the wizard's scan to a block",
     module: "rigs/page/meters.ts",
@@ -291,13 +262,6 @@ export const RIGS: readonly RigRow[] = [
     module: "rigs/site/kills.ts",
     needs: [],
     short: run("--kills 1 --kills-only --ignore-timing"),
-  },
-  {
-    name: "site-line",
-    description: "measures when 24 meters on one bus are sampled",
-    module: "rigs/site/line.ts",
-    needs: [],
-    short: run("1 --flats 2 --ignore-timing"),
   },
   {
     name: "site-load",
@@ -370,13 +334,6 @@ export const RIGS: readonly RigRow[] = [
     short: run("5"),
   },
   {
-    name: "bench-membership",
-    description: "measures the membership history of a large street",
-    module: "bench/rosterHistory.ts",
-    needs: [],
-    short: run("2 4"),
-  },
-  {
     name: "bench-estimate",
     description: "measures edso estimate on a year of quarter hours for 100 homes",
     module: "bench/estimate.ts",
@@ -396,27 +353,6 @@ export const RIGS: readonly RigRow[] = [
     module: "bench/bus.ts",
     needs: [],
     short: run("--minutes 0.01 --only default --ignore-timing"),
-  },
-  {
-    name: "bench-faults",
-    description: "injects each meter fault at real bus speed",
-    module: "bench/faults.ts",
-    needs: [],
-    short: run("--only echo --ignore-timing"),
-  },
-  {
-    name: "bench-late",
-    description: "checks that a late Modbus answer is never misattributed",
-    module: "bench/late.ts",
-    needs: [],
-    short: run("--rounds 10"),
-  },
-  {
-    name: "bench-replug",
-    description: "unplugs and replugs the adapter of a running agent",
-    module: "bench/replug.ts",
-    needs: [],
-    short: run("--outage-seconds 1 --interval-seconds 5 --ignore-timing"),
   },
 ];
 

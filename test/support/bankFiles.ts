@@ -11,7 +11,7 @@ import { isAgentError } from "../../agent/core/errors.ts";
 import { shortCoins } from "../../agent/core/market/coins.ts";
 import { ConfigError } from "../../agent/input/configError.ts";
 
-export const OWN_IBAN = "DE89370400440532013000";
+const OWN_IBAN = "DE89370400440532013000";
 export const referenceOf = (account: string) => paymentReference("ledger", account);
 
 const NAMES = { "0001": "Jörg Müller", "0005": "Ada Specimen", "0006": "Łucja Wójcik", "2026": "Ben Sample" };

@@ -4,7 +4,7 @@ import { parseConfig } from "../../agent/config/settings/load.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
 import { ConfigError, type ConfigFault } from "../../agent/input/configError.ts";
 
-export const DEFINITIONS = ["sdm120", "sdm630"];
+const DEFINITIONS = ["sdm120", "sdm630"];
 export const HEAD = "name: dep1\ndataDirectory: /var/lib/edso\n";
 export const LINES = `lines:
   - port: /dev/ttyUSB0

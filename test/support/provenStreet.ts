@@ -38,12 +38,11 @@ export type ProvenStreet = {
  */
 export async function provenStreet({
   rules = NEWEST_PROTOCOL_VERSION,
-  members = 4,
   coins = 7_000_000n,
 } = {}): Promise<ProvenStreet> {
   const hasRecords = rules >= SINCE.records;
   const genesis = testGenesis(
-    Array.from({ length: members }, (_, index) => enrolmentOf(`dep${index + 1}`)),
+    Array.from({ length: 4 }, (_, index) => enrolmentOf(`dep${index + 1}`)),
     {
       contracts: contractsOf(rules),
       mode: "grid-tied",
@@ -105,15 +104,10 @@ export function atDeskOf<Result>(
 }
 
 /** Changes one byte at a time, going through all bytes in turn, and counts how often each code or `proven` results. */
-export function changedBytes(
-  context: LedgerContext,
-  proof: Uint8Array,
-  changes: number,
-): Record<string, number> {
+export function changedBytes(context: LedgerContext, proof: Uint8Array): Record<string, number> {
   const counts: Record<string, number> = {};
-  for (let change = 0; change < changes; change += 1) {
-    const [copy, at] = [proof.slice(), change % proof.length];
-    copy[at] = (copy[at] ?? 0) ^ (1 + ((37 * Math.floor(change / proof.length)) % 255));
+  for (let at = 0; at < proof.length; at += 1) {
+    const copy = proof.with(at, (proof[at] ?? 0) ^ 1);
     const checked = checkProofIn(context, copy);
     const outcome = checked.isProven ? "proven" : checked.code;
     counts[outcome] = (counts[outcome] ?? 0) + 1;

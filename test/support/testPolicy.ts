@@ -10,7 +10,7 @@ import { signMessage } from "./fixtureSignatures.ts";
 import { secretKeyOf } from "./memoryStreet.ts";
 
 /** The prices in micro-coins per kWh at which members trade, the supplier sells and the supplier buys. */
-export const TEST_PRICES = {
+const TEST_PRICES = {
   trade: pricePerKwh(200_000n),
   supplierSells: pricePerKwh(300_000n),
   supplierBuys: pricePerKwh(80_000n),

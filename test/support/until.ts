@@ -31,3 +31,19 @@ export async function until(
     await sleep(POLL_MS);
   }
 }
+
+/** Waits for a condition that another process answers. A failed request counts as false. */
+export async function eventually(
+  what: string,
+  holds: () => Promise<boolean>,
+  { limitMs = 300_000, everyMs = 250 } = {},
+): Promise<void> {
+  let cause: unknown;
+  for (const endMs = performance.now() + limitMs; performance.now() < endMs; await sleep(everyMs))
+    try {
+      if (await holds()) return;
+    } catch (error) {
+      cause = error;
+    }
+  throw new Error(`timed out waiting for: ${what}; last error: ${cause ?? "none"}`);
+}

@@ -61,7 +61,7 @@ export function cpuMsOf(pid: number): number {
 }
 
 /** Measures the costs from now until `time` resolves. */
-export async function costsDuring(street: MeasuredStreet, time: Promise<void>): Promise<Costs> {
+async function costsDuring(street: MeasuredStreet, time: Promise<void>): Promise<Costs> {
   const pids = pidsOf(street);
   const [cpu, before] = [pids.map(cpuMsOf), loopbackOf(pids[0]!)];
   await time;

@@ -104,7 +104,7 @@ test("no proof is written for what the ledger lacks, and a file of another kind 
 test("a change of any one byte is refused", () =>
   atDeskOf(street, async ({ prove }) => {
     const proof = await prove("statement", "--from", at(4), "--to", at(5));
-    const outcomes = Object.keys(changedBytes(street.context, proof, proof.length)).sort();
+    const outcomes = Object.keys(changedBytes(street.context, proof)).sort();
     assert.equal(outcomes, [
       "GENESIS_OUTDATED",
       "PROOF_FACT",

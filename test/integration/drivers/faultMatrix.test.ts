@@ -6,10 +6,10 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterDefinition } from "../../../drivers/definition/definition.ts";
-import { faultCases } from "../../bench/faultCases.ts";
-import { isHarmless, type MatrixOptions, runCase } from "../../bench/faultMatrix.ts";
 import { THREE_MAKES } from "../../bench/threeMakes.ts";
-import { QUICK_TUNING, systemNowMs } from "../../support/simulatedLine.ts";
+import { faultCases } from "../../support/faultCases.ts";
+import { isHarmless, type MatrixOptions, runCase } from "../../support/faultMatrix.ts";
+import { QUICK_TUNING } from "../../support/simulatedLine.ts";
 
 const TIMEOUT_MS = 150;
 const OPTIONS: MatrixOptions = {
@@ -18,10 +18,6 @@ const OPTIONS: MatrixOptions = {
     timing: { ...definition.timing, thinkTimeMs: 0, answerTimeoutMs: TIMEOUT_MS, gapMs: 5 },
   })),
   tuning: QUICK_TUNING,
-  thinkTimeMs: 0,
-  hasWireTime: false,
-  faultyRounds: 3,
-  nowMs: systemNowMs,
 };
 
 const test = suite("fault matrix");

@@ -4,7 +4,7 @@
  */
 import { execFileSync, spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
@@ -12,8 +12,9 @@ import { type BilledHouse, HOUR_MS, withBilledHouse } from "../../support/billed
 import { BilledStreet } from "../../support/billedStreet.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { parseFlags, runRig, type Totals, UsageError } from "../rig.ts";
+import { Screenshots } from "../screenshots/screenshots.ts";
 
-type Options = { readonly schemas: string; readonly pictures: string | undefined };
+type Options = { readonly schemas: string; readonly pictures: Screenshots | null };
 type Check = readonly [what: string, holds: boolean];
 
 const SCHEMAS = { debits: "pain.008.001.08.xsd", payouts: "pain.001.001.09.xsd" } as const;
@@ -31,7 +32,6 @@ iban: ${PAYEE.iban}
 creditorId: DE98ZZZ09999999999
 footer: This is a demonstration. The bank details are published examples, so do not pay.
 `;
-const DOTS_PER_INCH = { scan: "150", picture: "100" };
 
 process.exitCode = await runRig({
   name: "sepa",
@@ -42,14 +42,13 @@ process.exitCode = await runRig({
     const names = Object.values(SCHEMAS);
     if (schemas === undefined || !names.every((name) => existsSync(join(schemas, name))))
       throw new UsageError(`--schemas must name a directory with ${names.join(" and ")}`);
-    return { schemas, pictures };
+    return { schemas, pictures: pictures === undefined ? null : new Screenshots(pictures) };
   },
   run,
 });
 
 async function run(options: Options): Promise<Totals> {
   const checks: Check[] = [];
-  if (options.pictures !== undefined) await mkdir(options.pictures, { recursive: true });
   const onSite = async (house: BilledHouse) => void checks.push(...(await siteChecks(house, options)));
   await withBilledHouse(onSite, { firstDay: "2026-03-01", intervalMs: HOUR_MS });
   await withTemporaryDirectory(async (directory) => {
@@ -82,8 +81,7 @@ async function siteChecks(house: BilledHouse, { schemas, pictures }: Options): P
   );
   const [transfer, debit] = bills.map(({ bill }) => bill);
   if (!transfer || !debit) throw new Error("fewer than two bills were issued");
-  if (pictures !== undefined)
-    render(pdfOf(directory, transfer), DOTS_PER_INCH.picture, join(pictures, "bill-pdf"));
+  await pictures?.takePdf(pdfOf(directory, transfer), "bill-pdf");
   return [
     ...(await sepaChecks(
       await ok(`sepa debits --json --out ${directory}`),
@@ -117,8 +115,7 @@ async function streetChecks(
   await ok("sepa", "details", account, "--iban", "NL91ABNA0417164300");
   const [credit] = await billsOf(account, "--yes", "--out", directory);
   if (!credit) throw new Error("no credit note was issued");
-  if (pictures !== undefined)
-    render(pdfOf(directory, credit), DOTS_PER_INCH.picture, join(pictures, "credit-note-pdf"));
+  await pictures?.takePdf(pdfOf(directory, credit), "credit-note-pdf");
   return [
     ...(await sepaChecks(
       await ok("sepa", "payouts", "--json", "--out", directory),
@@ -175,14 +172,9 @@ function codeChecks(pdf: string): readonly Check[] {
 
 /** Returns the content of the QR code on a PDF's first page, or an empty text if there is none. */
 function scanned(pdf: string): string {
-  render(pdf, DOTS_PER_INCH.scan, pdf);
+  output("pdftoppm", "-png", "-singlefile", "-r", "150", pdf, pdf);
   const options = ["--quiet", "--nodbus", "--raw", "--oneshot", "-Sdisable", "-Sqrcode.enable", "-Sbinary"];
   return spawnSync("zbarimg", [...options, `${pdf}.png`], { encoding: "utf8" }).stdout;
-}
-
-/** Writes a PDF's first page to `${name}.png`. */
-function render(pdf: string, dotsPerInch: string, name: string): void {
-  output("pdftoppm", "-png", "-singlefile", "-r", dotsPerInch, pdf, name);
 }
 
 function output(program: string, ...args: readonly string[]): string {

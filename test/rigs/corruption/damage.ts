@@ -5,7 +5,7 @@ import { Level } from "level";
 import { AUDITED_KEY, VERIFIED_KEY } from "../../../agent/adapters/store/keySpace.ts";
 
 /** The kinds of file, and the files that belong to each kind. */
-export const FILE_KINDS = {
+const FILE_KINDS = {
   "LevelDB log": /^ledger\/\d+\.log$/,
   "LevelDB table": /^ledger\/\d+\.(ldb|sst)$/,
   "LevelDB MANIFEST": /^ledger\/MANIFEST-\d+$/,

@@ -2,7 +2,7 @@
 import type { Random } from "../../../drivers/simulator/seededRandom.ts";
 
 /** The most that a receiver holds of one telegram. */
-export const LONGEST_BYTES = 16_384;
+const LONGEST_BYTES = 16_384;
 const MOST_CHANGES = 4;
 const LONGEST_SLICE = 24;
 /** Lengths at the edges of their encodings, and the delimiters of the formats. */

@@ -5,20 +5,11 @@ import { IGNORE_TIMING, parseFlags, UsageError, whole } from "../rig.ts";
 /** These routers accept requests to open a port, and their owners have allowed the gateway to send them. */
 const ASKED_KINDS = ["upnp", "pmp", "liar", "double", "ipv6pcp"] as const;
 /** The kinds of internet connection that a home can have. `homes.sh help` describes them. */
-export const KINDS = [
-  "nat",
-  "open",
-  ...ASKED_KINDS,
-  "symmetric",
-  "cgnat",
-  "ipv6",
-  "ipv6open",
-  "lan",
-] as const;
+const KINDS = ["nat", "open", ...ASKED_KINDS, "symmetric", "cgnat", "ipv6", "ipv6open", "lan"] as const;
 export type Kind = (typeof KINDS)[number];
 
 /** The events that can happen to a home or the relay while the street runs. */
-export const EVENTS = ["off", "on", "address", "router", "stop", "start", "callers"] as const;
+const EVENTS = ["off", "on", "address", "router", "stop", "start", "callers"] as const;
 export type PlannedEvent = {
   readonly what: (typeof EVENTS)[number];
   /** The home's number from 1, or null for the relay. */

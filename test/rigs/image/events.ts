@@ -21,7 +21,7 @@ const READING_LIMIT_MS = 600_000;
 const LAST_LINES = 8;
 
 /** Returns all log events of this name since the boot, in order. */
-export async function eventsOf({ shell }: Home, event: string): Promise<readonly AgentEvent[]> {
+async function eventsOf({ shell }: Home, event: string): Promise<readonly AgentEvent[]> {
   const { stdout } = await shell.try(`journalctl -b -u edso -o cat --no-pager -g '"${event}"'`);
   return stdout
     .split("\n")

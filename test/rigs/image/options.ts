@@ -2,7 +2,7 @@
 import { drawnSeed, parseFlags, UsageError, whole } from "../rig.ts";
 
 /** Every scenario, in the order they run. */
-export const SCENARIOS = [
+const SCENARIOS = [
   "boot",
   "cards",
   "hotplug",

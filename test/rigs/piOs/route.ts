@@ -2,13 +2,13 @@
 import { execFile } from "node:child_process";
 import { Resolver } from "node:dns/promises";
 import { join } from "node:path";
-import { setTimeout as pause } from "node:timers/promises";
 import { promisify } from "node:util";
 import * as assert from "uvu/assert";
 import { Chromium, type Tab } from "../../support/chromium.ts";
 import { PROGRAM } from "../../support/demoProcess.ts";
 import type { HouseholdLine } from "../../support/householdLine.ts";
 import { PHONE } from "../../support/pageFlaws.ts";
+import { eventually } from "../../support/until.ts";
 import type { Home } from "../image/home.ts";
 import type { HostHome } from "../image/hostHome.ts";
 import { heldIn } from "../image/ledgerReadings.ts";
@@ -30,7 +30,7 @@ const STREET = "oak-road";
 /** A real street has 900. This is long enough for an emulated board to vote in time. */
 const INTERVAL_SECONDS = 30;
 const STEP_LIMIT_MS = 600_000;
-const ASK_EVERY_MS = 10_000;
+const POLLING = { limitMs: STEP_LIMIT_MS, everyMs: 10_000 };
 const MDNS_PORT = 5353;
 
 /** Copies and installs the package, and returns the address and the setup code that the installation printed. */
@@ -73,7 +73,7 @@ export async function joinStreet(scene: Scene, { url, code }: { url: string; cod
 /** Waits until the neighbour's ledger has a new interval with a reading of both homes. With two homes, both voted. */
 export async function settles({ neighbour }: Scene): Promise<true> {
   const since = Math.floor(Date.now() / 1000 / INTERVAL_SECONDS) - 1;
-  await eventually("an interval with both homes", async () => {
+  const hasBoth = async () => {
     const { readings } = heldIn(await neighbour.edso("ledger", "export"));
     const intervals = [...readings]
       .map((reading) => Number(reading.split(" ")[0]))
@@ -81,7 +81,8 @@ export async function settles({ neighbour }: Scene): Promise<true> {
     return intervals.some((one) =>
       [HOST_NAME, neighbour.name].every((name) => readings.has(`${one} ${name}`)),
     );
-  });
+  };
+  await eventually("an interval with both homes", hasBoth, POLLING);
   return true;
 }
 
@@ -96,9 +97,9 @@ async function setUpMeters({ installer, line }: Scene, tab: Tab, url: string, co
 
 /** The neighbour uses the command line, because the wizard only creates streets with 15-minute intervals. */
 async function createStreet({ neighbour, directory }: Scene, code: string): Promise<void> {
-  await eventually("the neighbour finds the gateway", async () =>
-    (await neighbour.edso("street", "find", "--json")).includes(`"name":"${HOST_NAME}"`),
-  );
+  const isFound = async () =>
+    (await neighbour.edso("street", "find", "--json")).includes(`"name":"${HOST_NAME}"`);
+  await eventually("the neighbour finds the gateway", isFound, POLLING);
   await neighbour.edso("street", "confirm", HOST_NAME, code, "--street", STREET);
   const data = join(directory, neighbour.name);
   const terms = `--street ${STREET} --mode grid-tied --interval-seconds ${INTERVAL_SECONDS}`;
@@ -111,19 +112,4 @@ async function createStreet({ neighbour, directory }: Scene, code: string): Prom
   creating.child.stdin?.end("seven quiet lanterns over water\n");
   await creating;
   await neighbour.joins(STEP_LIMIT_MS);
-}
-
-async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const deadlineMs = performance.now() + STEP_LIMIT_MS;
-  let failure: unknown = null;
-  const tried = () =>
-    holds().catch((error: unknown) => {
-      failure = error;
-      return false;
-    });
-  while (!(await tried())) {
-    if (performance.now() > deadlineMs)
-      throw new Error(`timed out waiting for: ${what}; last error: ${failure}`);
-    await pause(ASK_EVERY_MS);
-  }
 }

@@ -10,7 +10,7 @@ import type { CutOrder, DeviceReport, DeviceSpec } from "./device.ts";
 const run = promisify(execFile);
 const DEVICE_MODULE = join(import.meta.dirname, "device.ts");
 /** This holds three gateways with their preallocated journals, plus the free space that they need to vote. */
-export const DISK_BYTES = 268_435_456;
+const DISK_BYTES = 268_435_456;
 /** The time allowed for a cut in addition to its own limit. */
 const CUT_LIMIT_MS = 30_000;
 /**

@@ -7,15 +7,12 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, openSync } from "node:fs";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import { profileRing } from "../../../agent/adapters/rings/profileRing.ts";
 import { edso } from "../../support/demoProcess.ts";
 import { startGateway } from "../../support/edsoProcess.ts";
 import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
 
 export const OWNER = "haus1";
-
-const LIMIT_MS = 300_000;
 
 /** Owns the processes. */
 export class ProcessStreet {
@@ -91,14 +88,5 @@ export class ProcessStreet {
 
   holders(cid: string): readonly string[] {
     return this.others.filter((name) => existsSync(this.path(name, "records", `${cid}.slips`)));
-  }
-}
-
-/** Polls until `holds` is true. An exception counts as false. @throws Error after five minutes */
-export async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const endMs = performance.now() + LIMIT_MS;
-  while (!(await holds().catch(() => false))) {
-    if (performance.now() > endMs) throw new Error(`never so: ${what}`);
-    await sleep(250);
   }
 }

@@ -8,8 +8,9 @@ import { isDeepStrictEqual } from "node:util";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { buildProgram } from "../../support/demoProcess.ts";
 import { PLANTED, plantedIn } from "../../support/plantedDay.ts";
+import { eventually } from "../../support/until.ts";
 import { cheapDirectory, leftOut, parseFlags, runRig, valueFlag, whole } from "../rig.ts";
-import { eventually, OWNER, ProcessStreet } from "./processStreet.ts";
+import { OWNER, ProcessStreet } from "./processStreet.ts";
 
 const STORES = {
   EDSO_IPFS_URL: "http://127.0.0.1:5001",

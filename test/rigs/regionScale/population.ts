@@ -16,7 +16,7 @@ import { testStreet } from "../../support/region/testRegion.ts";
 
 /** The number of streets that upload their history. */
 export const ORIGINALS = 5;
-export const STREETS_PER_AREA = 100;
+const STREETS_PER_AREA = 100;
 const EXCHANGE_TERMS = {
   exchangeMicroCoinsPerKwh: "170000",
   supplierSellsMicroCoinsPerKwh: "300000",

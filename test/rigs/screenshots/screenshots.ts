@@ -62,4 +62,10 @@ export class Screenshots {
     );
     console.log(path);
   }
+
+  /** Saves the first page of a PDF as `NAME.png`. */
+  async takePdf(pdf: string, name: string): Promise<void> {
+    await mkdir(this.#directory, { recursive: true });
+    execFileSync("pdftoppm", ["-png", "-singlefile", "-r", "100", pdf, join(this.#directory, name)]);
+  }
 }

@@ -3,7 +3,6 @@
  * then changes a price. It takes the screenshots of docs/get-started/setup-wizard.md and set-prices.md.
  */
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { height } from "../../../agent/core/units.ts";
@@ -12,7 +11,8 @@ import { Board } from "../../support/foundingStreet.ts";
 import { guideReader } from "../../support/guideReader.ts";
 import { PHONE } from "../../support/pageFlaws.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { type EmptyGateway, withEmptyGateway } from "../page/setup/emptyGateway.ts";
+import { eventually } from "../../support/until.ts";
+import { type EmptyGateway, withEmptyGateway } from "./emptyGateway.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 /** A large roof supplies a neighbour who charges a car, so that a few minutes are worth whole cents. */
@@ -20,7 +20,6 @@ const POWER = { seller: { solarW: 14_000, homeW: 430 }, buyer: { solarW: null, h
 const PASSPHRASE = "teapot violin harbour moss";
 const PASSWORD = "lantern meadow copper";
 const WAIT_MS = 150_000;
-const POLL_MS = 1_000;
 
 const does = guideReader(
   "get-started/setup-wizard.md",
@@ -164,14 +163,6 @@ async function settlesAt({ socket }: EmptyGateway, price: string): Promise<void>
   };
   await eventually("a trade is settled at the new price", async () => (await prices()).includes(price));
   assert.equal([...new Set(await prices())], ["200000", price]);
-}
-
-async function eventually(what: string, holds: () => Promise<boolean>): Promise<void> {
-  const endsAtMs = performance.now() + WAIT_MS;
-  while (!(await holds())) {
-    assert.ok(performance.now() < endsAtMs, `timed out waiting until ${what}`);
-    await sleep(POLL_MS);
-  }
 }
 
 function textOf(tab: Tab): Promise<string> {

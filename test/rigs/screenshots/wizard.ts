@@ -16,7 +16,15 @@ const VISITS = [
 ] as const;
 const PASSPHRASE = "teapot violin harbour moss";
 
-const agentState = async () => ({
+const ACCEPTED = { state: "accepted", at: "2027-01-15T11:00:00Z", code: null } as const;
+/** What the agents of an inviting and of an invited home add to their state. */
+const ADMISSIONS = {
+  inviter: {
+    joining: ["haus-11", "haus-13", "haus-15"].map((name) => ({ ...ACCEPTED, name, change: null })),
+  },
+  home: { admission: ACCEPTED },
+};
+const AGENT = {
   height: 12,
   isClockSet: true,
   meters: [
@@ -25,12 +33,13 @@ const agentState = async () => ({
   ],
   connected: 2,
   others: 2,
-});
+};
 
 export async function wizard(browser: Chromium, shots: Screenshots): Promise<void> {
   for (const { locale, t, look } of VISITS) {
     const bench = fakeBench();
-    await withPage({ bench, agentState }, async (world) => {
+    let agent = AGENT;
+    await withPage({ bench, agentState: async () => agent }, async (world) => {
       const tab = await browser.open(world.url, look, { locale });
       const visit: Visit = {
         tab,
@@ -39,6 +48,12 @@ export async function wizard(browser: Chromium, shots: Screenshots): Promise<voi
       };
       await setUp(visit, bench);
       await joinAndBegin(visit, world);
+      for (const [side, admissions] of t === en ? Object.entries(ADMISSIONS) : []) {
+        agent = { ...AGENT, ...admissions };
+        await tab.page.reload();
+        await tab.sees("Accepted, active");
+        await shots.take(tab, `page-joining-${side}`);
+      }
       await tab.close();
     });
   }

@@ -16,7 +16,7 @@ import { type AgingStreet, HOUR_MS, KEEPER } from "./agingStreet.ts";
 /** Each change of the roster takes two blocks, and no protocol version may begin during one. */
 export const LIVE_HOURS = 9;
 /** The gateway whose SD card is replaced. */
-export const REPLACED = "dep2";
+const REPLACED = "dep2";
 /** Agents run for this long around the middle, the end and the cut-off of an hour. The idle time between is skipped. */
 const AWAKE_MS = 10_000;
 /** This many members stay permanently. */

@@ -73,7 +73,7 @@ export function callerOf(
   };
 }
 
-export async function replyOf<Body>(response: Response): Promise<Reply<Body>> {
+async function replyOf<Body>(response: Response): Promise<Reply<Body>> {
   const { status, headers } = response;
   const bytes = new Uint8Array(await response.arrayBuffer());
   const text = Buffer.from(bytes).toString("utf8");

@@ -43,7 +43,7 @@ export async function wholeRound(size: Size): Promise<readonly Omit<Figure, "id"
 }
 
 /** Verifies each block with its readings and COMMITs, and stores it. Another quorum of signatures stands for the PREPAREs. */
-export function quorumRoundsMs(context: LedgerContext, entries: Iterable<ChainEntry>): Promise<number[]> {
+function quorumRoundsMs(context: LedgerContext, entries: Iterable<ChainEntry>): Promise<number[]> {
   return withTemporaryDirectory(async (directory) => {
     const store = await openStore(directory);
     const times: number[] = [];

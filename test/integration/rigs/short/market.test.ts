@@ -5,11 +5,6 @@ import { CODES } from "../../../../agent/codes/codes.ts";
 import { testShortRuns } from "./shortRuns.ts";
 
 testShortRuns([
-  {
-    rig: "proofs",
-    does: "finds that no altered proof verifies",
-    prints: [/^10 changes of one of \d+ bytes: 0 proven/m, /^light node after 10 blocks: [1-9]/m],
-  },
   { rig: "grid", does: "checks random intervals", prints: [/^10 passed, 0 failed$/m] },
   { rig: "campaign", does: "checks each property", prints: [/^8 passed, 0 failed$/m] },
   { rig: "second-market", does: "finds that both markets agree", prints: [/^12 passed, 0 failed$/m] },
@@ -47,11 +42,6 @@ testShortRuns([
     rig: "bench-catch-up",
     does: "catches up in both ways",
     prints: [/by blocks +│ \d/, /by snapshot +│ \d/],
-  },
-  {
-    rig: "bench-membership",
-    does: "follows the membership history",
-    prints: [/4 voters, 2 changes, [1-9]\d* signatures/],
   },
   {
     rig: "unreached-codes",

@@ -4,11 +4,6 @@ import { testShortRuns } from "./shortRuns.ts";
 testShortRuns([
   { rig: "homes", does: "settles every interval behind a NAT", prints: [/^2 passed, 0 failed$/m] },
   {
-    rig: "invitations",
-    does: "lets a home join through a relay",
-    prints: [/home2: street join CODE/, /^[1-9]\d* checks passed, 0 failed$/m],
-  },
-  {
     rig: "bench-relay",
     does: "measures a relay with connected members",
     prints: [/^a block in each street: .* 2 connected/m],

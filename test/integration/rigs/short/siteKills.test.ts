@@ -2,7 +2,6 @@
 import { testShortRuns } from "./shortRuns.ts";
 
 testShortRuns([
-  { rig: "start-kills", does: "finds the ledger whole", prints: [/^4 passed, 0 failed$/m] },
   {
     rig: "site-kills",
     does: "sees the flat reconnected after a kill",

@@ -5,10 +5,10 @@ import { readBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
 import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
-import { edso } from "../support/demoProcess.ts";
-import { type LogEvent, startGateway } from "../support/edsoProcess.ts";
-import { SETTINGS, systemNowMs } from "../support/simulatedLine.ts";
-import { setUpSolo } from "../support/soloGateway.ts";
+import { edso } from "./demoProcess.ts";
+import { type LogEvent, startGateway } from "./edsoProcess.ts";
+import { SETTINGS, systemNowMs } from "./simulatedLine.ts";
+import { setUpSolo } from "./soloGateway.ts";
 
 /** The options of a run. */
 export type ReplugOptions = {
@@ -31,7 +31,7 @@ export type ReplugFigures = {
 
 const MS_PER_SECOND = 1_000;
 const MARGIN_MS = 60_000;
-/** The rig waits this long for any unexpected further log line. */
+/** The test waits this long for any unexpected further log line. */
 const AFTERWARDS_MS = 2_000;
 /** A block may be committed meanwhile, and these events of it are not about the bus. */
 const ABOUT_BLOCKS = /^(block|consensus|round|office|metering|agreement|totals)\./;

@@ -4,7 +4,7 @@
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { type BoundarySample, intervalContent } from "../../agent/core/metering/intervalContent.ts";
-import { intervalIndex, type UnixMs, unixMs, wh } from "../../agent/core/units.ts";
+import { intervalIndex, unixMs, wh } from "../../agent/core/units.ts";
 import type { Meter, MeterSample } from "../../agent/ports/meter.ts";
 import type { MeterDefinition } from "../../drivers/definition/definition.ts";
 import { type Line, openLine } from "../../drivers/line.ts";
@@ -12,16 +12,12 @@ import type { BusTuning } from "../../drivers/modbus/bus.ts";
 import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import type { FaultCase } from "./faultCases.ts";
+import { SETTINGS, systemNowMs } from "./simulatedLine.ts";
 
 /** The options of a run of the matrix. */
 export type MatrixOptions = {
   readonly definitions: readonly MeterDefinition[];
   readonly tuning: Partial<BusTuning>;
-  readonly thinkTimeMs: number;
-  readonly hasWireTime: boolean;
-  /** The number of samples of each meter while the fault lasts. */
-  readonly faultyRounds: number;
-  readonly nowMs: () => UnixMs;
   /** Returns the definition with which the drivers read a meter. The default is the meter's own. */
   readonly readAs?: (definition: MeterDefinition) => MeterDefinition;
 };
@@ -30,9 +26,6 @@ export type MatrixOptions = {
 export type MatrixRow = {
   readonly fault: string;
   readonly meters: number;
-  /** The counts of the faulty meter's samples during the fault. */
-  readonly accepted: number;
-  readonly refused: number;
   /**
    * Accepted samples that differ from the registers. For a fault of the registers, intervals with energy that never
    * flowed.
@@ -40,12 +33,8 @@ export type MatrixRow = {
   readonly wrong: number;
   /** Failed samples of the healthy meters beside a faulty one. */
   readonly othersFailed: number;
-  /** The time from the end of the fault to the first sample. */
-  readonly recoveryMs: number;
   /** Failed samples of any meter from the end of the fault on. */
   readonly lost: number;
-  /** Intervals that were reported as missing, for a fault of the registers. */
-  readonly missing: number;
 };
 
 type Taken = {
@@ -59,11 +48,10 @@ type Rig = {
   readonly device: SimulatedLine;
   readonly line: Line;
   readonly meters: readonly Meter[];
-  readonly options: MatrixOptions;
 };
 
-const BAUD_RATE = 9600;
 const SOUND_ROUNDS = 3;
+const FAULTY_ROUNDS = 3;
 /** This many rounds are enough to see a late consequence of the fault. */
 const ROUNDS_AFTER = 6;
 const PAUSE_MS = 20;
@@ -100,27 +88,21 @@ export function isHarmless({ fault, wrong, lost, othersFailed }: MatrixRow): boo
 async function effectsOf(fault: FaultCase, rig: Rig): Promise<MatrixRow> {
   const sound = await rounds(rig, SOUND_ROUNDS);
   await fault.begin(rig.device, FAULTY_UNIT_ID);
-  const faulty = await rounds(rig, rig.options.faultyRounds);
+  const faulty = await rounds(rig, FAULTY_ROUNDS);
   await fault.end(rig.device, FAULTY_UNIT_ID);
-  const endedAtMs = performance.now();
   const recovering = await untilRecovered(rig);
-  const recoveryMs = Math.round(performance.now() - endedAtMs);
   const after = await rounds(rig, ROUNDS_AFTER);
-  const [ofFaulty = [], ...ofOthers] = columns(faulty);
+  const [, ...ofOthers] = columns(faulty);
   const all = columns([...sound, ...faulty, ...recovering, ...after]);
   const others = fault.isOfLine ? [] : [...ofOthers, ...columns(recovering).slice(1)];
-  const intervals = fault.isOfRegisters ? statedIntervals(all[0] ?? []) : { wrong: 0, missing: 0 };
+  const intervals = fault.isOfRegisters ? wrongIntervals(all[0] ?? []) : 0;
   const samples = fault.isOfRegisters ? all.slice(1) : all;
   return {
     fault: fault.name,
     meters: rig.meters.length,
-    accepted: ofFaulty.filter((outcome) => outcome !== null).length,
-    refused: ofFaulty.filter((outcome) => outcome === null).length,
-    wrong: intervals.wrong + samples.flat().filter((outcome) => outcome !== null && !isTrue(outcome)).length,
+    wrong: intervals + samples.flat().filter((outcome) => outcome !== null && !isTrue(outcome)).length,
     othersFailed: others.flat().filter((outcome) => outcome === null).length,
-    recoveryMs,
     lost: [...recovering, ...after].flat().filter((outcome) => outcome === null).length,
-    missing: intervals.missing,
   };
 }
 
@@ -136,7 +118,7 @@ function isTrue({ sample, beforeMilliWh, afterMilliWh }: Taken): boolean {
  * energy has been reported than has flowed by its end. A counter that stalls and then catches up is therefore not
  * wrong.
  */
-function statedIntervals(outcomes: readonly Outcome[]): { readonly wrong: number; readonly missing: number } {
+function wrongIntervals(outcomes: readonly Outcome[]): number {
   let [wrong, missing, statedWh] = [0, 0, 0n];
   const taken = outcomes.filter((outcome) => outcome !== null);
   const [first] = taken;
@@ -150,7 +132,7 @@ function statedIntervals(outcomes: readonly Outcome[]): { readonly wrong: number
     const flowedMilliWh = end.afterMilliWh - first.beforeMilliWh + slackMilliWh;
     if (consumed !== null && statedWh * MILLI_PER_UNIT > flowedMilliWh) wrong++;
   }
-  return { wrong, missing };
+  return wrong;
 }
 
 /** Returns the interval's consumption, or null if it is missing or the other gateways would refuse it. */
@@ -207,17 +189,16 @@ function columns(rows: readonly (readonly Outcome[])[]): readonly (readonly Outc
 }
 
 async function startRig(count: number, options: MatrixOptions): Promise<Rig> {
-  const settings = { baudRate: BAUD_RATE, parity: "none", dataBits: 8, stopBits: 1 } as const;
-  const { thinkTimeMs, hasWireTime, nowMs, tuning, readAs = (definition) => definition } = options;
+  const { tuning, readAs = (definition) => definition } = options;
   const definitions = options.definitions.slice(0, count);
   const device = await startSimulatedLine({
-    settings,
-    nowMs,
-    startedAtMs: nowMs(),
+    settings: SETTINGS,
+    nowMs: systemNowMs,
+    startedAtMs: systemNowMs(),
     startMinute: 0,
     timeLapse: TIME_LAPSE,
-    thinkTimeMs,
-    hasWireTime,
+    thinkTimeMs: 0,
+    hasWireTime: false,
     meters: definitions.map((definition, index) => ({
       definition,
       unitId: index + 1,
@@ -227,9 +208,9 @@ async function startRig(count: number, options: MatrixOptions): Promise<Rig> {
     })),
   });
   const { path } = device;
-  const line = await openLine({ ...settings, path, nowMs, tuning, onEvent: () => {} });
+  const line = await openLine({ ...SETTINGS, path, nowMs: systemNowMs, tuning, onEvent: () => {} });
   const meters = definitions.map((definition, index) =>
     line.meter({ definition: readAs(definition), unitId: index + 1 }),
   );
-  return { device, line, meters, options };
+  return { device, line, meters };
 }
