@@ -42,22 +42,21 @@ function feedWorker<Work extends object, Result>(
       execArgv: [`--max-semi-space-size=${YOUNG_MIB}`],
       stdio: ["ignore", "inherit", "inherit", "ipc"],
     });
-    let isDone = false;
+    let work: Work | undefined;
     const feed = (): void => {
-      const work = next();
-      if (work !== undefined) {
-        child.send(work);
-        return;
-      }
-      isDone = true;
-      child.disconnect();
+      work = next();
+      if (work === undefined) child.disconnect();
+      else child.send(work);
     };
     child.on("message", (result: Result) => {
       onResult(result);
       feed();
     });
     child.on("error", reject);
-    child.on("exit", (code) => (isDone ? resolve() : reject(new Error(`a worker ended with ${code}`))));
+    child.on("exit", (code, signal) => {
+      if (work === undefined) resolve();
+      else reject(new Error(`a worker ended with ${code ?? signal} during ${JSON.stringify(work)}`));
+    });
     feed();
   });
 }

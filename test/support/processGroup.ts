@@ -22,10 +22,24 @@ export function detachedChildren(groupId: number): readonly number[] {
 }
 
 /**
+ * Returns a function that tells for how long busy cores have delayed a group. Each call adds the longest wait of any of
+ * the group's processes since the previous call.
+ */
+export function coreDelayOf(groupId: number): () => number {
+  let [totalMs, before] = [0, new Map<number, number>()];
+  return () => {
+    const now = new Map(livingProcesses(groupId).map((pid) => [pid, waitedForCoreMs(pid)]));
+    totalMs += Math.max(0, ...[...now].map(([pid, ms]) => ms - (before.get(pid) ?? 0)));
+    before = now;
+    return totalMs;
+  };
+}
+
+/**
  * Returns how long the main thread of a process has waited for a free core, or 0 if the kernel does not say.
  * @source /proc/PID/schedstat, field 2, in nanoseconds
  */
-export function waitedForCoreMs(pid: number): number {
+function waitedForCoreMs(pid: number): number {
   try {
     return Number(readFileSync(`/proc/${pid}/schedstat`, "utf8").split(" ")[1]) / 1e6;
   } catch {

@@ -15,7 +15,7 @@ import {
   PACKAGE_NICENESS,
   raisePriority,
 } from "./isolation.ts";
-import { detachedChildren, killGroup, livingProcesses, waitedForCoreMs } from "./processGroup.ts";
+import { coreDelayOf, detachedChildren, killGroup, livingProcesses } from "./processGroup.ts";
 import { readEvents } from "./testEvents.ts";
 import { timeLimitSeconds } from "./timeLimit.ts";
 
@@ -109,13 +109,13 @@ async function runProcess(
   const closed = new Promise<void>((resolve) => child.once("close", () => resolve()));
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", append);
   let timeLimit: number | null = null;
-  const startedMs = performance.now();
+  const [startedMs, delayMs] = [performance.now(), coreDelayOf(child.pid ?? 0)];
   const timer = setInterval(() => {
     if (child.pid === undefined) return;
     // The demo starts each gateway in a new session, which does not inherit the priority of the file's session.
     if (isIsolated) for (const pid of detachedChildren(child.pid)) raisePriority(pid);
     // The limit is meant to catch a hang, so the time in which other files had the cores does not count.
-    if (performance.now() - startedMs - waitedForCoreMs(child.pid) < limitSeconds * 1000) return;
+    if (performance.now() - startedMs - delayMs() < limitSeconds * 1000) return;
     timeLimit = limitSeconds;
     kill(child);
   }, SUPERVISE_EVERY_MS);

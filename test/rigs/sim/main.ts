@@ -65,7 +65,10 @@ function runCi(workers: number): Promise<Totals> {
   const chunks = Object.entries(CI_SEEDS).flatMap(([mode, seeds]) =>
     chunked({ mode: mode as Mode, from, to: from + seeds - 1, members: null, byzantine: null }),
   );
-  return runAll(chunks, workers);
+  return runAll(chunks, workers).catch((error: Error) => {
+    print(`failed: simulator: ${error.message}`);
+    return { passed: 0, failed: 1 };
+  });
 }
 
 async function scale(members: number, heights: number): Promise<Totals> {
