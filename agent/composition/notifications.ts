@@ -7,6 +7,7 @@ import type { Config } from "../config/settings/schema.ts";
 import { policyInForce } from "../core/ledger/state/policyInForce.ts";
 import { balanceOf } from "../core/market/accounts.ts";
 import { creditLimitOf } from "../core/market/policy.ts";
+import { MINUTE_MS } from "../core/units.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import type { Closers } from "../services/base/closers.ts";
 import { withEachDueVote } from "../services/notifications/dueVotes.ts";
@@ -17,8 +18,6 @@ import { disconnectionsView } from "../services/views/disconnectionsView.ts";
 
 type Notified = Pick<AgentModules, "clock" | "logger" | "self"> & { readonly agent: StartedAgent };
 type NotifySettings = NonNullable<Config["notify"]>;
-
-const MINUTE_MS = 60_000;
 
 /** Starts the notifier, and stops it with the agent. */
 export function startNotifications(

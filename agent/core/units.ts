@@ -26,6 +26,11 @@ export type Round = Branded<number, "Round">;
 /** The number of a DSO term, starting at 1. */
 export type Term = Branded<number, "Term">;
 
+export const MINUTE_MS = 60_000;
+export const HOUR_MS = 3_600_000;
+/** A day in UTC. A local day is shorter or longer when the clocks change. */
+export const DAY_MS = 86_400_000;
+
 /** Codes of {@link UnitError}. */
 export type UnitErrorCode = "UNIT_NOT_INTEGER" | "UNIT_OUT_OF_RANGE";
 
@@ -107,4 +112,10 @@ function checkedCount(value: number, name: string): number {
   if (value < 0 || value > Number.MAX_SAFE_INTEGER)
     throw new UnitError("UNIT_OUT_OF_RANGE", { unit: name, value });
   return value;
+}
+
+/** Formats Wh as kWh with all three decimal places. */
+export function kwhText(energyWh: number): string {
+  const digits = String(Math.abs(energyWh)).padStart(4, "0");
+  return `${energyWh < 0 ? "-" : ""}${digits.slice(0, -3)}.${digits.slice(-3)}`;
 }

@@ -8,8 +8,7 @@ import { offsetMinutesAt } from "../core/market/tariffSteps.ts";
 import type { MemberId } from "../core/membership/address.ts";
 import { resolveAliases } from "../core/membership/aliases.ts";
 import type { GenesisBody } from "../core/membership/genesis.ts";
-
-const MINUTE_MS = 60_000;
+import { MINUTE_MS } from "../core/units.ts";
 
 /** Times are in the time zone of the street's prices, and state their offset from UTC. */
 export function datedText(

@@ -1,9 +1,8 @@
 /** Converts between Unix time and the local time of a time zone. */
 
+import { DAY_MS, MINUTE_MS } from "../core/units.ts";
 import { nearest } from "./nearest.ts";
 
-const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
 /** How long a cached UTC offset is valid. Offsets change only on quarter-hour boundaries. */
 const OFFSET_HOLDS_MS = 900_000;
 const WEEKEND = [0, 6];

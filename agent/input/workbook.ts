@@ -5,6 +5,7 @@
  * @source ECMA-376 Part 1, sections 18.2 (workbook), 18.3 (worksheets), 18.4 (shared strings), 18.8.30 (formats)
  */
 
+import { DAY_MS } from "../core/units.ts";
 import { ConfigError } from "./configError.ts";
 import { tableFault } from "./tableFile.ts";
 import { elementsAt, readXml, textAt, type XmlElement, type XmlHandlers } from "./xmlElements.ts";
@@ -21,7 +22,6 @@ export const WORKBOOK_PART = "xl/workbook.xml";
 
 /** The built-in number formats that show a date. */
 const DATE_FORMATS = /^(1[4-7]|22|2[7-9]|3[0-6]|5[0-8])$/;
-const DAY_MS = 86_400_000;
 /** The day before the serial number 1, for dates after February 1900. */
 const EPOCH_MS = { 1900: Date.UTC(1899, 11, 30), 1904: Date.UTC(1904, 0, 1) } as const;
 /** The serial number of 31 December 9999. */

@@ -1,9 +1,9 @@
 /** States what an estimate assumes, and warns of results that may mislead. */
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import { microCoinsOf, shortCoins } from "../../core/market/coins.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../core/units.ts";
 import { counted } from "./estimateError.ts";
 import type { MeterFile } from "./meterData/meterFile.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS } from "./meterData/series.ts";
 import { type HomeTallies, type Street, sumOf, type Tallies, type Tally } from "./settleHomes.ts";
 
 /** The condition of every saving. It is shown beside the result, and not among the assumptions. */

@@ -1,7 +1,8 @@
 /** Chooses the period of an estimate from the periods that the homes' data covers. */
+import { DAY_MS } from "../../core/units.ts";
 import { counted, EstimateError } from "./estimateError.ts";
 import type { Home, IntervalText } from "./meterData/homes.ts";
-import { DAY_MS, hull, MAX_DAYS, overlap, type Span } from "./meterData/series.ts";
+import { hull, MAX_DAYS, overlap, type Span } from "./meterData/series.ts";
 
 /** The first interval and the end that the user chose, if any. */
 export type ChosenPeriod = { readonly from: number | undefined; readonly to: number | undefined };

@@ -6,11 +6,10 @@
 import { type DisconnectionTermsFile, WEEKDAYS } from "../../config/policy/disconnectionTermsSchema.ts";
 import type { PolicyFile } from "../../config/policy/policySchema.ts";
 import { type DisconnectionTerms, MAX_OFFSETS } from "../../core/membership/disconnectionTerms.ts";
+import { DAY_MS } from "../../core/units.ts";
 import { firstOfDate, laterDate } from "../../input/calendar.ts";
 import { LocalTime, minutesOf } from "../../input/localTime.ts";
 import { usageError } from "../failures/appError.ts";
-
-const DAY_MS = 86_400_000;
 
 export function compileDisconnectionTerms(
   written: DisconnectionTermsFile,

@@ -9,8 +9,8 @@ import { forecastDayAhead, measureForecastError, NEEDED_DAYS } from "../../core/
 import { meanPowers } from "../../core/forecast/meanPower.ts";
 import { streetBalanceWh } from "../../core/ledger/reports/streetBalance.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import type { AccountTotals } from "../../history/totals/accountTotals.ts";
-import { HOUR_MS } from "../../history/totals/nextBoundary.ts";
 import { accountFiles } from "../../history/totals/openTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import type { OwnLedger } from "./ownLedger.ts";

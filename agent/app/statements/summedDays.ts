@@ -8,13 +8,13 @@
 import type { NeighbourSums } from "../../core/ledger/reports/neighbourSums.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { joinedSums, type RunningSums } from "../../core/ledger/reports/statementSums.ts";
+import { DAY_MS } from "../../core/units.ts";
 import { HeldChain } from "../../history/totals/heldChain.ts";
 import {
   addNeighboursOf,
   HouseholdSums,
   type HouseholdTotals,
 } from "../../history/totals/householdTotals.ts";
-import { DAY_MS } from "../../history/totals/nextBoundary.ts";
 import { householdFiles } from "../../history/totals/openTotals.ts";
 import {
   type BlockExtent,

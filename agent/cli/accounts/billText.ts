@@ -5,6 +5,7 @@ import type { BillsPreview } from "../../app/billing/accountingViews.ts";
 import type { BillsPlan } from "../../app/billing/bills/billsPlan.ts";
 import { openCents } from "../../app/billing/document/billDocument.ts";
 import { BILL_FILE_NAME, type BillSettings, missingSettings } from "../../config/policy/billSettings.ts";
+import { kwhText } from "../../core/units.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import { bookingLines } from "./money.ts";
 import { centsText, partyText, type Session } from "./session.ts";
@@ -102,8 +103,4 @@ function notes(
     bills.some(({ standing }) => standing === "outdated") &&
       "figures or recipients have changed since the outdated bills were issued; use --correct to replace them",
   ].filter((note) => note !== false);
-}
-
-function kwhText(wh: number): string {
-  return (wh / 1_000).toFixed(3);
 }

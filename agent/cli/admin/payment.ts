@@ -8,7 +8,7 @@ import { usageError } from "../../app/failures/appError.ts";
 import { headState } from "../../app/ledger/reader/states.ts";
 import { transactionText } from "../../core/ledger/reports/transactionText.ts";
 import { isNamedAccount, NAMED_ACCOUNTS } from "../../core/market/accounts.ts";
-import { coinsWithUnit, shortCoins } from "../../core/market/coins.ts";
+import { coinsWithUnit, payableCoins, shortCoins } from "../../core/market/coins.ts";
 import { MAX_REASON_CHARACTERS, PAYMENT_REASON, paymentText } from "../../core/market/payment.ts";
 import { isMemberId, shortName } from "../../core/membership/address.ts";
 import { type MicroCoins, microCoins } from "../../core/units.ts";
@@ -53,7 +53,8 @@ async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
       ? null
       : wholeNumber("--reverses", flags.booksBack, 1, Number.MAX_SAFE_INTEGER);
   const signing = await adminOf(flags, dependencies);
-  for (const text of checkGrouping(flags, amount, signing.charter.currency ?? null))
+  const currency = signing.charter.currency ?? null;
+  for (const text of [...checkGrouping(flags, amount, currency), ...fractionWarnings(amount, currency)])
     dependencies.terminal.error(`edso: warning: ${text}\n`);
   const account = isNamedAccount(flags.account)
     ? { id: flags.account, shown: `${flags.account}, an account of the street` }
@@ -103,6 +104,11 @@ function checkGrouping(
     `${option} is ${typed}, which is ambiguous`,
     `write ${typed.replace(".", "")} or ${shortCoins(amount < 0n ? -amount : amount)}`,
   );
+}
+
+function fractionWarnings(amount: MicroCoins, currency: string | null): readonly string[] {
+  if (currency === null || payableCoins(amount, minorDigits(currency)) === amount) return [];
+  return [`${coinsWithUnit(amount, currency)} has more decimal places than a bill shows`];
 }
 
 function reasonOf(flags: Flags): string {

@@ -1,11 +1,11 @@
 /** The options that give `edso estimate` its prices: a policy file, or three prices. */
 import { type Command, Option } from "commander";
-import { HOUR_MS } from "../../app/estimate/meterData/series.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { type PolicyFile, policyFileSchema } from "../../config/policy/policySchema.ts";
 import { floorDivided } from "../../core/integers.ts";
 import { coinsText, microCoinsOf, shortCoins } from "../../core/market/coins.ts";
 import { PRICE_NAMES, type PriceName } from "../../core/membership/tariff.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import { isCurrency, isUsualPrice, readPrice } from "../../input/writtenAmount.ts";
 import { checkedPolicy } from "../market/policyCheck.ts";
 

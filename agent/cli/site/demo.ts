@@ -10,6 +10,7 @@ import { DEFAULT_PAGE_PORT } from "../../config/settings/pageSchema.ts";
 import { OwnerFiles } from "../../config/stored/ownerFiles.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import { DemoError, DemoGateways, type GatewayExit } from "../../demo/street/gateways.ts";
 import { commandLineOf } from "../../demo/street/report.ts";
 import { prepareDataDirectory } from "../../demo/street/setup.ts";
@@ -32,7 +33,6 @@ type Flags = {
  * points.
  */
 const FLATS = { least: 2, most: 60 } as const;
-const HOUR_MS = 3_600_000;
 const DAYS = { least: 2, most: 366 } as const;
 
 export function siteDemoCommand(dependencies: CliDependencies): Command {

@@ -18,7 +18,7 @@ import {
 import { policiesOver } from "../../core/market/runOn.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import { type DatedTerms, PRICE_NAMES, type Prices } from "../../core/membership/tariff.ts";
-import { intervalIndex, pricePerKwh } from "../../core/units.ts";
+import { DAY_MS, intervalIndex, pricePerKwh } from "../../core/units.ts";
 import { periodsBy } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { PRICE_LABELS } from "../shared/prices/tariffLines.ts";
@@ -37,7 +37,6 @@ export type ImportPlan = { readonly spans: readonly PriceSpan[]; readonly shown:
 /** A market price with the prices that the policy derives from it. */
 type Derived = PriceSpan & { readonly policy: Policy; readonly terms: DatedTerms; readonly prices: Prices };
 
-const DAY_MS = 86_400_000;
 /** Each gap costs one of the 256 series that the ledger holds for 35 days. */
 const MAX_GAPS = 64;
 const MAX_LISTED_GAPS = 5;

@@ -1,10 +1,9 @@
 /** Converts energies that were measured in intervals of one length to mean powers in steps of another length. */
+import { HOUR_MS } from "../units.ts";
 import type { Series } from "./dayAhead.ts";
 
 /** Consecutive periods of equal length, of which the first begins at `startMs`. */
 export type TimeGrid = { readonly startMs: number; readonly lengthMs: number };
-
-const HOUR_MS = 3_600_000;
 
 /**
  * Returns the mean power in whole W of each of `count` steps. A step is null unless at least half of it was

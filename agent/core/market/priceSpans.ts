@@ -3,7 +3,7 @@
  * The ledger's rules do not depend on this file.
  */
 import { floorDivided } from "../integers.ts";
-import { intervalIndex, type PricePerKwh, pricePerKwh } from "../units.ts";
+import { DAY_MS, intervalIndex, type PricePerKwh, pricePerKwh } from "../units.ts";
 import { MAX_SERIES_PRICES, type PriceSeries } from "./priceSeries.ts";
 
 /** A market price for the Unix times `[startMs, endMs)`. */
@@ -20,7 +20,6 @@ export const MAX_QUEUED_PRICES = 40_000;
 /** How far ahead prices can be queued. A later date is most likely a typing error. */
 export const MAX_QUEUED_DAYS = 400;
 
-const DAY_MS = 86_400_000;
 /** A series must end within the ledger's horizon, so one of this length is published almost three days ahead. */
 export const MAX_SERIES_MS = 30 * 3_600_000;
 

@@ -12,14 +12,13 @@ import {
   PRICE_NAMES,
   type Prices,
 } from "../membership/tariff.ts";
-import { intervalIndex } from "../units.ts";
+import { intervalIndex, MINUTE_MS } from "../units.ts";
 import { stepAt } from "./policy.ts";
 import { datedPrices, marketPriceAt, type PublishedSeries, seriesEnd } from "./priceSeries.ts";
 
 /** The intervals `[from, to)`, and the length of each. */
 export type TariffRange = { readonly from: number; readonly to: number; readonly intervalMs: number };
 
-const MINUTE_MS = 60_000;
 /** Unix time began on a Thursday, three days after a Monday. */
 const EPOCH_MINUTE_OF_WEEK = 3 * MINUTES_PER_DAY;
 /**

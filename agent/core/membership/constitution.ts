@@ -6,6 +6,7 @@
  */
 
 import { type Cbor, count, tuple } from "../codec.ts";
+import { DAY_MS } from "../units.ts";
 import { accept, reject, type Verdict } from "../verdict.ts";
 
 /** The required majority as a fraction of all households, from 1/2 to 1/1. */
@@ -30,7 +31,6 @@ const MIN_PERIOD = 4;
  * that a household loses no energy if its key is stopped and the stop is later undone.
  */
 const PERIOD_DAYS = { usual: 7, most: 30 } as const;
-const DAY_MS = 86_400_000;
 
 /** Returns the shortest, default and longest voting period, in intervals. */
 export function periodRange(intervalMs: number): Readonly<Record<"least" | "usual" | "most", number>> {

@@ -1,6 +1,6 @@
 /** The part of the ledger state that describes a site's accounts, apart from their balances. */
 import { type Cbor, coins, count, list, tuple } from "../codec.ts";
-import { type IntervalIndex, type MicroCoins, microCoins } from "../units.ts";
+import { DAY_MS, type IntervalIndex, type MicroCoins, microCoins } from "../units.ts";
 import { type Cashier, cashierDecoder, cborCashier } from "./accountSteps.ts";
 import { cborTenancy, type Tenancy, tenancyDecoder } from "./tenancy.ts";
 
@@ -36,7 +36,6 @@ export const MAX_TENANCIES = 1_024;
  * the GridAdmin's sequence numbers, so without this limit a stolen key could prevent its own removal.
  */
 const CASHIER_TRANSACTIONS_PER_INTERVAL = 2;
-const DAY_MS = 86_400_000;
 
 type AccountsFacts = { readonly accounts?: AccountsRecord; readonly nextInterval: IntervalIndex };
 

@@ -4,13 +4,13 @@
  *
  * @source docs/reference/surplus-outputs.md, "A device that does not draw power"
  */
+import { MINUTE_MS } from "../units.ts";
 
 /**
  * How fast the base load may rise while the relay is open, in W per minute. A kettle then hardly raises it,
  * whereas an oven raises it within half an hour.
  */
 const BASE_RISE_W_PER_MINUTE = 100;
-const MINUTE_MS = 60_000;
 
 /** One sample of the home's power, which includes the device. */
 export type LoadSample = {

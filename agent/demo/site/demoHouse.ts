@@ -12,6 +12,7 @@ import {
 } from "../../../drivers/simulator/curve.ts";
 import { MAIN_NAME, type MeteringPointKind } from "../../core/membership/meteringPoints.ts";
 import type { MeterRole } from "../../core/membership/meterRoles.ts";
+import { DAY_MS } from "../../core/units.ts";
 
 /** A metering point with one meter and its power curve. */
 export type HousePoint = {
@@ -21,7 +22,6 @@ export type HousePoint = {
   readonly curve: PowerCurve;
 };
 
-const DAY_MS = 86_400_000;
 const YEAR_DAYS = 365.25;
 /** The number of days from 1 January to the northern summer solstice. */
 const MIDSUMMER_DAY = 171;

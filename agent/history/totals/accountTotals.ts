@@ -11,7 +11,8 @@ import type { Period } from "../../core/ledger/reports/statement.ts";
 import { streetBalanceWh } from "../../core/ledger/reports/streetBalance.ts";
 import { type StreetHistory, withBlock } from "../../core/ledger/reports/streetHistory.ts";
 import { type AccountId, NO_MONEY } from "../../core/market/accounts.ts";
-import { HOUR_MS, nextBoundary } from "./nextBoundary.ts";
+import { HOUR_MS } from "../../core/units.ts";
+import { nextBoundary } from "./nextBoundary.ts";
 import { type BlockExtent, type StoredAmount, storedAmount } from "./totalsFiles.ts";
 
 const ALL_TIME = { from: 0, to: Number.MAX_SAFE_INTEGER } as Period;

@@ -4,8 +4,6 @@
  */
 
 export const QUARTER_HOUR_MS = 900_000;
-export const HOUR_MS = 3_600_000;
-export const DAY_MS = 86_400_000;
 
 /**
  * Returns the first interval that starts in a later quarter hour, hour or day than the given interval.

@@ -5,11 +5,12 @@
  * @source docs/contributing/daily-totals.md, "Writing and rebuilding"
  */
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import { DAY_MS } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { DAY_MS, nextBoundary } from "./nextBoundary.ts";
+import { nextBoundary } from "./nextBoundary.ts";
 import type { TotalsSource } from "./openTotals.ts";
 import { updateTotals } from "./updateTotals.ts";
 

@@ -7,11 +7,12 @@
 import { type BlockHeader, blockHash } from "../../core/ledger/blocks/block.ts";
 import { withArchive } from "../../core/ledger/reports/archive.ts";
 import { keysOf } from "../../core/ledger/reports/streetHistory.ts";
+import { DAY_MS } from "../../core/units.ts";
 import { AccountTotalsBuilder } from "./accountTotals.ts";
 import { gapsIn } from "./gaps.ts";
 import type { Heights } from "./heldChain.ts";
 import { HouseholdTotalsBuilder } from "./householdTotals.ts";
-import { DAY_MS, nextBoundary } from "./nextBoundary.ts";
+import { nextBoundary } from "./nextBoundary.ts";
 import { type OpenedTotals, openTotals, type TotalsSource } from "./openTotals.ts";
 import { TotalsError } from "./totalsError.ts";
 import { fileName, seriesOf, shortHash, type TotalsFile } from "./totalsFiles.ts";

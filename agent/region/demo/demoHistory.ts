@@ -1,4 +1,5 @@
 /** Plays the past weeks of the demo, on a clock that it moves forward to the present. */
+import { HOUR_MS } from "../../core/units.ts";
 import { laterDate } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { settleExchange } from "../exchange/settleExchange.ts";
@@ -17,7 +18,6 @@ export const LEAST_DAYS = 5;
 const USUAL_DAYS = 21;
 /** The history includes at least this much of the previous month, so that the exchange has a closed statement. */
 const DAYS_BEFORE_MONTH = 3;
-const HOUR_MS = 3_600_000;
 const EXCHANGE_TERMS = {
   exchangeMicroCoinsPerKwh: "170000",
   supplierSellsMicroCoinsPerKwh: "300000",

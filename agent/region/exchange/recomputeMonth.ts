@@ -6,7 +6,7 @@ import { deserialize, serialize } from "node:v8";
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { nodeVerifier } from "../../adapters/signer/nodeVerifier.ts";
 import { usageError } from "../../app/failures/appError.ts";
-import { kwhText, pricesText } from "../../cli/shared/terminal/exchangeText.ts";
+import { pricesText } from "../../cli/shared/terminal/exchangeText.ts";
 import { sumText } from "../../cli/shared/terminal/money.ts";
 import { print } from "../../cli/shared/terminal/print.ts";
 import { figureTable } from "../../cli/shared/terminal/text.ts";
@@ -22,6 +22,7 @@ import {
 } from "../../core/exchange/figures.ts";
 import type { Flow, QuarterHourRange } from "../../core/exchange/flows.ts";
 import { matchQuarterHour } from "../../core/exchange/matching.ts";
+import { kwhText } from "../../core/units.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { minorDigits } from "../../input/writtenAmount.ts";
 import type { RegionDependencies } from "../cli/dependencies.ts";

@@ -4,7 +4,6 @@ import {
   amountLine,
   coverageLines,
   headingLines,
-  kwhText,
   linesTable,
   stateText,
 } from "../../cli/shared/terminal/exchangeText.ts";
@@ -12,6 +11,7 @@ import { sumText } from "../../cli/shared/terminal/money.ts";
 import { figureTable } from "../../cli/shared/terminal/text.ts";
 import { sumOfFigures } from "../../core/exchange/figures.ts";
 import { shortCoins } from "../../core/market/coins.ts";
+import { kwhText } from "../../core/units.ts";
 import type { AreaStatement, MonthList, StatementLine, StreetStatement, TermsList } from "./exchangeApi.ts";
 
 export function termsText({ area, terms }: TermsList, currency: string): string {

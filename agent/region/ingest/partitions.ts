@@ -1,8 +1,8 @@
 /** Creates and drops the partitions of `street_interval`. There is one for each month in UTC. */
+import { DAY_MS } from "../../core/units.ts";
 import type { Database, Queries } from "../database/database.ts";
 import type { Region } from "../region.ts";
 
-const DAY_MS = 86_400_000;
 /** A report can compare a month with the same month of the year before. */
 const KEPT_MONTHS = 13;
 /** A partition outlasts the retention period by this, so that every local day within that period is whole. */

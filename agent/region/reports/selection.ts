@@ -1,6 +1,7 @@
 /** Resolves the areas and the period of a report, and finds the streets that it should cover. */
 
 import type { GridMode } from "../../core/membership/genesis.ts";
+import { DAY_MS } from "../../core/units.ts";
 import { laterDate } from "../../input/calendar.ts";
 import { requireArea } from "../logins/areas.ts";
 import type { Login, Region } from "../region.ts";
@@ -11,7 +12,6 @@ import type { ReportHead, ReportPeriod } from "./reportsApi.ts";
 
 /** The longest period by day. A year of 100 areas is 36,600 rows. */
 const MAX_DAYS = 366;
-const DAY_MS = 86_400_000;
 
 /** The period that a request names. Each end is a day or the first day of a month. */
 export type WantedPeriod = { readonly from?: string | undefined; readonly to?: string | undefined };

@@ -10,11 +10,9 @@ import { UNDECLARED } from "../../core/market/provenance.ts";
 import { worthOf } from "../../core/market/settle.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import type { IntervalTotals } from "../../core/region/blockTotals.ts";
-import { type PricePerKwh, type Wh, wh } from "../../core/units.ts";
+import { HOUR_MS, type PricePerKwh, type Wh, wh } from "../../core/units.ts";
 import { balanced, type Flows, flowsAt, netOf } from "./streetEnergy.ts";
 import type { StreetPlan } from "./streetGenesis.ts";
-
-const HOUR_MS = 3_600_000;
 
 /** What the street has promised for an interval, and what its batteries add for that. */
 export type FeedInPlan = { readonly promised: Wh; readonly batteryWh: number };

@@ -6,9 +6,8 @@
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import type { StreetTotals } from "../../core/ledger/settlement/streetTotals.ts";
 import { type FuelAmounts, PROVENANCES, type Provenance } from "../../core/market/provenance.ts";
-import { wh } from "../../core/units.ts";
+import { HOUR_MS, wh } from "../../core/units.ts";
 
-const HOUR_MS = 3_600_000;
 const [SUNRISE_HOUR, DAYLIGHT_HOURS] = [6, 14];
 /** The share of a street's consumption that occurs in the homes with generators, which use their own energy first. */
 const PROSUMER_SHARE = 0.4;

@@ -1,4 +1,5 @@
 /** Sums what streets fed in at the time of day of a period, on each of the last days. */
+import { DAY_MS, MINUTE_MS } from "../../core/units.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import type { Region } from "../region.ts";
 import type { EnergyTerms } from "./api.ts";
@@ -6,8 +7,6 @@ import { type History, NO_HISTORY } from "./division.ts";
 
 /** Two weeks even out the weather and the days of the week, and still follow the season. */
 const HISTORY_DAYS = 14;
-const DAY_MS = 86_400_000;
-const MINUTE_MS = 60_000;
 
 /** Returns the history of each street that has one. Withheld intervals do not count. */
 export async function feedInHistories(

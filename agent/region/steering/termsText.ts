@@ -1,6 +1,7 @@
 /** Describes the terms of a deployment for people. */
 
 import { shortCoins } from "../../core/market/coins.ts";
+import { kwhText } from "../../core/units.ts";
 import type { LocalTime } from "../../input/localTime.ts";
 import type { DeploymentTerms, EnergyTerms } from "./api.ts";
 
@@ -21,11 +22,6 @@ export function termsText(terms: DeploymentTerms, time: LocalTime, currency: str
     default:
       return terms satisfies never;
   }
-}
-
-/** Formats a whole, non-negative number of Wh as kWh, without rounding. */
-export function kwhText(wh: number): string {
-  return `${Math.floor(wh / 1_000)}.${String(wh % 1_000).padStart(3, "0")}`;
 }
 
 /** Formats a time, with seconds only if there are any. */

@@ -2,11 +2,10 @@
 
 import type { DeviceAction } from "../../core/grid/deviceOffer.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { BatteryState } from "../../ports/dispatchable.ts";
 import { checksPerInterval } from "../curtailment/curtailment.ts";
-
-const HOUR_MS = 3_600_000;
 
 /** The length of the street's intervals, and how much faster than real time its meters count. */
 export type Pace = Pick<GenesisBody, "intervalMs" | "timeLapse">;

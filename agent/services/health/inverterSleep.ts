@@ -1,7 +1,6 @@
 /** Decides whether the night can explain an inverter's silence. */
-import type { UnixMs } from "../../core/units.ts";
+import { HOUR_MS, type UnixMs } from "../../core/units.ts";
 
-const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /**
  * The local times between which an inverter is expected to be awake on every day of the year. The end is early,

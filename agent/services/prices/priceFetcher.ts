@@ -4,6 +4,7 @@
  */
 import { zoneFault } from "../../core/market/biddingZones.ts";
 import { type Span, spansOfTimes, spansWithin } from "../../core/market/priceSpans.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../core/units.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { PriceAnswer, PriceSource } from "../../ports/prices.ts";
@@ -35,9 +36,6 @@ type Wanted = {
   readonly obstacle: string | null;
 };
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
-const DAY_MS = 86_400_000;
 /** The auction's results appear at about 13:00 Central European Time. This time of the UTC day is after that. */
 const RESULTS_AT_MS = 12.5 * HOUR_MS;
 /** The auction's day ends at 22:00 UTC in summer, and an hour later in winter. */

@@ -22,6 +22,7 @@ import {
   spansWithin,
 } from "../../core/market/priceSpans.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { DAY_MS } from "../../core/units.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -53,7 +54,6 @@ export type PricePublisherModules = {
 /** The reasons for which prices are not queued. */
 export type QueueRefusal = "PRICES_NOT_PUBLISHER" | "PRICES_PAST" | "PRICES_QUEUE_FULL";
 
-const DAY_MS = 86_400_000;
 /** Half of a member's allowance, so that prices never keep its votes and bids from being signed. */
 const MAX_WAITING = 2;
 /** A ledger that is further behind the clock than this may not show the current policy. */

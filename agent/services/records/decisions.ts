@@ -24,6 +24,7 @@ import {
   requestDigest,
 } from "../../core/records/request.ts";
 import { INSTANT } from "../../core/records/timeRange.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import { nowSeconds, type RecordsModules } from "./recordsContext.ts";
 import { StoredValue } from "./storedValue.ts";
 
@@ -53,8 +54,6 @@ const MAX_SEEN = 1_024;
  * revocations.
  */
 const MAX_WAITING = MAX_WAITING_PER_SIGNER / 2;
-
-const HOUR_MS = 3_600_000;
 
 type Seen = { readonly digest: Hash; readonly atSeconds: number };
 type Kept = { readonly seen: readonly Seen[]; readonly unlogged: readonly Decision[] };

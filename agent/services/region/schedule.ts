@@ -9,8 +9,8 @@ import { contextOfNext, type LedgerContext, seatingOf } from "../../core/ledger/
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
+import { MINUTE_MS } from "../../core/units.ts";
 
-const MINUTE_MS = 60_000;
 /** The offsets leave the last quarter of an interval to the substitutes. */
 const OFFSET_SHARE = 3 / 4;
 /** A substitute leaves the DSO between one and two of these periods to finish its upload. */

@@ -1,8 +1,8 @@
 /** What the ledger says about each gateway's power: its last settled interval, and its extremes of the last week. */
 import type { MemberId } from "../../core/membership/address.ts";
 import type { SurplusTiming } from "../../core/surplus/timing.ts";
+import { DAY_MS } from "../../core/units.ts";
 
-const DAY_MS = 86_400_000;
 /** The extremes cover the current day and this many days before it. */
 export const HISTORY_DAYS = 7;
 

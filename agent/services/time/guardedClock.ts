@@ -8,12 +8,11 @@
  */
 
 import { onTick } from "../../base/ticks.ts";
-import type { UnixMs } from "../../core/units.ts";
+import { HOUR_MS, type UnixMs } from "../../core/units.ts";
 import type { Cancel, Clock, ClockTrust, PeerClock, StreetTime } from "../../ports/clock.ts";
 import type { ClockNotes } from "../../ports/clockNotes.ts";
 import type { Logger } from "../../ports/logger.ts";
 
-const HOUR_MS = 3_600_000;
 /**
  * The longest step forward that needs no confirmation. It is more than any offset from UTC (14 hours), so a
  * clock that ran on local time can be corrected unattended. It is less than a date that is wrong by one day.

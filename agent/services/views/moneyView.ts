@@ -17,11 +17,9 @@ import { policiesOver, policiesUnder } from "../../core/market/runOn.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { isWeekly, type Policy, policyHash } from "../../core/membership/policy.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
-import { intervalIndex } from "../../core/units.ts";
+import { DAY_MS, intervalIndex } from "../../core/units.ts";
 import { namesOf } from "./governanceView.ts";
 import { tariffView } from "./tariffView.ts";
-
-const DAY_MS = 86_400_000;
 
 /**
  * Implements the local API for policies and accounts.

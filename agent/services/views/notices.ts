@@ -17,6 +17,7 @@ import { aliasOf } from "../../core/membership/directory.ts";
 import type { EnrolmentBody } from "../../core/membership/enrolment.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import { intervalStartMs } from "../../core/metering/interval.ts";
+import { HOUR_MS } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
@@ -51,7 +52,6 @@ export type NoticeFacts = MeteringPointFacts &
 
 /** Two clocks that an installer has confirmed differ by less than this. */
 const APART_MS = 20_000;
-const HOUR_MS = 3_600_000;
 
 /** Returns the current notices, most important first. The list is empty if there are no problems. */
 export function notices(facts: NoticeFacts): readonly NoticeView[] {

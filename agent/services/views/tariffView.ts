@@ -15,9 +15,8 @@ import { stepsIn } from "../../core/market/settleLate.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { cborSignedPolicy } from "../../core/membership/policy.ts";
 import type { DatedTerms } from "../../core/membership/tariff.ts";
-import { intervalIndex } from "../../core/units.ts";
+import { HOUR_MS, intervalIndex } from "../../core/units.ts";
 
-const HOUR_MS = 3_600_000;
 /** These cover the whole of today and tomorrow in any time zone, even when the clocks change. */
 const HOURS = { before: 25, after: 49 } as const;
 

@@ -32,6 +32,7 @@ export function MeterKeys({ meter, id }: { readonly meter: FoundMeter; readonly 
     void action.run(send);
   };
   return (
+    // biome-ignore lint/a11y/noStaticElementInteractions: The events come from the fields inside.
     <div onKeyDown={onKeyDown} onInput={action.clearFault}>
       <p>{texts.needed}</p>
       <Field {...field("key")} label={texts.encryption} hint={texts.encryptionHint} />

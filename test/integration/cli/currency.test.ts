@@ -89,7 +89,9 @@ test("a payment in euros is refused if its point could separate thousands", () =
       assert.match(error, `${option} is 1.200, which is ambiguous`);
       assert.match(error, "write 1200 or 1.20\n");
     }
-    assert.match(await settle(pay("--paid-in", "1.2340")), "change     1.2340 EUR");
+    const paid = pay("--paid-in", "1.2340");
+    assert.match(await settle(paid), "change     1.2340 EUR");
+    assert.match((await paid).error, "more decimal places than a bill shows");
   }));
 
 test("dues are whole cents that add up and say what they include, and a payment names its currency", () =>

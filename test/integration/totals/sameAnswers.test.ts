@@ -1,7 +1,8 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { DAY_MS } from "../../../agent/core/units.ts";
 import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
-import { DAY_MS, nextBoundary, QUARTER_HOUR_MS } from "../../../agent/history/totals/nextBoundary.ts";
+import { nextBoundary, QUARTER_HOUR_MS } from "../../../agent/history/totals/nextBoundary.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { propertySeed } from "../../support/propertySeed.ts";
 import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";

@@ -1,7 +1,6 @@
 /** Tracks how many bytes a relay has sent for each street today. */
+import { DAY_MS } from "../../../core/units.ts";
 import type { Clock } from "../../../ports/clock.ts";
-
-const DAY_MS = 86_400_000;
 
 /** Byte counts by street. They are reset at midnight UTC. */
 export type RelayBudget = {

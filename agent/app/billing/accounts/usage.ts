@@ -7,6 +7,7 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import { MAIN_METERING_POINT } from "../../../core/membership/meteringPoints.ts";
 import { bookingPostings } from "../../../core/site/accountSteps.ts";
 import type { CHARGE_KINDS } from "../../../core/site/chargeKinds.ts";
+import { DAY_MS } from "../../../core/units.ts";
 import { dateAt, periodOfDate } from "../../../input/calendar.ts";
 import { balancesBefore, holdersAt, type LateShare, lateShares } from "./balances.ts";
 import { type DailySummary, isIn } from "./dailySummary.ts";
@@ -44,8 +45,6 @@ export type PeriodUsage = {
   readonly opening: ReadonlyMap<AccountId, bigint>;
   of(account: AccountId): AccountUsage;
 };
-
-const DAY_MS = 86_400_000;
 
 /** The kind of item that a posting becomes. */
 export const KIND_OF_REASON = {

@@ -1,10 +1,9 @@
 /** Turns the figures of a bill into its lines, with one line for each price. */
 
 import type { Figures, PriceLine } from "../../../api/printed/bills.ts";
+import { DAY_MS } from "../../../core/units.ts";
 import type { BillLine } from "../document/billDocument.ts";
 import type { BillMessages } from "./billMessages.ts";
-
-const DAY_MS = 86_400_000;
 
 /**
  * Returns the lines of a bill. A kind of charge for which no prices are known becomes one line with its average

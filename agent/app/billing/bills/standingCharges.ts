@@ -10,13 +10,13 @@ import type { PriceLine } from "../../../api/printed/bills.ts";
 import { addTo } from "../../../core/integers.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
+import { DAY_MS } from "../../../core/units.ts";
 import { dateAt, periodOfDate } from "../../../input/calendar.ts";
 import { bookingOf } from "../accounts/balances.ts";
 import { MAX_PRICES, totalOf } from "../accounts/tally.ts";
 import type { PeriodUsage, UsageItem } from "../accounts/usage.ts";
 import { groupsOf } from "./priceLines.ts";
 
-const DAY_MS = 86_400_000;
 /** The precisions at which a daily charge may have been set, in micro-coins, coarsest first. */
 const PRECISIONS = [10_000, 1_000, 100, 10];
 

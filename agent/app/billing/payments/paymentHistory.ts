@@ -3,13 +3,13 @@
  * that a return undoes.
  */
 
+import { DAY_MS } from "../../../core/units.ts";
 import type { EarlierPayment } from "./importPlan.ts";
 
 /** A payment's value date and booking date can differ by a long weekend. */
 const NEARBY_DAYS = 4;
 /** A payment may be entered by hand this long after the bank booked it. */
 const ENTRY_DAYS = 45;
-const DAY_MS = 86_400_000;
 
 type Key = Omit<EarlierPayment, "id">;
 

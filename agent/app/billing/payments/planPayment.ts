@@ -47,8 +47,8 @@ export function checkPayment(
 ): Parsed<PaymentCheck> {
   if (date < first || date > last)
     return {
-      message: `the date must be from ${first} to ${last}`,
-      fix: `${date} is outside the accounts; use another day`,
+      message: `the payment's day, ${date}, is not from ${first} to ${last}`,
+      fix: "use a day in that range",
     };
   const same = earlier.filter((one) => one.account === account && one.date === date && one.amount === amount);
   return { value: { repeats: same.length, isWholeCents: amount % microCoinsPerCent(settings) === 0n } };

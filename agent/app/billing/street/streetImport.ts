@@ -3,7 +3,7 @@
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { REVERSAL_DAYS } from "../../../core/market/payment.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
-import { microCoins } from "../../../core/units.ts";
+import { DAY_MS, microCoins } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { ImportPlan, ImportTerms } from "../payments/importPlan.ts";
 import { payerTerms } from "../payments/payerTerms.ts";
@@ -13,7 +13,6 @@ import { datedReason, paymentsFrom } from "./streetPayments.ts";
 
 /** Households may pay in advance up to this many days before a street starts. An earlier date is a typo. */
 const DAYS_BEFORE_STREET = 366;
-const DAY_MS = 86_400_000;
 /** A batch can take hours, so a payment whose time for a reversal is about to end is not named. */
 const REVERSAL_MARGIN_DAYS = 2;
 

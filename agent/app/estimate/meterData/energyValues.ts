@@ -1,6 +1,6 @@
 /** Parses the units and the numbers of meter data. */
+import { HOUR_MS } from "../../../core/units.ts";
 import { invalidData, type Place, quoted } from "../estimateError.ts";
-import { HOUR_MS } from "./series.ts";
 
 export const UNITS = ["Wh", "kWh", "MWh", "W", "kW"] as const;
 /** A unit of energy, or of the average power during a reading. */

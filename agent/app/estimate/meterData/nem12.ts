@@ -5,12 +5,13 @@
  * @source AEMO, Meter Data File Format Specification NEM12 & NEM13
  */
 
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../core/units.ts";
 import { isDate } from "../../../input/calendar.ts";
 import { cellsOf } from "../../../input/tableFile.ts";
 import { counted, invalidData, type Place, quoted, tooMany } from "../estimateError.ts";
 import { type NumberReader, numberReader, type Unit, unitNamed } from "./energyValues.ts";
 import { type Channel, checkedMilliWh, checkSize, type MeterFile } from "./meterFile.ts";
-import { DAY_MS, HOUR_MS, MINUTE_MS, resample } from "./series.ts";
+import { resample } from "./series.ts";
 import { MAX_REGISTERS } from "./tableRows.ts";
 
 /** The market's time is UTC+10 all year. */

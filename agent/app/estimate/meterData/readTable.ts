@@ -1,9 +1,10 @@
 /** Reads a table of meter data: a plain file, a utility's download, or columns that the user named. */
+import { HOUR_MS } from "../../../core/units.ts";
 import { counted, invalidData, quoted, tooMany } from "../estimateError.ts";
 import { milliWhOf } from "./energyValues.ts";
 import { columnsNamed } from "./layouts.ts";
 import { type Channel, checkedMilliWh, checkSize, type MeterFile, type ReadOptions } from "./meterFile.ts";
-import { FLOWS, HOUR_MS, resample } from "./series.ts";
+import { FLOWS, resample } from "./series.ts";
 import {
   type Column,
   type Group,

@@ -1,11 +1,9 @@
 /** Holds energy by settlement interval, and converts readings of any length to those intervals. */
+import { DAY_MS } from "../../../core/units.ts";
 import { EstimateError } from "../estimateError.ts";
 
 /** Utilities keep up to three years of readings. A longer span usually comes from a mistyped year. */
 export const MAX_DAYS = 1_830;
-export const MINUTE_MS = 60_000;
-export const HOUR_MS = 3_600_000;
-export const DAY_MS = 86_400_000;
 
 /** `used` is consumption or import from the grid, and `made` is generation or export to the grid. */
 export const FLOWS = ["used", "made"] as const;

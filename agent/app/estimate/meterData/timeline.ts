@@ -2,8 +2,9 @@
  * Puts the rows of a table in the order of time, and finds the time that each row covers. It handles rows
  * that run from newest to oldest, times that mark the end of a reading, clock changes and repeated rows.
  */
+import { HOUR_MS, MINUTE_MS } from "../../../core/units.ts";
 import { invalidData } from "../estimateError.ts";
-import { HOUR_MS, MINUTE_MS, type Slot } from "./series.ts";
+import type { Slot } from "./series.ts";
 import type { Timestamp, Zone } from "./timestamps.ts";
 
 /** This many equal distances in a row are a new reading length, and not missing rows. */

@@ -1,9 +1,9 @@
 /** Parses the dates and times of meter data, and converts local times to instants across clock changes. */
 
+import { DAY_MS, MINUTE_MS } from "../../../core/units.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import { DATE_ORDERS, type DateOrder, dateReader } from "../../../input/valueParsers.ts";
 import { invalidData, quoted } from "../estimateError.ts";
-import { DAY_MS, MINUTE_MS } from "./series.ts";
 
 const TIME =
   /(?:^|[T ,]+)(\d{1,2}):([0-5]\d)(?::([0-5]\d)(?:[.,]\d+)?)? ?(?:([ap])\.?m\.?)? ?(?:(Z|UTC|GMT)|(?:UTC|GMT)?([+-])(\d\d):?(\d\d)?)?$/i;

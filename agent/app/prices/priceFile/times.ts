@@ -1,7 +1,7 @@
 /** Finds the time that each row of a price table covers, across clock changes and gaps. */
 
 import type { TimedPrice } from "../../../core/market/priceSpans.ts";
-import type { PricePerKwh } from "../../../core/units.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS, type PricePerKwh } from "../../../core/units.ts";
 import { type DateOrder, dateReader } from "../../../input/valueParsers.ts";
 import type { Zone } from "../../estimate/meterData/timestamps.ts";
 import { fileFault, type PriceRow, type PriceTable } from "./table.ts";
@@ -16,9 +16,6 @@ export type RowRules = {
 type WallRow = { readonly row: PriceRow; readonly wallMs: number; readonly price: PricePerKwh | null };
 type PlacedRow = WallRow & { readonly startMs: number };
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
-const DAY_MS = 86_400_000;
 const STEP_MINUTES = [5, 10, 15, 20, 30, 60];
 const MAX_ROWS_AN_HOUR = 12;
 

@@ -8,15 +8,10 @@ import type {
 } from "../../../core/exchange/statement.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { PROVENANCES } from "../../../core/market/provenance.ts";
+import { kwhText } from "../../../core/units.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import { sumText } from "./money.ts";
 import { figureTable } from "./text.ts";
-
-/** Formats Wh as kWh with all three decimal places. */
-export function kwhText(energyWh: number): string {
-  const digits = String(Math.abs(energyWh)).padStart(4, "0");
-  return `${energyWh < 0 ? "-" : ""}${digits.slice(0, -3)}.${digits.slice(-3)}`;
-}
 
 /** Formats the three prices of a month. */
 export function pricesText(prices: ExchangePrices, currency: string): string {

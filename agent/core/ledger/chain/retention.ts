@@ -7,6 +7,7 @@
  */
 
 import { keptDays } from "../../market/policy.ts";
+import { DAY_MS } from "../../units.ts";
 import type { BlockHeader } from "../blocks/block.ts";
 import type { LedgerState } from "../state/state.ts";
 
@@ -27,7 +28,6 @@ export type StorageUsage = {
  * exact for a street that ran at least half of the time.
  */
 const AGE_PER_BLOCK = 2;
-const DAY_MS = 86_400_000;
 const YEAR_DAYS = 365;
 /**
  * The estimated size of one interval's statements, used until there are statements to measure.

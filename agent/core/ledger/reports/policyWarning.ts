@@ -6,7 +6,7 @@
 import { sortedByStart } from "../../market/policy.ts";
 import { SINCE } from "../../membership/contracts.ts";
 import { type AfterEnd, isWeekly, type Policy } from "../../membership/policy.ts";
-import type { IntervalIndex } from "../../units.ts";
+import { DAY_MS, type IntervalIndex } from "../../units.ts";
 
 /** Describes what happens after a policy ends. */
 export const AFTER_END_TEXTS: Readonly<Record<AfterEnd, string>> = {
@@ -20,7 +20,6 @@ export const NO_PRICES_TEXT = "The street has no prices, so energy is metered bu
 
 /** Long enough to agree on new prices and obtain both signatures. */
 const WARNING_DAYS = 14;
-const DAY_MS = 86_400_000;
 
 /** A warning about the street's prices. If its text changes every day, it is logged again each day. */
 export type PolicyWarning = {

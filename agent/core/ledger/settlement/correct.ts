@@ -23,7 +23,7 @@ import { type RosterMember, rosterOf } from "../../membership/roster.ts";
 import { type CountedEnergy, type CountingFacts, countEnergy } from "../../metering/countEnergy.ts";
 import type { Piece } from "../../metering/coverage.ts";
 import { isPlausible, pieceEnergy } from "../../metering/piece.ts";
-import { microCoins, wh } from "../../units.ts";
+import { HOUR_MS, microCoins, wh } from "../../units.ts";
 import { type MainState, takeAdvanced } from "../state/mainState.ts";
 import { energySum, NEW_MEMBER, type Totals } from "../state/memberState.ts";
 import { policyInForce, supplierPayerUnder } from "../state/policyInForce.ts";
@@ -31,8 +31,6 @@ import { isInForce } from "../state/protocolVersion.ts";
 import type { LedgerState } from "../state/state.ts";
 import { type Correction, correctionPostings } from "./correction.ts";
 import { maySupply } from "./recordHouseCover.ts";
-
-const HOUR_MS = 3_600_000;
 
 /** A reading that may be settled, with its member and the intervals that it covers. */
 export type Covering = Pick<CountingFacts, "reading" | "member" | "piece">;

@@ -17,11 +17,9 @@ import {
   NO_DISCONNECTIONS,
 } from "../../site/disconnectionRecord.ts";
 import { holderAt } from "../../site/tenancy.ts";
-import { type IntervalIndex, type Wh, wh } from "../../units.ts";
+import { HOUR_MS, type IntervalIndex, type Wh, wh } from "../../units.ts";
 import { policyInForce } from "../state/policyInForce.ts";
 import type { LedgerState } from "../state/state.ts";
-
-const HOUR_MS = 3_600_000;
 
 /**
  * Returns the disconnection terms for an interval. A policy that runs on after its end has none, because it

@@ -12,13 +12,11 @@ import type { DisconnectionTerms } from "../../membership/disconnectionTerms.ts"
 import { meteringPointsOf } from "../../membership/roster.ts";
 import { type CreditStage, type CreditWatch, NO_DISCONNECTIONS } from "../../site/disconnectionRecord.ts";
 import { holderAt } from "../../site/tenancy.ts";
-import { microCoins } from "../../units.ts";
+import { DAY_MS, microCoins } from "../../units.ts";
 import type { LedgerContext } from "../state/context.ts";
 import type { LedgerState } from "../state/state.ts";
 import { creditLeft, disconnectionTermsAt, isProtectedFromDisconnection } from "./disconnectionDue.ts";
 import type { SettledInterval } from "./settledInterval.ts";
-
-const DAY_MS = 86_400_000;
 
 /**
  * The recorded spending and its period are halved after this many days, so that the average follows the

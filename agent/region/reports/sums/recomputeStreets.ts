@@ -1,5 +1,6 @@
 /** Recomputes the marked days of streets from their intervals, and marks the days of their areas. */
 import type { GridMode } from "../../../core/membership/genesis.ts";
+import { DAY_MS } from "../../../core/units.ts";
 import type { Queries } from "../../database/database.ts";
 import type { Region } from "../../region.ts";
 import { rangeOf } from "../days.ts";
@@ -9,7 +10,6 @@ import { SUM_COLUMNS } from "./daySums.ts";
 import { insertInto, recordsText, type SumsRecord } from "./records.ts";
 import { streetDay } from "./streetDay.ts";
 
-const DAY_MS = 86_400_000;
 /** The bounds of a batch, so that uploads wait for about a tenth of a second at most. */
 const BATCH = { marks: 200, intervals: 10_000 } as const;
 /** Intervals are kept for 13 months, so none of a younger day can have been dropped. */

@@ -6,6 +6,7 @@ import { wholeNumber } from "../../../cli/shared/options/values.ts";
 import { print } from "../../../cli/shared/terminal/print.ts";
 import { figureTable, textTable } from "../../../cli/shared/terminal/text.ts";
 import { coinsText } from "../../../core/market/coins.ts";
+import { kwhText } from "../../../core/units.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import {
   type ApiClient,
@@ -28,7 +29,7 @@ import {
 } from "../api.ts";
 import { deliveryCsv } from "../delivery.ts";
 import { streetCount } from "../signing/session.ts";
-import { kwhText, localText, termsText } from "../termsText.ts";
+import { localText, termsText } from "../termsText.ts";
 import { statesText, textOf, whyText } from "./deploymentLines.ts";
 
 const ID = "number of the deployment";

@@ -3,6 +3,7 @@ import { termLines } from "../../../cli/shared/prices/tariffLines.ts";
 import { beginText, instructionLines } from "../../../cli/shared/terminal/instructionLines.ts";
 import { currentWeek } from "../../../config/policy/weeklyPrices.ts";
 import { fromHex } from "../../../core/bytes.ts";
+import { kwhText } from "../../../core/units.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { type Deployable, isSignedBy, readDeployable, spansOf, transactionOf } from "../deployable.ts";
@@ -17,7 +18,6 @@ import {
   type UndeployedStreet,
 } from "../signingApi.ts";
 import { adminSignBytes, type StreetIdentity } from "../streetIdentity.ts";
-import { kwhText } from "../termsText.ts";
 import { noStreetError } from "./plan.ts";
 import {
   batchesOf,

@@ -5,13 +5,13 @@ import type { InstructionContent } from "../../../core/grid/instruction.ts";
 import type { GridPeriod } from "../../../core/grid/periods.ts";
 import { ceilDivided } from "../../../core/integers.ts";
 import { coinsWithUnit } from "../../../core/market/coins.ts";
-import { pricePerKwh } from "../../../core/units.ts";
+import { kwhText, pricePerKwh } from "../../../core/units.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { DeploymentTerms } from "../api.ts";
 import { divide, intervalsWithin, spread } from "../division.ts";
 import { earliestInterval } from "../leadTime.ts";
 import { type Ability, omitted } from "../signingApi.ts";
-import { kwhText, localText, termsText } from "../termsText.ts";
+import { localText, termsText } from "../termsText.ts";
 import { collectStreets, type Plan, plannedEnergy } from "./plan.ts";
 import { groupedLines, type Session, streetCount } from "./session.ts";
 

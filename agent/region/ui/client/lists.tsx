@@ -63,6 +63,7 @@ export function SearchField(): VNode {
     timer.current = setTimeout(search, TYPING_MS);
   };
   return (
+    // biome-ignore lint/a11y/useSemanticElements: Older browsers do not know the search element.
     <div class="field" role="search">
       <label for="search">{t.list.search}</label>
       <input

@@ -33,6 +33,7 @@ export function WideTable<Row>({ title, columns, rows, paging, emptyText }: Prop
       {isEmpty ? (
         <p class="empty">{emptyText}</p>
       ) : (
+        // biome-ignore lint/a11y/useSemanticElements: This is a scrolling area, not a group of form fields.
         <div class="scroll" role="group" tabindex={0} aria-label={title}>
           <Table columns={columns} rows={rows} />
         </div>

@@ -38,7 +38,7 @@ for (const [rows, fault] of [
   [`${EVENING};;1`, "2 wh is not a valid amount of energy"],
   [`${EVENING};1;0,35`, "2 price is 0,35, which has a decimal comma"],
   [`${EVENING};1;-1`, "2 price is not a valid price"],
-  ["2027-02-30;04.03.2027;1;1", "2 from is not a valid time,2 to is not a valid time"],
+  ["2027-02-30;04/03/2027;1;1", "2 from is not a valid time,2 to is not a valid time"],
   ["2027-01-04 18:05;2027-01-05;1;1", "2 from is not on an interval boundary"],
   ["2027-01-05;2027-01-05;1;1", "2 to is not later than from"],
 ] as const)

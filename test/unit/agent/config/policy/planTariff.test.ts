@@ -72,7 +72,7 @@ test("names the field and the fault of each bad request", () => {
     [{ timeZone: "Vienna" }, "timeZone unknown"],
     [{ timeZone: "+01:00" }, "timeZone unknown"],
     [{ from: "2027-02-30" }, "from unknown"],
-    [{ from: "1.2.2027" }, "from unknown"],
+    [{ from: "1/2/2027" }, "from unknown"],
     [{ from: "2027-01-01 00:45" }, "from past"],
     [{ periods: [] }, "periods missing"],
     [{ weekendPeriods: [{ from: "00:00" }] }, "periods missing"],
