@@ -2,6 +2,7 @@
 /** Follows docs/guides/administrator/month.md in Chromium, for a street and for a site. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import type { Route } from "playwright-core";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openZip } from "../../agent/input/zipArchive.ts";
@@ -127,6 +128,12 @@ async function enterRecipient(tab: Tab, { account, name, iban }: typeof BUYER): 
 
 async function moveOut(tab: Tab, file: string): Promise<void> {
   await tab.does("Households", "0006");
+  await does(tab, "Review the move-out", ["Admin key file", { file }], ["Passphrase", "a wrong passphrase"]);
+  await overtake(tab, "End the membership", "commit", () =>
+    tab.page.getByRole("link", { name: "Balances" }).click(),
+  );
+  await tab.sees("Your change on the previous page ended with an error.");
+  await tab.does("Households", "0006");
   await does(tab, "Review the move-out", ["Admin key file", { file }], ["Passphrase", PASSPHRASE]);
   await shows(tab, "You cannot undo this.");
   await does(tab, "End the membership");
@@ -191,11 +198,15 @@ async function importStatement(
     return one.name === "" ? { ...one, name: `Household ${one.account}`, reference } : one;
   });
   const file = join(gateway.directory, "statement.xml");
+  await writeFile(file, "<Document>");
+  await does(tab, "Payments");
+  await chooseFile(tab, file);
+  await tab.page.getByRole("alert").waitFor();
   await writeFile(
     file,
     camt053([...rows, { name: "Roofing Ltd", reference: "Invoice 4711", cents: -48_000 }]),
   );
-  await does(tab, "Payments", ["Bank statement", { file }]);
+  await chooseFile(tab, file);
   await tab.sees("Open questions");
   const questions = await tab.page.locator("label:visible", { hasText: "Account for" }).allTextContents();
   for (const [at, question] of questions.entries()) {
@@ -203,10 +214,44 @@ async function importStatement(
     await does(tab, ["Account for", { option, at }]);
   }
   await shows(tab, `Book ${rows.length} payments`);
+  // The web UI forgets its uploads when it restarts.
+  await tab.page.route(
+    "**/accounts/commit",
+    (route) => {
+      const postData = route
+        .request()
+        .postData()!
+        .replace(/(?<="upload":")[^"]+/, (id) => id.replace(/\w/g, "0"));
+      return route.continue({ postData });
+    },
+    { times: 1 },
+  );
   await does(tab, `Book ${rows.length} payments`);
   await tab.sees("They become final when a block contains them.");
   await untilFinal(tab, gateway);
   await tab.sees(`You have booked ${rows.length} payments.`);
+}
+
+async function chooseFile({ page }: Tab, file: string): Promise<void> {
+  const [chooser] = await Promise.all([
+    page.waitForEvent("filechooser"),
+    page.getByLabel("Bank statement").click(),
+  ]);
+  await chooser.setFiles(file);
+}
+
+/** Presses a button, and holds its request back until the user has done something else. */
+async function overtake(tab: Tab, button: string, action: string, meanwhile: () => Promise<unknown>) {
+  const route = await new Promise<Route>((hold, fail) => {
+    tab.page
+      .route(`**/accounts/${action}`, hold)
+      .then(() => does(tab, button))
+      .catch(fail);
+  });
+  await meanwhile();
+  await route.continue();
+  await tab.page.unrouteAll();
+  await tab.page.locator("main[aria-busy=false]").waitFor();
 }
 
 async function payLastBill(tab: Tab, { account, cents }: Transfer): Promise<void> {
@@ -217,7 +262,9 @@ async function payLastBill(tab: Tab, { account, cents }: Transfer): Promise<void
     [await centsAfter(tab, "Still to receive"), await centsAfter(tab, "Still to pay out")],
     [cents, 0],
   );
-  await does(tab, "Payments", "Single payment", ["Account", { option: account }], ["Amount", euros]);
+  await does(tab, "Payments", "Single payment", ["Account", { option: account }], ["Amount", "500"]);
+  await overtake(tab, "Review the payment", "review", () => does(tab, ["Amount", euros]));
+  assert.is(await tab.page.locator(".confirmation").count(), 0, "the review of the old amount is open");
   await does(tab, "Review the payment");
   await shows(tab, `You received €${euros}`);
   await does(tab, "Book 1 payment");

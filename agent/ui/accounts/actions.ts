@@ -33,6 +33,9 @@ export type Success = { readonly done: string; onDone?(): unknown };
 
 const ATTEMPT_BYTES = 16;
 
+/** The refusal of a change whose screen the user has left. The present screen shows it. */
+export const lateRefusal = signal<JobRefusal | null>(null);
+
 /** The actions of one screen and their outcome. A slow action therefore cannot change another screen. */
 export class ScreenActions {
   readonly open = signal<OpenReview | null>(null);
@@ -40,10 +43,13 @@ export class ScreenActions {
   /** What the last action has achieved, followed by any warnings. */
   readonly done = signal<readonly string[]>([]);
   #isStopped = false;
+  /** Counts the edits, so that the answer to an earlier input is not shown. */
+  #edits = 0;
 
   /** Drops the actions that have not begun. */
   stop(): void {
     this.#isStopped = true;
+    lateRefusal.value = null;
   }
 
   /** Returns the open review if it is of this kind. */
@@ -53,6 +59,7 @@ export class ScreenActions {
 
   /** Closes the review, and removes the last outcome. */
   clear(): void {
+    this.#edits += 1;
     this.open.value = null;
     this.#clearOutcome();
   }
@@ -72,10 +79,13 @@ export class ScreenActions {
    * @param asked the change, or a function that builds it when the earlier actions have ended
    */
   review(asked: ChangeRequest | (() => ChangeRequest), file: File | null = null): void {
+    const edits = this.#edits;
     this.run(async () => {
       try {
-        this.open.value = await planned(typeof asked === "function" ? asked() : asked, file);
+        const open = await planned(typeof asked === "function" ? asked() : asked, file);
+        if (edits === this.#edits) this.open.value = open;
       } catch (error) {
+        if (edits !== this.#edits) return;
         this.open.value = null;
         throw error;
       }
@@ -89,10 +99,11 @@ export class ScreenActions {
 
   /** Stores details at once, or opens their review if they need the password and this tab does not have it. */
   saveDetails(asked: ChangeRequest, success: Success): void {
+    const edits = this.#edits;
     this.run(async () => {
       const open = await planned(asked);
       const password = latestAccounts.value?.signer === "password" ? remembered.value : null;
-      if (open.needsPassword && password === null) this.open.value = open;
+      if (open.needsPassword && password === null) this.open.value = edits === this.#edits ? open : null;
       else await this.#make(open, password ?? { secret: "", keyFile: null }, success);
     });
   }
@@ -117,14 +128,17 @@ export class ScreenActions {
   }
 
   async #make(open: OpenReview, credentials: Credentials, { done, onDone }: Success): Promise<void> {
-    const attempt = randomHex();
     const { digest, signs, needsPassword, file } = open;
-    const proof = signs || needsPassword ? await proofOf(credentials, `${digest} ${attempt}`, signs) : {};
+    lateRefusal.value = null;
     try {
-      await withFile(open.change, file, (change) =>
-        job("commit", { change, digest, attempt, ...proof }, attempt),
-      );
+      // The gateway remembers the outcome of an attempt, so a commit with a new upload needs a new one.
+      await withFile(open.change, file, async (change) => {
+        const attempt = randomHex();
+        const proof = signs || needsPassword ? await proofOf(credentials, `${digest} ${attempt}`, signs) : {};
+        return job("commit", { change, digest, attempt, ...proof }, attempt);
+      });
     } catch (error) {
+      if (this.#isStopped) lateRefusal.value = refusalOf(error);
       if (refusalOf(error).code !== "PAGE_REVIEW_OUTDATED") forget();
       else this.open.value = await planned(open.change, file);
       throw error;

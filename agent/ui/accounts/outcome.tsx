@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
 import type { AccountsState } from "../../web/accounts/accountsViews.ts";
-import { Actions } from "./actions.ts";
+import { Actions, lateRefusal } from "./actions.ts";
 import { t } from "./messages.ts";
 import { RefusalNotice } from "./refusalNotice.tsx";
 import { gatewayStatus, latestAccounts, problem } from "./session.ts";
@@ -18,6 +18,12 @@ export function Outcome(): VNode {
   return (
     <div id="outcome">
       {problem.value && <RefusalNotice {...problem.value} />}
+      {lateRefusal.value && (
+        <div>
+          <p>{t.lateRefusal}</p>
+          <RefusalNotice {...lateRefusal.value} />
+        </div>
+      )}
       <div>{refusal && <RefusalNotice {...refusal} />}</div>
       <div role="status">
         {done && (

@@ -120,9 +120,24 @@ export function FileField(props: {
   return (
     <div class="field">
       <label for={props.id}>{props.label}</label>
-      <input type="file" id={props.id} onChange={(event) => edit(event.currentTarget.files?.[0] ?? null)} />
+      <input
+        type="file"
+        id={props.id}
+        onClick={(event) => emptyWhileChoosing(event.currentTarget)}
+        onChange={(event) => edit(event.currentTarget.files?.[0] ?? null)}
+      />
     </div>
   );
+}
+
+/** A browser reports no change if the same file is chosen again, even if it has been edited. */
+function emptyWhileChoosing(input: HTMLInputElement): void {
+  const kept = new DataTransfer();
+  for (const file of Array.from(input.files ?? [])) kept.items.add(file);
+  input.value = "";
+  input.oncancel = () => {
+    input.files = kept.files;
+  };
 }
 
 export function Checkbox(props: {

@@ -1,6 +1,7 @@
 /** Step 1 of the wizard: scanning for the home's meters and configuring them. */
 
 import type { VNode } from "preact";
+import { useLayoutEffect } from "preact/hooks";
 import type { PageState, ScanState, Sweep } from "../../web/pageState.ts";
 import { t } from "../messages.ts";
 import { createAction, useAction } from "../shared/action.ts";
@@ -8,7 +9,7 @@ import { Field } from "../shared/fields.tsx";
 import { Button, FaultText, Form, FormFault, Notice } from "../shared/form.tsx";
 import { bindDraft, type Draft, draft, updateDraft } from "./draft.ts";
 import { HouseholdForm } from "./householdForm.tsx";
-import { perform, type StepProps } from "./setupState.ts";
+import { isUnreachable, perform, type StepProps } from "./setupState.ts";
 import { BackButton, Heading } from "./stepParts.tsx";
 
 /** Other screens start a scan too, and this one shows why it failed. */
@@ -16,6 +17,9 @@ const scanAction = createAction();
 
 export function Meters({ state }: StepProps): VNode {
   const { scan, ports, meters } = state;
+  const isLost = isUnreachable.value;
+  // The fault of a lost request is outdated once the gateway answers again.
+  useLayoutEffect(() => (isLost ? scanAction.clearFault : undefined), [isLost]);
   const hasNothing = ports.length === 0 && meters.length === 0 && scan.kind !== "running";
   return (
     <>

@@ -1,6 +1,7 @@
 /** The screen that prepares the founder for invitations, and adds any homes on this network by their setup codes. */
 
 import type { VNode } from "preact";
+import { useRef } from "preact/hooks";
 import type { Neighbour } from "../../ports/founding.ts";
 import { t } from "../messages.ts";
 import { CODE_FIELD } from "../pageParts.tsx";
@@ -23,7 +24,11 @@ export function Neighbours({ state: { neighbours, mayOpenPort } }: StepProps): V
   const { bind } = useFields(Object.fromEntries(neighbours.map(({ member }) => [`code-${member}`, ""])));
   const rows = neighbours.map((home) => ({ ...home, code: bind(`code-${home.member}`), action }));
   const homes = 1 + neighbours.filter(({ isConfirmed }) => isConfirmed).length;
-  const allowPort = (isAllowed: boolean) => portAction.run(() => perform("household/port", { isAllowed }));
+  const portChange = useRef<Promise<Fault | null> | null>(null);
+  const allowPort = (isAllowed: boolean) =>
+    portAction.run(() => (portChange.current = perform("household/port", { isAllowed })));
+  // The screen stays if a running change of the consent fails, so that the user sees why.
+  const finish = async () => (portAction.isBusy && (await portChange.current) ? null : addAndContinue(rows));
   const back = () => action.run(() => perform("street/terms", null));
   return (
     <>
@@ -44,7 +49,7 @@ export function Neighbours({ state: { neighbours, mayOpenPort } }: StepProps): V
         {homes > 1 && <p class="quiet">{homes < ENOUGH ? t.neighbours.few(homes) : t.neighbours.enough}</p>}
       </section>
       <p class="buttons">
-        <Button kind="main" onClick={() => action.run(() => addAndContinue(rows))}>
+        <Button kind="main" onClick={() => action.run(finish)}>
           {homes > 1 ? t.neighbours.done(homes) : t.neighbours.beginAlone}
         </Button>
         {homes > 1 ? <Button onClick={back}>{t.neighbours.remove}</Button> : <BackButton onClick={back} />}

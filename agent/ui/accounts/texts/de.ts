@@ -22,6 +22,7 @@ export const de: Texts = {
   back: "Zurück",
   choose: "Auswählen …",
   save: "Speichern",
+  lateRefusal: "Bei Ihrer Änderung auf der vorigen Seite ist ein Fehler aufgetreten.",
   saved: "Die Angaben sind gespeichert.",
   since: (place, day) => `${place} seit ${day}`,
   until: (place, day) => `${place} bis ${day}`,

@@ -23,6 +23,7 @@ export const en = {
   back: "Back",
   choose: "Choose…",
   save: "Save",
+  lateRefusal: "Your change on the previous page ended with an error.",
   saved: "The details are saved.",
   since: (place: string, day: string) => `${place} since ${day}`,
   until: (place: string, day: string) => `${place} until ${day}`,
