@@ -84,6 +84,8 @@ function ApiKeys({ action }: ActionProps): VNode {
     if (answer.kind !== "done") return faultOf(answer);
     setNewKey(answer.value.newKey);
     fields.reset();
+    // The pressed button disappears with its key.
+    if (path === "keys/remove") document.getElementById("program")?.focus();
     return null;
   };
   return (
