@@ -4,7 +4,7 @@
  */
 
 import { type HeldItem, readHeldItem } from "../../core/ledger/blocks/heldItems.ts";
-import { isOpenLate } from "../../core/ledger/settlement/validateForSettlement.ts";
+import { awaitsLateSettlement, isOpenLate } from "../../core/ledger/settlement/validateForSettlement.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
@@ -46,7 +46,7 @@ export function settleableReadings(
   pending: readonly SignedReading[],
 ): readonly Reading[] {
   return pending
-    .filter((signed) => isOpenLate(context, state, signed) && !pool.isVoided(signed))
+    .filter((signed) => awaitsLateSettlement(context, state, signed) && !pool.isVoided(signed))
     .map(({ reading }) => reading);
 }
 

@@ -1,4 +1,4 @@
-/** Rules of protocol version 5 that come into force too late, each with the case and the check that show it. */
+/** Rules of protocol version 5 that never come into force, each with the case and the check that show it. */
 import type { Patch } from "../../support/plantedBug.ts";
 import type { CaseName } from "./plan/cases.ts";
 
@@ -8,14 +8,14 @@ export const LIFE_BUGS: readonly (Patch & { readonly shownBy: CaseName; readonly
   {
     file,
     from: "gapsFollowMeters: 5",
-    to: "gapsFollowMeters: 6",
+    to: "gapsFollowMeters: 99",
     shownBy: "new-key-and-inverter",
     check: "never-settled",
   },
   {
     file,
     from: "meterArrangements: 5",
-    to: "meterArrangements: 6",
+    to: "meterArrangements: 99",
     shownBy: "battery-feeds-grid",
     check: "energy",
   },

@@ -230,8 +230,11 @@ export class Gateway {
       self: this.options.member.id,
       onFarVote: () => {},
       isForeign: (message) => isForeignVote(consensus.kept, message),
-      onForeign: (message) =>
-        this.#world.onFault(`${this.options.name} takes a ${message.kind} of its own for a foreign one`),
+      onForeign: (message) => {
+        // A Byzantine member can receive a vote that its twin or its adversary has signed.
+        if (this.options.isSound)
+          this.#world.onFault(`${this.options.name} takes a ${message.kind} of its own for a foreign one`);
+      },
     });
   }
 

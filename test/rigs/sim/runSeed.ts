@@ -11,7 +11,7 @@ import { forgetSharedWork } from "./shared/sharedWork.ts";
 import type { SimRecovery } from "./simRecovery.ts";
 import { startTariffWishes } from "./tariffs/simTariffs.ts";
 import { startVotes } from "./votes/simVotes.ts";
-import { World } from "./world.ts";
+import { SYNCS_PER_INTERVAL, World } from "./world.ts";
 
 /** The result of a seed. */
 export type SeedResult = {
@@ -114,7 +114,10 @@ function checkLiveness(world: World): void {
     world.street.outsiders.length +
     scenario.liars.length +
     present.filter((gateway) => gateway.isObserver).length;
-  const untilMs = world.nowMs + patienceMs(scenario, failing) + fetchingMs(scenario);
+  // A simulated gateway fetches one block in each exchange, and a new member starts at the genesis.
+  const behind = Math.max(0, ...present.map((gateway) => wanted - 1 - heightOf(gateway)));
+  const catchUpMs = Math.max(fetchingMs(scenario), (behind * scenario.intervalMs) / SYNCS_PER_INTERVAL);
+  const untilMs = world.nowMs + patienceMs(scenario, failing) + catchUpMs;
   const isThere = () => sound().every((gateway) => heightOf(gateway) >= wanted);
   if (world.runUntil(untilMs, isThere) || world.checkers.faults.length > 0) return;
   for (const gateway of sound()) {

@@ -44,6 +44,8 @@ const TWIN_LEAK_SHARE = 0.1;
 /** Delivers the messages of one run. */
 export class Traffic {
   readonly #modules: TrafficModules;
+  /** As in gossipsub, each gateway forwards a message only once. It could otherwise circulate for ever. */
+  readonly #forwarders = new WeakMap<Posted, Set<Gateway>>();
 
   constructor(modules: TrafficModules) {
     this.#modules = modules;
@@ -183,6 +185,9 @@ export class Traffic {
 
   /** Gossip also forwards a message to gateways that do not accept its sender, or no longer do. */
   #passOn(from: Gateway, by: Gateway, said: Said, wire: Posted): void {
+    const forwarders = this.#forwarders.get(wire) ?? new Set();
+    if (forwarders.has(by)) return;
+    this.#forwarders.set(wire, forwarders.add(by));
     for (const gateway of this.#modules.gateways())
       if (gateway !== by && gateway !== from && !this.#areLinked(from, gateway) && this.#talksTo(by, gateway))
         this.#carry(by, gateway, said, wire);

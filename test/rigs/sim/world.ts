@@ -19,7 +19,7 @@ import { FIRST_INTERVAL, type SimMember, type SimStreet, simStreet } from "./str
 import { Timeline } from "./timeline.ts";
 import { Traffic } from "./traffic.ts";
 
-const SYNCS_PER_INTERVAL = 4;
+export const SYNCS_PER_INTERVAL = 4;
 const NOBODY_REKEYED = { rekeyed: null, retiresAtMs: null };
 
 /** The complete state of one run. */

@@ -46,6 +46,18 @@ export function isOpenLate(context: LedgerContext, state: LedgerState, signed: S
   return signed.reading.interval < state.nextInterval && lateCode(context, state, signed) === "accept";
 }
 
+/** Like {@link isOpenLate}, but also true for a reading that waits until the stop of its key is undone. */
+export function awaitsLateSettlement(
+  context: LedgerContext,
+  state: LedgerState,
+  signed: SignedReading,
+): boolean {
+  return (
+    signed.reading.interval < state.nextInterval &&
+    ["accept", "KEY_STOPPED"].includes(lateCode(context, state, signed))
+  );
+}
+
 /**
  * Returns true if no later block can settle a reading, because its intervals are settled or abandoned, it
  * reports no energy, or its member has left.

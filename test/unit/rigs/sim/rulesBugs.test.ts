@@ -20,6 +20,8 @@ const caught = suite("simulated changes of protocol version");
 
 /** The first seed shows it; the others are for when a change elsewhere has moved the draws. */
 const SEEDS = 100;
+/** No simulated street uses these rules, so only unit tests check their protocol version. */
+const NOT_SIMULATED = ["namedCritical", "inquiries"];
 
 caught("have a planted bug for each rule of a later protocol version", () => {
   const broken = [
@@ -28,8 +30,10 @@ caught("have a planted bug for each rule of a later protocol version", () => {
     ...LIFE_BUGS,
   ].map(({ from }) => from);
   assert.equal(
-    Object.entries(SINCE).filter(([rule, edition]) => !broken.includes(`${rule}: ${edition}`)),
-    [],
+    Object.entries(SINCE)
+      .filter(([rule, edition]) => !broken.includes(`${rule}: ${edition}`))
+      .map(([rule]) => rule),
+    NOT_SIMULATED,
   );
 });
 
