@@ -1,5 +1,6 @@
 /** The History screen. It shows consumption and export by hour, day or month. */
 
+import { signal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { PeriodSums } from "../../../api/household/accounts.ts";
@@ -24,6 +25,9 @@ const LABELS = {
   month: { text: dateText({ day: "numeric" }), every: 5 },
   year: { text: dateText({ month: "narrow" }), every: 1 },
 } as const;
+
+/** The table stays open when the user goes to another period. */
+const isTableOpen = signal(false);
 
 type ChartProps = LiveProps & Readonly<{ unit: Unit; buckets: readonly Bucket[]; settled: string }>;
 
@@ -75,7 +79,7 @@ function Chart({ live, unit, buckets, settled }: ChartProps): VNode {
       )}
       {whole.missing > 0 && <p class="quiet">○ {t.history.missing(whole.missing)}</p>}
       <p class="quiet">{settled}</p>
-      <details>
+      <details open={isTableOpen.value} onToggle={(event) => (isTableOpen.value = event.currentTarget.open)}>
         <summary>{t.history.table}</summary>
         <Table columns={columns} rows={buckets.filter(({ sums }) => sums.intervals > 0)} />
       </details>
