@@ -27,7 +27,7 @@ export type TimeContext = {
 /** A time of day without a date, from `0:00` to `23:59`. */
 export const TIME_OF_DAY = /^([01]?\d|2[0-3]):[0-5]\d$/;
 
-const DAY_AND_CLOCK = /^([^:]*?)(?:[T ]+(\d?\d:\d\d)(:\d\d(?:\.\d{1,9})?)?(Z|[+-]\d\d:\d\d)?)?$/;
+const DAY_AND_CLOCK = /^([^:]*?)(?:[T ]+(\d?\d:\d\d)(:\d\d(?:\.\d+)?)?(?:\.0+)?(Z|[+-]\d\d:\d\d)?)?$/;
 const MONTH = /^\d{4}-\d\d$/;
 const DAYS_BACK = ["today", "yesterday"];
 const MAX_CHARACTERS = 60;

@@ -91,7 +91,7 @@ export function parseAmount(typed: string, currency: string | null): Parsed<bigi
  * `1.200` is read as 1.2, as in a price. Returns null if the text is not such a number.
  */
 export function readBareAmount(typed: string): bigint | null {
-  const read = /^[-+\u2212\d.,\s]+$/.test(typed) ? readWritten(typed, null, true) : null;
+  const read = /^[-\u2212\d.,]+$/.test(typed) ? readWritten(typed, null, true) : null;
   return read?.kind === "read" ? read.micro : null;
 }
 
@@ -125,7 +125,7 @@ function readWritten(typed: string, currency: string | null, isPrice: boolean): 
   const isCents = CENTS.includes(after) || isListed(HUNDREDTHS, after, currency);
   // A mark before three digits may separate thousands, except in cents and in a price with a point.
   const mayBeGrouped = !isCents && (mark === "," || !isPrice);
-  if (mayBeGrouped && part.length === 3 && Number(whole) > 0 && whole.length <= 3)
+  if (mayBeGrouped && part.length === 3 && /^[1-9]\d{0,2}$/.test(whole))
     return refused(
       "ambiguous",
       `"${typed}" is ambiguous: it can mean ${whole}${part} or ${whole}.${part}0; write one of these`,

@@ -138,6 +138,8 @@ async function moveOut(tab: Tab, file: string): Promise<void> {
   await shows(tab, "You cannot undo this.");
   await does(tab, "End the membership");
   await tab.sees("The end of the membership is signed.");
+  await does(tab, "Review the move-out");
+  await tab.page.locator("p.notice", { hasText: "The end of the membership is signed." }).waitFor();
 }
 
 /** Checks that the export equals the blocks' charges to the cent, and returns what the PDFs ask for. */

@@ -5,6 +5,7 @@ import type { StreetInfoView } from "../../api/streetInfo.ts";
 import type { StreetInfo } from "../../config/stored/streetInfoFile.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Transaction } from "../../core/ledger/state/transaction.ts";
+import type { StateSource } from "../ledger/source.ts";
 
 /** The running gateway through which a command signs. */
 export type SigningGateway = {
@@ -28,3 +29,8 @@ export type SigningStreet = {
 
 /** The street, and the first sequence number of the GridAdmin that is neither used nor waiting. */
 export type Signing = SigningStreet & { readonly sequence: number };
+
+/** Returns the gateway's ledger in the form that the ledger reader takes. */
+export function ledgerOf({ agent }: SigningGateway): StateSource {
+  return { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
+}

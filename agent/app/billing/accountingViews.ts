@@ -135,5 +135,7 @@ export type MoveOutPreview = {
   readonly account: string;
   /** True if the household has open gaps, whose energy the move-out leaves unsettled. */
   readonly hasOpenGaps: boolean;
+  /** True if the end of this membership has already been signed. */
+  readonly isSigned: boolean;
   readonly lowerTolerance: LowerTolerance | null;
 };

@@ -17,6 +17,7 @@ import {
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { inGroupsOfFour } from "../../input/bankIdentifiers.ts";
 import { readList } from "../../input/listFile.ts";
+import { timeIn } from "../../input/typedTime.ts";
 import type { DateOrder } from "../../input/valueParsers.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
@@ -98,9 +99,14 @@ async function details(
 
 function typedDetails(before: BankDetails | undefined, flags: Flags, today: string): BankDetails {
   const typed = FIELDS.flatMap((field) => (flags[field] === undefined ? [] : [[field, flags[field]]]));
+  const signed = timeIn(["day"], flags.mandateDate ?? "");
   const checked = checkBankDetails(
     before,
-    { ...(flags.mandateId === "" && { mandateDate: "" }), ...Object.fromEntries(typed) },
+    {
+      ...(flags.mandateId === "" && { mandateDate: "" }),
+      ...Object.fromEntries(typed),
+      ...(signed && { mandateDate: signed.date }),
+    },
     today,
   );
   if (checked.kind === "accept") return checked.value;

@@ -6,14 +6,12 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { todayOf } from "../../app/billing/accounting.ts";
 import { knownAccount, parseTenantText } from "../../app/billing/accounts/typedValues.ts";
 import { planCashier, planInvoice, planTransfer } from "../../app/billing/payments/siteBookings.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { isNamedAccount } from "../../core/market/accounts.ts";
 import { type AccountStep, CASH } from "../../core/site/accountSteps.ts";
 import { microCoins } from "../../core/units.ts";
-import { dateReader } from "../../input/valueParsers.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import {
@@ -23,7 +21,14 @@ import {
   confirmAndSubmit,
   withAccountsSession,
 } from "./accountsSession.ts";
-import { amountOption, CASHIER_KEYS, optionOf, periodOptions, withSettledPeriod } from "./optionValues.ts";
+import {
+  amountOption,
+  CASHIER_KEYS,
+  dayOption,
+  optionOf,
+  periodOptions,
+  withSettledPeriod,
+} from "./optionValues.ts";
 import { type AccountsFlags, partyText, type Session, warn } from "./session.ts";
 
 type Between = AccountsFlags & Readonly<Record<"from" | "to", string>>;
@@ -89,7 +94,7 @@ async function book(session: AccountsSession, sum: string, { on, ...flags }: Boo
     text === CASH || isNamedAccount(text) ? text : knownAccount(session, text);
   const [from, to] = [party(flags.from), party(flags.to)] as const;
   const amount = sum === "rest" ? sum : amountOption(session, "amount", sum);
-  const date = on === undefined ? todayOf(session) : optionOf("--on", dateReader([on])(on));
+  const date = dayOption(session, "--on", on ?? "today");
   const text = optionOf("--text", parseTenantText(flags.text ?? ""));
   const planned = planTransfer(session, { from, to, amount, date, text });
   if (!("value" in planned)) throw usageError(planned.message, planned.fix);

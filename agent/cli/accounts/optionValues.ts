@@ -9,7 +9,9 @@ import { intervalOf, parseTenantText } from "../../app/billing/accounts/typedVal
 import { usageError } from "../../app/failures/appError.ts";
 import type { Tenant } from "../../config/stored/tenantsFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
-import { DATE_ORDERS, type Parsed } from "../../input/valueParsers.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import { timeIn } from "../../input/typedTime.ts";
+import { DATE_ORDERS, dateReader, type Parsed } from "../../input/valueParsers.ts";
 import { parseAmount } from "../../input/writtenAmount.ts";
 import type { AccountsSession } from "./accountsSession.ts";
 import type { Session } from "./session.ts";
@@ -26,6 +28,12 @@ export function optionOf<Value>(option: string, read: Parsed<Value>): Value {
 
 export function amountOption({ settings }: AccountsSession, option: string, text: string): bigint {
   return optionOf(option, parseAmount(text, settings.currency));
+}
+
+/** Parses a day in the time zone of the accounts. A time after it is ignored, as in a bank file. */
+export function dayOption({ accounting }: Session, option: string, text: string): string {
+  const context = { time: new LocalTime(accounting.settings.timeZone), nowMs: Date.now() };
+  return timeIn(["day"], text, context)?.date ?? optionOf(option, dateReader([])(text));
 }
 
 export function withSettledPeriod(command: Command): Command {

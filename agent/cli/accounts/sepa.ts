@@ -13,6 +13,7 @@ import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
+import { LocalTime } from "../../input/localTime.ts";
 import { timeIn } from "../../input/typedTime.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
@@ -77,7 +78,10 @@ function createCommand(kind: SepaBatch["kind"], description: string, dependencie
 
 function executionDay(accounting: Accounting, { on }: Flags): string | undefined {
   if (on === undefined) return undefined;
-  const day = timeIn(["day"], on)?.date;
+  const day = timeIn(["day"], on, {
+    time: new LocalTime(accounting.settings.timeZone),
+    nowMs: Date.now(),
+  })?.date;
   if (day !== undefined && day >= todayOf(accounting)) return day;
   throw usageError("--on is not a day from today on", "use a date such as 2027-01-31, or leave --on out");
 }

@@ -1,6 +1,7 @@
 /** `edso admin payment`: records a payment to or from the street, or reverses an earlier one. */
 
 import { Command, Option } from "commander";
+import { ledgerOf } from "../../app/admin/signingStreet.ts";
 import { billingLedger } from "../../app/billing/billingLedger.ts";
 import { readHouseholds } from "../../app/billing/street/households.ts";
 import { householdOf, isStreet } from "../../app/billing/street/streetAccounts.ts";
@@ -77,8 +78,7 @@ async function householdAccount({ charter, context, gateway }: AdminSigning, typ
   const text = shortName(typed, charter.street);
   if (gateway === null || isMemberId(text) || charter.members.some(({ name }) => name === text))
     return memberOf(charter, typed);
-  const { agent } = gateway;
-  const source = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
+  const source = ledgerOf(gateway);
   if (!(await isStreet(source, context))) return memberOf(charter, typed);
   const households = await readHouseholds(source, context, await headState(billingLedger(source, context)));
   const { account, name, member, hasLeft } = householdOf({ households, genesis: context.genesis }, typed);

@@ -1,7 +1,9 @@
 /** `edso admin admit|revoke|rekey|reinstate`: signs a change to the roster. */
 
 import { Command } from "commander";
-import { toleranceWithout } from "../../app/admin/lowerTolerance.ts";
+import { leavingMembers, toleranceWithout } from "../../app/admin/lowerTolerance.ts";
+import { ledgerOf } from "../../app/admin/signingStreet.ts";
+import { headState } from "../../app/ledger/reader/states.ts";
 import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../core/membership/rosterDelta.ts";
@@ -83,6 +85,8 @@ async function signChange(
         ? "as a voter"
         : "as a guest"
       : memberOf(signing.charter, change.member).shown;
+  if (change.kind === "revoke" && signing.flags.json !== true)
+    await warnOfLowerTolerance(signing, change.member);
   await signDecision(signing, {
     content: {
       kind: "roster",
@@ -101,7 +105,6 @@ async function signChange(
     ],
     outcome: "it takes effect two blocks after it is included, or, with member voting, after it is approved",
   });
-  if (change.kind === "revoke" && signing.flags.json !== true) warnOfLowerTolerance(signing, change.member);
 }
 
 function enrolmentLines({ body }: Enrolment): readonly string[] {
@@ -117,8 +120,13 @@ function enrolmentLines({ body }: Enrolment): readonly string[] {
 }
 
 /** Warns if removing a voter lowers the number of Byzantine gateways that the street tolerates. */
-function warnOfLowerTolerance({ charter, terminal }: AdminSigning, member: string): void {
-  const lower = toleranceWithout(charter.members, member);
+async function warnOfLowerTolerance(
+  { charter, context, gateway, terminal }: AdminSigning,
+  member: string,
+): Promise<void> {
+  // An agent of the first release serves no state, which must not prevent a revocation.
+  const state = gateway && (await headState({ source: ledgerOf(gateway), context }).catch(() => null));
+  const lower = toleranceWithout(charter.members, member, leavingMembers(state, gateway?.waiting ?? []));
   if (lower === null) return;
   terminal.error(
     wrapped(

@@ -1,5 +1,6 @@
 /** The entry point of the site's web UI. */
 
+import { signal } from "@preact/signals";
 import { render, type VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { act } from "../gateway.ts";
@@ -14,9 +15,16 @@ import { SiteSignIn } from "./siteSignIn.tsx";
 
 type Props = Page & { reload(): Promise<void> };
 
+/** Each sign-out discards the loaded data. */
+const signOuts = signal(0);
+
 document.documentElement.lang = language;
 document.body.replaceChildren();
-render(<Site />, document.body);
+render(<App />, document.body);
+
+function App(): VNode {
+  return <Site key={signOuts.value} />;
+}
 
 function Site(): VNode {
   const { value: page, failure, isCurrent, reload } = useQuery(hash.value, loadPage);
@@ -29,7 +37,7 @@ function Site(): VNode {
       {failure && <h1>{errorText(failure)}</h1>}
       {page && !failure && (
         <>
-          {page.content.kind !== "sign-in" && <Header {...page} reload={reload} />}
+          {page.content.kind !== "sign-in" && <Header {...page} />}
           <Screen {...page} reload={reload} />
         </>
       )}
@@ -37,8 +45,9 @@ function Site(): VNode {
   );
 }
 
-function Header({ visitor, reload }: Props): VNode {
-  const signOut = () => Promise.all([act("site/sign-out"), act("owner/sign-out")]).then(reload);
+function Header({ visitor }: Page): VNode {
+  const signOut = () =>
+    Promise.all([act("site/sign-out"), act("owner/sign-out")]).then(() => signOuts.value++);
   const isManager = visitor?.account === null;
   return (
     <div class="top">

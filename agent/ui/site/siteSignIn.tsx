@@ -42,7 +42,10 @@ export function SiteSignIn({ hasPassword, isOpen, onSignedIn }: Props): VNode {
   const submit = async () => {
     // An empty secret would count as a wrong attempt.
     const empty = FORMS[route].find(({ id }) => fields.values[id] === "");
-    if (empty) return document.getElementById(empty.id)?.focus();
+    if (empty) {
+      document.getElementById(empty.id)?.focus();
+      return { text: siteMessages.incomplete };
+    }
     const answer = await signIn(route, fields.values);
     return answer.kind === "done" ? onSignedIn() : { text: errorText(answer) };
   };

@@ -68,6 +68,8 @@ test("a street gets the same bills, payments, moves and prices", () =>
     user.memory.cutPower("dep4");
     await user.nextBlock();
     await user.nextBlock();
+    const first = await either(`admin revoke dep5 ${SIGN}`, { kind: "move-out", account: "0005" });
+    assert.not.match(first, /tolerates|"before"/);
     const movedOut = await either(`admin revoke dep4 ${SIGN}`, { kind: "move-out", account: "0004" });
     assert.match(movedOut, isCli ? "leaves this energy unsettled" : '"hasOpenGaps":true');
     assert.match(movedOut, isCli ? /falls\s+from\s+1\s+\(4\s+voters\)\s+to\s+0/ : '"before":1,"after":0');
@@ -200,11 +202,11 @@ async function compare(withGateway: typeof withStreet, work: (user: Manager) => 
   assert.equal(results[1], results[0]);
 }
 
-/** Two of the six households have left, so four voters remain. */
+/** One of the six households has left, so five voters remain. */
 function withStreet(directory: string, use: (gateway: Gateway) => Promise<void>) {
   const revoke = (name: string) =>
     ({ kind: "roster", change: { kind: "revoke", member: memberIdOfKey(name) } }) as const;
-  const transactions = { "2026-03-30 06:00": revoke("dep5"), "2026-03-30 12:00": revoke("dep6") };
+  const transactions = { "2026-03-30 12:00": revoke("dep6") };
   return withBilledStreet({ from: "2026-03-29 20:00", until: "2026-03-31", transactions }, async (billed) => {
     Date.now = () => billed.street.clock.nowMs();
     const run = await billed.serve(directory);

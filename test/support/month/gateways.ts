@@ -115,17 +115,18 @@ export async function startHouse(directory: string): Promise<MonthGateway> {
   const agent = agentClient(join(dataDirectory, "agent.sock"));
   const start = () => started(["start", "--data", dataDirectory, "--no-page"], () => agent.status());
   let child = await start();
+  const ledger = async () => (await answered(child, () => agent.status())).ledger;
   const page = await startPage(dataDirectory);
   return {
     ...page,
     agent,
     directory,
     nextBlock: async (attempt) => {
-      const { height, lastInterval } = (await agent.status()).ledger;
+      const { height, lastInterval } = await ledger();
       await child.stop();
       setClock(((lastInterval ?? 0) + 2) * HOUR_MS + graceMs(HOUR_MS) - LEAD_MS * 2 ** attempt);
       child = await start();
-      while ((await agent.status()).ledger.height === height) await sleep(POLL_MS);
+      while ((await ledger()).height === height) await sleep(POLL_MS);
     },
     stop: async () =>
       void (await Promise.all([page.stop(), child.stop(), ...lines.map((line) => line.stop())])),
@@ -177,9 +178,15 @@ async function started(
     NODE_OPTIONS: [...options, `--import=data:text/javascript,${clock}`].join(" "),
   };
   const child = new EdsoProcess(words, { settings });
-  while (!(await probe().catch(() => null))) {
-    if (!child.isRunning) throw new Error(`edso ${words[0]} has exited: ${child.output}`);
-    await sleep(POLL_MS);
-  }
+  await answered(child, probe);
   return child;
+}
+
+/** Repeats a request while the process runs. A starting or busy process does not answer in time. */
+async function answered<Answer>(child: EdsoProcess, ask: () => Promise<Answer>): Promise<Answer> {
+  for (; child.isRunning; await sleep(POLL_MS)) {
+    const answer = await ask().catch(() => null);
+    if (answer) return answer;
+  }
+  throw new Error(`edso has exited: ${child.output}`);
 }

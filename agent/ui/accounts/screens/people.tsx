@@ -130,6 +130,8 @@ function MoveOut({ account }: AccountState): VNode {
         <p class="buttons">
           <Button onClick={review}>{t.people.reviewMoveOut}</Button>
         </p>
+      ) : open.preview.isSigned ? (
+        <p class="notice">{t.people.movedOut}</p>
       ) : (
         <>
           <p class="notice bad">{t.people.moveOutWarning(accountText(account))}</p>

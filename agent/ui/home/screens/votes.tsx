@@ -132,7 +132,7 @@ function NewProposal({ votes, action }: Readonly<{ votes: VotesView; action: Act
   };
   const propose = async () => {
     const { value } = fields.values;
-    const wanted = offered === null ? readBareAmount(value)?.toString() : value;
+    const wanted = offered === null ? readBareAmount(value.trim())?.toString() : value;
     if (wanted === undefined) return { text: messages.number };
     const motion = isBylaw ? { kind: "bylaws", bylaws: { [what]: wanted } } : { kind: what, member: value };
     const fault = await send("proposal", motion);

@@ -77,8 +77,8 @@ test("reads an amount copied from a bank, but does not join two numbers", () => 
 });
 
 test("reads an amount of an unknown currency only without a unit", () => {
-  const typed = ["0,25", "1.200", "1,200", "5 €", "5ct", "0.1234567"];
-  assert.equal(typed.map(readBareAmount), [250_000n, 1_200_000n, null, null, null, null]);
+  const typed = ["0,25", "1.200", "01,200", "1,200", "+1.200", "5 €", "5ct", "0.1234567"];
+  assert.equal(typed.map(readBareAmount), [250_000n, 1_200_000n, 1_200_000n, null, null, null, null, null]);
 });
 
 test("refuses another currency, and its hundredths", () => {

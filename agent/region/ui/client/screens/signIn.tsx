@@ -27,6 +27,7 @@ export function SignInScreen({ hasExpired }: { readonly hasExpired: boolean }): 
         label={t.signIn.token}
         hint={t.signIn.hint}
         maxlength={MAX_TOKEN_CHARACTERS}
+        emptyText={t.signIn.hint}
         submitText={t.signIn.title}
         onSignIn={signIn}
       />
