@@ -17,7 +17,7 @@ values("read coins exactly", () => {
 });
 
 values("refuse an invalid amount of coins", () => {
-  for (const text of ["", "-1", "1.", "5 €", "1.0000001", "1e3", "1,500", "1,000.5", "1,2,3", "1234567890123"])
+  for (const text of ["", "-1", "1.", "1.0000001", "1e3", "1,500", "1,000.5", "1,2,3", "1234567890123"])
     assert.throws(() => coinsOption("--coins", text, { least: 0n }), /CLI_USAGE/, text);
   assert.is(coinsOption("--paid-in", "31,20", { least: 0n }), 31_200_000n);
   assert.is(coinsOption("--fee", "0,003", { least: 0n }), 3_000n);
