@@ -40,7 +40,7 @@ function Dashboard(): VNode {
   const tab = name === "why" ? "money" : (TABS.find((one) => one === name) ?? "now");
   const isSigningIn = right.value === null || ["start", "sign-in", "compare"].includes(name);
   useTitle(isSigningIn ? t.title : t.screens[tab]);
-  useHeadingFocus(hash.value);
+  useHeadingFocus(`${isSigningIn} ${hash.value}`);
   if (isSigningIn)
     return (
       <main class="sign-in">
