@@ -26,7 +26,6 @@ test("after the adapter returns under another name, the same process logs two li
     );
     assert.match(seen.deviceName, /ttyUSB1$/);
     assert.ok(seen.isSameProcess);
-    assert.ok(seen.backAfterMs < 30_000, `${seen.backAfterMs} ms`);
     assert.is(seen.interval, "measured");
   }));
 

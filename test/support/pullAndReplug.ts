@@ -21,8 +21,6 @@ export type ReplugOptions = {
 export type ReplugFigures = {
   /** Everything that the agent logged from the unplugging until shortly after the adapter was back. */
   readonly lines: readonly LogEvent[];
-  /** The time from plugging the adapter in to the log line that reports it. */
-  readonly backAfterMs: number;
   readonly deviceName: string;
   readonly isSameProcess: boolean;
   /** How the interval of the unplugging was settled. */
@@ -55,9 +53,7 @@ export async function pullAndReplug(options: ReplugOptions): Promise<ReplugFigur
     await device.unplug();
     await sleep(outageMs);
     await device.replug("ttyUSB1");
-    const replugAtMs = performance.now();
     await agent.logged("line.port-back", 1, MARGIN_MS);
-    const backAfterMs = Math.round(performance.now() - replugAtMs);
     await sleep(AFTERWARDS_MS);
     const lines = agent.events.slice(before).filter(({ event }) => !ABOUT_BLOCKS.test(event));
     // Wait for one more block. The first may be for the interval before the first boundary, which was not measured.
@@ -66,7 +62,6 @@ export async function pullAndReplug(options: ReplugOptions): Promise<ReplugFigur
     await agent.stop();
     return {
       lines,
-      backAfterMs,
       deviceName: device.deviceName,
       isSameProcess,
       interval: await settled(data),

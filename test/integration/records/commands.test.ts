@@ -212,7 +212,7 @@ test("mistyped input is refused with its error code", () =>
       const key = formatReader(reader);
       for (const [line, code] of [
         [`access grant ${key}`, "CLI_USAGE"],
-        [`access grant ${key} --from 31.12.2025`, "CLI_USAGE"],
+        [`access grant ${key} --from 01/12/2025`, "CLI_USAGE"],
         [`access grant ${key} --from today --to today`, "CLI_USAGE"],
         [`access grant ${key} --from today --until yesterday`, "RECORDS_SPAN"],
         [`access grant ${key.slice(0, -1)} --from today`, "ACCESS_READER_UNKNOWN"],
