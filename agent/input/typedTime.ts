@@ -48,6 +48,7 @@ export function readTime(text: string, context: TimeContext = {}): Parsed<TypedT
   const statedMs = Date.parse(`${local}${offset ?? "Z"}`);
   if (Number.isNaN(statedMs)) return invalidTime(text);
   if (offset !== undefined) return { value: { form: "offset", date: day.value, atMs: statedMs } };
+  if (clock?.startsWith("24")) return invalidTime(text);
   const atMs = context.time?.instantOf(local) ?? statedMs;
   if (clock === undefined && MONTH.test(written)) return { value: { form: "month", date: written, atMs } };
   return { value: { form: clock === undefined ? "day" : "local", date: day.value, atMs } };

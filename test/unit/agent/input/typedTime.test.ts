@@ -21,7 +21,7 @@ test("reads every form in the time zone, unless the text has an offset", () => {
 });
 
 test("refuses what does not exist, is ambiguous or has another form", () => {
-  const times = ["24:30", "6:60", "06:00+25:00", "06", "6:00 pm"].map((clock) => `2027-07-01 ${clock}`);
+  const times = ["24:00", "6:60", "06:00+25:00", "06", "6:00 pm"].map((clock) => `2027-07-01 ${clock}`);
   for (const text of ["", "2027-02-29", "2027-13", "01/02/2027", "27-01-31", "06:00", ...times])
     assert.ok("message" in readTime(text, vienna), text);
   assert.is(timeIn(["day"], "today"), null);
