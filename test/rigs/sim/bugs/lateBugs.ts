@@ -137,7 +137,7 @@ export const LATE_BUGS: readonly PlantedBug[] = [
     patches: [
       {
         file: "agent/services/pools/pendingReadings.ts",
-        from: "isOpenLate(context, state, signed) && !pool.isVoided(signed)",
+        from: "awaitsLateSettlement(context, state, signed) && !pool.isVoided(signed)",
         to: "!pool.isVoided(signed)",
       },
     ],
