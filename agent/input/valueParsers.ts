@@ -17,7 +17,7 @@ const SIGNED = /^(?:\+?([\d.,]+)(?:\+|H|CR)?|-([\d.,]+)|([\d.,]+)(?:-|S|DR)|\(([
 /**
  * Matches a number with a decimal point and optional digit grouping. Groups of two digits are used in India.
  */
-const GROUPED = /^(\d{0,12}|[1-9]\d{0,2}(?:,\d{2,3}){0,2},\d{3})(?:\.(\d{1,6})0*)?$/;
+const GROUPED = /^(0*\d{0,12}|[1-9]\d{0,2}(?:,\d{2,3}){0,2},\d{3})(?:\.(\d{1,6})0*)?$/;
 /** A space or an apostrophe may separate thousands, but `12 50` is not 1250. */
 const MISPLACED_SPACE = /^[^.,]*\d[\s'’]\d{1,2}(?![\s'’]?\d)/;
 const MONTHS = [

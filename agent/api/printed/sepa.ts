@@ -5,7 +5,19 @@ const party = z.object({
   name: z.string().describe("The account holder, in the SEPA character set."),
   iban: z.string(),
   bic: z.string().nullable(),
+  address: z
+    .object({ street: z.string(), postcode: z.string(), town: z.string(), country: z.string() })
+    .optional()
+    .describe("Only for the issuer of payouts that involve a bank outside the European Economic Area."),
 });
+
+const amendment = z.object({
+  mandateId: z.string().optional(),
+  creditorName: z.string().optional(),
+  creditorId: z.string().optional(),
+  hasNewAccount: z.boolean().optional(),
+});
+export type Amendment = z.infer<typeof amendment>;
 
 const sepaOrder = z.object({
   endToEndId: z.string(),
@@ -15,6 +27,9 @@ const sepaOrder = z.object({
   date: z.string().describe("The day on which the bank is to collect or pay."),
   party,
   mandate: z.object({ id: z.string(), date: z.string() }).nullable(),
+  amendment: amendment
+    .optional()
+    .describe("The earlier values of what has changed since the previous debit."),
   text: z.string(),
   isCancelled: z.boolean(),
 });

@@ -42,7 +42,8 @@ export type Accounting = (
   /** Every account that has a recipient, so not a site's own account. */
   readonly recipients: readonly SiteAccount[];
   overview(): AccountsOverview;
-  claims(): Promise<readonly SepaClaim[]>;
+  /** The payments reach back to the start of each bill, and to `sinceMs` if that is earlier. */
+  claims(sinceMs?: number): Promise<readonly SepaClaim[]>;
   periodOf(days: Days): Period;
   planBills(order: BillOrder): Promise<BillsPlan>;
   /** Returns a period's bills that are issued and not replaced, or none while one is waiting for its block. */

@@ -41,6 +41,17 @@ const schema = z.strictObject({
   iban: z.string().overwrite(compactIdentifier).optional(),
   bic: z.string().overwrite(compactIdentifier).optional(),
   accountHolder: z.string().trim().min(1).max(MAX_HOLDER_CHARACTERS).optional(),
+  address: z
+    .strictObject({
+      street: z.string().trim().min(1).max(70),
+      postcode: z.string().trim().min(1).max(16),
+      town: z.string().trim().min(1).max(35),
+      country: z
+        .string()
+        .regex(/^[A-Z]{2}$/)
+        .meta({ form: "a two-letter ISO 3166 code in capitals", examples: ["DE"] }),
+    })
+    .optional(),
   creditorId: z.string().overwrite(compactIdentifier).optional(),
   dueDays: z.int().min(0).max(DUE_DAYS.most).default(DUE_DAYS.usual).meta({ unit: "days" }),
   language: z.enum(["en", "de"]).default("en"),

@@ -109,7 +109,7 @@ test("a move that is reported late, at first with a wrong time, has the same res
 });
 
 test("the cashier can book only payments, up to the daily limit and until the right is revoked", () =>
-  withBilledHouse(async ({ ok, run, code, past, directory, until }) => {
+  withBilledHouse(async ({ ok, run, code, past, directory, until, file }) => {
     const keys = join(directory, "cashier");
     const outcome = async (words: string) => {
       await ok(`site book ${words} --cashier-keys ${keys}`);
@@ -139,6 +139,8 @@ test("the cashier can book only payments, up to the daily limit and until the ri
     await until("2025-03-29 01:00");
     assert.is(await outcome("1 --from cash --to 2"), null);
     assert.is(await outcome("1 --from 2 --to cash"), "CASHIER_NOT_PAYMENT");
+    const list = await file("date,account,amount\n2025-03-29,0001,2\n2025-03-29,0002,-1\n");
+    assert.is(await code(`site pay ${list} --cashier-keys ${keys}`), "BANK_ANSWER");
     await ok("site cashier --none");
     assert.is(await outcome("1 --from cash --to 2"), "TRANSACTION_OTHER_KEY");
     assert.is(await code(`site book 1 --from cash --to 2 --cashier-keys ${keys}`), "ADMIN_KEYS_OTHER");

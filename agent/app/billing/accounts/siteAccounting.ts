@@ -22,6 +22,7 @@ import { flatsOf, overviewOf } from "../bills/overview.ts";
 import { planBills } from "../bills/planBills.ts";
 import { loadBillDocument, siteClaims, siteDocumentOf } from "../bills/siteDocuments.ts";
 import { separatorOf } from "../document/billExports.ts";
+import type { ImportPlan } from "../payments/importPlan.ts";
 import { paymentSteps, siteImportTerms } from "../payments/sitePayments.ts";
 import { type OpenAccounts, planSteps } from "./openAccounts.ts";
 import { ALL_TIME, accountsOf, eventsOf, pointName, type SiteAccounts, settledPart } from "./siteAccounts.ts";
@@ -57,7 +58,11 @@ export function siteAccounting(site: OpenAccounts): Accounting {
         : null;
     },
     importTerms: () => siteImportTerms(site),
-    planPayments: (bookings, store) => planSteps(site, paymentSteps(siteAccounts, bookings), null, store),
+    planPayments: (bookings, store) =>
+      planSteps(site, paymentSteps(siteAccounts, bookings), null, async () => {
+        if (site.byCashier) assertOnlyPayments(bookings);
+        await store?.();
+      }),
   };
 }
 
@@ -133,6 +138,16 @@ async function untilIssued(
   const taken = new Set(eventsOf(await keeper.read(), "bill").map(({ hash }) => hash));
   if (bills.some(({ bill }) => !taken.has(billHash(bill))))
     throw new BillingError("BOOKS_BUSY", { sequence: nextSequence });
+}
+
+/** The ledger would refuse the cashier's whole transaction, with the ordinary payments in it. */
+function assertOnlyPayments(bookings: ImportPlan["bookings"]): void {
+  const others = bookings.filter(({ kind }) => kind !== "payment").length;
+  if (others > 0)
+    throw new BillingError("BANK_ANSWER", {
+      why: `a cashier may record only payments, but the file has returns or refunds (${others})`,
+      fix: "import the file with the admin key",
+    });
 }
 
 function unreadIn(siteAccounts: SiteAccounts, period: Period): readonly string[] {

@@ -8,11 +8,15 @@
 import { microCoinsOf } from "../../../core/market/coins.ts";
 import { isDate } from "../../../input/calendar.ts";
 import { elementsAt, readXml, textAt, type XmlElement } from "../../../input/xmlElements.ts";
+import { totalOf } from "../accounts/tally.ts";
 import { checkRowCount, invalidFile, type Section } from "./sections.ts";
 import { EMPTY_ROW, oneLine, type RowStatus, type StatementRow } from "./statement.ts";
 
 const SECTIONS = { Rpt: "camt.052", Stmt: "camt.053", Ntfctn: "camt.054" } as const;
 const NOT_FINAL = /^(PDNG|INFO|FUTR)$/;
+/** Any other value counts as a reversal, so that a misspelt one is not booked as an ordinary payment. */
+const NO_REVERSAL = /^(false|0|no?)?$/i;
+const AMOUNT = /^\+?(?=\.?\d)0*(\d{0,12})(?:\.(\d{0,6})0*)?$/;
 /** The transaction codes of an unpaid direct debit, a reversed direct debit and a returned credit transfer. */
 const RETURN_CODES = /^(UPDD|PRDD|RRTN)$/;
 /** The places where a transaction in a batch may have its amount. */
@@ -40,8 +44,8 @@ export function readCamt(name: string, bytes: Uint8Array): readonly Section[] {
       format: SECTIONS[section.name as keyof typeof SECTIONS],
       line: section.line,
       ownAccount: oneLine(textAt(section, "Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/PrtryAcct/Id")),
-      opening: balanceOf(section, "OPBD") ?? balanceOf(section, "PRCD"),
-      closing: balanceOf(section, "CLBD"),
+      opening: balanceOf(name, section, "OPBD") ?? balanceOf(name, section, "PRCD"),
+      closing: balanceOf(name, section, "CLBD"),
       rows,
     });
     rows = [];
@@ -51,9 +55,13 @@ export function readCamt(name: string, bytes: Uint8Array): readonly Section[] {
   return sections;
 }
 
-function balanceOf(section: XmlElement, code: string): bigint | null {
+function balanceOf(name: string, section: XmlElement, code: string): bigint | null {
   const balance = elementsAt(section, "Bal").find((one) => textAt(one, "Tp/CdOrPrtry/Cd", "Tp/Cd") === code);
-  return signed(amountOf(textAt(balance, "Amt")), textAt(balance, "CdtDbtInd"));
+  if (balance === undefined) return null;
+  const size = amountOf(textAt(balance, "Amt"));
+  const amount = size === 0n ? size : signed(size, textAt(balance, "CdtDbtInd"));
+  if (amount !== null) return amount;
+  throw invalidFile(name, `has a balance without a valid amount and direction in line ${balance.line}`);
 }
 
 function rowsOf(name: string, entry: XmlElement): readonly StatementRow[] {
@@ -61,23 +69,44 @@ function rowsOf(name: string, entry: XmlElement): readonly StatementRow[] {
   const parts = [...elementsAt(entry, "NtryDtls/TxDtls"), ...elementsAt(entry, "TxDtls")];
   const announced = Number(textAt(entry, "NtryDtls/Btch/NbOfTxs"));
   if (parts.length <= 1 && !(announced > 1)) return [withTransaction(whole, parts[0])];
-  for (const path of AMOUNT_PATHS) {
-    const amounts = parts.flatMap((part) => {
-      const direction = textAt(part, "CdtDbtInd") || textAt(entry, "CdtDbtInd");
-      return signed(amountIn(part, path, whole.currency), direction) ?? [];
-    });
-    if (amounts.length === parts.length && amounts.reduce((sum, one) => sum + one, 0n) === whole.amount)
-      return parts.map((part, at) =>
-        withTransaction({ ...whole, line: part.line, amount: amounts[at] ?? 0n }, part),
-      );
-  }
+  const rows = batchRows(entry, whole, parts);
+  if (rows !== null) return rows;
   const fault = {
     column: "entry",
     message: `is a batch of ${announced || parts.length} transactions ${parts.length > 1 ? "whose amounts do not add up to it" : "without their details"}`,
-    fix: "import the bank's camt.054 file for this batch, or a list of the payments",
+    fix:
+      parts.length > 1
+        ? "import a list of the payments"
+        : "import the bank's camt.054 file for this batch, or a list of the payments",
   };
   const texts = parts.map((part) => withTransaction(whole, part).reference);
   return [{ ...whole, reference: oneLine(...texts.slice(0, 100)) || whole.reference, fault }];
+}
+
+/** Returns a row for each transaction and one for the bank's charges, or null if they do not add up to the entry. */
+function batchRows(
+  entry: XmlElement,
+  whole: EntryRow,
+  parts: readonly XmlElement[],
+): readonly StatementRow[] | null {
+  const readings = AMOUNT_PATHS.map((path) =>
+    parts.flatMap((part) => {
+      const direction = textAt(part, "CdtDbtInd") || textAt(entry, "CdtDbtInd");
+      return signed(amountIn(part, path, whole.currency), direction) ?? [];
+    }),
+  ).filter((amounts) => amounts.length === parts.length && amounts.length > 0);
+  for (const charges of [0n, totalOf(parts, chargesOf), chargesOf(entry)]) {
+    const amounts = readings.find((read) => totalOf(read, (one) => one) - charges === whole.amount);
+    if (amounts === undefined) continue;
+    const rows = parts.map((part, at) =>
+      withTransaction({ ...whole, line: part.line, amount: amounts[at] ?? 0n }, part),
+    );
+    if (charges === 0n) return rows;
+    // These amounts exclude the charges, so nothing is to be subtracted from a return.
+    const fee = { ...whole, amount: -charges, reference: "Bank charges", batchIds: "", isReturn: false };
+    return [...rows.map((row) => ({ ...row, originalAmount: null })), fee];
+  }
+  return null;
 }
 
 function entryRow(name: string, entry: XmlElement): EntryRow {
@@ -96,7 +125,10 @@ function entryRow(name: string, entry: XmlElement): EntryRow {
     status: statusOf(textAt(entry, "Sts/Cd", "Sts/Prtry", "Sts")),
     reference: oneLine(textAt(entry, "AddtlNtryInf")),
     details: oneLine(textAt(entry, "AcctSvcrRef")),
-    isReturn: /^(true|1)$/.test(textAt(entry, "RvslInd")) || hasReturnCode(entry),
+    batchIds: oneLine(
+      textAt(entry, "NtryDtls/Btch/PmtInfId", "NtryDtls/Btch/MsgId", "NtryDtls/TxDtls/Refs/PmtInfId"),
+    ),
+    isReturn: !NO_REVERSAL.test(textAt(entry, "RvslInd")) || hasReturnCode(entry),
   };
 }
 
@@ -124,11 +156,18 @@ function originalOf({ amount, currency }: EntryRow, part: XmlElement): bigint | 
   const size = amount < 0n ? -amount : amount;
   const instructed = amountIn(part, "AmtDtls/InstdAmt/Amt", currency);
   if (instructed !== null && instructed < size) return instructed;
-  const charges = ["Chrgs/Amt", "Chrgs/Rcrd/Amt", "Chrgs/TtlChrgsAndTaxAmt"]
-    .map((path) => elementsAt(part, path))
-    .find((found) => found.length > 0);
-  if (charges === undefined || textAt(part, "Chrgs/Rcrd/ChrgInclInd") === "false") return null;
-  return charges.reduce((rest, { text }) => rest - (amountOf(text.trim()) ?? 0n), size);
+  const charges = chargesOf(part);
+  return charges === 0n ? null : size - charges;
+}
+
+/** Adds up the charges of an entry or a transaction, except those that the bank books separately. */
+function chargesOf(element: XmlElement): bigint {
+  const records = [...elementsAt(element, "Chrgs/Rcrd"), ...elementsAt(element, "Chrgs")].filter(
+    (one) => textAt(one, "Amt") !== "",
+  );
+  if (records.length === 0) return amountOf(textAt(element, "Chrgs/TtlChrgsAndTaxAmt")) ?? 0n;
+  const included = records.filter((one) => !/^(false|0)$/.test(textAt(one, "ChrgInclInd")));
+  return totalOf(included, (one) => amountOf(textAt(one, "Amt")) ?? 0n);
 }
 
 function hasReturnCode(element: XmlElement): boolean {
@@ -146,7 +185,8 @@ function amountIn(part: XmlElement, path: string, currency: string | null): bigi
 }
 
 function amountOf(text: string): bigint | null {
-  return /^\+?(?=\.?\d)\d{0,12}(\.\d{0,6})?$/.test(text) ? microCoinsOf(`0${text.replace("+", "")}`) : null;
+  const [all, whole = "", part = ""] = AMOUNT.exec(text) ?? [];
+  return all === undefined ? null : microCoinsOf(`0${whole}.${part}`);
 }
 
 function signed(amount: bigint | null, direction: string): bigint | null {

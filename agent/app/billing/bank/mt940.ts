@@ -13,10 +13,10 @@ import { EMPTY_ROW, oneLine, type StatementRow } from "./statement.ts";
 const TAG = /^:(\d\d[A-Z]?|NS):/;
 /** Matches the line that ends a message, and the header blocks of the next one. */
 const ENVELOPE = /^(-\p{Cc}?$|-\}|-XXX|\p{Cc}?\{\d:)/u;
-const BALANCE = /^([CD])\d{6}([A-Z]{3})(\d{1,15}(?:,\d{0,6})?)$/;
+const BALANCE = /^([CD])\d{6}([A-Z]{3})0*(\d{1,15}(?:,\d{0,6})?)$/;
 /** Matches the value date, the entry date, the mark, the funds code, the amount and the transaction type. */
 const ENTRY =
-  /^(\d\d)(\d\d)(\d\d)(?:(\d\d)(\d\d)| {4})?(R?[CD])[A-Z]?(\d{1,15}(?:,\d{0,6})?)[NFS](.{3})(.*)$/;
+  /^(\d\d)(\d\d)(\d\d)(?:(\d\d)(\d\d)| {4})?(R?[CD])[A-Z]?0*(\d{1,15}(?:,\d{0,6})?)[NFS](.{3})(.*)$/;
 /** The standard allows six lines in a field. Some banks write a few more. */
 const MAX_FIELD_LINES = 64;
 /** A statement has about five fields, and an entry has two. */
@@ -33,6 +33,7 @@ type Field = { readonly tag: string; readonly line: number; readonly lines: stri
 export function readMt940(name: string, text: string): readonly Section[] {
   const messages: Field[][] = [];
   let [current, line, count]: [Field | null, number, number] = [null, 0, 0];
+  let isClosed = false;
   for (const [, written = ""] of text.matchAll(/([^\n]*)\n?/g)) {
     line += 1;
     const [start, tag] = TAG.exec(written) ?? [];
@@ -40,11 +41,14 @@ export function readMt940(name: string, text: string): readonly Section[] {
     if (
       start !== undefined &&
       tag !== undefined &&
-      (current?.tag !== "86" || /^(20|6[0-5]|86|NS)/.test(tag))
+      (current?.tag !== "86" || (isClosed && tag === "25") || /^(20|6[0-5]|86|NS)/.test(tag))
     ) {
       checkRowCount(name, ++count / MAX_FIELDS_PER_ROW);
       current = { tag, line, lines: [written.slice(start.length)] };
-      if (tag === "20" || messages.length === 0) messages.push([]);
+      // Some banks leave out field 20, so a statement also begins with the first header after a closing balance.
+      const begins: boolean = tag === "20" || messages.length === 0 || (isClosed && /^(2[158]|60)/.test(tag));
+      if (begins) messages.push([]);
+      isClosed = tag.startsWith("62") || (isClosed && !begins);
       messages.at(-1)?.push(current);
     } else if (ENVELOPE.test(written)) current = null;
     else if (current !== null && current.lines.length < MAX_FIELD_LINES) current.lines.push(written);
@@ -80,7 +84,16 @@ function sectionOf(name: string, fields: readonly Field[]): Section {
 }
 
 function rowOf(name: string, { line, lines }: Field, information: readonly string[]): StatementRow {
-  const [first = "", ...more] = lines;
+  // Some banks break the line before the entry's transaction type.
+  const [first = "", ...more] = ENTRY.test(`${lines[0]}   `)
+    ? lines
+    : [
+        lines
+          .slice(0, 2)
+          .map((one) => one.trim())
+          .join(""),
+        ...lines.slice(2),
+      ];
   const [all, year = "", month = "", day = "", entryMonth = month, entryDay = day, mark = "", ...rest] =
     ENTRY.exec(first.padEnd(first.length + 3)) ?? [];
   const [amount = "", type, references = ""] = rest;

@@ -15,10 +15,11 @@ const NUMBERED = /^(\d{3})([?>~^<])\d\d/;
 const RETURN_CODES = /^(009|059|108|109|159|181|184)$/;
 const CODE_WORD =
   /\/(ADDR|BENM|BIC|CHGS|CNTP|CSID|EREF|IBAN|ID|ISDT|MARF|NAME|OCMT|ORDP|PREF|PURP|REMI|RTRN|TRTP|ULTC|ULTD)(?=\/)/;
-const ORIGINAL_AMOUNT = /\/OCMT\/[A-Z]{3}(\d{1,12}),(\d{0,2})/;
+const ORIGINAL_AMOUNT = /\/OCMT\/[A-Z]{3}0*(\d{1,12}),(\d{0,2})/;
 const LINE_CHARACTERS = 65;
 
-type Details = Pick<StatementRow, "payer" | "reference" | "details" | "isReturn" | "originalAmount">;
+type Details = Pick<StatementRow, "payer" | "reference" | "details" | "isReturn" | "originalAmount"> &
+  Partial<Pick<StatementRow, "batchIds">>;
 
 /**
  * Finds the other party and the reference in the lines of field 86.
@@ -61,6 +62,7 @@ function withCodeWords(text: string): Details {
     payer: oneLine(values.get("NAME") ?? counterparty ?? ""),
     reference: oneLine((values.get("REMI") ?? "").replace(/^(USTD\/\/|STRD\/[A-Z]*\/)/, "")),
     details: oneLine(values.get("TRTP") ?? "", values.get("EREF") ?? ""),
+    batchIds: oneLine(values.get("PREF") ?? ""),
     isReturn: values.has("RTRN"),
     originalAmount: null,
   };

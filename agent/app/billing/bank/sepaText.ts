@@ -21,7 +21,8 @@ export function splitSepaText(text: string): Pick<StatementRow, "reference" | "d
     const [identifier, value = ""] = [parts[at], parts[at + 1]];
     if (identifier === "SVWZ") written.push(value);
     else others.push(`${identifier}+ ${value}`);
-    const [, whole, part] = (identifier === "OAMT" && /^\s*(\d{1,12})[.,](\d\d)(?![\d.,])/.exec(value)) || [];
+    const [, whole, part] =
+      (identifier === "OAMT" && /^\s*0*(\d{1,12})[.,](\d\d)(?![\d.,])/.exec(value)) || [];
     if (whole !== undefined) originalAmount = microCoinsOf(`${whole}.${part}`);
   }
   return { reference: oneLine(...written), details: oneLine(...others), originalAmount };

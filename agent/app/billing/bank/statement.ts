@@ -52,6 +52,8 @@ export type StatementRow = {
   readonly reference: string;
   /** The bank's own texts and identifiers, such as the kind of transaction and the end-to-end ID. */
   readonly details: string;
+  /** The identifiers of the SEPA file that caused the row, where the format has a field for them. */
+  readonly batchIds: string;
   /** The cell of a column that names the payer's account in edso. */
   readonly account: string;
   /** True if a code in the file marks the row as a return or a reversal. */
@@ -105,6 +107,7 @@ export const EMPTY_ROW: StatementRow = {
   payer: "",
   reference: "",
   details: "",
+  batchIds: "",
   account: "",
   isReturn: false,
   originalAmount: null,

@@ -136,6 +136,7 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
   // Some banks write a word such as `Pending` in place of the date.
   const undated = "value" in date ? null : statusOf(value("date"));
   return {
+    batchIds: "",
     line,
     date: "value" in date ? date.value : null,
     amount: "value" in amount ? amount.value : null,

@@ -5,6 +5,8 @@ import type { LedgerPlan } from "../../plan.ts";
 import type { Accounting, NamedFile } from "../accounting.ts";
 import { readStatement } from "../bank/readStatement.ts";
 import type { Statement } from "../bank/statement.ts";
+import { BillingError } from "../billingError.ts";
+import { readBatches } from "../sepa/batchFiles.ts";
 import type { ImportPlan, ImportTerms } from "./importPlan.ts";
 import { planImport } from "./planImport.ts";
 
@@ -29,8 +31,12 @@ export async function openBankImport(
     currency: terms.currency,
     keptMappings: kept.mappings,
   });
+  // Without the records, an import skips collective bookings and asks about fees. `edso sepa` reports the damage.
+  const batches = await readBatches(dataDirectory).catch((error: unknown) =>
+    error instanceof BillingError ? [] : Promise.reject(error),
+  );
   const plan = (answers: Answers) => {
-    const preview = planImport(statement, { ...terms, answers, keptAnswers: kept.answers });
+    const preview = planImport(statement, { ...terms, batches, answers, keptAnswers: kept.answers });
     const keep = () => keepBankImport(dataDirectory, statement, answers);
     return { ...accounting.planPayments(preview.bookings, keep), preview };
   };

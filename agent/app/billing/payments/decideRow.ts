@@ -5,13 +5,17 @@
  */
 
 import { SKIP } from "../../../config/stored/bankImportsFile.ts";
-import type { BookReason, EarlierPayment, PayerAccount, QuestionReason, RowOutcome } from "./importPlan.ts";
+import {
+  type BookReason,
+  type EarlierPayment,
+  MAX_FEE,
+  type PayerAccount,
+  type QuestionReason,
+  type RowOutcome,
+} from "./importPlan.ts";
 import { candidatesOf } from "./matchAccount.ts";
 import type { ReversiblePayments, UnclaimedPayments } from "./paymentHistory.ts";
 import type { OpenRow } from "./screenRows.ts";
-
-/** The highest difference that is taken for a bank's fee: 15 units of the currency. Fees are usually below 10. */
-export const MAX_FEE = 15_000_000n;
 
 export type Decision = RowOutcome & { readonly note?: string };
 
@@ -40,7 +44,6 @@ export function decideRow(open: OpenRow, answer: string | undefined, facts: Deci
   const { match, row } = open;
   if (answer === SKIP) return { kind: "skipped", reason: "answer" };
   if (answer !== undefined) return booked(open, answer, "answer", facts);
-  if (match.kind !== "certain" && match.kind !== "weak") return { kind: "skipped", reason: "no-account" };
   const ask = (reason: QuestionReason, note = ""): Decision => ({
     kind: "question",
     reason,
@@ -51,6 +54,11 @@ export function decideRow(open: OpenRow, answer: string | undefined, facts: Deci
   const isListed = match.kind === "certain" && match.reason === "account-column";
   const [twin] = isListed ? [] : candidatesOf(match).flatMap((account) => twinOf(open, account, facts) ?? []);
   if (twin !== undefined) return ask("possible-duplicate", twin);
+  if (row.doubt !== undefined) return ask(row.doubt);
+  if (match.kind !== "certain" && match.kind !== "weak")
+    return row.isReturn
+      ? ask(open.amount < 0n ? "money-out" : "money-returned")
+      : { kind: "skipped", reason: "no-account" };
   if (row.status.kind === "unknown") return ask("unknown-status", row.status.text);
   if (match.kind === "weak") {
     if (match.reason !== "number-only") return ask(match.reason);
@@ -67,9 +75,9 @@ export function statedOriginal({ row: { originalAmount }, amount }: OpenRow): bi
 }
 
 /** Describes an earlier payment that no row accounts for and that may be this row in another form. */
-function twinOf({ date, amount }: OpenRow, account: string, facts: DecisionFacts): string | null {
+function twinOf({ date, amount, row }: OpenRow, account: string, facts: DecisionFacts): string | null {
   const { unclaimed, answeredAccounts } = facts;
-  const day = unclaimed.nearby({ account, date, amount });
+  const day = unclaimed.nearby({ account, date, amount }, row.orderedOn);
   if (day !== null) return `${account}, ${day}`;
   // The ledger may hold this return as a second payment, from an import that missed the column with the sign.
   if (amount < 0n && unclaimed.amountsOn(account, date).includes(-amount)) return `${account}, ${date}`;
@@ -86,13 +94,19 @@ function doubtAbout(
 ): QuestionReason | null {
   const { purpose } = open.match;
   if (open.amount > 0n)
-    return purpose.isReturn && !(hasReference && open.row.isReturn) ? "money-returned" : null;
+    return purpose.isReturn && !(hasReference && open.row.isReturn && undoesPayout(open, account, facts))
+      ? "money-returned"
+      : null;
   const { kind, reversed, isFeeGuessed } = outgoingOf(open, account, facts);
   if (kind === "refund")
     return isPayout(open, account, facts) && (hasReference || purpose.isPayout || purpose.isEnergy)
       ? null
       : "money-out";
   return reversed === null ? "money-out" : isFeeGuessed ? "return-with-fee" : null;
+}
+
+function undoesPayout({ match, date, amount }: OpenRow, account: string, facts: DecisionFacts): boolean {
+  return match.purpose.isReturn && facts.reversible.hasPayout({ account, date, amount });
 }
 
 function isPayout({ match, amount }: OpenRow, account: string, { accounts }: DecisionFacts): boolean {
@@ -121,7 +135,14 @@ function booked(open: OpenRow, account: string, reason: BookReason, facts: Decis
     return {
       kind: "book",
       reason,
-      booking: { kind: "payment", account, date, amount, fee: 0n, reverses: null },
+      booking: {
+        kind: undoesPayout(open, account, facts) ? "bounced" : "payment",
+        account,
+        date,
+        amount,
+        fee: 0n,
+        reverses: null,
+      },
     };
   const { kind, size, reversed } = outgoingOf(open, account, facts);
   const booking = { kind, account, date, amount: -size, fee: -amount - size, reverses: reversed?.id ?? null };

@@ -5,7 +5,11 @@
  * @source docs/reference/bank-files.md
  */
 
+import type { SepaBatch } from "../../../api/printed/sepa.ts";
 import type { Answers } from "../../../config/stored/bankImportsFile.ts";
+
+/** The highest difference that is taken for a bank's fee: 15 units of the currency. Fees are usually below 10. */
+export const MAX_FEE = 15_000_000n;
 
 /** An account that pays or is paid: a tenant of a site, or a household of a street. */
 export type PayerAccount = {
@@ -32,6 +36,8 @@ export type EarlierPayment = {
   readonly date: string;
   /** True if `date` is the day on which the payment was recorded, so that the bank's date may be earlier. */
   readonly isEntryDate?: boolean;
+  /** How it was booked. Money that went out as a `refund` can come back. */
+  readonly kind?: string;
   readonly amount: bigint;
 };
 
@@ -45,6 +51,8 @@ export type ImportTerms = {
   readonly ownIban: string | null;
   /** The earliest and the latest date that a payment may have. */
   readonly days: readonly [string, string];
+  /** The recorded SEPA files. */
+  readonly batches?: readonly SepaBatch[];
   /** The user's answers in this import. */
   readonly answers?: Answers | undefined;
   /** The answers of earlier imports. */
@@ -53,6 +61,7 @@ export type ImportTerms = {
 
 /** What a row puts on the ledger. It holds no name, reference or bank detail. */
 export type PaymentBooking = {
+  /** A payout that came back is `bounced`, with a positive amount. */
   readonly kind: "payment" | "bounced" | "refund";
   readonly account: string;
   readonly date: string;
@@ -75,6 +84,7 @@ export type QuestionReason =
   | "money-out"
   | "money-returned"
   | "return-with-fee"
+  | "collective-booking"
   | "possible-duplicate"
   | "unknown-status";
 

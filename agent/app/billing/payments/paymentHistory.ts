@@ -4,6 +4,7 @@
  */
 
 import { DAY_MS } from "../../../core/units.ts";
+import { laterDate } from "../../../input/calendar.ts";
 import type { EarlierPayment } from "./importPlan.ts";
 
 /** A payment's value date and booking date can differ by a long weekend. */
@@ -19,18 +20,20 @@ export type UnclaimedPayments = {
   claim(key: Key): boolean;
   /** Returns the amounts of an account's payments on a day. */
   amountsOn(account: string, date: string): readonly bigint[];
-  /** Returns the date of a payment with this account and amount a few days earlier or later, or null. */
-  nearby(key: Key): string | null;
+  /** Returns the date of a payment with this account and amount a few days earlier or later, or since `orderedOn`. */
+  nearby(key: Key, orderedOn?: string): string | null;
   /** Returns the accounts that have a payment with this date and amount. */
   accountsWith(date: string, amount: bigint): readonly string[];
 };
 
-/** The payments that came in and have not been returned. */
+/** The payments and payouts that have not been returned. */
 export type ReversiblePayments = {
   /** Adds a payment that came in. Money that went out takes the latest equal payment away. */
   add(payment: EarlierPayment): void;
   /** Returns the account's latest payment up to `date` with an amount from `least` to `most`, or null. */
   latest(account: string, date: string, least: bigint, most?: bigint): EarlierPayment | null;
+  /** Returns true if this amount was paid out to the account up to `date`. */
+  hasPayout(key: Key): boolean;
 };
 
 export function unclaimedPayments(earlier: readonly EarlierPayment[]): UnclaimedPayments {
@@ -46,10 +49,6 @@ export function unclaimedPayments(earlier: readonly EarlierPayment[]): Unclaimed
     counts.set(amount, (counts.get(amount) ?? 0) + 1);
   }
   const neighbours = new Map<string, readonly string[]>();
-  const daysAround = (date: string) =>
-    Array.from({ length: 2 * NEARBY_DAYS + 1 }, (_, day) =>
-      new Date(Date.parse(date) + (day - NEARBY_DAYS) * DAY_MS).toISOString().slice(0, date.length),
-    );
   const entered = new Map<string, Set<string>>();
   for (const { account, date, amount, isEntryDate } of earlier)
     if (isEntryDate) entryOf(entered, `${account} ${amount}`, () => new Set()).add(date);
@@ -69,9 +68,11 @@ export function unclaimedPayments(earlier: readonly EarlierPayment[]): Unclaimed
       return count > 0;
     },
     amountsOn: (account, date) => [...(amounts(account, date)?.keys() ?? [])],
-    nearby: (key) =>
+    nearby: (key, orderedOn) =>
       entryOf(neighbours, key.date, () => daysAround(key.date)).find((date) => has({ ...key, date })) ??
       enteredAfter(key) ??
+      (orderedOn &&
+        [...byDate.keys()].find((date) => date >= orderedOn && date < key.date && has({ ...key, date }))) ??
       null,
     accountsWith: (date, amount) =>
       [...(byDate.get(date) ?? [])].flatMap(([account, counts]) => (counts.has(amount) ? [account] : [])),
@@ -91,6 +92,10 @@ export function reversiblePayments(earlier: readonly EarlierPayment[]): Reversib
         null,
       );
   };
+  const payouts = new Map<string, string[]>();
+  const payoutDays = (account: string, size: bigint) => entryOf(payouts, `${account} ${size}`, () => []);
+  const hasPayout = ({ account, date, amount }: Key) =>
+    payoutDays(account, amount).some((day) => day <= date);
   const add = (payment: EarlierPayment) => {
     const { account, date, amount } = payment;
     const equal = entryOf(
@@ -99,20 +104,28 @@ export function reversiblePayments(earlier: readonly EarlierPayment[]): Reversib
       () => [],
     );
     const at = equal.findLastIndex((one: EarlierPayment) => one.date <= date);
-    if (amount > 0n) equal.splice(at + 1, 0, payment);
-    else if (at >= 0) equal.splice(at, 1);
+    if (amount > 0n) {
+      equal.splice(at + 1, 0, payment);
+      if (hasPayout(payment)) payoutDays(account, amount).shift();
+    } else if (at >= 0) equal.splice(at, 1);
+    if (amount < 0n && payment.kind === "refund") payoutDays(account, -amount).push(date);
   };
   for (const payment of earlier.toSorted(inPostingOrder)) add(payment);
-  return { add, latest };
+  return { add, latest, hasPayout };
 }
 
-/** Orders payments by date, and within a day puts money coming in first, so that it can be returned that day. */
+/** Orders payments by date, and within a day puts each before its return: money in, money out, and refunds that come back. */
 export function inPostingOrder(
-  one: Pick<Key, "date" | "amount">,
-  other: Pick<Key, "date" | "amount">,
+  one: Pick<Key, "date" | "amount" | "kind">,
+  other: Pick<Key, "date" | "amount" | "kind">,
 ): number {
   if (one.date !== other.date) return one.date < other.date ? -1 : 1;
-  return Number(one.amount < 0n) - Number(other.amount < 0n);
+  const rank = ({ amount, kind }: typeof one) => (amount < 0n ? 1 : kind === "refund" ? 2 : 0);
+  return rank(one) - rank(other);
+}
+
+function daysAround(date: string): readonly string[] {
+  return Array.from({ length: 2 * NEARBY_DAYS + 1 }, (_, day) => laterDate(date, day - NEARBY_DAYS));
 }
 
 function entryOf<MapKey, Value>(map: Map<MapKey, Value>, key: MapKey, create: () => NoInfer<Value>): Value {

@@ -10,8 +10,8 @@ import { SKIP } from "../../../config/stored/bankImportsFile.ts";
 import { hashOf } from "../../../core/hash.ts";
 import type { Statement } from "../bank/statement.ts";
 import { BillingError } from "../billingError.ts";
-import { type Decision, type DecisionFacts, decideRow, MAX_FEE, statedOriginal } from "./decideRow.ts";
-import type { ImportPlan, ImportTerms, PlannedRow } from "./importPlan.ts";
+import { type Decision, type DecisionFacts, decideRow, statedOriginal } from "./decideRow.ts";
+import { type ImportPlan, type ImportTerms, MAX_FEE, type PlannedRow } from "./importPlan.ts";
 import { candidatesOf } from "./matchAccount.ts";
 import {
   inPostingOrder,
@@ -47,7 +47,12 @@ export function planImport(statement: Statement, terms: ImportTerms): ImportPlan
   checkAnswers(screened, answers, bookedTo, facts);
   const decisions = new Map<OpenRow, Decision>();
   const bookings: ImportPlan["bookings"][number][] = [];
-  for (const row of open.toSorted(inPostingOrder)) {
+  const asPayment = ({ date, amount, match }: OpenRow) => ({
+    date,
+    amount,
+    kind: match.purpose.isReturn ? "refund" : "",
+  });
+  for (const row of open.toSorted((one, other) => inPostingOrder(asPayment(one), asPayment(other)))) {
     const [account, answer] = [bookedTo.get(row), answers.given.get(row.id) ?? answers.kept.get(row.id)];
     const decision: Decision =
       account === undefined ? decideRow(row, answer, facts) : { kind: "already-booked", account };

@@ -19,6 +19,7 @@ const QUESTIONS: Readonly<Record<QuestionReason, string>> = {
   "money-out": "money goes out, and matches no earlier payment and no payout",
   "money-returned": "money comes in, but the text speaks of a return",
   "return-with-fee": "it looks like a returned payment plus the bank's fee",
+  "collective-booking": "the bank has booked a SEPA file as one sum, which does not fit its recorded orders",
   "possible-duplicate": "a payment of this size is already recorded",
   "unknown-status": "the status is not known to be final",
 };

@@ -8,11 +8,13 @@ import { shortCoins } from "../../../core/market/coins.ts";
 import { isIban } from "../../../input/bankIdentifiers.ts";
 import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
 import { tableFault } from "../../../input/tableFile.ts";
+import { checkRowCount } from "../bank/sections.ts";
 import type { Statement, StatementRow } from "../bank/statement.ts";
 import { BillingError } from "../billingError.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import type { ImportTerms, SkipReason } from "./importPlan.ts";
 import { type AccountMatch, accountMatcher } from "./matchAccount.ts";
+import { type OrderRow, orderRows } from "./orderRows.ts";
 
 /** With 48 bits, two rows of the largest file share an id less than once in 50,000 imports. */
 const ID_DIGITS = 12;
@@ -21,7 +23,7 @@ const MIN_ACCOUNT_DIGITS = 5;
 /** The length of the account number at the end of an IBAN in most countries. */
 const ACCOUNT_DIGITS = 10;
 
-type Screened = { readonly id: string; readonly row: StatementRow; readonly match: AccountMatch };
+type Screened = { readonly id: string; readonly row: OrderRow; readonly match: AccountMatch };
 
 /** A row that can be booked once its account is known. */
 export type OpenRow = Screened & { readonly kind: "open"; readonly date: string; readonly amount: bigint };
@@ -41,10 +43,9 @@ type Obstacle = { readonly reason: SkipReason; readonly note: string; readonly f
  */
 export function screenRows(statement: Statement, terms: ImportTerms): readonly (OpenRow | SetAsideRow)[] {
   checkStatement(statement, terms);
-  const [matchOf, idOf] = [accountMatcher(terms.accounts), idMaker()];
   const faults: ConfigFault[] = [];
-  const rows = statement.rows.map((row): OpenRow | SetAsideRow => {
-    const [id, match, { date, amount }] = [idOf(row), matchOf(row), row];
+  const rows = matchedRows(statement, terms).map(({ id, row, match }): OpenRow | SetAsideRow => {
+    const { date, amount } = row;
     const obstacle = obstacleOf(row, match, terms);
     if (obstacle === null && date !== null && amount !== null)
       return { kind: "open", id, row, match, date, amount };
@@ -70,6 +71,24 @@ export function isSameAccount(written: string, iban: string): boolean | null {
   if (digits.length < MIN_ACCOUNT_DIGITS) return null;
   const own = iban.slice(-ACCOUNT_DIGITS).replace(/^0+/, "");
   return iban.includes(digits) || (own.length >= MIN_ACCOUNT_DIGITS && digits.includes(own));
+}
+
+function matchedRows({ name, rows }: Statement, terms: ImportTerms): readonly Screened[] {
+  const [matchOf, idOf] = [accountMatcher(terms.accounts), idMaker()];
+  const completed = orderRows(terms.batches ?? [], rows);
+  let count = 0;
+  return rows.flatMap((written) => {
+    const [id, match] = [idOf(written), matchOf(written)];
+    const isAnswered = (terms.answers?.[id] ?? terms.keptAnswers?.[id]) !== undefined;
+    const parts = completed(written, match.kind === "none" && !isAnswered);
+    count += parts.length;
+    checkRowCount(name, count);
+    return parts.map((row) => ({
+      id: row.orderedOn === undefined ? id : idOf({ ...row, account: id }),
+      row,
+      match: row === written ? match : matchOf(row),
+    }));
+  });
 }
 
 function checkStatement({ name, ownAccounts, currency, layout }: Statement, terms: ImportTerms): void {

@@ -55,7 +55,13 @@ export function paymentSteps(
     [...new Set(bookings.map(({ date }) => date))].map((date) => [date, noonOf(siteAccounts, date)]),
   );
   return bookings.flatMap(({ kind, account, date, amount }) =>
-    bookingOf(kind, [CASH, account as SiteAccount], amount, noons.get(date) ?? noonOf(siteAccounts, date)),
+    // A payout that came back is a refund in the opposite direction, so that the credit is open again.
+    bookingOf(
+      kind === "bounced" && amount > 0n ? "refund" : kind,
+      [CASH, account as SiteAccount],
+      amount,
+      noons.get(date) ?? noonOf(siteAccounts, date),
+    ),
   );
 }
 
@@ -83,6 +89,13 @@ function earlierPayments(siteAccounts: SiteAccounts): readonly EarlierPayment[] 
     const isEntryDate = date >= (blockDays.get(booking.height) ?? "");
     return bookingPostings(booking)
       .filter(({ account }) => isSiteAccount(account))
-      .map(({ account, amount }) => ({ id: `${index}`, account, date, isEntryDate, amount }));
+      .map(({ account, amount }) => ({
+        id: `${index}`,
+        kind: booking.reason,
+        account,
+        date,
+        isEntryDate,
+        amount,
+      }));
   });
 }

@@ -12,9 +12,8 @@ import {
   NO_BANK_DETAILS,
 } from "../../../config/stored/bankDetailsFile.ts";
 import { sepaAreaOf } from "../../../input/bankIdentifiers.ts";
-import { dateAt, laterDate } from "../../../input/calendar.ts";
+import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
-import { BillingError } from "../billingError.ts";
 import { billMessages } from "../bills/billMessages.ts";
 import {
   type BillDocument,
@@ -23,14 +22,18 @@ import {
   isCreditNote,
   openCents,
 } from "../document/billDocument.ts";
-import { accountHolderOf } from "../document/paymentTerms.ts";
-import { sepaText } from "./sepaText.ts";
+import { businessDayFrom, collectionDay, periodWarnings } from "./executionDays.ts";
+import { amendmentOf, hasLapsed, previousDebit, type RecordedOrder } from "./mandateHistory.ts";
+import { issuerOf, withAddress } from "./sepaIssuer.ts";
+import { MAX, sepaText } from "./sepaText.ts";
 
 /** An account's newest issued bill, and the account's present state. */
 export type SepaClaim = {
   readonly bill: BillDocument;
   /** All of the account's payments. */
   readonly payments: readonly BillPayment[];
+  /** Earlier payments are missing from the list, so an order from before this time counts as booked. */
+  readonly knownFromMs?: number;
   /** The balance at the end of the bill's period as it is known now, if that can differ by more than payments. */
   readonly dueCents?: number;
 };
@@ -56,14 +59,12 @@ export type SepaPlan = {
   readonly warnings: readonly string[];
 };
 
-type Planning = SepaRequest & { readonly time: LocalTime; readonly today: string };
+type Planning = SepaRequest &
+  Pick<SepaBatch, "issuer" | "creditorId"> & { readonly time: LocalTime; readonly today: string };
 type Obstacle = Pick<SkippedOrder, "reason" | "why">;
 type Outcome =
   | { readonly order: SepaOrder; readonly warnings: readonly string[] }
   | { readonly skipped: SkippedOrder };
-
-/** The limits of the SEPA schemes. @source EPC130-08, EPC132-08 */
-const MAX = { name: 70, text: 140, cents: 99_999_999_999 } as const;
 
 /**
  * Plans a batch without recording it.
@@ -72,13 +73,15 @@ const MAX = { name: 70, text: 140, cents: 99_999_999_999 } as const;
  */
 export function planSepa(request: SepaRequest): SepaPlan {
   const { kind, claims, settings, batches, nowMs } = request;
-  const issuer = issuerOf(request);
+  const own = { issuer: issuerOf(kind, settings), creditorId: settings.creditorId ?? null };
   const time = new LocalTime(settings.timeZone);
-  const planning = { ...request, time, today: dateAt(time, nowMs) };
+  const planning = { ...request, ...own, time, today: dateAt(time, nowMs) };
   const outcomes = claims
     .filter(({ bill }) => !bill.isInternal)
     .flatMap((claim) => outcomeOf(claim, planning) ?? []);
   const planned = outcomes.filter((outcome) => "order" in outcome);
+  const orders = planned.map(({ order }) => order);
+  const { issuer, warnings } = withAddress(own.issuer, orders, settings);
   const number = batches.length + 1;
   // Banks refuse a message id that they have seen, and several ledgers can share one bank account.
   const stamp = new Date(nowMs).toISOString().slice(0, 19).replace(/[-:]/g, "").replace("T", "-");
@@ -89,33 +92,14 @@ export function planSepa(request: SepaRequest): SepaPlan {
     createdMs: nowMs,
     createdOn: planning.today,
     issuer,
-    creditorId: settings.creditorId ?? null,
-    orders: planned.map(({ order }) => order),
+    creditorId: own.creditorId,
+    orders,
   };
   return {
     batch: planned.length === 0 ? null : batch,
     skipped: outcomes.flatMap((outcome) => ("skipped" in outcome ? outcome.skipped : [])),
-    warnings: planned.flatMap(({ warnings }) => warnings),
+    warnings: [...new Set([...planned.flatMap((one) => one.warnings), ...warnings])],
   };
-}
-
-function issuerOf({ kind, settings }: SepaRequest): SepaBatch["issuer"] {
-  const { currency, iban = "", bic = null, creditorId } = settings;
-  const [area, name] = [sepaAreaOf(iban), sepaText(accountHolderOf(settings), MAX.name)];
-  const why = [
-    currency !== "EUR" && `SEPA payments are in euros, but the bills are in ${currency ?? "no currency"}`,
-    iban === "" && "bill.yaml has no `iban`",
-    area === null && "the `iban` in bill.yaml is not in a SEPA country",
-    !name.isWhole &&
-      "the issuer's name does not fit a SEPA file; spell it in Latin letters as `accountHolder` in bill.yaml",
-    kind === "debit" && creditorId === undefined && "bill.yaml has no `creditorId`, which direct debits need",
-    kind === "debit" && area !== "eea" && "edso creates direct debits only within the European Economic Area",
-    area === "sepa" &&
-      bic === null &&
-      "bill.yaml has no `bic`, which is needed outside the European Economic Area",
-  ].find(Boolean);
-  if (why) throw new BillingError("SEPA_NOT_SET_UP", { why });
-  return { name: name.text, iban, bic };
 }
 
 function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
@@ -142,16 +126,42 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
         : obstacleOf(claim.bill, details, kind, cents);
   if (obstacle !== null) return { skipped: { account, name: letter.name, cents: open, ...obstacle } };
   const attempt = earlier.filter((order) => order.bill === number).length + 1;
-  const order = orderOf(claim.bill, details, { cents, attempt }, planning);
+  return completed(
+    orderOf(claim.bill, details, { cents, attempt }, planning),
+    claim,
+    { live, files },
+    planning,
+  );
+}
+
+/** Adds an order's amendment and warnings. `files` names the SEPA files that reduce its amount. */
+function completed(
+  order: SepaOrder,
+  claim: SepaClaim,
+  { live, files }: { readonly live: readonly RecordedOrder[]; readonly files: string },
+  planning: Planning,
+): Outcome {
+  const [{ kind, bankDetails, time, today }, { account, letter, number }] = [planning, claim.bill];
+  const previous = previousDebit(order, live);
+  const amendment = previous && amendmentOf(order, planning, previous);
   const warnings = [
-    waiting.length > 0 && `the amount is reduced by SEPA file ${files}, whose payment is not imported yet`,
-    !sepaText(details.holder || letter.name, MAX.name).isWhole &&
+    previous &&
+      hasLapsed(order, previous) &&
+      `the mandate was last used on ${previous.date}, so it has lapsed`,
+    files !== "" && `the amount is reduced by SEPA file ${files}, whose payment is not imported yet`,
+    !sepaText(bankDetails[account]?.holder || letter.name, MAX.name).isWhole &&
       `the bank receives the name as "${order.party.name}"`,
     kind === "debit" &&
       !claim.bill.terms?.directDebit &&
       `bill ${number} asked for a transfer, so announce the direct debit first`,
   ];
-  return { order, warnings: warnings.flatMap((text) => (text ? `account ${account}: ${text}` : [])) };
+  return {
+    order: amendment ? { ...order, amendment } : order,
+    warnings: [
+      ...warnings.flatMap((text) => (text ? `account ${account}: ${text}` : [])),
+      ...(kind === "debit" ? periodWarnings(today, dateAt(time, claim.bill.issuedMs), order.date) : []),
+    ],
+  };
 }
 
 /**
@@ -169,22 +179,22 @@ export function openAmount({ bill, payments, dueCents }: SepaClaim, kind: SepaBa
 }
 
 /** Returns the orders for which the account has no payment of the same amount from the day of the file on. */
-function notYetBooked<Order extends SepaOrder & { readonly batch: SepaBatch }>(
-  orders: readonly Order[],
-  { payments }: SepaClaim,
+function notYetBooked(
+  orders: readonly RecordedOrder[],
+  { payments, knownFromMs = 0 }: SepaClaim,
   { kind, time }: Planning,
-): readonly Order[] {
+): readonly RecordedOrder[] {
   const unmatched = new Set(
     payments.filter((payment) => payment.kind === (kind === "debit" ? "payment" : "refund")),
   );
-  // On a street, a payout that came back is a refund with the opposite sign, which must not match.
+  // A payout that came back is a refund with the opposite sign, which must not match.
   const sign = kind === "debit" ? -1 : 1;
   // The newest order is matched first, so that an order which was never executed cannot claim its payment.
   const waiting = orders.toReversed().filter(({ cents, batch }) => {
     const payment = [...unmatched].findLast(
       (one) => one.cents === sign * cents && dateAt(time, one.atMs) >= batch.createdOn,
     );
-    return payment === undefined || !unmatched.delete(payment);
+    return payment === undefined ? batch.createdMs >= knownFromMs : !unmatched.delete(payment);
   });
   return waiting.reverse();
 }
@@ -227,14 +237,13 @@ function orderOf(
 ): SepaOrder {
   const [w, isDebit] = [billMessages(bill.style), kind === "debit"];
   const title = `${isCreditNote(bill) ? w.creditTitle : w.title} ${bill.number}`;
-  // A bank needs a direct debit one business day ahead, and moves a day on which it is closed to the next.
-  const earliest = isDebit ? [laterDate(today, 1), bill.terms?.dueDate ?? today] : [today];
+  const due = bill.terms?.dueDate ?? today;
   return {
     endToEndId: `${bill.reference}-${isDebit ? "D" : "P"}${bill.number}-${attempt}`,
     account: bill.account,
     bill: `${bill.number}`,
     cents,
-    date: [date, ...earliest].sort().at(-1) ?? date,
+    date: isDebit ? collectionDay(today, due > date ? due : date) : businessDayFrom(date),
     party: { name: sepaText(holder || bill.letter.name, MAX.name).text, iban, bic: bic || null },
     mandate: isDebit ? { id: mandateId, date: mandateDate } : null,
     text: sepaText(`${bill.reference}${isDebit ? "" : " PAYOUT"} ${title}, ${bill.origin}`, MAX.text).text,

@@ -15,10 +15,10 @@ export async function planSepaFile(
   accounts: readonly string[] = [],
 ): Promise<LocalPlan<SepaPlan>> {
   const { dataDirectory, settings } = accounting;
-  const claims = (await accounting.claims()).filter(
+  const [bankDetails, batches] = [await readBankDetails(dataDirectory), await readBatches(dataDirectory)];
+  const claims = (await accounting.claims(batches[0]?.createdMs)).filter(
     ({ bill }) => accounts.length === 0 || accounts.includes(bill.account),
   );
-  const [bankDetails, batches] = [await readBankDetails(dataDirectory), await readBatches(dataDirectory)];
   const preview = planSepa({ ...order, claims, settings, bankDetails, batches, nowMs: Date.now() });
   const commit = async () => {
     if (preview.batch !== null) await saveBatch(dataDirectory, preview.batch);

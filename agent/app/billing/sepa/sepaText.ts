@@ -4,6 +4,16 @@
  * @source EPC217-08 for the character set; ISO 843 and ICAO Doc 9303 for the Greek and Cyrillic letters
  */
 
+/** The limits of the SEPA schemes. @source EPC130-08, EPC132-08 */
+export const MAX = {
+  name: 70,
+  text: 140,
+  street: 70,
+  postcode: 16,
+  town: 35,
+  cents: 99_999_999_999,
+} as const;
+
 const ALLOWED = /^[a-zA-Z0-9/?:().,'+ -]*$/;
 
 /** Lower-case characters that do not become Latin by losing an accent, each followed by its spelling. */

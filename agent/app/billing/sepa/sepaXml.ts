@@ -4,7 +4,7 @@
  * @source EPC130-08 (SEPA Direct Debit Core) and EPC132-08 (SEPA Credit Transfer), customer-to-PSP guidelines
  */
 
-import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
+import type { Amendment, SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
 
@@ -45,7 +45,7 @@ function paymentGroup(batch: SepaBatch, orders: readonly [SepaOrder, ...SepaOrde
   const start = [
     element("PmtInfId", `${id}-${place}`),
     element("PmtMtd", MESSAGES[kind].method),
-    // The bank statement must list each order, so that importing it finds each account.
+    // This asks the bank to list each order on its statement.
     element("BtchBookg", "false"),
     totals(orders),
   ];
@@ -70,12 +70,12 @@ function paymentGroup(batch: SepaBatch, orders: readonly [SepaOrder, ...SepaOrde
     element("PmtTpInf", serviceLevel, element("LclInstrm/Cd", "CORE"), element("SeqTp", "RCUR")),
     element("ReqdColltnDt", date),
     ...own("Cdtr"),
-    element("CdtrSchmeId/Id/PrvtId/Othr", element("Id", creditorId ?? ""), element("SchmeNm/Prtry", "SEPA")),
+    element("CdtrSchmeId", schemeId(creditorId ?? "")),
     ...orders.map(debit),
   );
 }
 
-function debit({ endToEndId, cents, mandate, party, text }: SepaOrder): Xml {
+function debit({ endToEndId, cents, mandate, amendment, party, text }: SepaOrder): Xml {
   return element(
     "DrctDbtTxInf",
     element("PmtId/EndToEndId", endToEndId),
@@ -84,11 +84,30 @@ function debit({ endToEndId, cents, mandate, party, text }: SepaOrder): Xml {
       "DrctDbtTx/MndtRltdInf",
       element("MndtId", mandate?.id ?? ""),
       element("DtOfSgntr", mandate?.date ?? ""),
+      ...(amendment === undefined ? [] : [element("AmdmntInd", "true"), amendmentDetails(amendment)]),
     ),
     agent("Dbtr", party),
     ...holderAndAccount("Dbtr", party),
     element("RmtInf/Ustrd", text),
   );
+}
+
+function amendmentDetails({ mandateId, creditorName, creditorId, hasNewAccount }: Amendment): Xml {
+  const creditor = [
+    ...(creditorName ? element("Nm", creditorName) : []),
+    ...(creditorId ? schemeId(creditorId) : []),
+  ];
+  return element(
+    "AmdmntInfDtls",
+    mandateId ? element("OrgnlMndtId", mandateId) : [],
+    creditor.length > 0 ? element("OrgnlCdtrSchmeId", creditor) : [],
+    // The code means "same mandate, new debtor account".
+    hasNewAccount ? element("OrgnlDbtrAcct/Id/Othr/Id", "SMNDA") : [],
+  );
+}
+
+function schemeId(creditorId: string): Xml {
+  return element("Id/PrvtId/Othr", element("Id", creditorId), element("SchmeNm/Prtry", "SEPA"));
 }
 
 function payout({ endToEndId, cents, party, text }: SepaOrder): Xml {
@@ -102,8 +121,17 @@ function payout({ endToEndId, cents, party, text }: SepaOrder): Xml {
   );
 }
 
-function holderAndAccount(role: string, { name, iban }: Party): readonly Xml[] {
-  return [element(`${role}/Nm`, name), element(`${role}Acct/Id/IBAN`, iban)];
+function holderAndAccount(role: string, { name, iban, address }: Party): readonly Xml[] {
+  const postal =
+    address &&
+    element(
+      "PstlAdr",
+      element("PstCd", address.postcode),
+      element("TwnNm", address.town),
+      element("Ctry", address.country),
+      element("AdrLine", address.street),
+    );
+  return [element(role, element("Nm", name), postal ?? []), element(`${role}Acct/Id/IBAN`, iban)];
 }
 
 function agent(role: string, { bic }: Party): Xml {

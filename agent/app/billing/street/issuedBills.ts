@@ -53,19 +53,28 @@ export async function issuedBill({ modules }: StreetAccounts, entry: BillEntry):
  * Returns each household's newest bill with its payments since. A bill whose blocks are pruned is left out, because
  * it may have been paid.
  */
-export async function streetClaims(street: StreetAccounts): Promise<readonly SepaClaim[]> {
+export async function streetClaims(
+  street: StreetAccounts,
+  sinceMs = Number.POSITIVE_INFINITY,
+): Promise<readonly SepaClaim[]> {
   const entries = street.households
     .flatMap(({ account }) => currentBillsOf(street, account).at(-1) ?? [])
     .filter(({ to }) => isHeld(street, to));
+  const { genesis, ledger } = street;
+  const knownFromMs = ledger.base.height === 0 ? 0 : ledger.base.nextInterval * genesis.intervalMs;
   const posted = await paymentsFrom(
     street,
-    Math.min(street.state.nextInterval, ...entries.map(({ from }) => from)),
+    Math.min(
+      street.state.nextInterval,
+      Math.floor(sinceMs / genesis.intervalMs),
+      ...entries.map(({ from }) => from),
+    ),
   );
   const claims: SepaClaim[] = [];
   for (const entry of entries) {
     const own = posted.filter(({ account }) => account === entry.account);
     const payments = own.map((payment) => billPaymentOf(street, payment));
-    claims.push({ bill: documentOf(await issuedBill(street, entry)), payments });
+    claims.push({ bill: documentOf(await issuedBill(street, entry)), payments, knownFromMs });
   }
   return claims;
 }

@@ -26,7 +26,7 @@ export function streetAccounting(street: StreetAccounts): Accounting {
     ...{ street, dataDirectory: modules.dataDirectory, settings, tenants },
     recipients: street.households.map(({ account }) => account),
     overview: () => streetOverview(street),
-    claims: () => streetClaims(street),
+    claims: (sinceMs) => streetClaims(street, sinceMs),
     periodOf: (days) => periodOf(street, days),
     planBills: (order) => billsPlan(street, order),
     issuedBills: (period) => issuedDocuments(street, period),

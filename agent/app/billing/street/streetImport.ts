@@ -28,9 +28,10 @@ export async function streetImportTerms(street: StreetAccounts, nowMs: number): 
   const posted = (await paymentsFrom(street, 0)).filter(({ kind }) => kind !== "credit");
   return {
     ...(await payerTerms(payers, chainIdOf(genesis), (account) => currentBillsOf(street, account))),
-    earlier: posted.map(({ sequence, account, amount, date, interval }) => {
+    earlier: posted.map(({ sequence, kind, account, amount, date, interval }) => {
       return {
         id: `${sequence}`,
+        kind,
         account,
         amount,
         date: date ?? dayOf(interval),

@@ -63,6 +63,8 @@ export const dePayments: typeof enPayments = {
       "several-accounts": "Mehrere Konten passen.",
       "unknown-reference": "Die Zahlungsreferenz gehört zu keinem Konto.",
       "money-out": "Das ist ein Zahlungsausgang.",
+      "collective-booking":
+        "Die Bank hat eine SEPA-Datei als eine Summe gebucht, die nicht zu den gespeicherten Aufträgen passt.",
       "money-returned": "Geld geht ein, aber der Text spricht von einer Rückgabe.",
       "return-with-fee": "Das kann eine Rückgabe mit Gebühr sein.",
       "possible-duplicate": "Eine ähnliche Zahlung ist bereits gebucht.",

@@ -65,6 +65,8 @@ export const enPayments = {
       "several-accounts": "Several accounts match.",
       "unknown-reference": "The payment reference belongs to no account.",
       "money-out": "This is money going out.",
+      "collective-booking":
+        "The bank has booked a SEPA file as one sum, which does not fit its recorded orders.",
       "money-returned": "Money comes in, but the text speaks of a return.",
       "return-with-fee": "This may be a returned payment with a fee.",
       "possible-duplicate": "A similar payment is already booked.",

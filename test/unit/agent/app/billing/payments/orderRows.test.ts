@@ -1,0 +1,61 @@
+/** Rows that refer to a recorded SEPA file. */
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import type { SepaBatch } from "../../../../../../agent/api/printed/sepa.ts";
+import { csvOf, outcomes, paid, planOf, referenceOf } from "../../../../../support/bankFiles.ts";
+
+const ID = "DEBITS-1-20261201-080000";
+const idOf = (account: string) => `${referenceOf(account)}-D1-1`;
+const order = (account: string, cents: number, day: number) => ({
+  ...{ account, cents, date: `2026-12-${day}`, endToEndId: idOf(account), text: referenceOf(account) },
+  ...{ party: { name: "" }, mandate: {} },
+});
+const ORDERS = [order("0001", 1_000, 15), order("0005", 2_000, 15), order("0006", 3_000, 22)];
+const recorded = (cancelled = "") => {
+  const orders = ORDERS.map((one) => ({ ...one, isCancelled: one.account === cancelled }));
+  return { batches: [{ id: ID, kind: "debit", createdOn: "2026-12-01", orders } as SepaBatch] };
+};
+const sum = (day: string, amount = "30,00") => `23;;KREF+${ID}${day};${amount}`;
+const FIRST_DAY = ["payment 0001 10", "payment 0005 20"];
+const ASKED = "question collective-booking";
+
+test("a sum is split into the orders that its id names", () => {
+  assert.equal(outcomes(csvOf(sum("-1"), sum("-2")), recorded()), [...FIRST_DAY, "payment 0006 30"]);
+  assert.equal(outcomes(csvOf(sum("", "60,00")), recorded()), [...FIRST_DAY, "payment 0006 30"]);
+  assert.equal(outcomes(csvOf(sum("-1", "20,00")), recorded("0001")), ["payment 0005 20"]);
+});
+
+test("a sum with cancelled orders, a reversed sum and another amount are questions", () => {
+  const both = [`${ASKED} 0001`, `${ASKED} 0005`];
+  assert.equal(outcomes(csvOf(sum("-1")), recorded("0001")), both);
+  assert.equal(outcomes(csvOf(sum("-1", "-30,00")), recorded()), both);
+  assert.equal(outcomes(csvOf(sum("-1", "29,50")), recorded()), [ASKED]);
+});
+
+test("a row is not split by its amount alone, or if it names a payer", () => {
+  const file = csvOf("15;;Grant;30,00", sum("-2").replace(";;", ";Jörg Müller;"));
+  assert.equal(outcomes(file, recorded()), ["skipped no-account", "question name-only 0001"]);
+});
+
+test("a sum books nothing twice that was answered, entered by hand or listed beside it", () => {
+  const file = csvOf(sum("-2"));
+  const keptAnswers = { [planOf(file).rows[0]!.id]: "skip" };
+  assert.equal(outcomes(file, { ...recorded(), keptAnswers }), ["skipped answer"]);
+  const earlier = [paid("0006", 15, 30)];
+  assert.equal(outcomes(file, { ...recorded(), earlier }), ["question possible-duplicate 0006"]);
+  assert.equal(outcomes(csvOf(sum("-2"), `23;;${idOf("0006")};30,00`), recorded()), [
+    ASKED,
+    "payment 0006 30",
+  ]);
+});
+
+test("a return reverses the debit that it names, and a high fee is a question", () => {
+  const terms = { ...recorded(), earlier: [paid("0006", 15, 30), paid("0006", 16, 40)] };
+  assert.equal(outcomes(csvOf(`23;;${idOf("0006")};-43,00`), terms), ["bounced 0006 -30 fee 13"]);
+  const file = csvOf(`23;;${idOf("0006")};-46,00`);
+  assert.equal(outcomes(file, terms), ["question return-with-fee 0006"]);
+  const answers = { [planOf(file).rows[0]!.id]: "0006" };
+  assert.equal(outcomes(file, { ...terms, answers }), ["bounced 0006 -30 fee 16"]);
+});
+
+test.run();
