@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { meaningOf } from "../../agent/app/billing/bank/headings.ts";
 import { type KnownRecipients, parseBankDetailsList } from "../../agent/app/billing/sepa/bankDetailsList.ts";
+import { parseMemberList } from "../../agent/app/community/memberList.ts";
 import { readMeteringPointList } from "../../agent/app/site/meteringPointList.ts";
 import {
   readFeedInRequestTable,
@@ -29,6 +30,7 @@ export async function columnPhrases(directory: string): Promise<Surface> {
       CSV_TABLES.bankDetails,
       async (path: string) => parseBankDetailsList(path, await readFile(path), {} as KnownRecipients),
     ],
+    [CSV_TABLES.members, async (name: string) => parseMemberList({ name, bytes: await readFile(name) }, {})],
   ] as const;
   const found: Surface[] = [paymentPhrases(), await bankPhrases()];
   for (const [table, read] of readers) {

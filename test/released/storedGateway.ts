@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { EdsoProcess } from "../support/edsoProcess.ts";
+import { clockFrom } from "./commandsOn.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 
 /** How long the street was stopped, according to its own clock. */
@@ -34,9 +35,7 @@ export async function startGateways(
   onLogLine?: (line: string) => void,
 ): Promise<readonly StoredGateway[]> {
   await portsAreFree(street);
-  const aheadMs = street.untilMs + STOOD_STILL_MS - Date.now();
-  const clock = `const { now } = Date; Date.now = () => now() + ${aheadMs};`;
-  const options = ["--import", `data:text/javascript,${encodeURIComponent(clock)}`];
+  const options = clockFrom(street.untilMs + STOOD_STILL_MS);
   const logging = onLogLine && { settings: { EDSO_LOG_LEVEL: "debug" }, onLine: onLogLine };
   const households = await Promise.all(
     names.map(async (name) => ({ name, line: await street.startMeters(name) })),

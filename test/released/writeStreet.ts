@@ -1,7 +1,7 @@
 /**
  * Stores the next stage of the street:
- * `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--batches]`.
- * It runs the street of the folder FROM with PROGRAM for a few blocks, and writes the folder TO.
+ * `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills]
+ * [--batches]`. It runs the street of the folder FROM with PROGRAM for a few blocks, and writes the folder TO.
  */
 
 import { execFileSync } from "node:child_process";
@@ -12,6 +12,7 @@ import type { StreetInfoView } from "../../agent/api/streetInfo.ts";
 import { MixedStreet, WITNESS } from "../rigs/releases/mixedStreet.ts";
 import { agree, upgradeByCommand } from "../rigs/releases/steps.ts";
 import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { billStreet } from "./billStreet.ts";
 import { handOverAccounts } from "./handOverAccounts.ts";
 import { setTariffs } from "./setTariffs.ts";
 import { startGateways } from "./storedGateway.ts";
@@ -24,7 +25,7 @@ const INTERVAL_MS = 5_000;
 const [from, to, program, ...options] = process.argv.slice(2);
 if (from === undefined || to === undefined || program === undefined)
   throw new Error(
-    "usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--batches]",
+    "usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills] [--batches]",
   );
 const folder = join(import.meta.dirname, to);
 
@@ -59,6 +60,7 @@ async function runOn(street: MixedStreet, stored: StoredStreet) {
   await agree(street, BLOCKS);
   if (options.includes("--treasurer"))
     await withTemporaryDirectory((directory) => handOverAccounts(street, stored, directory));
+  if (options.includes("--bills")) await billStreet(street, stored);
   if (options.includes("--batches")) await submitBatches(street, stored);
   const { members } = await street.ask<StreetInfoView>(WITNESS, "charter");
   const nextBlock = async () => street.block((await street.height()) + 1, stored.members);

@@ -8,6 +8,7 @@ import * as assert from "uvu/assert";
 import type { Bill } from "../../../agent/api/printed/bills.ts";
 import { encodeTransaction } from "../../../agent/core/ledger/state/transaction.ts";
 import { askSocket } from "../../released/askSocket.ts";
+import { clockAt, preload } from "../../released/commandsOn.ts";
 import { replayLedger } from "../../released/formats/storedLedger.ts";
 import { hex } from "../../released/formats/vector.ts";
 import { notHeld } from "../../released/heldAnswer.ts";
@@ -115,7 +116,7 @@ function answersAsBefore(data: string, { answers, sepa }: Recorded): Promise<voi
       assert.is(readFileSync(join(data, "out", name), "utf8"), xml);
     }
   };
-  return withProgram(compare, PROGRAM, preload(`Date.now = () => ${RECORDED_MS};`));
+  return withProgram(compare, PROGRAM, clockAt(RECORDED_MS));
 }
 
 /** The release put 0.23 of VAT on a private seller's credit note, so a correction now replaces it. */
@@ -154,8 +155,4 @@ async function untilServed(agent: Pick<StoredGateway, "process" | "socket">, pat
     assert.ok(agent.process.isRunning, "the agent runs");
     await sleep(200);
   }
-}
-
-function preload(script: string): readonly string[] {
-  return ["--import", `data:text/javascript,${encodeURIComponent(script)}`];
 }
