@@ -1,6 +1,6 @@
 /** Gives a benchmark a gateway whose ledger has a chosen age and reaches up to the present. */
 import { existsSync } from "node:fs";
-import { cp, mkdir, rename, rm } from "node:fs/promises";
+import { cp, mkdir, realpath, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { SNAPSHOT_EVERY } from "../../../agent/core/ledger/chain/snapshotPlan.ts";
 import { cheapDirectory } from "../../rigs/rig.ts";
@@ -71,6 +71,11 @@ export async function withAgedGateway<Result>(
   }
 }
 
+/** Copies a kept ledger. If that is a symbolic link, a copy of the link would let a measurement change the ledger. */
+export async function copyKept(kept: string, copy: string): Promise<void> {
+  await cp(await realpath(kept), copy, { recursive: true });
+}
+
 /** Continues a kept street. One that was kept on an earlier day has more blocks than its name says. */
 async function fromKept(
   street: string,
@@ -80,7 +85,7 @@ async function fromKept(
 ) {
   const variant = `${hasRecords ? "-records" : ""}${protocolVersion ? `-version-${protocolVersion}` : ""}`;
   const kept = join(KEPT, `${members}-members-${days}-days${variant}`);
-  if (existsSync(kept)) return cp(kept, street, { recursive: true });
+  if (existsSync(kept)) return copyKept(kept, street);
   await layOutAged(street, members, days, protocolVersion);
   const { firstInterval } = (await streetAt(join(street, GATEWAY))).genesis;
   if (hasRecords) await writeUntil(street, firstInterval + 1, tell, undefined, RECORD_TERMS);

@@ -1,10 +1,10 @@
 /** Gives a benchmark the data directory of a site with a history, which `edso site demo` has written. */
 import { existsSync } from "node:fs";
-import { cp, mkdir, rename, rm } from "node:fs/promises";
+import { mkdir, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { cheapDirectory } from "../../rigs/rig.ts";
 import type { Run } from "../targets/figure.ts";
-import { KEPT } from "./agedGateway.ts";
+import { copyKept, KEPT } from "./agedGateway.ts";
 import { timedNode } from "./processes.ts";
 
 export type SiteAge = { readonly flats: number; readonly days: number; readonly isHourly?: boolean };
@@ -29,7 +29,7 @@ export async function withKeptSite<Result>(
   }
   const scratch = await cheapDirectory("site");
   try {
-    await cp(kept, join(scratch, "site"), { recursive: true });
+    await copyKept(kept, join(scratch, "site"));
     return await use(join(scratch, "site"));
   } finally {
     await rm(scratch, { recursive: true, force: true });
