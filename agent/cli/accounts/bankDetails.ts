@@ -44,7 +44,7 @@ export function bankDetailsCommand(dependencies: CliDependencies): Command {
       "reference of the signed direct debit mandate; an empty value revokes it",
     )
     .option("--mandate-date <day>", "day on which the mandate was signed, as 2027-01-31")
-    .option("--email <address>", "e-mail address for recipients.csv")
+    .option("--email <address>", "e-mail address for bills, reminders and recipients.csv")
     .addOption(
       new Option(
         "--tax-status <status>",
