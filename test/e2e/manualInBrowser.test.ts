@@ -52,6 +52,11 @@ test("every link, anchor and picture of the manual exists, and so does each page
       if (anchor) assert.ok(bodies.get(path)?.includes(` id="${decodeURIComponent(anchor)}"`), target);
     }
     assert.ok(bodies.has("/manual/reference/protocol/consensus.html"));
+    assert.not.match(
+      bodies.get("/manual/reference/error-codes.html") ?? " docs/",
+      / docs\//,
+      "a path is no link",
+    );
   }));
 
 test("no path leads out of the manual's folder", () =>
@@ -86,6 +91,9 @@ if (hasPrograms("the manual in the browser", "chromium"))
         for (const [words, first] of Object.entries({
           "forgoten password": "guides/dashboard.html#reset-a-forgotten-password",
           DRIVER_CRC: "reference/error-codes.html#DRIVER_CRC",
+          "how do I pay my bill": "guides/dashboard.html#pay-and-get-paid",
+          "page.port": "reference/configuration.html#setting-page.port",
+          "wallbox xylophone": "guides/surplus.html#charge-a-car-with-evcc",
           "replace a meter": "guides/meters.html#replace-a-meter",
         })) {
           await tab.evaluate(`{ const field = document.querySelector("input");

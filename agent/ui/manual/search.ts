@@ -22,8 +22,10 @@ async function search(): Promise<void> {
   if (index === undefined) status.textContent = "Loading the index …";
   index ??= loadIndex();
   try {
-    const found = (await index).search(field.value);
-    status.textContent = found.length === 0 ? "No section contains all of these words." : "";
+    const sections = await index;
+    const complete = sections.search(field.value);
+    const found = complete.length > 0 ? complete : sections.search(field.value, { combineWith: "OR" });
+    status.textContent = complete.length === 0 ? "No section contains all of these words." : "";
     list.replaceChildren(...found.slice(0, MAX_RESULTS).map(itemOf));
   } catch {
     index = undefined;

@@ -17,14 +17,18 @@ const WEIGHTS = [
   [/^\/manual\/(contributing|project|reference\/protocol)\//, 0.5],
 ] as const;
 
+/** People type these words in questions, and a section need not have them. */
+const STOP_WORDS = new Set("a an are can do does for how i in is me my of the to what where why".split(" "));
+
 export const SEARCH_OPTIONS: Options = {
-  fields: ["page", "title", "text"],
+  fields: ["page", "title", "keywords", "text"],
+  processTerm: (term) => (STOP_WORDS.has(term.toLowerCase()) ? null : term.toLowerCase()),
   storeFields: ["page", "title", "excerpt"],
   searchOptions: {
     combineWith: "AND",
     prefix: true,
     fuzzy: (term) => (term.length > 5 ? 0.2 : false),
-    boost: { title: 4 },
+    boost: { title: 4, keywords: 4 },
     boostDocument: (url: string) => WEIGHTS.find(([folder]) => folder.test(url))?.[1] ?? 1,
   },
 };

@@ -43,8 +43,10 @@ export const ACCOUNTS_GUIDES: ReadonlyMap<string, string> = new Map([
   ["people/move", "moves#record-a-move-in-a-building"],
   ["people/list", "moves#record-a-move-in-a-building"],
   ["bills", "month#3-issue-the-bills"],
-  ["payments", "month#5-collect-and-pay-out-by-sepa"],
+  ["payments", "month#6-import-the-bank-statement"],
+  ["payments/sepa", "month#5-collect-and-pay-out-by-sepa"],
   ["settings", "month#2-enter-the-billing-details"],
+  ["settings/mail", "month#4-deliver-the-bills"],
 ]);
 
 export function guideOf(fragment: string): string | undefined {

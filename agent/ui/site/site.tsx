@@ -5,6 +5,7 @@ import { render, type VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { act } from "../gateway.ts";
 import { language } from "../shared/locale.ts";
+import { HelpLink } from "../shared/manualLinks.tsx";
 import { useQuery } from "../shared/query.ts";
 import { hash } from "../shared/route.ts";
 import { DayScreen } from "./dayScreen.tsx";
@@ -41,6 +42,7 @@ function Site(): VNode {
           <Screen {...page} reload={reload} />
         </>
       )}
+      <HelpLink guide="building#give-tenants-access" />
     </main>
   );
 }

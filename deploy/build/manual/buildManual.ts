@@ -8,12 +8,14 @@ import MiniSearch from "minisearch";
 import { EXCERPT_CHARACTERS, SEARCH_OPTIONS } from "../../../agent/ui/manual/searchIndex.ts";
 import { ROOT, writeWhole } from "../outputFiles.ts";
 import { manualScriptAndStyle } from "../webUi.ts";
+import { KEYWORDS } from "./keywords.ts";
 import { entriesOf, headingsOf, withAnchors } from "./sections.ts";
 import { manualSources, servedPath, withServedLinks } from "./sources.ts";
 
 type File = readonly [path: string, contents: string | Uint8Array];
 
 const FOLDER = join(ROOT, "dist/manual");
+const GUIDES = "/manual/guides/";
 /** The pages are plain Markdown, in which braces are text. */
 const PAGE_DATA = { layout: "page.njk", templateEngineOverride: "md" };
 
@@ -55,7 +57,13 @@ function searchIndexOf(pages: readonly (readonly [path: string, html: string])[]
   const index = new MiniSearch(SEARCH_OPTIONS);
   for (const [path, html] of pages.toSorted(([one], [other]) => (one < other ? -1 : 1)))
     for (const entry of entriesOf(`/manual/${path}`, html))
-      index.add({ ...entry, excerpt: entry.text.slice(0, EXCERPT_CHARACTERS) });
+      index.add({
+        ...entry,
+        keywords: KEYWORDS[entry.id.replace(GUIDES, "")],
+        excerpt: entry.text.slice(0, EXCERPT_CHARACTERS),
+      });
+  const unknown = Object.keys(KEYWORDS).filter((section) => !index.has(GUIDES + section));
+  if (unknown.length > 0) throw new Error(`keywords.ts names missing sections: ${unknown.join(", ")}`);
   return JSON.stringify(index);
 }
 

@@ -5,14 +5,14 @@ import type { SearchEntry } from "../../../agent/ui/manual/searchIndex.ts";
 type Heading = { readonly level: number; readonly id: string; readonly title: string };
 
 const HEADING = /<h([1-6]) id="([^"]*)">(.*?)<\/h\1>/g;
-/** Matches the start of a heading, or of a row in the table of error codes. */
+/** Matches the start of a heading, or of a row in the tables of error codes and of settings. */
 const ANCHORED = /(?=<(?:h[1-6]|tr) id=")/;
 const ENTITIES: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"' };
 
 /**
- * Headings get GitHub's anchors, so that one link works in both places. In the list of error codes, each row gets its
- * code. Alignment becomes a class, because the web UI's content security policy forbids inline styles. Code and tables
- * can scroll sideways, so the keyboard must be able to reach them.
+ * Headings get GitHub's anchors, so that one link works in both places. In the lists of error codes and of settings,
+ * each row gets one too. Alignment becomes a class, because the web UI's content security policy forbids inline styles.
+ * Code and tables can scroll sideways, so the keyboard must be able to reach them.
  */
 export function withAnchors(html: string): string {
   const slugger = new GithubSlugger();
@@ -22,6 +22,10 @@ export function withAnchors(html: string): string {
     })
     .replace(/ style="text-align:(\w+)"/g, ' class="$1"')
     .replace(/<(pre|table)>/g, '<$1 tabindex="0">');
+  if (anchored.startsWith('<h1 id="configuration-reference">'))
+    return anchored.replace(/<tr>(?=\n<td><code>([\w.[\]]+)<\/code>)/g, (_, setting) => {
+      return `<tr id="setting-${setting.replaceAll("[]", "")}">`;
+    });
   if (!anchored.startsWith('<h1 id="error-codes">')) return anchored;
   return anchored.replace(/<tr>(?=\n<td><code>([\w-]+)<\/code>)/g, '<tr id="$1">');
 }

@@ -8,6 +8,8 @@ const TOP_PAGES = ["README.md", "SECURITY.md", "BENCHMARKS.md", "CONTRIBUTING.md
 const RELATIVE_LINK = /\[([^[\]]+)\]\(([\w./-]+)(?:#[^)\s]*)?\)/g;
 /** Matches the path in a relative link or picture, in Markdown or in HTML. */
 const RELATIVE_TARGET = /(?<=\]\(| src=")[\w./-]+(?=[)#"])/g;
+/** Matches a page's path in a message of the program, as the generated tables quote it. */
+const QUOTED_PATH = /(?<= )(?=docs\/)(?<=^\|.*)(docs\/[\w/-]+\.md)(#[\w-]+)?/gm;
 
 /** Returns the paths of the manual's files, from the root of the repository. */
 export function manualSources(root: string): readonly string[] {
@@ -33,8 +35,7 @@ export function servedPath(source: string): string {
 }
 
 export function withServedLinks(page: string, markdown: string): string {
-  return withoutSourceLinks(page, markdown).replace(
-    RELATIVE_TARGET,
-    (target) => `/manual/${servedPath(join(dirname(page), target))}`,
-  );
+  return withoutSourceLinks(page, markdown)
+    .replace(RELATIVE_TARGET, (target) => `/manual/${servedPath(join(dirname(page), target))}`)
+    .replace(QUOTED_PATH, (_, path, anchor = "") => `[the manual](/manual/${servedPath(path)}${anchor})`);
 }
