@@ -22,8 +22,8 @@ export function overviewText(columns = NARROW_COLUMNS): string {
     "",
     ABOUT_COMMAND,
     "Run `edso help --all` for all commands, and `edso --version` for the version.",
-    "On an installed gateway, start each command with `sudo -u edso`.",
-    "The manual is at /manual in the web UI, and in /usr/share/doc/edso/docs.",
+    "On a gateway, use `sudo -u edso`, or `sudo` for doctor, logs and update.",
+    "The manual is at /manual in the web UI, which `edso page` also serves.",
   ];
   return wrapped(`${lines.join("\n")}\n`, columns);
 }

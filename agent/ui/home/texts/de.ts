@@ -154,7 +154,7 @@ export const de: Texts = {
       title: "Willkommen bei Ihrem Gateway",
       lead: "Geben Sie Ihren Besitzercode ein und legen Sie ein Passwort fest.",
       code: "Besitzercode",
-      codeHint: "Sie erhalten ihn von Ihrem Installateur oder finden ihn als „Owner code“ in status.txt auf der SD-Karte. Er ist einmal gültig. Der Befehl „edso owner code“ erstellt einen neuen.",
+      codeHint: "Der Code steht auf dem Übergabeblatt Ihres Installateurs und ist einmal gültig. Der Befehl „edso owner code“ erstellt einen neuen.",
     },
     recovery: {
       title: "Passwort ersetzen",

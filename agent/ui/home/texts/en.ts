@@ -150,7 +150,7 @@ export const en = {
       title: "Welcome to your gateway",
       lead: "Enter your owner code and choose a password.",
       code: "Owner code",
-      codeHint: "Ask your installer, or look in status.txt on the SD card. The code works once. The command “edso owner code” creates a new one.",
+      codeHint: "The code is on the handover sheet from your installer, and works once. The command “edso owner code” creates a new one.",
     },
     recovery: {
       title: "Replace your password",
