@@ -65,9 +65,9 @@ export const STORED_BLOCKS: ResponseFormat<readonly StoredBlock[], unknown> = {
   },
 };
 
-/** Encodes bytes in base64 for use in JSON. */
+/** Encodes bytes in base64 for use in JSON. A copy of each block would stay in native memory until V8 collects it. */
 export function base64(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString("base64");
+  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString("base64");
 }
 
 /** Decodes a string that {@link base64} produced. */
