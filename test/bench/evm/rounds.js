@@ -1,10 +1,10 @@
 /**
- * Runs rounds of Street.sol on revm. It reads streets as JSON from stdin, and writes trades and CPU times to stdout. A
- * round is one block in memory, with a signed transaction from each member and one from the DSO. Nobody votes.
+ * Runs one round of Street.sol on revm for each message of its parent, and answers with the trades and the CPU time. A
+ * message is either a new street or "next". A round is one block in memory, with a signed transaction from each member
+ * and one from the DSO. Nobody votes.
  */
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { json } from "node:stream/consumers";
 import { createLegacyTx } from "@ethereumjs/tx";
 import { bytesToHex, createAddressFromPrivateKey, createContractAddress } from "@ethereumjs/util";
 import edr from "@nomicfoundation/edr";
@@ -16,10 +16,12 @@ const WORD_DIGITS = 64;
 const { bytecode, methodIdentifiers } = compiled();
 const context = new edr.EdrContext();
 await context.registerProviderFactory(edr.L1_CHAIN_TYPE, edr.l1ProviderFactory());
-const results = [];
-for (const street of await json(process.stdin))
-  results.push(await played(await inRevm(), transactionsOf(street)));
-process.stdout.write(JSON.stringify(results), () => process.exit());
+let rounds;
+process.on("message", async (message) => {
+  if (message !== "next") rounds = played(await inRevm(), transactionsOf(message));
+  process.send((await rounds.next()).value);
+});
+process.on("disconnect", () => process.exit());
 
 function compiled() {
   const sources = { street: { content: readFileSync(new URL("Street.sol", import.meta.url), "utf8") } };
@@ -58,9 +60,8 @@ function transactionsOf({ seed, ids, rounds }) {
 }
 
 /** Plays a street's rounds. `runBlock` returns the event data of a block's last transaction. */
-async function played(runBlock, { addresses, deployment, blocks }) {
+async function* played(runBlock, { addresses, deployment, blocks }) {
   await runBlock([deployment]);
-  const rounds = [];
   for (const block of blocks) {
     const from = process.cpuUsage();
     const events = await runBlock(block);
@@ -74,9 +75,8 @@ async function played(runBlock, { addresses, deployment, blocks }) {
     const trades = words
       .slice(0, -1)
       .map(([seller, buyer, wh]) => [addresses.indexOf(seller), addresses.indexOf(buyer), Number(wh)]);
-    rounds.push({ cpuMs: (user + system) / 1000, outcome: { trades, left: words.at(-1).map(Number) } });
+    yield { cpuMs: (user + system) / 1000, outcome: { trades, left: words.at(-1).map(Number) } };
   }
-  return rounds;
 }
 
 async function inRevm() {

@@ -28,10 +28,19 @@ const RUNS = {
 export async function wholeRound(size: Size): Promise<readonly Omit<Figure, "id">[]> {
   const run = RUNS[size];
   const { context, entries } = signedChain(MEMBERS, run.ours);
-  const ourMs = warmMedian(await quorumRoundsMs(asGateway(context), entries));
-  const signaturesMs = warmMedian(Array.from({ length: 6 }, signaturesAloneMs));
+  const times = { ours: [] as number[], revm: [] as number[], signatures: [] as number[] };
+  await withQuorumRounds(asGateway(context), async (roundMs) => {
+    // The sides take turns, because the speed of a shared core changes by a factor of two within a minute.
+    for await (const revmMs of solidityRoundsMs({ members: MEMBERS, rounds: run.revm }, run.compared)) {
+      times.revm.push(revmMs);
+      for (const entry of entries.slice(times.ours.length, times.ours.length + run.ours / run.revm))
+        times.ours.push(await roundMs(entry));
+      times.signatures.push(signaturesAloneMs());
+    }
+  });
+  const [ourMs, revmMs] = [warmMedian(times.ours), warmMedian(times.revm)];
+  const signaturesMs = warmMedian(times.signatures);
   const trafficMs = warmMedian(await trafficRoundsMs(asGateway(context), entries.slice(0, run.withTraffic)));
-  const revmMs = warmMedian(solidityRoundsMs({ members: MEMBERS, rounds: run.revm }, run.compared));
   const facts = [
     `${rounded(ourMs)} vs. ${rounded(revmMs)} ms`,
     `its ${SIGNATURES} signatures alone take ${rounded(signaturesMs)} ms`,
@@ -42,21 +51,24 @@ export async function wholeRound(size: Size): Promise<readonly Omit<Figure, "id"
   return [{ what, unit: "×", value: revmMs / ourMs, target: { atLeast: 1.5 }, baseline: facts.join("; ") }];
 }
 
-/** Verifies each block with its readings and COMMITs, and stores it. Another quorum of signatures stands for the PREPAREs. */
-function quorumRoundsMs(context: LedgerContext, entries: Iterable<ChainEntry>): Promise<number[]> {
+/**
+ * Gives `use` a function that verifies a block with its readings and COMMITs, stores it, and returns the CPU time.
+ * Another quorum of signatures stands for the PREPAREs.
+ */
+function withQuorumRounds(
+  context: LedgerContext,
+  use: (roundMs: (entry: ChainEntry) => Promise<number>) => Promise<void>,
+): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
     const store = await openStore(directory);
-    const times: number[] = [];
     let state = genesisState(context);
-    for (const entry of entries) {
+    await use(async (entry) => {
       const fromMs = cpuMs();
       state = accepted(verifyNext(context, state, entry)).state;
       verifyRaw(quorum(MEMBERS));
       await store.commit(entry, encodeState(state));
-      times.push(cpuMs() - fromMs);
-    }
-    await store.close();
-    return times;
+      return cpuMs() - fromMs;
+    }).finally(() => store.close());
   });
 }
 

@@ -3,7 +3,8 @@
  * dist/evm.
  */
 import { deepStrictEqual } from "node:assert";
-import { execFileSync } from "node:child_process";
+import { execFileSync, fork } from "node:child_process";
+import { once } from "node:events";
 import { cpSync, existsSync, readFileSync } from "node:fs";
 import { toHex } from "../../../../agent/core/bytes.ts";
 import { balance } from "../../../../agent/core/market/balance.ts";
@@ -17,29 +18,32 @@ const [SOURCES, INSTALLED] = ["test/bench/evm", "dist/evm"];
 const COMPARED_ROUNDS = 2;
 
 /**
- * Returns the CPU time of each round of the street `timed`.
+ * Plays a round of the street `timed` whenever the caller asks for one, and yields its CPU time.
  * @param compared The sizes of further streets, whose trades are only compared.
  * @throws AssertionError if the contract's trades differ from edso's.
  */
-export function solidityRoundsMs(
+export async function* solidityRoundsMs(
   timed: { readonly members: number; readonly rounds: number },
   compared: readonly number[],
-): readonly number[] {
+): AsyncGenerator<number, void> {
   install();
   const streets = [
     ...compared.map((size) => streetOf(size, COMPARED_ROUNDS)),
     streetOf(timed.members, timed.rounds),
   ];
-  const printed = execFileSync(process.execPath, [`${INSTALLED}/rounds.js`], {
-    input: JSON.stringify(streets),
-  });
-  const results: { cpuMs: number; outcome: unknown }[][] = JSON.parse(printed.toString());
-  for (const [at, { rounds }] of streets.entries())
-    deepStrictEqual(
-      results[at]?.map(({ outcome }) => outcome),
-      rounds.map(({ outcome }) => outcome),
-    );
-  return results.at(-1)!.map(({ cpuMs }) => cpuMs);
+  const revm = fork(`${INSTALLED}/rounds.js`, { execArgv: [] });
+  const ended = once(revm, "exit").then(() => [{ outcome: "revm has ended" }]);
+  try {
+    for (const street of streets)
+      for (const [at, { outcome }] of street.rounds.entries()) {
+        revm.send(at === 0 ? street : "next");
+        const [played] = await Promise.race([once(revm, "message"), ended]);
+        deepStrictEqual(played.outcome, outcome);
+        if (street === streets.at(-1)) yield played.cpuMs;
+      }
+  } finally {
+    revm.kill();
+  }
 }
 
 function install(): void {
