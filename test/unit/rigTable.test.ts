@@ -20,7 +20,7 @@ const NOT_RIGS = [
   // A rig starts these as child processes, or bundles them.
   /^test\/rigs\/(campaign|corruption|sim)\/worker\.ts$/,
   /^test\/rigs\/(corruption\/probe|powercut\/(checker|device))\.ts$/,
-  /^test\/bench\/(relayProcess|targets\/computed\/main)\.ts$/,
+  /^test\/bench\/(relayProcess|targets\/(homeMain|computed\/main))\.ts$/,
   // The simulator's bundle has these in place of the product's modules.
   /^test\/rigs\/sim\/shared\//,
 ];
