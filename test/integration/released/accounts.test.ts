@@ -8,11 +8,10 @@ import * as assert from "uvu/assert";
 import type { Bill } from "../../../agent/api/printed/bills.ts";
 import { encodeTransaction } from "../../../agent/core/ledger/state/transaction.ts";
 import { askSocket } from "../../released/askSocket.ts";
-import { clockAt, preload } from "../../released/commandsOn.ts";
+import { clockAt, preload, withCommands } from "../../released/commandsOn.ts";
 import { replayLedger } from "../../released/formats/storedLedger.ts";
 import { hex } from "../../released/formats/vector.ts";
 import { notHeld } from "../../released/heldAnswer.ts";
-import { type Run, withProgram } from "../../released/programProcess.ts";
 import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
 import { type StoredGateway, startGateways, stopGateways } from "../../released/storedGateway.ts";
 import { unpackStreet } from "../../released/storedStreet.ts";
@@ -97,13 +96,8 @@ test("have a waiting payment, which the agent puts into its next block", () =>
 test.run();
 
 function answersAsBefore(data: string, { answers, sepa }: Recorded): Promise<void> {
-  const compare = async (run: Run) => {
-    const ask = async (line: string) => {
-      const words = line.split(" ").map((word) => word.replace("DATA", data));
-      const { exit, stdout, stderr } = await run([...words, "--data", data, "--json"]);
-      assert.is(exit, 0, `${line}: ${stderr}`);
-      return JSON.parse(stdout);
-    };
+  return withCommands(data, clockAt(RECORDED_MS), async (command) => {
+    const ask = async (line: string) => JSON.parse(await command(`${line} --json`));
     for (const [line, answer] of Object.entries(answers)) {
       const now = await ask(line);
       const corrects = answers === street.answers && line.endsWith("--correct");
@@ -115,8 +109,7 @@ function answersAsBefore(data: string, { answers, sepa }: Recorded): Promise<voi
       await ask(`sepa files ${index + 1} --out DATA/out`);
       assert.is(readFileSync(join(data, "out", name), "utf8"), xml);
     }
-  };
-  return withProgram(compare, PROGRAM, clockAt(RECORDED_MS));
+  });
 }
 
 /** The release put 0.23 of VAT on a private seller's credit note, so a correction now replaces it. */
