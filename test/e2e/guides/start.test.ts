@@ -9,6 +9,11 @@ const SHORT_INTERVALS = `--interval-seconds ${INTERVAL_SECONDS}`;
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 /** The direction check waits up to a minute for the counters to advance. */
 const QUICK_METER_TEST = "meter test --sign-seconds 0";
+/**
+ * The old meter counts on while the test reports its replacement, and the ledger refuses a closing reading below its
+ * last one. The gateway believes 55 Wh in an interval of 2 s, and this much takes the simulated home minutes.
+ */
+const CLOSING_AHEAD_WH = 40;
 
 /** Returns the text with each key replaced by its value. */
 function replaced(text: string, values: Readonly<Record<string, string>>): string {
@@ -53,12 +58,12 @@ async function setupCode(shell: GuideShell, gateway: string): Promise<string> {
   return (await shell.run(`cat ${gateway}/claim-code`)).trim();
 }
 
-/** Returns the import counter of the consumption meter on a gateway's bus, in kWh. */
-async function counterKwh(shell: GuideShell, gateway: string): Promise<string> {
+/** Returns a closing reading for the consumption meter on a gateway's bus, in kWh. */
+async function closingKwh(shell: GuideShell, gateway: string): Promise<string> {
   const output = await shell.run(
     `edso meter read --port ./${gateway}-bus --definition eastron-sdm630 --unit 2`,
   );
-  return (Number(/activeEnergyImport +(\d+)/.exec(output)?.[1]) / 1000).toFixed(3);
+  return ((Number(/activeEnergyImport +(\d+)/.exec(output)?.[1]) + CLOSING_AHEAD_WH) / 1000).toFixed(3);
 }
 
 test("the demo runs as its guide says", () =>
@@ -116,7 +121,7 @@ test("a street is set up from the command line, and a meter is replaced in it", 
     const swap = {
       "20239881": "90000022",
       "20239991": "90000092",
-      "5246.64": await counterKwh(shell, "oak-2"),
+      "5246.64": await closingKwh(shell, "oak-2"),
       "meter test": QUICK_METER_TEST,
     };
     await shell.follow("docs/guides/meters.md#replace-a-meter", {
