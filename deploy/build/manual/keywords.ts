@@ -22,5 +22,6 @@ export const KEYWORDS: Readonly<Record<string, string>> = {
   "surplus.html#charge-a-car-with-evcc": "wallbox charger electric vehicle",
   "surplus.html#heat-water": "boiler heater heat pump",
   "troubleshooting.html#a-meter-is-not-read": "meter not responding offline silent missing",
+  "troubleshooting.html#first-checks": "power cut blackout",
   "troubleshooting.html#set-the-clock": "wrong time NTP",
 };
