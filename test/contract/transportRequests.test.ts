@@ -1,4 +1,3 @@
-import "../../agent/base/compat.ts";
 import { openLibp2pStreet, openMemoryStreet } from "../support/transportStreet.ts";
 import { requestsContract } from "./transportRequests.contract.ts";
 

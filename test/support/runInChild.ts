@@ -2,6 +2,8 @@
  * The entry point of a test file's process. It imports the file, runs the registered tests, and reports to the runner.
  * Its arguments are the bundled test file, its source and the report file.
  */
+// Node 20 lacks a function that libp2p needs, and tests do not start through `agent/main.ts`, which adds it.
+import "../../agent/base/compat.ts";
 import { pathToFileURL } from "node:url";
 import { ownCpuMs } from "./processGroup.ts";
 import { CODES_FILE, codesTo } from "./reachedCodes.ts";

@@ -1,8 +1,5 @@
 /** Tests the way from an invitation to the roster, and the ways in which it can fail. */
-import { keepRecordConsent, readOfferedTerms } from "../../../agent/config/stored/recordConsentFiles.ts";
-import { TERMS_REQUEST } from "../../../agent/core/wire/joinRequest.ts";
-import { byAdmin } from "../../support/governedChain.ts";
-import "../../../agent/base/compat.ts";
+
 import { existsSync } from "node:fs";
 import { copyFile, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -19,15 +16,18 @@ import { runJoinRequest, submitJoinRequest } from "../../../agent/app/founding/i
 import { type JoinOptions, joinStreet } from "../../../agent/app/founding/invitations/joinStreet.ts";
 import { isInStreet } from "../../../agent/app/founding/ownGateway.ts";
 import { loadReach } from "../../../agent/config/settings/partialLoad.ts";
+import { keepRecordConsent, readOfferedTerms } from "../../../agent/config/stored/recordConsentFiles.ts";
 import {
   encodeJoinAnswer,
   encodeJoinRequest,
   type JoinFiles,
   readJoinAnswer,
   readJoinRequest,
+  TERMS_REQUEST,
 } from "../../../agent/core/wire/joinRequest.ts";
 import type { InviterConnection } from "../../../agent/ports/invitations.ts";
 import { failsWith } from "../../support/failure.ts";
+import { byAdmin } from "../../support/governedChain.ts";
 import {
   ADDRESSES,
   ADMIN,

@@ -1,5 +1,4 @@
 /** Tests invitations after a successor has taken over, and after a recovery. */
-import "../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readInvitations } from "../../../agent/app/founding/invitations/invitationFiles.ts";

@@ -1,5 +1,4 @@
 /** The routes of `#/settings`, with real files and with real servers on loopback. */
-import "../../../agent/base/compat.ts";
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { Socket } from "node:net";

@@ -1,5 +1,4 @@
 /** Records on a real disk, over real libp2p, and over HTTP. `npm run rig -- records` has a real S3 server and IPFS node. */
-import "../../../agent/base/compat.ts";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { readdir, stat } from "node:fs/promises";

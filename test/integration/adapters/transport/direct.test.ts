@@ -2,7 +2,6 @@
  * Tests which gateway sends which message on one network, as seen by members that run plain gossipsub like the older
  * releases.
  */
-import "../../../../agent/base/compat.ts";
 import type { RPC } from "@chainsafe/libp2p-gossipsub/message";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

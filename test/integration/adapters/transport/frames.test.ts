@@ -1,5 +1,4 @@
 /** Tests the frame size limit in a street that grows while it runs, and with several messages in one frame. */
-import "../../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Libp2pTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";

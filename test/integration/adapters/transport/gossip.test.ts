@@ -1,4 +1,3 @@
-import "../../../../agent/base/compat.ts";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { StrictSign } from "@chainsafe/libp2p-gossipsub";

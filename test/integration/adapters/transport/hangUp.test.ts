@@ -1,5 +1,4 @@
 /** Connections that end at an awkward moment leave nothing behind. */
-import "../../../../agent/base/compat.ts";
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

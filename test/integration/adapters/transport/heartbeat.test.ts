@@ -1,4 +1,3 @@
-import "../../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openLogger } from "../../../../agent/adapters/log/pinoLogger.ts";

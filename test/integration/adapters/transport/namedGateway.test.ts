@@ -1,5 +1,4 @@
 /** A gateway whose address has changed is still reached by its name. */
-import "../../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import { partyIn } from "../../../support/transportParty.ts";
 import { openLibp2pStreet } from "../../../support/transportStreet.ts";

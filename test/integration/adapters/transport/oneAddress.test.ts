@@ -1,5 +1,4 @@
 // time limit: 600 s
-import "../../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { accept } from "../../../../agent/core/verdict.ts";

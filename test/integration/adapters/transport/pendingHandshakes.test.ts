@@ -1,5 +1,4 @@
 /** On a port that is open to the internet, clients that connect and send nothing do not keep a member out. */
-import "../../../../agent/base/compat.ts";
 import { connect, type Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";

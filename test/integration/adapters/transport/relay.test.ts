@@ -1,5 +1,4 @@
 /** Tests which peers may use a relay, on loopback. */
-import "../../../../agent/base/compat.ts";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {

@@ -1,5 +1,4 @@
 /** Tests request streams against a malicious gateway on the roster. Everything that it can do is bounded. */
-import "../../../../agent/base/compat.ts";
 import type { Stream } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";

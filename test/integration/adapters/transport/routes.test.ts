@@ -1,5 +1,4 @@
 /** Two gateways on loopback choose the best available route to each other. */
-import "../../../../agent/base/compat.ts";
 import type { ConnectionGater } from "@libp2p/interface";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -2,7 +2,6 @@
  * Gateways of a large street send requests and never read the answers. The memory that they can tie up in another
  * gateway is bounded.
  */
-import "../../../../agent/base/compat.ts";
 import type { Stream } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";

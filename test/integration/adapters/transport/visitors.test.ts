@@ -1,5 +1,4 @@
 /** Tests what an invitation's key gives access to, at a publicly reachable gateway and at a relay on loopback. */
-import "../../../../agent/base/compat.ts";
 import type { Connection } from "@libp2p/interface";
 import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
