@@ -1,5 +1,6 @@
 /** Questions on the terminal: echo of typed text, answers from a script, and the end of the input. */
 import { PassThrough } from "node:stream";
+import { text as textOf } from "node:stream/consumers";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { askOn, type Echo } from "../../../../../../agent/cli/shared/terminal/question.ts";
@@ -13,7 +14,7 @@ async function ask(typed: string, echo: Echo, isTTY: boolean) {
   const answered = askOn({ input, output }, "name: ", echo);
   input.end(typed);
   const answer = await answered;
-  return { ...answer, seen: String(output.read() ?? "") };
+  return { ...answer, seen: await textOf(output.end()) };
 }
 
 test("a passphrase is not shown, a name is", async () => {
