@@ -2,8 +2,8 @@
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { formatViolation, violations } from "./support/importRules.ts";
-import { readRepository } from "./support/readRepository.ts";
+import { formatViolation, violations } from "./support/sources/importRules.ts";
+import { readRepository } from "./support/sources/readRepository.ts";
 
 const files = readRepository(fileURLToPath(new URL("..", import.meta.url)));
 

@@ -4,13 +4,13 @@ import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
-import { buildProgram } from "./support/demoProcess.ts";
-import { recordedSeconds, recordTimes } from "./support/fileTimes.ts";
-import { findTestFiles } from "./support/findTestFiles.ts";
-import { canIsolate } from "./support/isolation.ts";
-import { propertySeed, SEED_VARIABLE } from "./support/propertySeed.ts";
-import { closingLine, isPassed, runTests, type Totals } from "./support/runTests.ts";
-import { groupOf, isQuick, planOf } from "./support/testPlan.ts";
+import { buildProgram } from "./support/processes/demoProcess.ts";
+import { recordedSeconds, recordTimes } from "./support/runner/fileTimes.ts";
+import { findTestFiles } from "./support/runner/findTestFiles.ts";
+import { canIsolate } from "./support/runner/isolation.ts";
+import { propertySeed, SEED_VARIABLE } from "./support/runner/propertySeed.ts";
+import { closingLine, isPassed, runTests, type Totals } from "./support/runner/runTests.ts";
+import { groupOf, isQuick, planOf } from "./support/runner/testPlan.ts";
 
 const HELP = `npm test              the quick part: every rule, service and command
 npm run test:all      every test

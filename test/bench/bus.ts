@@ -12,8 +12,8 @@ import { answerMs, type LineSettings, requestMs, silentIntervalMs } from "../../
 import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { IGNORE_TIMING, optionsOrExit, parseFlags, positive, valueFlag } from "../rigs/rig.ts";
-import { closingLine } from "../support/runTests.ts";
-import { systemNowMs } from "../support/simulatedLine.ts";
+import { systemNowMs } from "../support/devices/simulatedLine.ts";
+import { closingLine } from "../support/runner/runTests.ts";
 import { THREE_MAKES } from "./threeMakes.ts";
 
 const SETTINGS: LineSettings = { baudRate: 9600, parity: "none", dataBits: 8, stopBits: 1 };

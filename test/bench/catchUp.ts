@@ -1,8 +1,8 @@
 /** `npm run rig -- bench-catch-up [blocks] [gateways]` compares a catch-up block by block with one from a snapshot. */
 import { BLOCKS_BEFORE_SNAPSHOT } from "../../agent/services/exchange/sync.ts";
 import { optionsOrExit, positionalsOf, whole } from "../rigs/rig.ts";
-import { longChain } from "../support/longChain.ts";
-import { MemoryStreet } from "../support/memoryStreet.ts";
+import { longChain } from "../support/streets/longChain.ts";
+import { MemoryStreet } from "../support/streets/memoryStreet.ts";
 import { caughtUp, MONTH_OF_QUARTERS } from "./caughtUp.ts";
 
 const { blocks, gateways } = optionsOrExit({

@@ -9,9 +9,9 @@ import { promisify } from "node:util";
 import type { OperatorImportView } from "../../agent/api/printed/community.ts";
 import { allocateProportionally, total } from "../../agent/app/operator/schemes/proportional.ts";
 import { optionsOrExit, positionalsOf, whole } from "../rigs/rig.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
-import { edaWorkbook, type InventedSeries } from "../support/operatorFiles.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { edaWorkbook, type InventedSeries } from "../support/accounts/operatorFiles.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 
 const QUARTERS_PER_DAY = 96;
 const START_MS = Date.parse("2026-07-01T00:00+02:00");

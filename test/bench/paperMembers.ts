@@ -11,8 +11,8 @@ import type { RosterMember } from "../../agent/core/membership/roster.ts";
 import type { SignedReading } from "../../agent/core/metering/reading.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../agent/core/units.ts";
 import { between, type Random, seededRandom } from "../../drivers/simulator/seededRandom.ts";
-import { FIRST_INTERVAL, measured, testEnrolment, testGenesis } from "../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../support/testPolicy.ts";
+import { FIRST_INTERVAL, measured, testEnrolment, testGenesis } from "../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../support/ledger/testPolicy.ts";
 
 /** The inputs from which an interval is settled. */
 export type PaperStreet = {

@@ -22,7 +22,7 @@ import { maintainConnections } from "../../agent/adapters/transport/links/mainta
 import { MIN_ROUTES } from "../../agent/adapters/transport/links/relayKeeper.ts";
 import { peerIdOf, transportKey } from "../../agent/adapters/transport/peerId.ts";
 import { optionsOrExit, parseFlags, valueFlag, whole } from "../rigs/rig.ts";
-import { liveClock } from "../support/liveClock.ts";
+import { liveClock } from "../support/base/liveClock.ts";
 
 const MEMBERS = 12;
 const ECHO = "/bench/echo";

@@ -5,9 +5,9 @@ import "../../agent/base/compat.ts";
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { startRelay } from "../../agent/adapters/transport/relay/relayServer.ts";
-import { eventLog } from "../support/eventLog.ts";
-import { liveClock } from "../support/liveClock.ts";
-import { withoutPasses } from "../support/withoutPasses.ts";
+import { liveClock } from "../support/base/liveClock.ts";
+import { eventLog } from "../support/fakes/eventLog.ts";
+import { withoutPasses } from "../support/network/withoutPasses.ts";
 
 const [streets] = await once(process, "message");
 const relay = await startRelay({

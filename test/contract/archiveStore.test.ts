@@ -6,9 +6,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { statementFiles } from "../../agent/adapters/store/statementFiles.ts";
 import { MAX_ARCHIVE_BYTES } from "../../agent/core/ledger/reports/archive.ts";
-import { failsWith } from "../support/failure.ts";
-import { memoryStatements } from "../support/memoryStatements.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { failsWith } from "../support/base/failure.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { memoryStatements } from "../support/fakes/memoryStatements.ts";
 
 const spanOf = (first: number, last: number) => ({ first, last, from: 1_000 + first, to: 1_001 + last });
 

@@ -6,9 +6,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MemberId } from "../../agent/core/membership/address.ts";
 import type { Founding } from "../../agent/ports/founding.ts";
-import { failsWith } from "../support/failure.ts";
-import { FakeFounding, fakeHome } from "../support/fakeFounding.ts";
-import { Board, initGateway, startPage } from "../support/foundingStreet.ts";
+import { failsWith } from "../support/base/failure.ts";
+import { FakeFounding, fakeHome } from "../support/fakes/fakeFounding.ts";
+import { Board, initGateway, startPage } from "../support/web/foundingStreet.ts";
 
 /** A waiting gateway, and its neighbour `haus-7` with its setup code. */
 type Subject = { readonly founding: Founding; readonly code: string };

@@ -6,9 +6,9 @@ import { frameRing } from "../../agent/adapters/rings/frameRing.ts";
 import { framesHashOf } from "../../agent/core/metering/intervalContent.ts";
 import { intervalIndex, unixMs } from "../../agent/core/units.ts";
 import type { FrameSet, FrameStore, KeptFrame } from "../../agent/ports/frameStore.ts";
-import { failsWith } from "../support/failure.ts";
-import { memoryFrames } from "../support/memoryFrames.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { failsWith } from "../support/base/failure.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { memoryFrames } from "../support/fakes/memoryFrames.ts";
 
 /** Each store holds only a few sets of frames. */
 const subjects: readonly (readonly [

@@ -9,9 +9,9 @@ import { openStore } from "../../agent/adapters/store/levelStore.ts";
 import { hashOf } from "../../agent/core/hash.ts";
 import { height } from "../../agent/core/units.ts";
 import type { LedgerStore } from "../../agent/ports/ledgerStore.ts";
-import { failsWith } from "../support/failure.ts";
-import { emptyStoreDisk, memoryStore } from "../support/memoryStore.ts";
-import { stateAfter, storedBlock } from "../support/storedBlocks.ts";
+import { failsWith } from "../support/base/failure.ts";
+import { emptyStoreDisk, memoryStore } from "../support/fakes/memoryStore.ts";
+import { stateAfter, storedBlock } from "../support/storage/storedBlocks.ts";
 
 /** Opens the store of one test. After a close, it reopens the same storage. */
 type Open = () => Promise<LedgerStore>;

@@ -6,9 +6,9 @@ import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
 import { DriverError } from "../../drivers/driverError.ts";
 import { type Line, openLine } from "../../drivers/line.ts";
 import { hasValidCrc } from "../../drivers/modbus/crc16.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { lackingForLibmodbus, startLibmodbusMeter } from "../support/libmodbusMeter.ts";
-import { SETTINGS, startThreeMeters, systemNowMs } from "../support/simulatedLine.ts";
+import { lackingForLibmodbus, startLibmodbusMeter } from "../support/devices/libmodbusMeter.ts";
+import { SETTINGS, startThreeMeters, systemNowMs } from "../support/devices/simulatedLine.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
 
 type Device = { readonly path: string; readonly meterSerial: string; stop(): Promise<void> };
 type Context = { device: Device; line: Line; meter: Meter };

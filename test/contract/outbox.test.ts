@@ -8,8 +8,8 @@ import { openOutbox } from "../../agent/adapters/journal/fileOutbox.ts";
 import { hashOf } from "../../agent/core/hash.ts";
 import { height } from "../../agent/core/units.ts";
 import type { Outbox, Release } from "../../agent/ports/outbox.ts";
-import { failsWith } from "../support/failure.ts";
-import { emptyOutboxDisk, memoryOutbox } from "../support/memoryOutbox.ts";
+import { failsWith } from "../support/base/failure.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../support/fakes/memoryOutbox.ts";
 
 /** Opens the outbox of one test. After a close, it reopens the same storage. */
 type Open = () => Promise<Outbox>;

@@ -6,8 +6,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isAgentError } from "../../agent/core/errors.ts";
 import { accept } from "../../agent/core/verdict.ts";
-import { isConnected, type Party, partyIn } from "../support/transportParty.ts";
-import type { StreetPlan, TransportStreet } from "../support/transportStreet.ts";
+import { isConnected, type Party, partyIn } from "../support/network/transportParty.ts";
+import type { StreetPlan, TransportStreet } from "../support/network/transportStreet.ts";
 
 const LINE: StreetPlan = {
   gateways: ["a", "b", "c"],

@@ -1,4 +1,4 @@
-import { openLibp2pStreet, openMemoryStreet } from "../support/transportStreet.ts";
+import { openLibp2pStreet, openMemoryStreet } from "../support/network/transportStreet.ts";
 import { transportContract } from "./transport.contract.ts";
 
 transportContract("in memory", openMemoryStreet);

@@ -4,8 +4,8 @@ import * as assert from "uvu/assert";
 import { REQUEST_BURST } from "../../agent/adapters/transport/requests/requestGate.ts";
 import { isAgentError } from "../../agent/core/errors.ts";
 import type { RequestHandler } from "../../agent/ports/transport.ts";
-import { type Party, partyIn } from "../support/transportParty.ts";
-import type { StreetPlan, TransportStreet } from "../support/transportStreet.ts";
+import { type Party, partyIn } from "../support/network/transportParty.ts";
+import type { StreetPlan, TransportStreet } from "../support/network/transportStreet.ts";
 
 const MAX_REQUEST_BYTES = 16 * 1024;
 const MAX_ANSWER_BYTES = 256 * 1024;

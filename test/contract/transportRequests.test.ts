@@ -1,4 +1,4 @@
-import { openLibp2pStreet, openMemoryStreet } from "../support/transportStreet.ts";
+import { openLibp2pStreet, openMemoryStreet } from "../support/network/transportStreet.ts";
 import { requestsContract } from "./transportRequests.contract.ts";
 
 requestsContract("in memory", openMemoryStreet);

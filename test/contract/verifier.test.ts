@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import { nodeVerifier } from "../../agent/adapters/signer/nodeVerifier.ts";
 import { fromHex } from "../../agent/core/bytes.ts";
 import { publicKeyOf, signMessage, type Verify, verifySignature } from "../../agent/core/signature.ts";
-import { propertySeed } from "../support/propertySeed.ts";
+import { propertySeed } from "../support/runner/propertySeed.ts";
 
 const seed = propertySeed("verifier");
 const text = (value: string) => new TextEncoder().encode(value);

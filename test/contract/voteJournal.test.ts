@@ -7,7 +7,8 @@ import * as assert from "uvu/assert";
 import { openVoteJournal } from "../../agent/adapters/journal/fileVoteJournal.ts";
 import { encodeMessage } from "../../agent/core/consensus/messageCodec.ts";
 import type { VoteJournal } from "../../agent/ports/voteJournal.ts";
-import { failsWith } from "../support/failure.ts";
+import { failsWith } from "../support/base/failure.ts";
+import { emptyVoteJournalDisk, memoryVoteJournal } from "../support/fakes/memoryVoteJournal.ts";
 import {
   ELECTORS,
   JOURNAL_VOTERS,
@@ -15,8 +16,7 @@ import {
   ownPrepare,
   ownProposal,
   ownRoundChange,
-} from "../support/journalVotes.ts";
-import { emptyVoteJournalDisk, memoryVoteJournal } from "../support/memoryVoteJournal.ts";
+} from "../support/storage/journalVotes.ts";
 
 /** Opens the journal of one test. After a close, it reopens the same storage. */
 type Open = () => Promise<VoteJournal>;

@@ -9,8 +9,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ChangesView } from "../../agent/api/changes.ts";
 import { submitJoinRequest } from "../../agent/app/founding/invitations/joinRequest.ts";
-import { type GuideShell, type Started, withGuideShell } from "../support/guideShell.ts";
-import { liveClock } from "../support/liveClock.ts";
+import { liveClock } from "../support/base/liveClock.ts";
+import { type GuideShell, type Started, withGuideShell } from "../support/guides/guideShell.ts";
 
 const test = suite("accepted changes");
 

@@ -2,12 +2,12 @@
 /** Follows the dashboard's guide to passwords in Chromium, at phone size. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { ownerCommand, PASSWORD } from "../support/accessWorld.ts";
-import { Chromium, type Tab } from "../support/chromium.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
-import { householdIn, withPage } from "../support/pageWorld.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { ownerCommand, PASSWORD } from "../support/web/accessWorld.ts";
+import { householdIn, withPage } from "../support/web/pageWorld.ts";
 
 const [SECOND, THIRD] = ["lantern meadow cobalt", "quince saddle orbit"];
 

@@ -6,12 +6,12 @@ import { eastronSdm120 } from "../../drivers/definitions/eastronSdm120.ts";
 import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
 import { constantCurve } from "../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { startGateway } from "../support/edsoProcess.ts";
-import { pullAndReplug } from "../support/pullAndReplug.ts";
-import { SETTINGS, systemNowMs } from "../support/simulatedLine.ts";
-import { setUpSolo } from "../support/soloGateway.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { SETTINGS, systemNowMs } from "../support/devices/simulatedLine.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
+import { pullAndReplug } from "../support/processes/pullAndReplug.ts";
+import { setUpSolo } from "../support/processes/soloGateway.ts";
 
 const test = suite("the adapter of a running agent");
 

@@ -4,15 +4,15 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { adminTour } from "../support/adminTour.ts";
-import { Chromium } from "../support/chromium.ts";
-import { writeConfig } from "../support/cliWorld.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { EdsoProcess } from "../support/edsoProcess.ts";
-import { freePorts } from "../support/freePorts.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { pageFlaws } from "../support/pageFlaws.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { freePorts } from "../support/base/freePorts.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { adminTour } from "../support/browser/adminTour.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { pageFlaws } from "../support/browser/pageFlaws.ts";
+import { writeConfig } from "../support/commands/cliWorld.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { EdsoProcess } from "../support/processes/edsoProcess.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const CONFIG = `name: oak-1
 dataDirectory: .

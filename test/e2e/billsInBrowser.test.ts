@@ -5,13 +5,13 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { Chromium } from "../support/chromium.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { withMailServer } from "../support/mailServer.ts";
-import { deliveryTour } from "../support/month/deliveryTour.ts";
-import { pageFlaws } from "../support/pageFlaws.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { deliveryTour } from "../support/browser/month/deliveryTour.ts";
+import { pageFlaws } from "../support/browser/pageFlaws.ts";
+import { withMailServer } from "../support/network/mailServer.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const PACKED_BILLS = join(import.meta.dirname, "../released/formats/bills.tar.gz");
 

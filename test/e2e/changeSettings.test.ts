@@ -6,12 +6,12 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { listAudit } from "../../agent/app/access/audit.ts";
 import { householdMeter, startMeters } from "../rigs/image/meterLine.ts";
-import { blockWith } from "../support/blockWith.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { startGateway } from "../support/edsoProcess.ts";
-import { withServer } from "../support/loopbackServer.ts";
-import { setUpSolo } from "../support/soloGateway.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withServer } from "../support/base/loopbackServer.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { blockWith } from "../support/processes/blockWith.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
+import { setUpSolo } from "../support/processes/soloGateway.ts";
 
 test.before(buildProgram);
 

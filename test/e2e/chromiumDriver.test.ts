@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { Chromium, type Tab } from "../support/chromium.ts";
-import { PHONE } from "../support/pageFlaws.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { PHONE } from "../support/browser/pageFlaws.ts";
 
 /** The page delays `hashchange` by this time, as a busy browser does. The test passes with any delay. */
 const LATE_HASH_CHANGE_MS = 500;

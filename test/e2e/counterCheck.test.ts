@@ -5,10 +5,10 @@ import { statusView } from "../../agent/api/status.ts";
 import { unixMs } from "../../agent/core/units.ts";
 import type { WritableSpace } from "../../drivers/simulator/writableSpace.ts";
 import { type ModbusTcpDevice, startModbusTcpDevice } from "../integration/drivers/modbusTcpDevice.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { startGateway } from "../support/edsoProcess.ts";
-import { setUpSolo } from "../support/soloGateway.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
+import { setUpSolo } from "../support/processes/soloGateway.ts";
 
 const POWER_W = 14_400;
 const UNAVAILABLE = 0x7fff_ffff;

@@ -6,10 +6,10 @@
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { demoLineFaults } from "../support/demoInvariants.ts";
-import { buildProgram, DemoProcess, edso } from "../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
-import { until } from "../support/until.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { until } from "../support/base/until.ts";
+import { demoLineFaults } from "../support/processes/demoInvariants.ts";
+import { buildProgram, DemoProcess, edso } from "../support/processes/demoProcess.ts";
 
 const DEFIANT = "dep2";
 /** The number of orders for each household that must end as expected. A busy machine may be late with other orders. */

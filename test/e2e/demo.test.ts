@@ -11,9 +11,9 @@ import * as assert from "uvu/assert";
 import { verifiedValue, withChecksum } from "../../agent/adapters/store/checksummedValue.ts";
 import { blockKey } from "../../agent/adapters/store/keySpace.ts";
 import { height } from "../../agent/core/units.ts";
-import { demoLineFaults } from "../support/demoInvariants.ts";
-import { buildProgram, DemoProcess, edso } from "../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { demoLineFaults } from "../support/processes/demoInvariants.ts";
+import { buildProgram, DemoProcess, edso } from "../support/processes/demoProcess.ts";
 
 const GATEWAYS = ["dep1", "dep2", "dep3", "dep5", "dep6", "dep7", "home4"] as const;
 

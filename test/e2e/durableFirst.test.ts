@@ -13,9 +13,9 @@ import { agentClient } from "../../agent/adapters/http/client.ts";
 import type { StatusView } from "../../agent/api/status.ts";
 import { PowercutStreet } from "../rigs/powercut/powercutStreet.ts";
 import { buildProgram, PRODUCT, type Replacement } from "../rigs/powercut/program.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { readTrace, TRACED_CALLS } from "../support/straceTrace.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { readTrace, TRACED_CALLS } from "../support/processes/straceTrace.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
 import { type DurableFirst, durableFirst } from "./durableFirst.ts";
 
 /** The longest string that strace prints. It is long enough for any frame. */

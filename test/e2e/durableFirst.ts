@@ -8,7 +8,7 @@ import { senderOf } from "../../agent/core/consensus/message.ts";
 import type { LedgerContext } from "../../agent/core/ledger/state/context.ts";
 import { chainMark } from "../../agent/core/wire/chainMark.ts";
 import { readWire, type WireMessage } from "../../agent/core/wire/envelope.ts";
-import type { TracedEvent } from "../support/straceTrace.ts";
+import type { TracedEvent } from "../support/processes/straceTrace.ts";
 
 /** The result for one gateway. */
 export type DurableFirst = {

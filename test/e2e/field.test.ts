@@ -12,14 +12,14 @@ import { accountsView, policiesView } from "../../agent/api/money.ts";
 import { selftestReport, selftestView } from "../../agent/api/selftest.ts";
 import { statusView } from "../../agent/api/status.ts";
 import { streetInfoView } from "../../agent/api/streetInfo.ts";
-import { fetchBare } from "../support/apiWorld.ts";
-import { edso, PROGRAM } from "../support/demoProcess.ts";
-import type { EdsoProcess } from "../support/edsoProcess.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { type MeteredSolo, withMeteredSolo } from "../support/meteredSolo.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
-import { Tmux } from "../support/tmux.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { edso, PROGRAM } from "../support/processes/demoProcess.ts";
+import type { EdsoProcess } from "../support/processes/edsoProcess.ts";
+import { type MeteredSolo, withMeteredSolo } from "../support/processes/meteredSolo.ts";
+import { Tmux } from "../support/processes/tmux.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
+import { fetchBare } from "../support/web/apiWorld.ts";
 
 const MONITORING = resolve(import.meta.dirname, "../../deploy/monitoring");
 const SCHEMAS = {

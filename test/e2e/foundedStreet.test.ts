@@ -10,12 +10,12 @@ import { unixMs } from "../../agent/core/units.ts";
 import { type HouseholdPlan, planStreet } from "../../agent/demo/street/street.ts";
 import { FIRST_HOUR } from "../../agent/input/timeLapse.ts";
 import { startPlannedLine } from "../../drivers/simulator/plannedLine.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { type EdsoProcess, startGateway } from "../support/edsoProcess.ts";
-import { Board, initGateway, startPage, type WaitingGateway } from "../support/foundingStreet.ts";
-import { freePorts } from "../support/freePorts.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
-import { until } from "../support/until.ts";
+import { freePorts } from "../support/base/freePorts.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { until } from "../support/base/until.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
+import { type EdsoProcess, startGateway } from "../support/processes/edsoProcess.ts";
+import { Board, initGateway, startPage, type WaitingGateway } from "../support/web/foundingStreet.ts";
 
 const test = suite("a street founded by codes");
 const HOMES = 4;

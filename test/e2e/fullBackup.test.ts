@@ -4,10 +4,10 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { blockWith } from "../support/blockWith.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { withLoneSite } from "../support/loneSite.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { blockWith } from "../support/processes/blockWith.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
+import { withLoneSite } from "../support/processes/loneSite.ts";
 
 /** The main meter, the solar plant and two flats. */
 const POINTS = 4;

@@ -2,10 +2,10 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { askAllDescribed } from "../support/describedApi.ts";
-import { type DemoWithPage, householdTour, withDemoPage } from "../support/householdTour.ts";
-import { pageFlaws } from "../support/pageFlaws.ts";
+import { type DemoWithPage, householdTour, withDemoPage } from "../support/browser/householdTour.ts";
+import { pageFlaws } from "../support/browser/pageFlaws.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { askAllDescribed } from "../support/web/describedApi.ts";
 
 const FIRST_SCREEN_BYTES = 45_000;
 const EVERYTHING_BYTES = 180_000;

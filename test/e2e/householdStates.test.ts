@@ -6,13 +6,13 @@ import type { HouseholdApi } from "../../agent/api/household/endpoints.ts";
 import type { StatusView } from "../../agent/api/status.ts";
 import type { TariffView } from "../../agent/api/tariff.ts";
 import type { OwnBillsView } from "../../agent/app/billing/delivery/ownBills.ts";
-import { Chromium, type Tab } from "../support/chromium.ts";
-import { hashAt, healthWith, POLICIES, statusAt, TARIFF } from "../support/fakeAgentView.ts";
-import { fakeDay, NAMED } from "../support/fakeDay.ts";
-import { type FakeHome, RUNNING, SILENT, SOLAR, withFakeHome } from "../support/fakeHome.ts";
-import { pageFlaws } from "../support/pageFlaws.ts";
-import { surplusAdvice } from "../support/surplusAdvice.ts";
-import { eventually } from "../support/until.ts";
+import { eventually } from "../support/base/until.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { type FakeHome, RUNNING, SILENT, SOLAR, withFakeHome } from "../support/browser/fakeHome.ts";
+import { pageFlaws } from "../support/browser/pageFlaws.ts";
+import { hashAt, healthWith, POLICIES, statusAt, TARIFF } from "../support/fakes/fakeAgentView.ts";
+import { fakeDay, NAMED } from "../support/fakes/fakeDay.ts";
+import { surplusAdvice } from "../support/fakes/surplusAdvice.ts";
 
 const SMALL_PHONE = { width: 320, height: 568 };
 /** Matches error codes, and common English words that are not German words too. */

@@ -3,9 +3,9 @@
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { demoLineFaults } from "../support/demoInvariants.ts";
-import { buildProgram, type DemoLine, DemoProcess, edso } from "../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { demoLineFaults } from "../support/processes/demoInvariants.ts";
+import { buildProgram, type DemoLine, DemoProcess, edso } from "../support/processes/demoProcess.ts";
 
 const killed = suite("a killed DSO");
 

@@ -9,12 +9,12 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import { readBlock } from "../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../agent/core/units.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { startGateway } from "../support/edsoProcess.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { lackingForLibmodbus, mbpoll, startLibmodbusMeter } from "../support/libmodbusMeter.ts";
-import { setUpSolo } from "../support/soloGateway.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { lackingForLibmodbus, mbpoll, startLibmodbusMeter } from "../support/devices/libmodbusMeter.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
+import { setUpSolo } from "../support/processes/soloGateway.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
 
 const EXPORT_WH = 234_500;
 const INTERVAL_SECONDS = 3;

@@ -9,10 +9,10 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { COMMANDS } from "../../agent/cli/commands.ts";
 import type { Index } from "../../deploy/launch/indexedFile.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 
-const TRACE = join(import.meta.dirname, "../support/traceParts.cjs");
+const TRACE = join(import.meta.dirname, "../support/processes/traceParts.cjs");
 /** Code that only the agent, the web UI or a meter bus needs. A command may load it only by calling a dependency. */
 const HEAVY =
   /^node_modules\/.*(libp2p|modbus|serialport|hono|pino|bonjour|mqtt|prom-client)|^(drivers|agent\/web|agent\/services)\//;

@@ -4,14 +4,14 @@ import { get } from "node:http";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { PAGE_PATH, urlOf } from "../../agent/ui/shared/manualPages.ts";
-import { Chromium } from "../support/chromium.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { EdsoProcess } from "../support/edsoProcess.ts";
-import { freePorts } from "../support/freePorts.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { DESK, PHONE, pageFlaws } from "../support/pageFlaws.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
-import { eventually } from "../support/until.ts";
+import { freePorts } from "../support/base/freePorts.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { eventually } from "../support/base/until.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { EdsoProcess } from "../support/processes/edsoProcess.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const test = suite("the manual on a gateway");
 

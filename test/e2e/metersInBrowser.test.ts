@@ -2,11 +2,11 @@
 /** Replaces a meter, adds solar panels and replaces a gateway in Chromium, on real gateways with simulated meters. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { Chromium } from "../support/chromium.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { gatewayTour, type Inspect, metersTour } from "../support/metersTour.ts";
-import { pageFlaws } from "../support/pageFlaws.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { gatewayTour, type Inspect, metersTour } from "../support/browser/metersTour.ts";
+import { pageFlaws } from "../support/browser/pageFlaws.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const hasNoFlaws: Inspect = async (tab, name) => assert.equal(await pageFlaws(tab), [], name);
 

@@ -6,14 +6,10 @@ import type { Route } from "playwright-core";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openZip } from "../../agent/input/zipArchive.ts";
-import { hourAt, memberIdOfKey } from "../support/billedStreet.ts";
-import { chargedCents } from "../support/billSums.ts";
-import { Chromium, type Tab } from "../support/chromium.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { guideReader } from "../support/guideReader.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { hledger } from "../support/hledger.ts";
-import { keepMismatches } from "../support/keptMismatches.ts";
+import { hourAt, memberIdOfKey } from "../support/accounts/billedStreet.ts";
+import { chargedCents } from "../support/accounts/billSums.ts";
+import { hledger } from "../support/accounts/hledger.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import {
   camt053,
   centsOfText,
@@ -21,7 +17,7 @@ import {
   OWN_IBAN,
   type Transfer,
   transfersIn,
-} from "../support/month/bankFile.ts";
+} from "../support/browser/month/bankFile.ts";
 import {
   MONTH,
   type MonthGateway,
@@ -32,8 +28,12 @@ import {
   startStreet,
   untilFinal,
   withMonth,
-} from "../support/month/gateways.ts";
-import { DESK, PHONE, pageFlaws } from "../support/pageFlaws.ts";
+} from "../support/browser/month/gateways.ts";
+import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { guideReader } from "../support/guides/guideReader.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { keepMismatches } from "../support/storage/keptMismatches.ts";
 
 const WHAT = "a month's accounts in the browser";
 const SELLER = { account: "0001", name: "Sam Seller", iban: "AT611904300234573201" };

@@ -1,13 +1,13 @@
 /** An owner answers requests for records on a phone. The agents behind the dashboard are real. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { Chromium, type Tab } from "../support/chromium.ts";
-import { choosePassword } from "../support/householdTour.ts";
-import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
-import { householdIn, withPage } from "../support/pageWorld.ts";
-import { withCommands } from "../support/recordsCommands.ts";
-import { idNamed, type RecordsStreet, withRecords } from "../support/recordsStreet.ts";
-import { until } from "../support/until.ts";
+import { until } from "../support/base/until.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { choosePassword } from "../support/browser/householdTour.ts";
+import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { withCommands } from "../support/commands/recordsCommands.ts";
+import { idNamed, type RecordsStreet, withRecords } from "../support/streets/recordsStreet.ts";
+import { householdIn, withPage } from "../support/web/pageWorld.ts";
 
 const test = suite("My data");
 const MARKUP = `<img src=x onerror=alert(1)>${"W".repeat(80)}`;

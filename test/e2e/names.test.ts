@@ -7,9 +7,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
 import { height } from "../../agent/core/units.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { inNetwork } from "../support/inNetwork.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
+import { inNetwork } from "../support/processes/inNetwork.ts";
 
 const test = suite("names off the ledger");
 const NAMES = ["planted-a", "planted-b", "planted-c"] as const;

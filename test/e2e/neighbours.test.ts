@@ -6,10 +6,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { startGateway } from "../support/edsoProcess.ts";
-import { freePorts } from "../support/freePorts.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { freePorts } from "../support/base/freePorts.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
 
 const test = suite("neighbours");
 const NAMES = ["anna", "bert"];

@@ -7,10 +7,10 @@ import { copyFile, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { startGateway } from "../support/edsoProcess.ts";
-import { setUpSolo } from "../support/soloGateway.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
+import { setUpSolo } from "../support/processes/soloGateway.ts";
 
 const test = suite("a second genesis");
 

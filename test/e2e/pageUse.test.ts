@@ -11,12 +11,12 @@ import { InvitationError } from "../../agent/app/founding/invitations/invitation
 import { loadReach } from "../../agent/config/settings/partialLoad.ts";
 import { readStreetName } from "../../agent/config/stored/displayNameFiles.ts";
 import type { PageModules } from "../../agent/web/pageModules.ts";
-import { Chromium, type Tab } from "../support/chromium.ts";
-import { fakeBench } from "../support/fakeBench.ts";
-import { fakeHome } from "../support/fakeFounding.ts";
-import { householdIn, OWN_CODE, type PageWorld, withPage } from "../support/pageWorld.ts";
-import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../support/pricesWorld.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { fakeBench } from "../support/fakes/fakeBench.ts";
+import { fakeHome } from "../support/fakes/fakeFounding.ts";
+import { householdIn, OWN_CODE, type PageWorld, withPage } from "../support/web/pageWorld.ts";
+import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../support/web/pricesWorld.ts";
 
 /** The narrowest phone in use. @source WCAG 2.2, 1.4.10 */
 const SMALL_PHONE = { width: 320, height: 568 };

@@ -10,13 +10,13 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadGatewayPaths } from "../../agent/config/settings/partialLoad.ts";
 import { checkProof } from "../../agent/core/ledger/proofs/checkProof.ts";
-import { Chromium } from "../support/chromium.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { withDemoPage } from "../support/householdTour.ts";
-import { PHONE } from "../support/pageFlaws.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
-import { until } from "../support/until.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { until } from "../support/base/until.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { withDemoPage } from "../support/browser/householdTour.ts";
+import { PHONE } from "../support/browser/pageFlaws.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const test = suite("proofs of a running street");
 

@@ -2,12 +2,12 @@
 /** A site's manager connects it to a real regional service and takes that back, in Chromium at phone size. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { Chromium } from "../support/chromium.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { pageFlaws } from "../support/pageFlaws.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { pageFlaws } from "../support/browser/pageFlaws.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
 import { connectionTour } from "../support/region/connectionTour.ts";
 import { hasPostgres } from "../support/region/postgresCluster.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 if (hasPostgres("connecting in a browser") && hasPrograms("connecting in a browser", "chromium", "openssl"))
   test("a site connects, uploads without a restart, ends the delegation and forbids uploads", async () => {

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { StatusView } from "../../agent/api/status.ts";
-import { buildProgram, DemoProcess, edso } from "../support/demoProcess.ts";
-import { type EdsoProcess, startConfigured } from "../support/edsoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, DemoProcess, edso } from "../support/processes/demoProcess.ts";
+import { type EdsoProcess, startConfigured } from "../support/processes/edsoProcess.ts";
 
 const rejoin = suite("a gateway that comes back");
 

@@ -19,8 +19,8 @@ import { simulatedBattery } from "../../drivers/simulator/battery.ts";
 import { MODEL } from "../../drivers/simulator/limiter.ts";
 import { WritableSpace } from "../../drivers/simulator/writableSpace.ts";
 import { startModbusTcpDevice } from "../integration/drivers/modbusTcpDevice.ts";
-import { buildProgram, edso } from "../support/demoProcess.ts";
-import { INVERTER_REGISTERS, inverterSpace } from "../support/inverterSpace.ts";
+import { INVERTER_REGISTERS, inverterSpace } from "../support/devices/inverterSpace.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 
 const test = suite("releaseDevices");
 test.before(buildProgram);

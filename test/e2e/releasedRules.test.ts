@@ -11,7 +11,7 @@ import {
   updateTo,
   withoutNewerRules,
 } from "../rigs/releases/steps.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 
 const released = suite("the street that a release left");
 

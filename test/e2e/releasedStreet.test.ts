@@ -11,8 +11,8 @@ import { notHeld } from "../released/heldAnswer.ts";
 import { type Run, withProgram } from "../released/programProcess.ts";
 import { type StoredGateway, startGateways, stopGateways } from "../released/storedGateway.ts";
 import { QUESTIONS, type StoredStreet, streetVersions, unpackStreet } from "../released/storedStreet.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 
 type MemberOfInterval = { readonly name: string; readonly missing: boolean };
 

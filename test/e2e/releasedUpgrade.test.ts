@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import type { PoliciesView } from "../../agent/api/money.ts";
 import { type MixedStreet, WITNESS, withMixedStreet } from "../rigs/releases/mixedStreet.ts";
 import { ALL, agree, upgradeByCommand } from "../rigs/releases/steps.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 
 const IN_EUROS = ["--currency", "EUR", "--trade", "0.21"];
 /** Prices start about ten blocks after they are signed, and a reading can miss its block. */

@@ -6,17 +6,17 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { parse } from "yaml";
-import { Browser, PASSWORD } from "../support/accessWorld.ts";
-import { Chromium, type Tab } from "../support/chromium.ts";
-import { edso } from "../support/demoProcess.ts";
-import { freePorts } from "../support/freePorts.ts";
-import { guideReader } from "../support/guideReader.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { withServer } from "../support/loopbackServer.ts";
-import { withMeteredSolo } from "../support/meteredSolo.ts";
-import { LOGIN, MOSQUITTO, Mosquitto } from "../support/mosquitto.ts";
-import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
-import { until } from "../support/until.ts";
+import { freePorts } from "../support/base/freePorts.ts";
+import { withServer } from "../support/base/loopbackServer.ts";
+import { until } from "../support/base/until.ts";
+import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { guideReader } from "../support/guides/guideReader.ts";
+import { LOGIN, MOSQUITTO, Mosquitto } from "../support/network/mosquitto.ts";
+import { edso } from "../support/processes/demoProcess.ts";
+import { withMeteredSolo } from "../support/processes/meteredSolo.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { Browser, PASSWORD } from "../support/web/accessWorld.ts";
 
 const does = guideReader(
   ...["maintenance", "troubleshooting", "add-a-home", "home-assistant", "surplus"].map(

@@ -6,12 +6,12 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { buildProgram, edso, PROGRAM } from "../support/demoProcess.ts";
-import { startGateway } from "../support/edsoProcess.ts";
-import { heldToSchemas } from "../support/heldToSchemas.ts";
-import { telegramServer, withServer } from "../support/loopbackServer.ts";
-import { setUpSolo } from "../support/soloGateway.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { telegramServer, withServer } from "../support/base/loopbackServer.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { heldToSchemas } from "../support/commands/heldToSchemas.ts";
+import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
+import { setUpSolo } from "../support/processes/soloGateway.ts";
 import { LUXEMBOURG_KEY, TELEGRAMS } from "../vectors/telegrams.ts";
 
 const MOST_BLOCKS = 20;

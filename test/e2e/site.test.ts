@@ -9,10 +9,10 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Block } from "../../agent/core/ledger/blocks/block.ts";
 import { sitePolicyText, startHouse } from "../rigs/site/simulatedHouse.ts";
-import { blockWith } from "../support/blockWith.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
-import { inNetwork } from "../support/inNetwork.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { blockWith } from "../support/processes/blockWith.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
+import { inNetwork } from "../support/processes/inNetwork.ts";
 
 const test = suite("a site");
 

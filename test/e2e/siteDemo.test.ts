@@ -9,8 +9,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../agent/adapters/http/client.ts";
-import { buildProgram, edso, PROGRAM } from "../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
 
 const test = suite("edso site demo");
 

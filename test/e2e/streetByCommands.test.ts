@@ -8,9 +8,9 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { buildProgram } from "../support/demoProcess.ts";
-import { inNetwork } from "../support/inNetwork.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
+import { inNetwork } from "../support/processes/inNetwork.ts";
 
 const test = suite("a street by commands");
 const NAMES = ["haus1", "haus2", "haus3", "haus4"];

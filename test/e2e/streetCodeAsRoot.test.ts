@@ -2,9 +2,9 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { runTool } from "../../deploy/runTool.ts";
-import { edso } from "../support/demoProcess.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { edso } from "../support/processes/demoProcess.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
 
 const NOBODY = "65534";
 const HOME = "--name oak-1 --line /dev/ttyUSB0 --address /ip4/127.0.0.1/tcp/4101";

@@ -5,7 +5,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { readDeliveredBills, readOwnBillText } from "../../agent/config/stored/deliveredBillsFiles.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
-import { type CommandStreet, withCommandStreet } from "../support/commandStreet.ts";
+import { type CommandStreet, withCommandStreet } from "../support/processes/commandStreet.ts";
 
 const HOMES = ["oak-1", "oak-2", "oak-3", "oak-4"];
 

@@ -5,10 +5,10 @@ import { mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { buildProgram, edso, PROGRAM } from "../support/demoProcess.ts";
-import { EdsoProcess } from "../support/edsoProcess.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
+import { EdsoProcess } from "../support/processes/edsoProcess.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
 
 const HOME = "--name oak-1 --line /dev/ttyNone --address /ip4/127.0.0.1/tcp/4101";
 const METER = "--meter consumption:eastron-sdm630:1:90000011";

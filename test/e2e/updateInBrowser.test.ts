@@ -15,12 +15,12 @@ import { listAudit } from "../../agent/app/access/audit.ts";
 import { RequestedUpdates } from "../../agent/app/update/requestedUpdates.ts";
 import { bundleOf } from "../integration/deploy/smallPackage.ts";
 import { OLD, privateKey, UPDATER, UpdateWorld } from "../integration/deploy/updateWorld.ts";
-import { Chromium } from "../support/chromium.ts";
-import { hasPrograms } from "../support/hasPrograms.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
-import { householdIn, OWN_CODE, withPage } from "../support/pageWorld.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { hasPrograms } from "../support/runner/hasPrograms.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
+import { householdIn, OWN_CODE, withPage } from "../support/web/pageWorld.ts";
 
 const world = await UpdateWorld.start();
 if (typeof world === "string") leaveOut("updates in the browser", world);

@@ -1,11 +1,11 @@
 /** An exposed household sees its street's uploads on a phone, agrees and withdraws. The agents are real. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { Chromium } from "../support/chromium.ts";
-import { choosePassword } from "../support/householdTour.ts";
-import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
-import { householdIn, withPage } from "../support/pageWorld.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { choosePassword } from "../support/browser/householdTour.ts";
+import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 import { HOST, withNoticedStreet } from "../support/region/noticedStreet.ts";
+import { householdIn, withPage } from "../support/web/pageWorld.ts";
 
 const test = suite("uploads in My data");
 

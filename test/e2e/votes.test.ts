@@ -3,11 +3,11 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { votesView } from "../../agent/api/votes.ts";
-import { Chromium } from "../support/chromium.ts";
-import { withCommandStreet } from "../support/commandStreet.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { freePorts } from "../support/freePorts.ts";
-import { PHONE, pageFlaws } from "../support/pageFlaws.ts";
+import { freePorts } from "../support/base/freePorts.ts";
+import { Chromium } from "../support/browser/chromium.ts";
+import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { withCommandStreet } from "../support/processes/commandStreet.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
 
 const test = suite("votes, as shipped");
 const HOMES = ["haus1", "haus2"];

@@ -10,8 +10,8 @@ import type { Metafile } from "esbuild";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import manifest from "../../package.json" with { type: "json" };
-import { buildProgram, type CommandResult, PROGRAM } from "../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { buildProgram, type CommandResult, PROGRAM } from "../support/processes/demoProcess.ts";
 
 /** Reports another processor architecture to node-pty only. */
 const FAKED_ARM = `

@@ -5,10 +5,10 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../agent/api/printed/bills.ts";
 import { mismatchReportsFile } from "../../agent/config/stored/mismatchReportsFile.ts";
-import { withCommandStreet } from "../support/commandStreet.ts";
-import { buildProgram } from "../support/demoProcess.ts";
-import { freePorts } from "../support/freePorts.ts";
-import { modbusServer, withServer } from "../support/loopbackServer.ts";
+import { freePorts } from "../support/base/freePorts.ts";
+import { modbusServer, withServer } from "../support/base/loopbackServer.ts";
+import { withCommandStreet } from "../support/processes/commandStreet.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
 
 const HOMES = ["oak-1", "oak-2"];
 const INTERVAL_S = 3;

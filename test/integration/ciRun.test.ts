@@ -4,7 +4,7 @@ import { cpSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from "nod
 import { dirname, join, resolve } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 
 const REPO = resolve(import.meta.dirname, "../..");
 
@@ -12,7 +12,7 @@ const REPO = resolve(import.meta.dirname, "../..");
 const testFile = (name: string, statement = "") => `
   import { appendFileSync } from "node:fs";
   import { test } from "uvu";
-  import { propertySeed } from "../support/propertySeed.ts";
+  import { propertySeed } from "../support/runner/propertySeed.ts";
   const seed = propertySeed("${name}");
   appendFileSync("runs", "${name} " + seed + "\\n");
   test("${name}", () => { ${statement} });

@@ -3,7 +3,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { TariffView } from "../../agent/api/tariff.ts";
 import { type MixedStreet, WITNESS } from "../rigs/releases/mixedStreet.ts";
-import { eventually } from "../support/until.ts";
+import { eventually } from "../support/base/until.ts";
 import { clockFrom, withCommands } from "./commandsOn.ts";
 import { doAccounts } from "./doAccounts.ts";
 import type { StoredStreet } from "./storedStreet.ts";

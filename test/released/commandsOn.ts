@@ -1,6 +1,6 @@
 /** Runs the built program's commands on one data directory, with a clock that the caller sets. */
 import * as assert from "uvu/assert";
-import { PROGRAM } from "../support/demoProcess.ts";
+import { PROGRAM } from "../support/processes/demoProcess.ts";
 import { withProgram } from "./programProcess.ts";
 
 /** Runs a command line that must succeed, and returns its output. In the line, `DATA` is the data directory. */

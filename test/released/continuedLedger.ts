@@ -18,11 +18,11 @@ import { readGenesis } from "../../agent/core/membership/readGenesis.ts";
 import { round } from "../../agent/core/units.ts";
 import { HistoryGateway, type HistoryModules } from "../../agent/demo/site/historyGateway.ts";
 import type { Signer } from "../../agent/ports/signer.ts";
-import { agentOver } from "../support/billedHouse.ts";
-import { verify } from "../support/chainBuilder.ts";
-import { type CliRun, edso, identityOf } from "../support/cliWorld.ts";
-import { keys } from "../support/office.ts";
-import { REAL_DISK } from "../support/realDisk.ts";
+import { agentOver } from "../support/accounts/billedHouse.ts";
+import { type CliRun, edso, identityOf } from "../support/commands/cliWorld.ts";
+import { keys } from "../support/commands/office.ts";
+import { verify } from "../support/ledger/chainBuilder.ts";
+import { REAL_DISK } from "../support/storage/realDisk.ts";
 import { accepted } from "./formats/vector.ts";
 
 export type ContinuedLedger = {

@@ -1,6 +1,6 @@
 /** The part of the surface that can be read from the product's modules and sources, without starting a process. */
 import { outputJsonSchemas } from "../../agent/api/printed/outputs.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { codePhrases } from "./codePhrases.ts";
 import { columnPhrases } from "./columnPhrases.ts";
 import { commandPhrases } from "./commandPhrases.ts";

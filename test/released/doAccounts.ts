@@ -2,7 +2,7 @@
 import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { BillsView } from "../../agent/api/printed/bills.ts";
-import { withMailServer } from "../support/mailServer.ts";
+import { withMailServer } from "../support/network/mailServer.ts";
 import type { Command } from "./commandsOn.ts";
 
 /** A street, a site or a community whose accounts are done. */

@@ -3,7 +3,7 @@
  * variables. They are read from the text of all sources, so it does not matter in which file a name is.
  */
 import { resolve } from "node:path";
-import { readRepository } from "../support/readRepository.ts";
+import { readRepository } from "../support/sources/readRepository.ts";
 import type { Surface } from "./surface.ts";
 
 const ROOT = resolve(import.meta.dirname, "../..");

@@ -1,7 +1,7 @@
 /** The Prometheus metrics, with their types and labels. */
 import { gatewayMetrics } from "../../agent/adapters/metrics/gatewayMetrics.ts";
 import type { StatusView } from "../../agent/api/status.ts";
-import { statusAt } from "../support/fakeAgentView.ts";
+import { statusAt } from "../support/fakes/fakeAgentView.ts";
 import type { Phrase, Surface } from "./surface.ts";
 
 /** These labels have a fixed set of values, which queries and alerts name. */

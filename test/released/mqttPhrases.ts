@@ -4,7 +4,7 @@ import { type AddressInfo, createServer, type Socket } from "node:net";
 import { HomeAssistant } from "../../agent/adapters/homeAssistant/homeAssistant.ts";
 import type { IntervalView } from "../../agent/api/interval.ts";
 import type { MeterView } from "../../agent/api/status.ts";
-import { FakeAgentView, intervalAtHeight, statusAt } from "../support/fakeAgentView.ts";
+import { FakeAgentView, intervalAtHeight, statusAt } from "../support/fakes/fakeAgentView.ts";
 import type { Phrase, Surface } from "./surface.ts";
 
 /**

@@ -1,6 +1,6 @@
 /** What the web UI's server answers over HTTP: its pages, its mounted routes, and the state that has no schema. */
 import { request } from "node:http";
-import { withPage } from "../support/pageWorld.ts";
+import { withPage } from "../support/web/pageWorld.ts";
 import { fieldPhrases } from "./fieldPhrases.ts";
 import type { Surface } from "./surface.ts";
 

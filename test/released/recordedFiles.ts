@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { brotliCompressSync, brotliDecompressSync, gunzipSync } from "node:zlib";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 
 export function recordedPath(path: string): string {
   return join(import.meta.dirname, path);

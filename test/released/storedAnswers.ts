@@ -1,7 +1,7 @@
 /** Runs every command that needs no agent with `--json`, on the street that a release stored. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { policyFileText } from "../support/policyText.ts";
+import { policyFileText } from "../support/commands/policyText.ts";
 import { fieldPhrases } from "./fieldPhrases.ts";
 import type { Ended, Run } from "./programProcess.ts";
 import type { StoredStreet } from "./storedStreet.ts";

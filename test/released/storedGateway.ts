@@ -5,7 +5,7 @@ import { createServer } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
-import { EdsoProcess } from "../support/edsoProcess.ts";
+import { EdsoProcess } from "../support/processes/edsoProcess.ts";
 import { clockFrom } from "./commandsOn.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 

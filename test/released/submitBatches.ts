@@ -15,10 +15,10 @@ import {
 } from "../../agent/core/ledger/state/transaction.ts";
 import { openGenesisFile } from "../../agent/core/membership/genesisFile.ts";
 import { type MixedStreet, WITNESS } from "../rigs/releases/mixedStreet.ts";
-import { paymentsOf } from "../support/batchCases.ts";
-import { testEnrolment, verify } from "../support/chainBuilder.ts";
-import { signMessage } from "../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../support/memoryStreet.ts";
+import { paymentsOf } from "../support/ledger/batchCases.ts";
+import { testEnrolment, verify } from "../support/ledger/chainBuilder.ts";
+import { signMessage } from "../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../support/streets/memoryStreet.ts";
 import { accepted } from "./formats/vector.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 

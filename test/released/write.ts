@@ -1,7 +1,7 @@
 /** `npx tsx test/released/write.ts VERSION` writes the lists of this release's interfaces. */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 import { declared } from "./declared.ts";
 import { observed } from "./observed.ts";
 import { offeredRunning } from "./offeredRunning.ts";

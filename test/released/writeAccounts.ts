@@ -4,12 +4,12 @@
  */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { MEMBERS, sharedDays } from "../support/communityWorld.ts";
-import { buildProgram, PROGRAM } from "../support/demoProcess.ts";
-import { EdsoProcess } from "../support/edsoProcess.ts";
-import { edaWorkbook } from "../support/operatorFiles.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
-import { eventually } from "../support/until.ts";
+import { MEMBERS, sharedDays } from "../support/accounts/communityWorld.ts";
+import { edaWorkbook } from "../support/accounts/operatorFiles.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { eventually } from "../support/base/until.ts";
+import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
+import { EdsoProcess } from "../support/processes/edsoProcess.ts";
 import { askSocket } from "./askSocket.ts";
 import { clockAt, clockFrom, withCommands } from "./commandsOn.ts";
 import { doAccounts } from "./doAccounts.ts";

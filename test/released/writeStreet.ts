@@ -11,7 +11,7 @@ import * as assert from "uvu/assert";
 import type { StreetInfoView } from "../../agent/api/streetInfo.ts";
 import { MixedStreet, WITNESS } from "../rigs/releases/mixedStreet.ts";
 import { agree, upgradeByCommand } from "../rigs/releases/steps.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { billStreet } from "./billStreet.ts";
 import { handOverAccounts } from "./handOverAccounts.ts";
 import { setTariffs } from "./setTariffs.ts";

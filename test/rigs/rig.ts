@@ -6,7 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { type ParseArgsConfig, parseArgs } from "node:util";
-import { chosenSeed } from "../support/propertySeed.ts";
+import { chosenSeed } from "../support/runner/propertySeed.ts";
 
 /** The counts of a run. */
 export type Totals = {

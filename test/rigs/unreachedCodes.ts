@@ -1,7 +1,7 @@
 /** `npm run rig -- unreached-codes` lists the error codes that the test runs so far have not reached. */
 import { readFileSync } from "node:fs";
 import { CODES } from "../../agent/codes/codes.ts";
-import { CODES_FILE } from "../support/reachedCodes.ts";
+import { CODES_FILE } from "../support/runner/reachedCodes.ts";
 import { optionsOrExit, positionalsOf, UsageError } from "./rig.ts";
 
 const file = optionsOrExit({

@@ -2,8 +2,8 @@
 import { type ChildProcess, fork } from "node:child_process";
 import { join } from "node:path";
 import type { Plugin } from "esbuild";
-import { bundleModule } from "../support/plantedBug.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { bundleModule } from "../support/sources/plantedBug.ts";
 
 /** The work, and the number of workers. */
 export type WorkPlan<Work, Result> = {

@@ -3,8 +3,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { edsoArguments, usageFault } from "../support/commandLines.ts";
-import { guideSteps, guideText, missingLines } from "../support/guideSteps.ts";
+import { edsoArguments, usageFault } from "../support/commands/commandLines.ts";
+import { guideSteps, guideText, missingLines } from "../support/guides/guideSteps.ts";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 /** A quarter of an hour at 200 words a minute. Commands and their output do not count. */

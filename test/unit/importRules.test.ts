@@ -6,10 +6,10 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { findCycles } from "../support/findCycles.ts";
-import { formatViolation, violations } from "../support/importRules.ts";
-import { RULES } from "../support/importTable.ts";
-import { readImports } from "../support/readImports.ts";
+import { findCycles } from "../support/sources/findCycles.ts";
+import { formatViolation, violations } from "../support/sources/importRules.ts";
+import { RULES } from "../support/sources/importTable.ts";
+import { readImports } from "../support/sources/readImports.ts";
 import { PLANTS, type Plant } from "./plantedViolations.ts";
 
 const REPO = fileURLToPath(new URL("../..", import.meta.url));

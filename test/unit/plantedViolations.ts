@@ -1,5 +1,5 @@
 /** Files that break the rules, each with exactly the rules it breaks. */
-import type { Rule } from "../support/importTable.ts";
+import type { Rule } from "../support/sources/importTable.ts";
 
 /** A file that breaks `rules`, and the files it needs to do so. */
 export type Plant = {

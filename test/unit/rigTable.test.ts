@@ -4,7 +4,7 @@ import { posix, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { RIGS } from "../rigs/table.ts";
-import { readRepository } from "../support/readRepository.ts";
+import { readRepository } from "../support/sources/readRepository.ts";
 
 const ROOT = resolve(import.meta.dirname, "../..");
 const FILES = new Map([...readRepository(ROOT)].filter(([path]) => /^test\/.*\.ts$/.test(path)));

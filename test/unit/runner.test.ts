@@ -7,20 +7,20 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { boundedText } from "../support/boundedText.ts";
-import { bundleTests } from "../support/bundleTests.ts";
-import { slowestLines, timesInLog } from "../support/fileTimes.ts";
-import { fileVerdict } from "../support/fileVerdict.ts";
-import { findTestFiles } from "../support/findTestFiles.ts";
-import { canIsolate } from "../support/isolation.ts";
-import { leaveOut } from "../support/leaveOut.ts";
-import { isLiving, killGroup, livingProcesses } from "../support/processGroup.ts";
-import { type FileResult, runTestFile } from "../support/runTestFile.ts";
-import { closingLine, isPassed, runTests } from "../support/runTests.ts";
-import { withTemporaryDirectory } from "../support/temporaryDirectory.ts";
-import type { TestEvent } from "../support/testEvents.ts";
-import { isQuick, type PlanFacts, planOf } from "../support/testPlan.ts";
-import { timeLimitSeconds } from "../support/timeLimit.ts";
+import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { boundedText } from "../support/runner/boundedText.ts";
+import { bundleTests } from "../support/runner/bundleTests.ts";
+import { slowestLines, timesInLog } from "../support/runner/fileTimes.ts";
+import { fileVerdict } from "../support/runner/fileVerdict.ts";
+import { findTestFiles } from "../support/runner/findTestFiles.ts";
+import { canIsolate } from "../support/runner/isolation.ts";
+import { leaveOut } from "../support/runner/leaveOut.ts";
+import { isLiving, killGroup, livingProcesses } from "../support/runner/processGroup.ts";
+import { type FileResult, runTestFile } from "../support/runner/runTestFile.ts";
+import { closingLine, isPassed, runTests } from "../support/runner/runTests.ts";
+import type { TestEvent } from "../support/runner/testEvents.ts";
+import { isQuick, type PlanFacts, planOf } from "../support/runner/testPlan.ts";
+import { timeLimitSeconds } from "../support/runner/timeLimit.ts";
 
 type Expected = {
   readonly file: string;
@@ -31,7 +31,7 @@ type Expected = {
 };
 
 const bad = (file: string): string =>
-  fileURLToPath(new URL(`../support/badFiles/${file}.ts`, import.meta.url));
+  fileURLToPath(new URL(`../support/runner/badFiles/${file}.ts`, import.meta.url));
 
 const FILES: readonly Expected[] = [
   { file: "good", passed: 3, failed: 0, problem: null },
@@ -158,7 +158,7 @@ closing("prints one line for a good file and the whole output of a bad one", asy
   assert.match(lines[1] ?? "", /^FAIL {2}.*failingTest\.ts {2}1 passed, 1 failed/);
   assert.match(lines[1] ?? "", /Expected values to be strictly equal/);
   assert.equal(Object.keys(timesInLog(lines.join("\n").replaceAll(`${process.cwd()}/`, ""))), [
-    "support/badFiles/good.ts",
+    "support/runner/badFiles/good.ts",
   ]);
 });
 

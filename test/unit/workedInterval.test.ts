@@ -5,8 +5,8 @@ import * as assert from "uvu/assert";
 import { balance } from "../../agent/core/market/balance.ts";
 import { postingsOf, settle } from "../../agent/core/market/settle.ts";
 import { intervalIndex, pricePerKwh } from "../../agent/core/units.ts";
-import { measured, testMember } from "../support/marketCases.ts";
-import { testPolicy, testStep } from "../support/testPolicy.ts";
+import { testPolicy, testStep } from "../support/ledger/testPolicy.ts";
+import { measured, testMember } from "../support/market/marketCases.ts";
 
 const PAGE = readFileSync(new URL("../../docs/concepts/how-it-works.md", import.meta.url), "utf8");
 

@@ -4,8 +4,8 @@ import { cp, mkdir, realpath, rename, rm } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { SNAPSHOT_EVERY } from "../../../agent/core/ledger/chain/snapshotPlan.ts";
 import { cheapDirectory } from "../../rigs/rig.ts";
-import { buildTotals } from "../../support/builtTotals.ts";
-import { streetAt } from "../../support/streetAt.ts";
+import { buildTotals } from "../../support/storage/builtTotals.ts";
+import { streetAt } from "../../support/storage/streetAt.ts";
 import type { Size } from "../targets/figure.ts";
 import { GATEWAY, INTERVAL_MS, layOutAged, writeUntil } from "./writeLedger.ts";
 

@@ -4,8 +4,8 @@ import { execFile, spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
-import { EdsoProcess } from "../../support/edsoProcess.ts";
-import { OwnNetwork } from "../../support/ownNetwork.ts";
+import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
+import { OwnNetwork } from "../../support/processes/ownNetwork.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
 
 /** In this zone days begin at other times than in UTC, and two days a year have 23 and 25 hours. */

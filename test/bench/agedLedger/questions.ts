@@ -3,8 +3,8 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { dateAt, firstOfDate, laterDate } from "../../../agent/input/calendar.ts";
 import { LocalTime } from "../../../agent/input/localTime.ts";
-import { EdsoProcess } from "../../support/edsoProcess.ts";
-import { freePorts } from "../../support/freePorts.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
+import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 import { cpuMsOf } from "../street/costs.ts";
 import { onSmallMachine } from "../targets/smallMachine.ts";
 import { median } from "../timing.ts";

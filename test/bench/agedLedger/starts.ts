@@ -2,7 +2,7 @@
 
 import { cp, rm } from "node:fs/promises";
 import { join } from "node:path";
-import type { EdsoProcess } from "../../support/edsoProcess.ts";
+import type { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 import { cpuMsOf } from "../street/costs.ts";
 import { memoryOf } from "../targets/smallMachine.ts";
 import { median } from "../timing.ts";

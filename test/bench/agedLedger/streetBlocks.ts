@@ -25,8 +25,8 @@ import { type Height, microCoins, round } from "../../../agent/core/units.ts";
 import { demoPolicy } from "../../../agent/demo/street/policy.ts";
 import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
-import { measuredFrom } from "../../support/chainBuilder.ts";
-import { FIRST_REGISTER_WH } from "../../support/paperLedger.ts";
+import { measuredFrom } from "../../support/ledger/chainBuilder.ts";
+import { FIRST_REGISTER_WH } from "../../support/ledger/paperLedger.ts";
 import { quickSigner, type Sign } from "./quickSigner.ts";
 
 export const INTERVALS_A_DAY = 96;

@@ -13,9 +13,9 @@ import { DEFAULT_STREET } from "../../../agent/demo/street/street.ts";
 import { LedgerService } from "../../../agent/services/ledger/ledger.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
 import { DEPENDENCIES } from "../../rigs/chaos/simulatedMeters.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { memoryOutbox } from "../../support/memoryOutbox.ts";
-import { streetAt } from "../../support/streetAt.ts";
+import { memoryOutbox } from "../../support/fakes/memoryOutbox.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import { streetAt } from "../../support/storage/streetAt.ts";
 import { commitNext, INTERVALS_A_DAY, loadStreetKeys } from "./streetBlocks.ts";
 
 export const GATEWAY = "dep1";

@@ -18,7 +18,7 @@ import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts"
 import { GatewayProcess, type UnaskedEnd } from "../../rigs/chaos/gatewayProcess.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../../rigs/chaos/simulatedMeters.ts";
 import { protocolVersionOfProgram } from "../../rigs/releases/steps.ts";
-import { OwnNetwork } from "../../support/ownNetwork.ts";
+import { OwnNetwork } from "../../support/processes/ownNetwork.ts";
 import type { Run } from "../targets/figure.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
 import { blocksOf, isListening, peersOf } from "./gatewayLog.ts";

@@ -4,7 +4,7 @@ import { MAX_MEMBERS } from "../../../agent/core/membership/genesis.ts";
 import { allowedIntervalSeconds } from "../../../agent/demo/street/street.ts";
 import { buildProgram, PROGRAM, removeProgram } from "../../rigs/chaos/program.ts";
 import { oneOf, parseFlags, runRig, whole } from "../../rigs/rig.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 import { tableOf } from "../report.ts";
 import { growthExponent } from "../timing.ts";
 import { PROFILED, type Row, rowOf } from "./row.ts";

@@ -2,7 +2,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { EstimateView } from "../../../agent/api/printed/estimate.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { timedNode } from "../agedLedger/processes.ts";
 import { type Figure, type Run, ratioFigure } from "./figure.ts";
 

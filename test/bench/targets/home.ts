@@ -4,7 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { whyNot } from "../../rigs/powercut/machine.ts";
-import { MOSQUITTO } from "../../support/mosquitto.ts";
+import { MOSQUITTO } from "../../support/network/mosquitto.ts";
 import { median } from "../timing.ts";
 import { type Figure, type Run, rounded } from "./figure.ts";
 import { type HomeGateway, type Household, withHomeGateway } from "./homeGateway.ts";

@@ -7,7 +7,7 @@ import { join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { PLATFORMS } from "../../../deploy/deb/architectures.ts";
 import { nativeModuleFiles } from "../../../deploy/deb/nativeModules.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { writeBack } from "./loopCard.ts";
 
 export type Unit = "edso" | "edso-page";

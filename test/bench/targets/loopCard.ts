@@ -4,7 +4,7 @@ import { execFile } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 /** With these arguments, `dd` makes the kernel write a file's dirty pages and drop the others from the cache. */
 const OUT_OF_CACHE = ["iflag=nocache", "count=0", "status=none"];

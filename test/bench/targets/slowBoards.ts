@@ -1,7 +1,7 @@
 /** Counts the recalls of an honest DSO in a large street on slow boards, in the deterministic simulator. */
 import { sharedWorkPlugin } from "../../rigs/sim/sharedWorkPlugin.ts";
 import type { runSlowStreet, SlowOutcome, SlowPlan } from "../../rigs/sim/slow/slowStreet.ts";
-import { withPlantedBug } from "../../support/plantedBug.ts";
+import { withPlantedBug } from "../../support/sources/plantedBug.ts";
 import type { Figure, Run, Size } from "./figure.ts";
 
 type Simulator = { readonly runSlowStreet: typeof runSlowStreet };

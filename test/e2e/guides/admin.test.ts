@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
-import { type GuideShell, outputWith, withGuideShell } from "../../support/guideShell.ts";
+import { type GuideShell, outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
 
 const INTERVAL_SECONDS = 2;
 const PASSPHRASE = "kettle orbit velvet sandal\n";

@@ -8,8 +8,8 @@ import * as assert from "uvu/assert";
 import { parse, stringify } from "yaml";
 import { LocalTime } from "../../../agent/input/localTime.ts";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
-import { outputWith, withGuideShell } from "../../support/guideShell.ts";
-import { guideText } from "../../support/guideSteps.ts";
+import { outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
+import { guideText } from "../../support/guides/guideSteps.ts";
 
 const DISCONNECTION = "docs/guides/building.md#disconnect-tenants-without-credit";
 const INTERVAL_SECONDS = 2;

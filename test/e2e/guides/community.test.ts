@@ -3,11 +3,11 @@ import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { camtOf, entryOf, transactionOf } from "../../support/bankFiles.ts";
-import { ANNA_IN, ANNA_OUT, BEN_IN, sharedDays } from "../../support/communityWorld.ts";
-import { type GuideShell, withGuideShell } from "../../support/guideShell.ts";
-import { hledgerBalances } from "../../support/hledger.ts";
-import { edaWorkbook } from "../../support/operatorFiles.ts";
+import { camtOf, entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
+import { ANNA_IN, ANNA_OUT, BEN_IN, sharedDays } from "../../support/accounts/communityWorld.ts";
+import { hledgerBalances } from "../../support/accounts/hledger.ts";
+import { edaWorkbook } from "../../support/accounts/operatorFiles.ts";
+import { type GuideShell, withGuideShell } from "../../support/guides/guideShell.ts";
 
 const STORED_STREET = resolve(import.meta.dirname, "../../released/version6/street.tar.gz");
 /** The stored street has the home dep1, but no home elm-9. */

@@ -3,7 +3,7 @@ import { readdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { withGuideShell } from "../../support/guideShell.ts";
+import { withGuideShell } from "../../support/guides/guideShell.ts";
 
 const DOCS = resolve(import.meta.dirname, "../../../docs");
 const HIDES = /\/etc\/edso\/edso\.yaml\s+hides\s+\/var\/lib\/edso\/edso\.yaml/;

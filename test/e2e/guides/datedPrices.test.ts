@@ -1,7 +1,7 @@
 /** Follows the guide to dated prices on a street of one gateway, which has no price service. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { outputWith, withGuideShell } from "../../support/guideShell.ts";
+import { outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
 
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 const TOMORROW = new Date(Date.now() + 86_400_000).toJSON().slice(0, 10);

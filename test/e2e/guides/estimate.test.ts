@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { withGuideShell } from "../../support/guideShell.ts";
+import { withGuideShell } from "../../support/guides/guideShell.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../..");
 

@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { type GuideShell, outputWith, withGuideShell } from "../../support/guideShell.ts";
+import { type GuideShell, outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
 
 const INTERVAL_SECONDS = 3;
 const DAY_MS = 86_400_000;

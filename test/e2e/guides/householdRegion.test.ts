@@ -1,8 +1,8 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { edsoArguments } from "../../support/commandLines.ts";
-import { withCommandStreet } from "../../support/commandStreet.ts";
-import { guideSteps, guideText } from "../../support/guideSteps.ts";
+import { edsoArguments } from "../../support/commands/commandLines.ts";
+import { guideSteps, guideText } from "../../support/guides/guideSteps.ts";
+import { withCommandStreet } from "../../support/processes/commandStreet.ts";
 
 const PAGE = "docs/guides/my-data.md#see-what-your-street-uploads";
 

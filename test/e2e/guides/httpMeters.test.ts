@@ -4,9 +4,9 @@ import { readFile, stat, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { outputWith, withGuideShell } from "../../support/guideShell.ts";
+import { outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
 
-const MOCK = resolve(import.meta.dirname, "../../support/httpMeterProgram.ts");
+const MOCK = resolve(import.meta.dirname, "../../support/devices/httpMeterProgram.ts");
 const ADDRESS = "http://127.0.0.1:8070";
 const PASSWORD = "plum-harbour-41";
 

@@ -3,10 +3,10 @@
 import { readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
-import { writeBootPartition } from "../../support/bootPartition.ts";
-import { type GuideShell, withGuideShell } from "../../support/guideShell.ts";
-import { guideText } from "../../support/guideSteps.ts";
-import { electricityMeter, heatMeter, mbusOnTty } from "../../support/mbusSlaves.ts";
+import { writeBootPartition } from "../../support/deploy/bootPartition.ts";
+import { electricityMeter, heatMeter, mbusOnTty } from "../../support/devices/mbusSlaves.ts";
+import { type GuideShell, withGuideShell } from "../../support/guides/guideShell.ts";
+import { guideText } from "../../support/guides/guideSteps.ts";
 
 const PASSPHRASE = "correct horse battery staple\n";
 /** Short intervals, so that an invited home takes part within seconds. */

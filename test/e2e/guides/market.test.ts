@@ -4,8 +4,8 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { ExplainedLine, MeterProof, StatementLineView } from "../../../agent/api/printed/statement.ts";
-import { type GuideShell, withGuideShell } from "../../support/guideShell.ts";
-import { until } from "../../support/until.ts";
+import { until } from "../../support/base/until.ts";
+import { type GuideShell, withGuideShell } from "../../support/guides/guideShell.ts";
 
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 const OFFLINE = "home4";

@@ -3,7 +3,12 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
-import { type GuideShell, type Reader, type Started, withGuideShell } from "../../support/guideShell.ts";
+import {
+  type GuideShell,
+  type Reader,
+  type Started,
+  withGuideShell,
+} from "../../support/guides/guideShell.ts";
 
 type House = Awaited<ReturnType<typeof startHouse>>;
 

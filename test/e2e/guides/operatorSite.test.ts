@@ -3,7 +3,7 @@
 import { writeFile } from "node:fs/promises";
 import { test } from "uvu";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
-import { withGuideShell } from "../../support/guideShell.ts";
+import { withGuideShell } from "../../support/guides/guideShell.ts";
 
 const SITE_ADDRESS = "/ip4/10.99.0.1/tcp/4001";
 const WITNESS_ADDRESS = "/ip4/10.99.0.1/tcp/4002";

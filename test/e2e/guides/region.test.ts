@@ -7,12 +7,17 @@ import * as assert from "uvu/assert";
 import { simulatedPolicy } from "../../../agent/region/simulation/streetGenesis.ts";
 import { packRegion } from "../../../deploy/region/archive.ts";
 import manifest from "../../../package.json" with { type: "json" };
-import { buildProgram, edso } from "../../support/demoProcess.ts";
-import { guideBlock } from "../../support/guideCommands.ts";
-import { type GuideShell, outputWith, type Started, withGuideShell } from "../../support/guideShell.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
+import { guideBlock } from "../../support/guides/guideCommands.ts";
+import {
+  type GuideShell,
+  outputWith,
+  type Started,
+  withGuideShell,
+} from "../../support/guides/guideShell.ts";
+import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 import { hasPostgres, PostgresCluster, postgresProgram } from "../../support/region/postgresCluster.ts";
 import { TEST_SETTINGS, testStreet } from "../../support/region/testRegion.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
 const DIST = resolve(import.meta.dirname, "../../../dist");
 const SYSTEM_PATH = /(?<![\w/])\/(opt|etc\/edso-region|var\/lib\/edso-region|var\/backups\/edso-region)\b/g;

@@ -4,8 +4,8 @@ import { existsSync } from "node:fs";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { firstDayOf } from "../../../agent/region/demo/demoHistory.ts";
-import { edsoArguments } from "../../support/commandLines.ts";
-import { guideSteps, guideText, missingLines } from "../../support/guideSteps.ts";
+import { edsoArguments } from "../../support/commands/commandLines.ts";
+import { guideSteps, guideText, missingLines } from "../../support/guides/guideSteps.ts";
 import { edsoRegion } from "../../support/region/regionCli.ts";
 import { withRegionDemo } from "../../support/region/runningDemo.ts";
 

@@ -2,7 +2,12 @@
 /** Follows the guides that a newcomer reads first. The test does what systemd and the other homes would do. */
 import { test } from "uvu";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
-import { type GuideShell, outputWith, type Started, withGuideShell } from "../../support/guideShell.ts";
+import {
+  type GuideShell,
+  outputWith,
+  type Started,
+  withGuideShell,
+} from "../../support/guides/guideShell.ts";
 
 const INTERVAL_SECONDS = 2;
 const SHORT_INTERVALS = `--interval-seconds ${INTERVAL_SECONDS}`;

@@ -12,10 +12,10 @@ import { httpsLink } from "../../../agent/adapters/region/httpsLink.ts";
 import { regionSchema } from "../../../agent/config/settings/regionSchema.ts";
 import { encodeUploadAnswer } from "../../../agent/core/region/uploadAnswer.ts";
 import type { PostResult } from "../../../agent/ports/region.ts";
-import { failsWith } from "../../support/failure.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { createCertificate } from "../../support/region/serviceProcess.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
 const ANSWER = { refusal: { code: "UPLOAD_TOO_FREQUENT", detail: "" }, wanted: null, transactions: [] };
 const IDENTITY = { name: "Valley", currency: "EUR", gridAdminKey: null, regulatorKey: null };

@@ -14,11 +14,11 @@ import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { closeAll } from "../../../agent/services/base/closers.ts";
-import { SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
-import { failsWith } from "../../support/failure.ts";
-import { openGatewayDisk } from "../../support/gatewayDisk.ts";
-import { stateAfter, storedBlock } from "../../support/storedBlocks.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { SOUND_CONFIG, writeConfig } from "../../support/commands/cliWorld.ts";
+import { openGatewayDisk } from "../../support/storage/gatewayDisk.ts";
+import { stateAfter, storedBlock } from "../../support/storage/storedBlocks.ts";
 
 const MAIN = fileURLToPath(new URL("../../../agent/main.ts", import.meta.url));
 

@@ -10,10 +10,10 @@ import { type BillsPreview, MAX_UPLOAD_BYTES } from "../../../agent/app/billing/
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { openZip } from "../../../agent/input/zipArchive.ts";
 import type { PageModules } from "../../../agent/web/pageModules.ts";
-import { API, managerOf } from "../../support/accountsManager.ts";
-import { agentOver, type BilledHouse, withBilledHouse } from "../../support/billedHouse.ts";
-import { type PageWorld, withPage } from "../../support/pageWorld.ts";
-import { REAL_DISK } from "../../support/realDisk.ts";
+import { API, managerOf } from "../../support/accounts/accountsManager.ts";
+import { agentOver, type BilledHouse, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { REAL_DISK } from "../../support/storage/realDisk.ts";
+import { type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 const test = suite("the accounts screens");
 const DAYS = { from: "2025-03-29", to: "2025-03-30" };

@@ -8,7 +8,7 @@ import type { BankImportView } from "../../../agent/api/printed/bankImport.ts";
 import { paymentReference } from "../../../agent/app/billing/paymentReference.ts";
 import { BANK_IMPORTS_FILE } from "../../../agent/config/stored/bankImportsFile.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
-import { withBilledHouse } from "../../support/billedHouse.ts";
+import { withBilledHouse } from "../../support/accounts/billedHouse.ts";
 
 const test = suite("importing a bank file");
 

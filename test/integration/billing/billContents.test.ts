@@ -27,8 +27,8 @@ import {
   HOUSE_TIME,
   houseInterval,
   withBilledHouse,
-} from "../../support/billedHouse.ts";
-import { euroPolicy } from "../../support/testTariff.ts";
+} from "../../support/accounts/billedHouse.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
 
 const test = suite("the contents of bills");
 const ISSUER = "issuer: Test Management\ncurrency: EUR\n";

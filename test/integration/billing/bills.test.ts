@@ -25,9 +25,9 @@ import {
   HOUSE_TIME,
   houseInterval,
   withBilledHouse,
-} from "../../support/billedHouse.ts";
-import { failsWith } from "../../support/failure.ts";
-import { euroPolicy } from "../../support/testTariff.ts";
+} from "../../support/accounts/billedHouse.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
 
 const test = suite("bills");
 const DAY = "--from 2025-03-29 --to 2025-03-30";

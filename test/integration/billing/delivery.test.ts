@@ -25,10 +25,10 @@ import {
   readRecordsAnswer,
 } from "../../../agent/core/records/message.ts";
 import { wrappingKeyOf } from "../../../agent/core/sealing.ts";
-import { type BilledPlan, type BilledStreet, memberIdOfKey } from "../../support/billedStreet.ts";
-import { signMessage } from "../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../support/memoryStreet.ts";
-import { type Desk, MANDATE, withTreasurers } from "../../support/treasurers.ts";
+import { type BilledPlan, type BilledStreet, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
+import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("the delivery of bills");
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
-import { type BilledHouse, HOUR_MS, withBilledHouse } from "../../support/billedHouse.ts";
+import { type BilledHouse, HOUR_MS, withBilledHouse } from "../../support/accounts/billedHouse.ts";
 
 const SETTINGS = `issuer: Elm House
 iban: DE89370400440532013000

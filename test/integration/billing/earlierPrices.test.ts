@@ -10,7 +10,12 @@ import { headAndBase } from "../../../agent/app/ledger/reader/states.ts";
 import { signPolicy } from "../../../agent/app/prices/signPolicy.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
-import { type BilledHouse, HOUR_MS, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
+import {
+  type BilledHouse,
+  HOUR_MS,
+  houseInterval,
+  withBilledHouse,
+} from "../../support/accounts/billedHouse.ts";
 
 const hourOf = (local: string) => houseInterval(local, HOUR_MS);
 

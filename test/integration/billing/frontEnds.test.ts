@@ -17,11 +17,11 @@ import type { User } from "../../rigs/administration/operations.ts";
 import { importMeters, whileStopped } from "../../rigs/administration/site.ts";
 import { Street } from "../../rigs/administration/street.ts";
 import { type WebUi, withWebUi } from "../../rigs/administration/webUi.ts";
-import { hourAt, memberIdOfKey, withBilledStreet } from "../../support/billedStreet.ts";
-import { chargedCents, totalCents } from "../../support/billSums.ts";
-import type { CliRun } from "../../support/cliWorld.ts";
-import type { MemoryStreet } from "../../support/memoryStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { hourAt, memberIdOfKey, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { chargedCents, totalCents } from "../../support/accounts/billSums.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import type { CliRun } from "../../support/commands/cliWorld.ts";
+import type { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 type Gateway = {
   readonly memory: MemoryStreet;

@@ -4,9 +4,14 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
-import { type BilledHouse, HOUR_MS, HOUSE_TIME, withBilledHouse } from "../../support/billedHouse.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { hledger, hledgerBalances } from "../../support/hledger.ts";
+import {
+  type BilledHouse,
+  HOUR_MS,
+  HOUSE_TIME,
+  withBilledHouse,
+} from "../../support/accounts/billedHouse.ts";
+import { hledger, hledgerBalances } from "../../support/accounts/hledger.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
 const SETTINGS = `issuer: Elm House
 iban: DE89370400440532013000

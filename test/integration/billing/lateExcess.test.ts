@@ -14,12 +14,12 @@ import { signPolicy } from "../../../agent/app/prices/signPolicy.ts";
 import { balanceOf } from "../../../agent/core/market/accounts.ts";
 import { MAIN_METERING_POINT } from "../../../agent/core/membership/meteringPoints.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
-import { headStateOf } from "../../support/agedStreet.ts";
-import { HOUSE_TIME, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
-import { HOUR_MS, hourAt, memberIdOfKey, withBilledStreet } from "../../support/billedStreet.ts";
-import { keys } from "../../support/office.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { testStep } from "../../support/testPolicy.ts";
+import { HOUSE_TIME, houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { HOUR_MS, hourAt, memberIdOfKey, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { keys } from "../../support/commands/office.ts";
+import { testStep } from "../../support/ledger/testPolicy.ts";
+import { headStateOf } from "../../support/streets/agedStreet.ts";
 
 const test = suite("the excess of late energy");
 

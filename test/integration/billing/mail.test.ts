@@ -14,9 +14,9 @@ import { securityOf } from "../../../agent/app/billing/mail/smtpSession.ts";
 import { listAccountsFiles } from "../../../agent/config/stored/accountsFiles.ts";
 import { lastMailAttempts } from "../../../agent/config/stored/mailFiles.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
-import { freePorts } from "../../support/freePorts.ts";
-import { MAIL_LOGIN, type MailServer, withMailServer } from "../../support/mailServer.ts";
-import { type Desk, MANDATE, withTreasurers } from "../../support/treasurers.ts";
+import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
+import { MAIL_LOGIN, type MailServer, withMailServer } from "../../support/network/mailServer.ts";
 
 const test = suite("bills by e-mail");
 const BILLS = "mail bills --from 2026-03-30 --to 2026-03-31";

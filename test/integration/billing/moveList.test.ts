@@ -2,8 +2,8 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { readTenants, type Tenant } from "../../../agent/config/stored/tenantsFile.ts";
-import { listWorkbookOf } from "../../support/bankFiles.ts";
-import { type BilledHouse, withBilledHouse } from "../../support/billedHouse.ts";
+import { listWorkbookOf } from "../../support/accounts/bankFiles.ts";
+import { type BilledHouse, withBilledHouse } from "../../support/accounts/billedHouse.ts";
 
 const OUT = "Wohnung;Konto;Mieter;Einzug;Auszug";
 

@@ -3,11 +3,11 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
-import { entryOf, transactionOf } from "../../support/bankFiles.ts";
-import { hourAt, memberIdOfKey } from "../../support/billedStreet.ts";
-import { dated, euros, SETTINGS, withTreasurer } from "../../support/billedTreasurer.ts";
-import { memoryStatements } from "../../support/memoryStatements.ts";
-import { memoryStore } from "../../support/memoryStore.ts";
+import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
+import { hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { dated, euros, SETTINGS, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { memoryStatements } from "../../support/fakes/memoryStatements.ts";
+import { memoryStore } from "../../support/fakes/memoryStore.ts";
 
 const returned = (day: string, cents: number, id: string) =>
   dated(day, entryOf(euros(cents), transactionOf(id, "<RtrInf/>")));

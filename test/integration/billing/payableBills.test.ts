@@ -7,8 +7,8 @@ import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
 import { saveBatch } from "../../../agent/app/billing/sepa/batchFiles.ts";
-import { HOUR_MS, withBilledHouse } from "../../support/billedHouse.ts";
-import { failsWith } from "../../support/failure.ts";
+import { HOUR_MS, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { failsWith } from "../../support/base/failure.ts";
 
 const test = suite("payable bills");
 /** The clocks go forward on the second of these three days. */

@@ -6,9 +6,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import { roundingShares } from "../../../agent/app/billing/bills/runRounding.ts";
-import { agentOver, HOUR_MS, houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
-import { assertBalanced, chargedCents, totalCents } from "../../support/billSums.ts";
-import { propertySeed } from "../../support/propertySeed.ts";
+import { agentOver, HOUR_MS, houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { assertBalanced, chargedCents, totalCents } from "../../support/accounts/billSums.ts";
+import { propertySeed } from "../../support/runner/propertySeed.ts";
 
 const SEED = propertySeed("rounding");
 const test = suite("the rounding of bills");

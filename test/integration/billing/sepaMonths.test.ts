@@ -6,8 +6,8 @@
 
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { entryOf, transactionOf } from "../../support/bankFiles.ts";
-import { dated, euros, SETTINGS, withTreasurer } from "../../support/billedTreasurer.ts";
+import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
+import { dated, euros, SETTINGS, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
 
 test("four months are settled to the cent, however the bank books and returns the orders", () =>
   withTreasurer(async ({ ok, billMonth, order, pay, owed, jumpTo }) => {

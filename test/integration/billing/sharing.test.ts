@@ -10,12 +10,12 @@ import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
-import { entryOf, transactionOf } from "../../support/bankFiles.ts";
-import { HOUR_MS, hourAt, withBilledStreet } from "../../support/billedStreet.ts";
-import { dated, euros, withTreasurer } from "../../support/billedTreasurer.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { signPolicy } from "../../support/testPolicy.ts";
-import { euroPolicy } from "../../support/testTariff.ts";
+import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
+import { HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { dated, euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { signPolicy } from "../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
 
 /** The street has not answered on 1 March, and each later answer lasts one day. */
 const ANSWERS = ["unregistered", "registered", "joint"] as const satisfies TariffRequest["sharing"][];

@@ -13,13 +13,13 @@ import { withRoundingShare } from "../../../agent/app/billing/bills/runRounding.
 import { streetAccounting, streetCheck } from "../../../agent/app/billing/street/streetAccounting.ts";
 import { readStreetAccounts } from "../../../agent/app/billing/street/streetAccounts.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
-import { headStateOf } from "../../support/agedStreet.ts";
-import { BilledStreet, hourAt, memberIdOfKey } from "../../support/billedStreet.ts";
-import { assertBalanced, chargedCents, totalCents } from "../../support/billSums.ts";
-import { identityOf } from "../../support/cliWorld.ts";
-import { guideText } from "../../support/guideSteps.ts";
-import { keys } from "../../support/office.ts";
-import { propertySeed } from "../../support/propertySeed.ts";
+import { BilledStreet, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { assertBalanced, chargedCents, totalCents } from "../../support/accounts/billSums.ts";
+import { identityOf } from "../../support/commands/cliWorld.ts";
+import { keys } from "../../support/commands/office.ts";
+import { guideText } from "../../support/guides/guideSteps.ts";
+import { propertySeed } from "../../support/runner/propertySeed.ts";
+import { headStateOf } from "../../support/streets/agedStreet.ts";
 
 const SEED = propertySeed("street");
 const test = suite("a street's bills and payments");

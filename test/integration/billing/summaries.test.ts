@@ -30,7 +30,7 @@ import {
   HOUSE_TIME,
   houseInterval,
   withBilledHouse,
-} from "../../support/billedHouse.ts";
+} from "../../support/accounts/billedHouse.ts";
 
 const test = suite("a site's summaries");
 const at = (local: string) => houseInterval(local, HOUR_MS);

@@ -7,8 +7,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import { centsIn } from "../../../agent/app/billing/document/billDocument.ts";
-import { headStateOf } from "../../support/agedStreet.ts";
-import { BilledStreet, hourAt, VIENNA } from "../../support/billedStreet.ts";
+import { BilledStreet, hourAt, VIENNA } from "../../support/accounts/billedStreet.ts";
+import { headStateOf } from "../../support/streets/agedStreet.ts";
 
 const test = suite("tax");
 const JUNE = ["--from", "2026-06-29", "--to", "2026-07-01"];

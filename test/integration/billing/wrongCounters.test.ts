@@ -6,14 +6,14 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import type { LedgerReader } from "../../../agent/app/dependencies.ts";
-import { houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
-import { hourAt, memberIdOfKey, withBilledStreet } from "../../support/billedStreet.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { hledgerBalances } from "../../support/hledger.ts";
-import { keepMismatches } from "../../support/keptMismatches.ts";
-import { REAL_DISK } from "../../support/realDisk.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { hourAt, memberIdOfKey, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { hledgerBalances } from "../../support/accounts/hledger.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
+import { keepMismatches } from "../../support/storage/keptMismatches.ts";
+import { REAL_DISK } from "../../support/storage/realDisk.ts";
 
 const test = suite("bills and wrong counters");
 const SETTINGS = `issuer: Test Street Association

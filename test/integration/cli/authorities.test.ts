@@ -6,10 +6,10 @@ import { toHex } from "../../../agent/core/bytes.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { cborEnrolment, enrolledMember } from "../../../agent/core/membership/enrolment.ts";
-import { testEnrolment } from "../../support/chainBuilder.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { keyOf } from "../../support/governedChain.ts";
-import { keys, withOffice } from "../../support/office.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { keys, withOffice } from "../../support/commands/office.ts";
+import { testEnrolment } from "../../support/ledger/chainBuilder.ts";
+import { keyOf } from "../../support/ledger/governedChain.ts";
 
 const test = suite("the commands of the authorities");
 const NOW = ["--charter", "charter"];

@@ -11,9 +11,9 @@ import { onLedger } from "../../../agent/core/membership/aliases.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { wh } from "../../../agent/core/units.ts";
 import { meterOf } from "../../../agent/demo/site/scenario.ts";
-import { houseInterval, withBilledHouse } from "../../support/billedHouse.ts";
-import { withOffice } from "../../support/office.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
+import { houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { withOffice } from "../../support/commands/office.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
 
 const test = suite("closing an open gap");
 const NOW = ["--charter", "charter"];

@@ -6,11 +6,11 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { StatementView } from "../../../agent/api/printed/statement.ts";
 import { signedSumText, sumText } from "../../../agent/cli/shared/terminal/money.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
-import { edso } from "../../support/cliWorld.ts";
-import type { StreetOptions } from "../../support/memoryStreet.ts";
-import { keys, type Office, withOffice } from "../../support/office.ts";
-import { signPolicy } from "../../support/testPolicy.ts";
-import { euroPolicy } from "../../support/testTariff.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { keys, type Office, withOffice } from "../../support/commands/office.ts";
+import { signPolicy } from "../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
+import type { StreetOptions } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("money in the street's currency");
 const SIGNERS = ["--admin-keys", keys("grid-admin"), "--keys", keys("regulator"), "--yes"];

@@ -7,10 +7,10 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { runDemo } from "../../../agent/demo/street/run.ts";
 import type { DemoDependencies } from "../../../agent/demo/street/setup.ts";
 import { DEFAULT_STREET } from "../../../agent/demo/street/street.ts";
-import { failsWith } from "../../support/failure.ts";
-import { statusAt } from "../../support/fakeAgentView.ts";
-import { REAL_DISK } from "../../support/realDisk.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { statusAt } from "../../support/fakes/fakeAgentView.ts";
+import { REAL_DISK } from "../../support/storage/realDisk.ts";
 
 const demo = suite("the end of a demo");
 

@@ -8,11 +8,11 @@ import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DemoGateways } from "../../../agent/demo/street/gateways.ts";
-import { bundleTests } from "../../support/bundleTests.ts";
-import { isLiving } from "../../support/processGroup.ts";
-import { until } from "../../support/until.ts";
+import { until } from "../../support/base/until.ts";
+import { bundleTests } from "../../support/runner/bundleTests.ts";
+import { isLiving } from "../../support/runner/processGroup.ts";
 
-const STUB = fileURLToPath(new URL("../../support/stubProgram.ts", import.meta.url));
+const STUB = fileURLToPath(new URL("../../support/processes/stubProgram.ts", import.meta.url));
 /** The stub is bundled, because each test starts four copies. */
 const bundle = await bundleTests([STUB]);
 const [, PROGRAM] = await bundle.programOf(STUB);

@@ -7,11 +7,11 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { failsWith } from "../../support/failure.ts";
-import { keyOf } from "../../support/governedChain.ts";
-import { keys, type Office, withOffice } from "../../support/office.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { keys, type Office, withOffice } from "../../support/commands/office.ts";
+import { keyOf } from "../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
 
 const test = suite("the commands of the grid");
 const STREET = {

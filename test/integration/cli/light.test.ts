@@ -15,21 +15,21 @@ import type { StatusView } from "../../../agent/api/status.ts";
 import { hashBytes } from "../../../agent/core/hash.ts";
 import { cidOf } from "../../../agent/core/records/entry.ts";
 import { height } from "../../../agent/core/units.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { memoryStore, type StoreDisk } from "../../support/memoryStore.ts";
-import { PLANTED } from "../../support/plantedDay.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { withCommands } from "../../support/commands/recordsCommands.ts";
+import { memoryStore, type StoreDisk } from "../../support/fakes/memoryStore.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
+import { PLANTED } from "../../support/streets/plantedDay.ts";
 import {
   atDeskOf,
   type ProvingDesk,
   provenStreet,
   provingDesk,
   RECORD_DIGEST,
-} from "../../support/provenStreet.ts";
-import { withCommands } from "../../support/recordsCommands.ts";
-import { idNamed, withRecords, YESTERDAY } from "../../support/recordsStreet.ts";
-import { recoveredStreet } from "../../support/recoveredStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+} from "../../support/streets/provenStreet.ts";
+import { idNamed, withRecords, YESTERDAY } from "../../support/streets/recordsStreet.ts";
+import { recoveredStreet } from "../../support/streets/recoveredStreet.ts";
 
 const test = suite("light node");
 const street = await provenStreet();

@@ -9,10 +9,10 @@ import * as assert from "uvu/assert";
 import { linuxMachine } from "../../../agent/adapters/machine/linuxMachine.ts";
 import { logView } from "../../../agent/api/diagnostics.ts";
 import type { Machine } from "../../../agent/ports/machine.ts";
-import { type CliOverrides, edso, SOUND_MACHINE } from "../../support/cliWorld.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { unprivileged } from "../../support/unprivileged.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { unprivileged } from "../../support/base/unprivileged.ts";
+import { type CliOverrides, edso, SOUND_MACHINE } from "../../support/commands/cliWorld.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
 type Line = readonly [minute: number, priority: number, message: string, unit?: string];
 

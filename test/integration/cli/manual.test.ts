@@ -4,10 +4,10 @@ import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { edso } from "../../support/cliWorld.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { Tmux } from "../../support/tmux.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { Tmux } from "../../support/processes/tmux.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
 /** How each shell is started and loads the completion script. */
 const SHELLS = {

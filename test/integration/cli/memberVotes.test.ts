@@ -4,8 +4,8 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
-import { enrolmentOf } from "../../support/memoryStreet.ts";
-import { withOffice } from "../../support/office.ts";
+import { withOffice } from "../../support/commands/office.ts";
+import { enrolmentOf } from "../../support/streets/memoryStreet.ts";
 
 test("proposals mark a home as critical, admit one that then trades, and remove it, and the blocks show each decision", () =>
   withOffice({ gateways: 5, newcomers: ["dep5"] }, async ({ street, file, ask, read, admin, settle }) => {

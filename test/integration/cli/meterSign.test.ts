@@ -9,9 +9,9 @@ import { testLine } from "../../../drivers/commissioning/lineTest.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { edso, writeConfig } from "../../support/cliWorld.ts";
-import { QUICK_SDM120, SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../support/commands/cliWorld.ts";
+import { QUICK_SDM120, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 
 type Case = {
   readonly name: string;

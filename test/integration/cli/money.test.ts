@@ -10,13 +10,13 @@ import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
 import { cborSignedPolicy } from "../../../agent/core/membership/policy.ts";
 import { microCoins } from "../../../agent/core/units.ts";
 import { writeStartNote } from "../../../agent/files/startNote.ts";
-import { testContext, testEnrolment } from "../../support/chainBuilder.ts";
-import { type CliOverrides, edso } from "../../support/cliWorld.ts";
-import { byAdmin } from "../../support/governedChain.ts";
-import type { StreetOptions } from "../../support/memoryStreet.ts";
-import { type Office, withOffice } from "../../support/office.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { type CliOverrides, edso } from "../../support/commands/cliWorld.ts";
+import { type Office, withOffice } from "../../support/commands/office.ts";
+import { testContext, testEnrolment } from "../../support/ledger/chainBuilder.ts";
+import { byAdmin } from "../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
+import type { StreetOptions } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("reports about money");
 const PRICED: Partial<StreetOptions> = {

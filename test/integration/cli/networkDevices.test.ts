@@ -11,8 +11,8 @@ import { openLine } from "../../../drivers/line.ts";
 import { knownMeter, METER_KINDS } from "../../../drivers/registry.ts";
 import { plannedMeter } from "../../../drivers/simulator/plannedLine.ts";
 import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 
 /** Returns the length that the header states and the PDU, or null for no response. */
 type Responder = (code: number, address: number, count: number) => readonly [number, Buffer] | null;

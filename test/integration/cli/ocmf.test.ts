@@ -6,9 +6,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { ocmfPayloads } from "../../../agent/app/proofs/ocmfDataSets.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
-import { measuredFrom, testReading } from "../../support/chainBuilder.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { atDeskOf, PROVEN_FIRST, provenStreet } from "../../support/provenStreet.ts";
+import { measuredFrom, testReading } from "../../support/ledger/chainBuilder.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
+import { atDeskOf, PROVEN_FIRST, provenStreet } from "../../support/streets/provenStreet.ts";
 
 const test = suite("OCMF");
 const street = await provenStreet();

@@ -16,22 +16,22 @@ import { genesisState } from "../../../agent/core/ledger/state/context.ts";
 import { encodeState, readState } from "../../../agent/core/ledger/state/state.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
-import { agedStreet } from "../../support/agedStreet.ts";
-import { memberNamed, verify } from "../../support/chainBuilder.ts";
-import { stopped, writeStreet } from "../../support/cliStreet.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { failsWith } from "../../support/failure.ts";
-import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
-import { enrolmentOf } from "../../support/memoryStreet.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { stopped, writeStreet } from "../../support/commands/cliStreet.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
+import { memberNamed, verify } from "../../support/ledger/chainBuilder.ts";
 import {
   commitPaper,
   PaperHouseholds,
   paperLedger,
   paperReadings,
   type Wish,
-} from "../../support/paperLedger.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
+} from "../../support/ledger/paperLedger.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
+import { agedStreet } from "../../support/streets/agedStreet.ts";
+import { enrolmentOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("commands read only their period");
 

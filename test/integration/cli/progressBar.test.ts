@@ -5,7 +5,7 @@ import { buildSync } from "esbuild";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 
-const entryPoints = [join(import.meta.dirname, "../../support/progressProgram.ts")];
+const entryPoints = [join(import.meta.dirname, "../../support/processes/progressProgram.ts")];
 const { outputFiles } = buildSync({
   entryPoints,
   bundle: true,

@@ -14,12 +14,19 @@ import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { cidOf } from "../../../agent/core/records/entry.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
-import { agedLedger, agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/agedStreet.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { stopped } from "../../support/cliStreet.ts";
-import { type CliRun, edso } from "../../support/cliWorld.ts";
-import { failsWith } from "../../support/failure.ts";
-import { memoryStore } from "../../support/memoryStore.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { stopped } from "../../support/commands/cliStreet.ts";
+import { type CliRun, edso } from "../../support/commands/cliWorld.ts";
+import { memoryStore } from "../../support/fakes/memoryStore.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import {
+  agedLedger,
+  agedStreet,
+  FAST_AGEING,
+  headStateOf,
+  withArchives,
+} from "../../support/streets/agedStreet.ts";
 import {
   atDeskOf,
   changedBytes,
@@ -28,9 +35,8 @@ import {
   provenStreet,
   provingDesk,
   RECORD_DIGEST,
-} from "../../support/provenStreet.ts";
-import { recoveredStreet } from "../../support/recoveredStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+} from "../../support/streets/provenStreet.ts";
+import { recoveredStreet } from "../../support/streets/recoveredStreet.ts";
 
 const test = suite("proofs");
 const street = await provenStreet();

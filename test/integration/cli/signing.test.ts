@@ -7,11 +7,11 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import { MAX_WAITING_PER_SIGNER } from "../../../agent/core/ledger/state/transaction.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
-import { testEnrolment, testGenesis } from "../../support/chainBuilder.ts";
-import { type CliOverrides, edso, identityOf } from "../../support/cliWorld.ts";
-import type { StreetOptions } from "../../support/memoryStreet.ts";
-import { keys, type Office, withOffice } from "../../support/office.ts";
-import { policyFileText } from "../../support/policyText.ts";
+import { type CliOverrides, edso, identityOf } from "../../support/commands/cliWorld.ts";
+import { keys, type Office, withOffice } from "../../support/commands/office.ts";
+import { policyFileText } from "../../support/commands/policyText.ts";
+import { testEnrolment, testGenesis } from "../../support/ledger/chainBuilder.ts";
+import type { StreetOptions } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("signing through a gateway");
 const AS_ADMIN = ["--admin-keys", keys("grid-admin")];

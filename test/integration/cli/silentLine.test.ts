@@ -8,8 +8,8 @@ import { testLine } from "../../../drivers/commissioning/lineTest.ts";
 import { scanLine } from "../../../drivers/commissioning/scan.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { QUICK_SDM120, SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { QUICK_SDM120, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 
 const HINT = /no response: swap A and B/;
 

@@ -7,8 +7,8 @@ import { gatherProof } from "../../../agent/app/proofs/gatherProof.ts";
 import { checkProofIn } from "../../../agent/core/ledger/proofs/checkProof.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
-import { FIRST_INTERVAL } from "../../support/chainBuilder.ts";
-import { FLAT, paidBy, prepaidSite, steps } from "../../support/prepaidSite.ts";
+import { FIRST_INTERVAL } from "../../support/ledger/chainBuilder.ts";
+import { FLAT, paidBy, prepaidSite, steps } from "../../support/streets/prepaidSite.ts";
 
 const test = suite("proofs of a site");
 

@@ -7,11 +7,11 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { ShownTariffView } from "../../../agent/api/printed/tariff.ts";
 import { pricesState } from "../../../agent/web/prices/changePrices.ts";
 import type { PriceModules } from "../../../agent/web/prices/priceModules.ts";
-import { type CliOverrides, edso } from "../../support/cliWorld.ts";
-import { testMember } from "../../support/marketCases.ts";
-import { keys, type Office, withOffice } from "../../support/office.ts";
-import { policyFileText } from "../../support/policyText.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { type CliOverrides, edso } from "../../support/commands/cliWorld.ts";
+import { keys, type Office, withOffice } from "../../support/commands/office.ts";
+import { policyFileText } from "../../support/commands/policyText.ts";
+import { testMember } from "../../support/market/marketCases.ts";
 
 const test = suite("edso tariff");
 const KEYS = ["--admin-keys", keys("grid-admin"), "--keys", keys("regulator")];

@@ -8,8 +8,8 @@ import { explain } from "../../../agent/app/failures/failures.ts";
 import type { Terminal } from "../../../agent/cli/shared/terminal/terminal.ts";
 import { updateCommand } from "../../../agent/cli/update/update.ts";
 import { resultOf } from "../../../deploy/update/result.ts";
-import { heldToSchemas } from "../../support/heldToSchemas.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { heldToSchemas } from "../../support/commands/heldToSchemas.ts";
 
 const ANSWER = {
   schema: "edso.update/1",

@@ -4,8 +4,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
-import { type CliOverrides, edso, identityOf } from "../../support/cliWorld.ts";
-import { keys, type Office, withOffice } from "../../support/office.ts";
+import { type CliOverrides, edso, identityOf } from "../../support/commands/cliWorld.ts";
+import { keys, type Office, withOffice } from "../../support/commands/office.ts";
 
 const test = suite("edso admin upgrade");
 const AS_ADMIN = ["--admin-keys", keys("grid-admin")];

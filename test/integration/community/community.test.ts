@@ -9,7 +9,6 @@ import { planPayment } from "../../../agent/app/billing/payments/planPayment.ts"
 import { openCommunity } from "../../../agent/app/community/community.ts";
 import { communityAccounting } from "../../../agent/app/community/communityAccounting.ts";
 import { planOperatorImport } from "../../../agent/app/community/planOperatorImport.ts";
-import { type CliRun, edso, writeConfig } from "../../support/cliWorld.ts";
 import {
   ANNA_IN,
   ANNA_OUT,
@@ -18,10 +17,11 @@ import {
   newBills,
   sharedDays,
   withCommunity,
-} from "../../support/communityWorld.ts";
-import { hledgerBalances } from "../../support/hledger.ts";
-import { edaWorkbook, plainCsv, sdatXml } from "../../support/operatorFiles.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+} from "../../support/accounts/communityWorld.ts";
+import { hledgerBalances } from "../../support/accounts/hledger.ts";
+import { edaWorkbook, plainCsv, sdatXml } from "../../support/accounts/operatorFiles.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { type CliRun, edso, writeConfig } from "../../support/commands/cliWorld.ts";
 
 const test = suite("a registered community");
 const [MARCH, APRIL] = [

@@ -5,9 +5,8 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { laterDate } from "../../../agent/input/calendar.ts";
-import { entryOf, transactionOf, zipOf } from "../../support/bankFiles.ts";
-import { dated } from "../../support/billedTreasurer.ts";
-import { edso } from "../../support/cliWorld.ts";
+import { entryOf, transactionOf, zipOf } from "../../support/accounts/bankFiles.ts";
+import { dated } from "../../support/accounts/billedTreasurer.ts";
 import {
   ANNA_IN,
   ANNA_OUT,
@@ -16,9 +15,10 @@ import {
   newBills,
   sharedDays,
   withCommunity,
-} from "../../support/communityWorld.ts";
-import { hledgerBalances } from "../../support/hledger.ts";
-import { sdatXml } from "../../support/operatorFiles.ts";
+} from "../../support/accounts/communityWorld.ts";
+import { hledgerBalances } from "../../support/accounts/hledger.ts";
+import { sdatXml } from "../../support/accounts/operatorFiles.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
 
 const month = (number: number) => [`2026-0${number}-01`, `2026-0${number + 1}-01`] as const;
 const USUAL = [`${ANNA_IN},0,`, `${ANNA_OUT},,6`, `${BEN_IN},6,`];

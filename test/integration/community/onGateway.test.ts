@@ -9,11 +9,16 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { ReconciliationView } from "../../../agent/api/printed/reconciliation.ts";
 import { AgentError } from "../../../agent/core/errors.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
-import { type BilledStreet, HOUR_MS, hourAt, withBilledStreet } from "../../support/billedStreet.ts";
-import { edso, writeConfig } from "../../support/cliWorld.ts";
-import { type CommunityWorld, newBills, sharedDays, withCommunity } from "../../support/communityWorld.ts";
-import { edaWorkbook } from "../../support/operatorFiles.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { type BilledStreet, HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import {
+  type CommunityWorld,
+  newBills,
+  sharedDays,
+  withCommunity,
+} from "../../support/accounts/communityWorld.ts";
+import { edaWorkbook } from "../../support/accounts/operatorFiles.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../support/commands/cliWorld.ts";
 
 const day = (number: number) => `2026-03-0${number}`;
 const days = (from: number, to: number) => ["--all", "--from", day(from), "--to", day(to), "--yes", "--json"];

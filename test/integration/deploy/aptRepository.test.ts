@@ -7,7 +7,7 @@ import * as assert from "uvu/assert";
 import { DeployError } from "../../../deploy/deployError.ts";
 import { KEYRING } from "../../../deploy/release/aptRepository.ts";
 import { runTool } from "../../../deploy/runTool.ts";
-import { createArchiveKey, publish } from "../../support/aptServer.ts";
+import { createArchiveKey, publish } from "../../support/deploy/aptServer.ts";
 
 const CONTROL = "Package: edso\nVersion: 1.0.0\nArchitecture: arm64\nMaintainer: edso\nDescription: a test\n";
 

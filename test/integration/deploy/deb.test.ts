@@ -11,7 +11,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { CODES } from "../../../agent/codes/codes.ts";
 import { buildDeb, bundlePrograms } from "../../../deploy/deb/buildDeb.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../../..");

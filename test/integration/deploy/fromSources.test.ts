@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { sourceEpoch } from "../../../deploy/deb/sourceEpoch.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../..");
 const SCRIPT = readFileSync(join(ROOT, "deploy/install.sh"), "utf8");

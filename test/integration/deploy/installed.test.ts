@@ -11,7 +11,7 @@ import { type Architecture, PLATFORMS } from "../../../deploy/deb/architectures.
 import { buildDeb, bundlePrograms } from "../../../deploy/deb/buildDeb.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { streetVersions, unpackStreet } from "../../released/storedStreet.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { DebianRoot, emulatorOf } from "./debianRoot.ts";
 
 /** The offset of the machine field in a program's ELF header. */

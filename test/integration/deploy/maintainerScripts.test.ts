@@ -18,7 +18,7 @@ import { writeControl } from "../../../deploy/deb/control.ts";
 import { PackageTree } from "../../../deploy/deb/packageTree.ts";
 import { systemFiles } from "../../../deploy/deb/systemFiles.ts";
 import { runTool } from "../../../deploy/runTool.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { DebianRoot } from "./debianRoot.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../..");

@@ -11,11 +11,11 @@ import { describePackage } from "../../../deploy/deb/control.ts";
 import { PackageTree } from "../../../deploy/deb/packageTree.ts";
 import { buildRegionDeb } from "../../../deploy/region/buildRegionDeb.ts";
 import { runTool } from "../../../deploy/runTool.ts";
-import { edsoArguments, usageFault } from "../../support/commandLines.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { guideSteps } from "../../support/guideSteps.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { edsoArguments, usageFault } from "../../support/commands/commandLines.ts";
+import { guideSteps } from "../../support/guides/guideSteps.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { edsoRegion } from "../../support/region/regionCli.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { DebianRoot } from "./debianRoot.ts";
 
 const GUIDES = resolve(import.meta.dirname, "../../../docs/guides/region");

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { bundleOf } from "./smallPackage.ts";
 import { ARCHITECTURE, OLD, privateKey, UPDATER, UpdateWorld } from "./updateWorld.ts";
 

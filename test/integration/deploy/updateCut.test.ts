@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { bundleOf } from "./smallPackage.ts";
 import type { SystemCopy } from "./systemCopy.ts";
 import { BUNDLE, OLD, UPDATER, UpdateWorld, WAY_BACK } from "./updateWorld.ts";

@@ -14,10 +14,10 @@ import type { LineRequest } from "../../../drivers/modbus/lineRequest.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import type { WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
-import { memoryHolds } from "../../support/actuatorHolds.ts";
-import { failsWith } from "../../support/failure.ts";
-import { INVERTER_REGISTERS, inverterSpace } from "../../support/inverterSpace.ts";
-import { QUICK_SDM120, QUICK_TUNING, SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { INVERTER_REGISTERS, inverterSpace } from "../../support/devices/inverterSpace.ts";
+import { QUICK_SDM120, QUICK_TUNING, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
 
 type Context = { device: SimulatedLine; space: WritableSpace; clock: { nowMs: UnixMs } };
 

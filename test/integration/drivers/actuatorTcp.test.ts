@@ -12,11 +12,11 @@ import type { LineRequest } from "../../../drivers/modbus/lineRequest.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import type { WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
-import { memoryHolds } from "../../support/actuatorHolds.ts";
-import { failsWith } from "../../support/failure.ts";
-import { INVERTER_REGISTERS, inverterSpace } from "../../support/inverterSpace.ts";
-import { startLineOverTcp } from "../../support/lineOverTcp.ts";
-import { QUICK_SDM120, QUICK_TUNING, SETTINGS } from "../../support/simulatedLine.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { INVERTER_REGISTERS, inverterSpace } from "../../support/devices/inverterSpace.ts";
+import { startLineOverTcp } from "../../support/devices/lineOverTcp.ts";
+import { QUICK_SDM120, QUICK_TUNING, SETTINGS } from "../../support/devices/simulatedLine.ts";
+import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
 import { startModbusTcpDevice } from "./modbusTcpDevice.ts";
 
 /** A device on the network, and the faults that a test can cause in it. */

@@ -4,8 +4,8 @@ import * as assert from "uvu/assert";
 import { sunspecBattery } from "../../../drivers/actuator/sunspecBattery.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
-import { memoryHolds } from "../../support/actuatorHolds.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
+import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
 
 const test = suite("a battery on a line");
 

@@ -6,7 +6,7 @@ import type { LineEvent } from "../../../drivers/modbus/portKeeper.ts";
 import type { RegisterRead } from "../../../drivers/reading/plan.ts";
 import { between, seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { failsWith } from "../../support/failure.ts";
+import { failsWith } from "../../support/base/failure.ts";
 import {
   QUICK_SDM120,
   QUICK_SDM630,
@@ -14,7 +14,7 @@ import {
   SETTINGS,
   startThreeMeters,
   systemNowMs,
-} from "../../support/simulatedLine.ts";
+} from "../../support/devices/simulatedLine.ts";
 
 type Context = { device: SimulatedLine; bus: Bus; events: LineEvent[] };
 

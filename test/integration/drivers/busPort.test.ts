@@ -5,16 +5,16 @@ import { Bus, type BusTuning, DEFAULT_BUS_TUNING } from "../../../drivers/modbus
 import type { LineEvent } from "../../../drivers/modbus/portKeeper.ts";
 import type { RegisterRead } from "../../../drivers/reading/plan.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { failsWith } from "../../support/failure.ts";
-import { startLineOverTcp } from "../../support/lineOverTcp.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { until } from "../../support/base/until.ts";
+import { startLineOverTcp } from "../../support/devices/lineOverTcp.ts";
 import {
   QUICK_SDM630,
   QUICK_TUNING,
   SETTINGS,
   startThreeMeters,
   systemNowMs,
-} from "../../support/simulatedLine.ts";
-import { until } from "../../support/until.ts";
+} from "../../support/devices/simulatedLine.ts";
 
 type Context = { device: SimulatedLine; events: LineEvent[]; sent: number };
 

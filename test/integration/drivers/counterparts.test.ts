@@ -7,9 +7,9 @@ import * as assert from "uvu/assert";
 import type { MeterReadOut, MeterSample } from "../../../agent/ports/meter.ts";
 import { eastronSdm630 } from "../../../drivers/definitions/eastronSdm630.ts";
 import { openLine } from "../../../drivers/line.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
-import { mbpoll } from "../../support/libmodbusMeter.ts";
-import { INITIAL_WH, SETTINGS, startThreeMeters, systemNowMs } from "../../support/simulatedLine.ts";
+import { mbpoll } from "../../support/devices/libmodbusMeter.ts";
+import { INITIAL_WH, SETTINGS, startThreeMeters, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 import {
   JSMODBUS_UNIT_ID,
   type JsmodbusMeter,

@@ -4,14 +4,14 @@ import * as assert from "uvu/assert";
 import { Bus, type BusTuning, DEFAULT_BUS_TUNING } from "../../../drivers/modbus/bus.ts";
 import type { RegisterRead } from "../../../drivers/reading/plan.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { failsWith } from "../../support/failure.ts";
+import { failsWith } from "../../support/base/failure.ts";
 import {
   QUICK_SDM120,
   QUICK_TUNING,
   SETTINGS,
   startThreeMeters,
   systemNowMs,
-} from "../../support/simulatedLine.ts";
+} from "../../support/devices/simulatedLine.ts";
 
 type Context = { device: SimulatedLine; bus: Bus };
 

@@ -12,7 +12,7 @@ import type { ReadRegisters } from "../../../drivers/reading/registerAccess.ts";
 import { KNOWN_METERS, meterDefinition } from "../../../drivers/registry.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { QUICK_TUNING, SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
+import { QUICK_TUNING, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 
 const UNITS = [
   { id: "carlo-gavazzi-em300", importWh: 12_345_600n, model: "Carlo Gavazzi EM330" },

@@ -12,12 +12,12 @@ import { openLine } from "../../../drivers/line.ts";
 import { SerialChannel } from "../../../drivers/modbus/serialChannel.ts";
 import { knownMeter } from "../../../drivers/registry.ts";
 import { SimulatedTty } from "../../../drivers/simulator/simulatedTty.ts";
-import { failsWith } from "../../support/failure.ts";
-import { modbusServer, type Served, withServer } from "../../support/loopbackServer.ts";
-import { spaceOf } from "../../support/registerSpace.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
-import { INVERTER_BODY, METER_BODY, oneDevice, solarEdge } from "../../support/sunspecDevice.ts";
-import { until } from "../../support/until.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { modbusServer, type Served, withServer } from "../../support/base/loopbackServer.ts";
+import { until } from "../../support/base/until.ts";
+import { spaceOf } from "../../support/devices/registerSpace.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { INVERTER_BODY, METER_BODY, oneDevice, solarEdge } from "../../support/devices/sunspecDevice.ts";
 import { BUILT_DEVICES } from "../../vectors/builtDevices.ts";
 
 const TEST = {

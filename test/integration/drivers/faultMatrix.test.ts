@@ -7,9 +7,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterDefinition } from "../../../drivers/definition/definition.ts";
 import { THREE_MAKES } from "../../bench/threeMakes.ts";
-import { faultCases } from "../../support/faultCases.ts";
-import { isHarmless, type MatrixOptions, runCase } from "../../support/faultMatrix.ts";
-import { QUICK_TUNING } from "../../support/simulatedLine.ts";
+import { faultCases } from "../../support/devices/faultCases.ts";
+import { isHarmless, type MatrixOptions, runCase } from "../../support/devices/faultMatrix.ts";
+import { QUICK_TUNING } from "../../support/devices/simulatedLine.ts";
 
 const TIMEOUT_MS = 150;
 const OPTIONS: MatrixOptions = {

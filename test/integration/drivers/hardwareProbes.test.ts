@@ -8,15 +8,15 @@ import { probeSerialPort } from "../../../agent/adapters/machine/portProbe.ts";
 import { supervisionIn } from "../../../agent/adapters/machine/supervision.ts";
 import { type ProbedMeter, probeMeters } from "../../../agent/services/metering/meterProbe.ts";
 import { openLine } from "../../../drivers/line.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import {
   QUICK_SDM630,
   QUICK_TUNING,
   SETTINGS,
   startThreeMeters,
   systemNowMs,
-} from "../../support/simulatedLine.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+} from "../../support/devices/simulatedLine.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const test = suite("probes of the hardware");
 

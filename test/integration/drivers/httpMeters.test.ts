@@ -9,15 +9,15 @@ import { testLine } from "../../../drivers/commissioning/lineTest.ts";
 import { DriverError } from "../../../drivers/driverError.ts";
 import { identifyHttpDevice } from "../../../drivers/http/identify.ts";
 import { HTTP_DEFINITIONS, httpDefinition, METER_KINDS } from "../../../drivers/registry.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
-import { httpMeterAt } from "../../support/httpMeterAt.ts";
+import { httpMeterAt } from "../../support/devices/httpMeterAt.ts";
 import {
   type HttpMeterMock,
   MOCK_MODELS,
   type MockModel,
   type MockOptions,
   startHttpMeter,
-} from "../../support/httpMeters.ts";
+} from "../../support/devices/httpMeters.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
 
 const test = suite("HTTP meters");
 const started: HttpMeterMock[] = [];

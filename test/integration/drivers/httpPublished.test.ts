@@ -6,8 +6,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { identifyHttpDevice } from "../../../drivers/http/identify.ts";
 import { HTTP_DEFINITIONS } from "../../../drivers/registry.ts";
-import { httpMeterAt } from "../../support/httpMeterAt.ts";
-import { startHttpMeter } from "../../support/httpMeters.ts";
+import { httpMeterAt } from "../../support/devices/httpMeterAt.ts";
+import { startHttpMeter } from "../../support/devices/httpMeters.ts";
 
 type Published = {
   readonly source: string;

@@ -6,7 +6,7 @@ import { once } from "node:events";
 import { createServer } from "node:net";
 import { client, server } from "jsmodbus";
 import { SerialPort } from "serialport";
-import { openTtyPair } from "../../support/ttyPair.ts";
+import { openTtyPair } from "../../support/devices/ttyPair.ts";
 
 const BAUD_RATE = 9600;
 /** jsmodbus answers for any unit id. */

@@ -7,15 +7,15 @@ import * as assert from "uvu/assert";
 import type { MeterReadOut, MeterSample } from "../../../agent/ports/meter.ts";
 import { eastronSdm630 } from "../../../drivers/definitions/eastronSdm630.ts";
 import { openLine } from "../../../drivers/line.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
 import {
   type LibmodbusMeter,
   lackingForLibmodbus,
   mbpoll,
   startLibmodbusMeter,
-} from "../../support/libmodbusMeter.ts";
-import { INITIAL_WH, SETTINGS, startThreeMeters, systemNowMs } from "../../support/simulatedLine.ts";
-import { passThroughTcp } from "../../support/ttyPair.ts";
+} from "../../support/devices/libmodbusMeter.ts";
+import { INITIAL_WH, SETTINGS, startThreeMeters, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { passThroughTcp } from "../../support/devices/ttyPair.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const lacking = await lackingForLibmodbus();
 

@@ -12,14 +12,14 @@ import { DriverError } from "../../../drivers/driverError.ts";
 import { Bus, type BusTuning, DEFAULT_BUS_TUNING } from "../../../drivers/modbus/bus.ts";
 import type { RegisterRead } from "../../../drivers/reading/plan.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { failsWith } from "../../support/failure.ts";
+import { failsWith } from "../../support/base/failure.ts";
 import {
   QUICK_SDM630,
   QUICK_TUNING,
   SETTINGS,
   startThreeMeters,
   systemNowMs,
-} from "../../support/simulatedLine.ts";
+} from "../../support/devices/simulatedLine.ts";
 
 type Context = { device: SimulatedLine };
 type Library = InstanceType<typeof modbusSerial.default>;

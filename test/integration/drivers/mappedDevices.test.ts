@@ -4,10 +4,10 @@ import * as assert from "uvu/assert";
 import { scanLine } from "../../../drivers/commissioning/scan.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { meterDefinition } from "../../../drivers/registry.ts";
-import { failsWith } from "../../support/failure.ts";
-import { modbusServer, withServer } from "../../support/loopbackServer.ts";
-import { spaceOf } from "../../support/registerSpace.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { modbusServer, withServer } from "../../support/base/loopbackServer.ts";
+import { spaceOf } from "../../support/devices/registerSpace.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 import { MAPPED_DEVICES } from "../../vectors/mappedDevices.ts";
 
 const TIMING = { thinkTimeMs: 0, answerTimeoutMs: 10_000, gapMs: 0, source: "the test" };

@@ -9,17 +9,17 @@ import { mbusMeters } from "../../../drivers/definitions/mbusMeters.ts";
 import { MbusLine, type MbusLineOptions } from "../../../drivers/mbus/mbusLine.ts";
 import { mbusMeter } from "../../../drivers/mbus/mbusMeter.ts";
 import { SimulatedTty } from "../../../drivers/simulator/simulatedTty.ts";
-import { DLMS_METERS } from "../../support/dlmsFrames.ts";
-import { failsWith } from "../../support/failure.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { until } from "../../support/base/until.ts";
+import { DLMS_METERS } from "../../support/devices/dlmsFrames.ts";
 import {
   electricityMeter,
   heatMeter,
   type MbusConverter,
   mbusOnTcp,
   mbusOnTty,
-} from "../../support/mbusSlaves.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
-import { until } from "../../support/until.ts";
+} from "../../support/devices/mbusSlaves.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 
 const VALUES = () => ({ importWh: 5_000, exportWh: 300, powerW: 900 });
 const PATIENT_MS = 20_000;

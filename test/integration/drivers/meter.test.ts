@@ -5,14 +5,14 @@ import { eastronSdm630 } from "../../../drivers/definitions/eastronSdm630.ts";
 import { type Line, openLine } from "../../../drivers/line.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { failsWith } from "../../support/failure.ts";
+import { failsWith } from "../../support/base/failure.ts";
 import {
   QUICK_SDM120,
   QUICK_SDM630,
   QUICK_TUNING,
   SETTINGS,
   systemNowMs,
-} from "../../support/simulatedLine.ts";
+} from "../../support/devices/simulatedLine.ts";
 
 type Context = { device: SimulatedLine; line: Line };
 

@@ -10,7 +10,7 @@ import type { HoldKeeper } from "../../../agent/ports/actuator.ts";
 import { meteringPointSwitch } from "../../../drivers/actuator/meteringPointSwitch.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { actuatorDefinition } from "../../../drivers/registry.ts";
-import { inverterSpace } from "../../support/inverterSpace.ts";
+import { inverterSpace } from "../../support/devices/inverterSpace.ts";
 import { startModbusTcpDevice } from "./modbusTcpDevice.ts";
 
 const test = suite("meteringPointSwitch");

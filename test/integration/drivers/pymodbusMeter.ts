@@ -2,9 +2,9 @@
 import { execFile, spawn } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { freePorts } from "../../support/freePorts.ts";
-import { ended, openTtyPair, said } from "../../support/ttyPair.ts";
-import { until } from "../../support/until.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
+import { until } from "../../support/base/until.ts";
+import { ended, openTtyPair, said } from "../../support/devices/ttyPair.ts";
 
 const run = promisify(execFile);
 

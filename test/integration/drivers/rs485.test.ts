@@ -11,10 +11,10 @@ import * as assert from "uvu/assert";
 import { openLine } from "../../../drivers/line.ts";
 import { rs485Flags } from "../../../drivers/modbus/rs485.ts";
 import { SimulatedTty } from "../../../drivers/simulator/simulatedTty.ts";
-import { failsWith } from "../../support/failure.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const run = promisify(execFile);
 

@@ -16,8 +16,8 @@ import { scanLine, scanSteps } from "../../../drivers/commissioning/scan.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { THREE_MAKES } from "../../bench/threeMakes.ts";
-import { failsWith } from "../../support/failure.ts";
-import { SETTINGS, startThreeMeters, systemNowMs } from "../../support/simulatedLine.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { SETTINGS, startThreeMeters, systemNowMs } from "../../support/devices/simulatedLine.ts";
 
 type Context = { device: SimulatedLine };
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isSameDevice, stableName } from "../../../drivers/modbus/stableName.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const ID = "usb-FTDI_FT232R_USB_UART_A50285BI-if00-port0";
 

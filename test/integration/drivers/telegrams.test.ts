@@ -10,12 +10,12 @@ import { telegramDefinition } from "../../../drivers/registry.ts";
 import { SimulatedTty } from "../../../drivers/simulator/simulatedTty.ts";
 import { TelegramLine } from "../../../drivers/telegram/telegramLine.ts";
 import { telegramMeter } from "../../../drivers/telegram/telegramMeter.ts";
-import { DLMS_LISTS, hdlcFrames, notification, sealed } from "../../support/dlmsFrames.ts";
-import { failsWith } from "../../support/failure.ts";
-import { LINKY_SERIAL, linkyHistoric, linkyStandard } from "../../support/linkyFrames.ts";
-import { telegramServer, withServer } from "../../support/loopbackServer.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
-import { until } from "../../support/until.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { telegramServer, withServer } from "../../support/base/loopbackServer.ts";
+import { until } from "../../support/base/until.ts";
+import { DLMS_LISTS, hdlcFrames, notification, sealed } from "../../support/devices/dlmsFrames.ts";
+import { LINKY_SERIAL, linkyHistoric, linkyStandard } from "../../support/devices/linkyFrames.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 import { LUXEMBOURG_KEY, TELEGRAMS } from "../../vectors/telegrams.ts";
 
 type Opened = { readonly meter: Meter; readonly line: TelegramLine; readonly events: readonly string[] };

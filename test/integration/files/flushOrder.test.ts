@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { bundleModule } from "../../support/plantedBug.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
+import { bundleModule } from "../../support/sources/plantedBug.ts";
 
 const CALLS = "/^(fsync|fdatasync|rename(at2?)?|link(at)?)$";
 

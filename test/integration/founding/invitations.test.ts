@@ -26,8 +26,10 @@ import {
   TERMS_REQUEST,
 } from "../../../agent/core/wire/joinRequest.ts";
 import type { InviterConnection } from "../../../agent/ports/invitations.ts";
-import { failsWith } from "../../support/failure.ts";
-import { byAdmin } from "../../support/governedChain.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { liveClock } from "../../support/base/liveClock.ts";
+import { until } from "../../support/base/until.ts";
+import { byAdmin } from "../../support/ledger/governedChain.ts";
 import {
   ADDRESSES,
   ADMIN,
@@ -35,9 +37,7 @@ import {
   RELAY,
   VALID_SECONDS,
   withInvitingStreet,
-} from "../../support/invitingStreet.ts";
-import { liveClock } from "../../support/liveClock.ts";
-import { until } from "../../support/until.ts";
+} from "../../support/streets/invitingStreet.ts";
 
 const test = suite("invitations");
 const atOnce = {

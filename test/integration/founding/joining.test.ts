@@ -14,11 +14,15 @@ import { joiningText } from "../../../agent/cli/street/joining.ts";
 import { motionHash } from "../../../agent/core/council/motion.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
-import { ChainBuilder, signTransaction } from "../../support/chainBuilder.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { failsWith } from "../../support/failure.ts";
-import { type InvitingStreet, VALID_SECONDS, withInvitingStreet } from "../../support/invitingStreet.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { ChainBuilder, signTransaction } from "../../support/ledger/chainBuilder.ts";
+import {
+  type InvitingStreet,
+  VALID_SECONDS,
+  withInvitingStreet,
+} from "../../support/streets/invitingStreet.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("the progress of joining");
 const MINUTE_MS = 60_000;

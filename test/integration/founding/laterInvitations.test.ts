@@ -14,11 +14,11 @@ import { readGenesis } from "../../../agent/core/membership/readGenesis.ts";
 import { NO_DELTA } from "../../../agent/core/membership/rosterDelta.ts";
 import { verifySignature } from "../../../agent/core/signature.ts";
 import { height } from "../../../agent/core/units.ts";
-import { failsWith } from "../../support/failure.ts";
-import { signMessage } from "../../support/fixtureSignatures.ts";
-import { byAdmin, successionOf } from "../../support/governedChain.ts";
-import { ADMIN, type InvitingStreet, withInvitingStreet } from "../../support/invitingStreet.ts";
-import { secretKeyOf } from "../../support/memoryStreet.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { byAdmin, successionOf } from "../../support/ledger/governedChain.ts";
+import { ADMIN, type InvitingStreet, withInvitingStreet } from "../../support/streets/invitingStreet.ts";
+import { secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("later invitations");
 const AS_SUCCESSOR = { openAdminSecret: async () => Uint8Array.from(secretKeyOf("next")) };

@@ -15,8 +15,8 @@ import { buildSync } from "esbuild";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { indexedBytes } from "../../../deploy/launch/indexedFile.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const NOBODY = 65_534;
 const SAY = 'console.log(require("./word.js"))';

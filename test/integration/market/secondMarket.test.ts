@@ -32,8 +32,8 @@ import {
   TARIFF_FAULTS,
 } from "../../rigs/secondMarket/settleSecond.ts";
 import { whatWasSeen, whatWasSeenLate } from "../../rigs/secondMarket/whatWasSeen.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
-import { propertySeed } from "../../support/propertySeed.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
+import { propertySeed } from "../../support/runner/propertySeed.ts";
 import { HAND_LATE } from "../../vectors/lateReadings.ts";
 import { HAND_INTERVALS } from "../../vectors/marketIntervals.ts";
 import { HAND_TERMS } from "../../vectors/marketTerms.ts";

@@ -16,19 +16,19 @@ import { reviewReplacement } from "../../../agent/app/meters/replaceGateway.ts";
 import { type Replacement, replaceMeter } from "../../../agent/app/meters/replaceMeter.ts";
 import type { ConnectedMeter } from "../../../agent/app/meters/saveMeters.ts";
 import { metersView } from "../../../agent/web/meters/meterViews.ts";
-import { testEnrolment } from "../../support/chainBuilder.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { failsWith } from "../../support/failure.ts";
-import { identityOf } from "../../support/realDisk.ts";
-import { meterOf, RegisterChain } from "../../support/registerChain.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { SETTINGS } from "../../support/devices/simulatedLine.ts";
+import { testEnrolment } from "../../support/ledger/chainBuilder.ts";
+import { meterOf, RegisterChain } from "../../support/ledger/registerChain.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import {
   assertSameEnergy,
   PASSPHRASE,
   type RewiredHome,
   type RewiredStreet,
   withRewiredStreet,
-} from "../../support/rewiredStreet.ts";
-import { SETTINGS } from "../../support/simulatedLine.ts";
+} from "../../support/processes/rewiredStreet.ts";
+import { identityOf } from "../../support/storage/realDisk.ts";
 
 const found = (home: RewiredHome, unitId: number, serial: number): ConnectedMeter => ({
   ...{ port: home.line.path, settings: SETTINGS, definition: "eastron-sdm120", invert: false },

@@ -10,12 +10,12 @@ import type { ConnectedMeter } from "../../../agent/app/meters/saveMeters.ts";
 import { metersView } from "../../../agent/web/meters/meterViews.ts";
 import { kindInfo } from "../../../drivers/commissioning/definitionSummary.ts";
 import { HTTP_DEFINITIONS } from "../../../drivers/registry.ts";
-import { withCommandStreet } from "../../support/commandStreet.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { freePorts } from "../../support/freePorts.ts";
-import { startHttpMeter } from "../../support/httpMeters.ts";
-import { meterGatewayOf } from "../../support/rewiredStreet.ts";
-import { SETTINGS } from "../../support/simulatedLine.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
+import { startHttpMeter } from "../../support/devices/httpMeters.ts";
+import { SETTINGS } from "../../support/devices/simulatedLine.ts";
+import { withCommandStreet } from "../../support/processes/commandStreet.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
+import { meterGatewayOf } from "../../support/processes/rewiredStreet.ts";
 
 const [HOME, DEFINITION] = ["oak-1", "http-shelly-em"];
 const IDLE = { importWh: 5_000, exportWh: 2_000, powerW: 0 };

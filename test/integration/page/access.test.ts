@@ -13,11 +13,11 @@ import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { Secrets } from "../../../agent/web/access/secrets.ts";
 import { MAX_SESSIONS_EACH, SESSION_MS, Sessions } from "../../../agent/web/access/sessions.ts";
 import { drawFrom } from "../../rigs/administration/draw.ts";
-import { Browser, ownerCommand, PASSWORD } from "../../support/accessWorld.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { type PageOverrides, type PageWorld, withPage } from "../../support/pageWorld.ts";
-import { propertySeed } from "../../support/propertySeed.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { propertySeed } from "../../support/runner/propertySeed.ts";
+import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
+import { type PageOverrides, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 const ACCOUNT = "0001" as SiteAccount;
 const setupCodeIn = (directory: string) => ownClaimCode(directory, () => randomBytes(5));

@@ -14,15 +14,15 @@ import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import type { HomeChange } from "../../../agent/web/admin/adminRequests.ts";
 import type { GapsView, HomesView, MoveView } from "../../../agent/web/admin/adminViews.ts";
 import type { PageModules } from "../../../agent/web/pageModules.ts";
-import { Browser, PASSWORD } from "../../support/accessWorld.ts";
-import type { BilledStreet } from "../../support/billedStreet.ts";
-import { euros, withTreasurer } from "../../support/billedTreasurer.ts";
-import { failsWith } from "../../support/failure.ts";
-import { SEALED_KEYS } from "../../support/foundingStreet.ts";
-import { withInvitingStreet } from "../../support/invitingStreet.ts";
-import { householdIn, withPage } from "../../support/pageWorld.ts";
-import { KEY_PASSPHRASE, keyFileOf } from "../../support/pricesWorld.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import type { BilledStreet } from "../../support/accounts/billedStreet.ts";
+import { euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { withInvitingStreet } from "../../support/streets/invitingStreet.ts";
+import { Browser, PASSWORD } from "../../support/web/accessWorld.ts";
+import { SEALED_KEYS } from "../../support/web/foundingStreet.ts";
+import { householdIn, withPage } from "../../support/web/pageWorld.ts";
+import { KEY_PASSPHRASE, keyFileOf } from "../../support/web/pricesWorld.ts";
 
 const sealedKey = Buffer.from(await keyFileOf("grid-admin")).toString("base64");
 

@@ -2,11 +2,11 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../agent/core/units.ts";
-import { withServer } from "../../support/apiWorld.ts";
-import { askAllDescribed } from "../../support/describedApi.ts";
-import { statusAt } from "../../support/fakeAgentView.ts";
-import { householdIn, withPage } from "../../support/pageWorld.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { statusAt } from "../../support/fakes/fakeAgentView.ts";
+import { withServer } from "../../support/web/apiWorld.ts";
+import { askAllDescribed } from "../../support/web/describedApi.ts";
+import { householdIn, withPage } from "../../support/web/pageWorld.ts";
 
 const test = suite("the API on the network");
 

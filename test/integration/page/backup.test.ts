@@ -16,11 +16,11 @@ import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { openCode, phoneKey } from "../../../agent/ui/backup/sealedCode.ts";
-import { PASSWORD } from "../../support/accessWorld.ts";
-import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
-import { installerAt, keysWith, withGatewayPage } from "../../support/recoveryWorld.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { eventually } from "../../support/until.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventually } from "../../support/base/until.ts";
+import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
+import { PASSWORD } from "../../support/web/accessWorld.ts";
+import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
 
 const OLD_PORT = "/dev/serial/by-id/usb-old-adapter";
 const CONFIG = `name: dep1

@@ -10,9 +10,9 @@ import { text } from "node:stream/consumers";
 import type { TLSSocket } from "node:tls";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { Browser, ownerCommand, PASSWORD } from "../../support/accessWorld.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { type PageWorld, withPage } from "../../support/pageWorld.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
+import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
+import { type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 type Asked = {
   readonly body?: object;

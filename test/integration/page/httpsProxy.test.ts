@@ -7,7 +7,7 @@ import { pipeline } from "node:stream";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { pageSchema } from "../../../agent/config/settings/pageSchema.ts";
-import { checkHttpsProxy } from "../../support/httpsProxyCheck.ts";
+import { checkHttpsProxy } from "../../support/web/httpsProxyCheck.ts";
 
 const test = suite("the web UI behind an HTTPS proxy");
 

@@ -17,10 +17,10 @@ import { updateTotals } from "../../../agent/history/totals/updateTotals.ts";
 import { checkLine } from "../../../agent/ui/home/check.ts";
 import { mergeSums } from "../../../agent/ui/home/sums.ts";
 import { codeOf } from "../../../agent/web/pageError.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { readerOf } from "../../support/cliStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { randomLedger, TotalsGateway } from "../../support/totalsStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { readerOf } from "../../support/commands/cliStreet.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
+import { randomLedger, TotalsGateway } from "../../support/streets/totalsStreet.ts";
 
 const PACKED = join(import.meta.dirname, "../../released/formats/prunedLedger.tar.gz");
 /** 512 blocks of one hour, and 15 of 96. */

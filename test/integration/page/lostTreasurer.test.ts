@@ -13,14 +13,14 @@ import { sealAdminKey } from "../../../agent/app/admin/sealedAdminKey.ts";
 import type { BillsPreview } from "../../../agent/app/billing/accountingViews.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
-import { managerOf } from "../../support/accountsManager.ts";
-import { type BilledStreet, hourAt, withBilledStreet } from "../../support/billedStreet.ts";
-import { emptyOutboxDisk } from "../../support/memoryOutbox.ts";
-import { emptyStoreDisk } from "../../support/memoryStore.ts";
-import { enrolmentOf, secretKeyOf } from "../../support/memoryStreet.ts";
-import { expectedBills } from "../../support/month/expectedBills.ts";
-import { installerAt, keysWith, withGatewayPage } from "../../support/recoveryWorld.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { managerOf } from "../../support/accounts/accountsManager.ts";
+import { type BilledStreet, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { expectedBills } from "../../support/browser/month/expectedBills.ts";
+import { emptyOutboxDisk } from "../../support/fakes/memoryOutbox.ts";
+import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";
+import { enrolmentOf, secretKeyOf } from "../../support/streets/memoryStreet.ts";
+import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
 
 const [TREASURER, ADMIN_PASSPHRASE, SPARE_PASSPHRASE] = [
   "dep2",

@@ -5,12 +5,12 @@ import { loadConfig } from "../../../agent/config/settings/load.ts";
 import type { DeviceLogin } from "../../../agent/ports/commissioning.ts";
 import { MeterScanner, type ScannerTools } from "../../../agent/web/meterScanner.ts";
 import { identifyHttpDevice } from "../../../drivers/http/identify.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { failsWith } from "../../support/failure.ts";
-import { EMPTY_NETWORK, fakeBench } from "../../support/fakeBench.ts";
-import { startHttpMeter } from "../../support/httpMeters.ts";
-import { withPage } from "../../support/pageWorld.ts";
-import { eventually, until } from "../../support/until.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { eventually, until } from "../../support/base/until.ts";
+import { startHttpMeter } from "../../support/devices/httpMeters.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { EMPTY_NETWORK, fakeBench } from "../../support/fakes/fakeBench.ts";
+import { withPage } from "../../support/web/pageWorld.ts";
 
 const test = suite("devices on the network in the wizard");
 const TOKEN = "eyJhbGciOiJFUzI1NiJ9.e30.c2lnbmF0dXJl";

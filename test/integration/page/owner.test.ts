@@ -11,9 +11,9 @@ import { MAX_TRANSACTION_BYTES } from "../../../agent/core/ledger/state/transact
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { MAX_EVENT_STREAMS } from "../../../agent/web/apiRoutes.ts";
 import { MAX_REQUESTS, rateLimit } from "../../../agent/web/guards.ts";
-import { withServer } from "../../support/apiWorld.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { OWN_CODE, type PageAnswer, type PageWorld, withPage } from "../../support/pageWorld.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { withServer } from "../../support/web/apiWorld.ts";
+import { OWN_CODE, type PageAnswer, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 const OWNER = "/page/v1/owner";
 const NOW = "/api/v1/household/now";

@@ -2,8 +2,8 @@
 import { Server } from "node:net";
 import { mock } from "node:test";
 import { suite } from "uvu";
-import { failsWith } from "../../support/failure.ts";
-import { withPage } from "../../support/pageWorld.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withPage } from "../../support/web/pageWorld.ts";
 
 const port = suite("the page's port");
 

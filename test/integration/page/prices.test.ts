@@ -11,12 +11,12 @@ import type { IntervalIndex } from "../../../agent/core/units.ts";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import type { ChangePreview, PricesState } from "../../../agent/web/prices/priceViews.ts";
 import type { TypedTariff } from "../../../agent/web/requestSchemas.ts";
-import { fakeHome } from "../../support/fakeFounding.ts";
-import { keyOf } from "../../support/governedChain.ts";
-import { type PageAnswer, type PageWorld, withPage } from "../../support/pageWorld.ts";
-import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../../support/pricesWorld.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
-import { euroPolicy } from "../../support/testTariff.ts";
+import { fakeHome } from "../../support/fakes/fakeFounding.ts";
+import { keyOf } from "../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
+import { type PageAnswer, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
+import { KEY_PASSPHRASE, keyFileOf, withPrices } from "../../support/web/pricesWorld.ts";
 
 const API = "/page/v1";
 const EUROS = { currency: "EUR", timeZone: "Europe/Vienna", supplierSells: "32 ct", supplierBuys: "0,08" };

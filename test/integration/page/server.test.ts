@@ -16,12 +16,12 @@ import { encryptPassphrase, passphraseKeyOf } from "../../../agent/core/membersh
 import type { MeterKey } from "../../../agent/ports/commissioning.ts";
 import { PageStore } from "../../../agent/web/pageStore.ts";
 import { telegramFailure } from "../../../drivers/telegram/telegramAdvice.ts";
-import { failsWith } from "../../support/failure.ts";
-import { fakeBench, TWO_METERS } from "../../support/fakeBench.ts";
-import { FakeFounding, fakeHome } from "../../support/fakeFounding.ts";
-import { OWN_CODE, type PageWorld, withPage } from "../../support/pageWorld.ts";
-import { REAL_DISK } from "../../support/realDisk.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { fakeBench, TWO_METERS } from "../../support/fakes/fakeBench.ts";
+import { FakeFounding, fakeHome } from "../../support/fakes/fakeFounding.ts";
+import { REAL_DISK } from "../../support/storage/realDisk.ts";
+import { OWN_CODE, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 const API = "/page/v1";
 const TERMS = { microgridId: "lindenstrasse", mode: "grid-tied" };

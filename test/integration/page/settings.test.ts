@@ -12,17 +12,17 @@ import { changeConnection, readConnections } from "../../../agent/app/settings/c
 import { testConnection } from "../../../agent/app/settings/testConnection.ts";
 import { unixMs } from "../../../agent/core/units.ts";
 import { WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
-import { Browser } from "../../support/accessWorld.ts";
-import { definitionsWithSml, writeConfig } from "../../support/cliWorld.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { failsWith } from "../../support/failure.ts";
-import { freePorts } from "../../support/freePorts.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { withServer } from "../../support/loopbackServer.ts";
-import { LOGIN, MOSQUITTO, Mosquitto } from "../../support/mosquitto.ts";
-import { OWN_CODE, withPage } from "../../support/pageWorld.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { withoutPasses } from "../../support/withoutPasses.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
+import { withServer } from "../../support/base/loopbackServer.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { definitionsWithSml, writeConfig } from "../../support/commands/cliWorld.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { LOGIN, MOSQUITTO, Mosquitto } from "../../support/network/mosquitto.ts";
+import { withoutPasses } from "../../support/network/withoutPasses.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
+import { Browser } from "../../support/web/accessWorld.ts";
+import { OWN_CODE, withPage } from "../../support/web/pageWorld.ts";
 import { startModbusTcpDevice } from "../drivers/modbusTcpDevice.ts";
 
 const CONFIG = `name: oak-1 # Our home.

@@ -9,12 +9,12 @@ import { claimRequest, type SurplusView } from "../../../agent/api/surplus.ts";
 import { accept } from "../../../agent/core/verdict.ts";
 import { answerDevice } from "../../../agent/web/deviceKeyRoutes.ts";
 import { ratesOf } from "../../../agent/web/live/rates.ts";
-import { withServer } from "../../support/apiWorld.ts";
-import { edso, SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
-import { SURPLUS_OFF, TARIFF } from "../../support/fakeAgentView.ts";
-import { householdIn, type PageWorld, withPage } from "../../support/pageWorld.ts";
-import { surplusAdvice } from "../../support/surplusAdvice.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso, SOUND_CONFIG, writeConfig } from "../../support/commands/cliWorld.ts";
+import { SURPLUS_OFF, TARIFF } from "../../support/fakes/fakeAgentView.ts";
+import { surplusAdvice } from "../../support/fakes/surplusAdvice.ts";
+import { withServer } from "../../support/web/apiWorld.ts";
+import { householdIn, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
 const ADVICE = surplusAdvice({}, [
   { device: "flat-1", grantW: 2_000, importW: 2_100 },

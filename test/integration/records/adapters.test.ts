@@ -28,11 +28,11 @@ import { MAX_RECORD_BYTES } from "../../../agent/core/records/entry.ts";
 import { DAY_SECONDS } from "../../../agent/core/records/timeRange.ts";
 import { publicKeyOf, verifySignature } from "../../../agent/core/signature.ts";
 import { accept } from "../../../agent/core/verdict.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { liveClock } from "../../support/liveClock.ts";
-import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { until } from "../../support/until.ts";
+import { liveClock } from "../../support/base/liveClock.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { until } from "../../support/base/until.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { DAY_MS, plantedDay } from "../../support/streets/plantedDay.ts";
 
 const test = suite("adapters of records");
 const MODULES = { clock: liveClock, logger: eventLog(), listen: ["/ip4/127.0.0.1/tcp/0"] };

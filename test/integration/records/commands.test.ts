@@ -11,9 +11,9 @@ import { fromHex, joinBytes } from "../../../agent/core/bytes.ts";
 import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { contractsOf } from "../../../agent/core/membership/contracts.ts";
 import { formatReader } from "../../../agent/core/records/reader.ts";
-import { PLANTED, plantedDay } from "../../support/plantedDay.ts";
-import { type RunLine, withCommands } from "../../support/recordsCommands.ts";
-import { idNamed, readerNamed, TODAY, withRecords } from "../../support/recordsStreet.ts";
+import { type RunLine, withCommands } from "../../support/commands/recordsCommands.ts";
+import { PLANTED, plantedDay } from "../../support/streets/plantedDay.ts";
+import { idNamed, readerNamed, TODAY, withRecords } from "../../support/streets/recordsStreet.ts";
 
 const test = suite("commands of records");
 const OWNER = idNamed("dep1");

@@ -13,8 +13,8 @@ import type { Answered } from "../../../agent/core/records/message.ts";
 import { fingerprint, formatReader } from "../../../agent/core/records/reader.ts";
 import type { SignedRequest } from "../../../agent/core/records/request.ts";
 import { DAY_SECONDS } from "../../../agent/core/records/timeRange.ts";
-import { signerOf } from "../../support/memoryStreet.ts";
-import { plantedDay } from "../../support/plantedDay.ts";
+import { signerOf } from "../../support/streets/memoryStreet.ts";
+import { plantedDay } from "../../support/streets/plantedDay.ts";
 import {
   idNamed,
   type RecordsStreet,
@@ -23,7 +23,7 @@ import {
   TODAY,
   withRecords,
   YESTERDAY,
-} from "../../support/recordsStreet.ts";
+} from "../../support/streets/recordsStreet.ts";
 
 const test = suite("consent");
 const DAY = plantedDay(YESTERDAY.from * 1_000, 600);

@@ -11,11 +11,12 @@ import { RecordsError } from "../../../agent/core/records/recordsError.ts";
 import { DAY_SECONDS } from "../../../agent/core/records/timeRange.ts";
 import { height, type IntervalIndex } from "../../../agent/core/units.ts";
 import type { ExternalStore } from "../../../agent/ports/records.ts";
-import { FAST_AGEING, withArchives } from "../../support/agedStreet.ts";
-import { byAdmin } from "../../support/governedChain.ts";
-import { memoryStore } from "../../support/memoryStore.ts";
-import { commitPaper, paperLedger } from "../../support/paperLedger.ts";
-import { plantedDay } from "../../support/plantedDay.ts";
+import { memoryStore } from "../../support/fakes/memoryStore.ts";
+import { byAdmin } from "../../support/ledger/governedChain.ts";
+import { commitPaper, paperLedger } from "../../support/ledger/paperLedger.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
+import { FAST_AGEING, withArchives } from "../../support/streets/agedStreet.ts";
+import { plantedDay } from "../../support/streets/plantedDay.ts";
 import {
   idNamed,
   type RecordsStreet,
@@ -24,8 +25,7 @@ import {
   TODAY,
   withRecords,
   YESTERDAY,
-} from "../../support/recordsStreet.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
+} from "../../support/streets/recordsStreet.ts";
 
 const test = suite("erasure");
 const HOUR_MS = 3_600_000;

@@ -10,9 +10,9 @@ import type { RecordEntry } from "../../../agent/core/records/entry.ts";
 import { rankedFor } from "../../../agent/core/records/holders.ts";
 import { keyEnvelopeSignBytes } from "../../../agent/core/records/keyEnvelope.ts";
 import type { RecordPacking } from "../../../agent/ports/records.ts";
-import { outcomeOf } from "../../support/governedChain.ts";
-import { signerOf } from "../../support/memoryStreet.ts";
-import { PLANTED, plantedDay, plantedIn } from "../../support/plantedDay.ts";
+import { outcomeOf } from "../../support/ledger/governedChain.ts";
+import { signerOf } from "../../support/streets/memoryStreet.ts";
+import { PLANTED, plantedDay, plantedIn } from "../../support/streets/plantedDay.ts";
 import {
   idNamed,
   RecordsStreet,
@@ -20,7 +20,7 @@ import {
   TODAY,
   withRecords,
   YESTERDAY,
-} from "../../support/recordsStreet.ts";
+} from "../../support/streets/recordsStreet.ts";
 
 const test = suite("holders of records");
 const DAY = plantedDay(YESTERDAY.from * 1_000, 600);

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { openPglite } from "../../../agent/region/database/pglite.ts";
-import { failsWith } from "../../support/failure.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { mountLack, withSmallDisk } from "../adapters/store/smallDisk.ts";
 
 test("after a checkpoint on a full disk, statements fail at once, and a restart finds every row", async () => {

@@ -8,7 +8,7 @@ import { EMBEDDED_VERSION, versionOfFiles } from "../../../agent/region/database
 import { existingStorage } from "../../../agent/region/operator/dataDirectory.ts";
 import { startService } from "../../../agent/region/service/startService.ts";
 import { withUnpacked } from "../../released/recordedFiles.ts";
-import { eventLog } from "../../support/eventLog.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
 import { edsoRegion } from "../../support/region/regionCli.ts";
 
 const STEPS = "set-up.md#if-the-embedded-database-has-another-version";

@@ -15,9 +15,9 @@ import { notHeld } from "../../released/heldAnswer.ts";
 import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
 import { type StoredGateway, startGateways, stopGateways } from "../../released/storedGateway.ts";
 import { unpackStreet } from "../../released/storedStreet.ts";
-import { buildProgram, edso, PROGRAM } from "../../support/demoProcess.ts";
-import { EdsoProcess } from "../../support/edsoProcess.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { buildProgram, edso, PROGRAM } from "../../support/processes/demoProcess.ts";
+import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 
 /** The release's `--json` outputs by command line, in which `DATA` is the data directory, and its SEPA files by name. */
 type Recorded = {

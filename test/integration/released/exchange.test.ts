@@ -15,8 +15,8 @@ import { settleExchange } from "../../../agent/region/exchange/settleExchange.ts
 import { areaStatement } from "../../../agent/region/exchange/statements.ts";
 import { parseStreetId, type Region } from "../../../agent/region/region.ts";
 import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { eventLog } from "../../support/eventLog.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
 import { BERLIN } from "../../support/region/exchangeSteps.ts";
 import { TEST_SETTINGS } from "../../support/region/testRegion.ts";
 

@@ -8,10 +8,10 @@ import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import { statementFiles } from "../../../agent/adapters/store/statementFiles.ts";
 import { exportedChain } from "../../../agent/cli/ledger/exportedChain.ts";
 import { readGenesisFile } from "../../../agent/config/stored/genesisFile.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { readerOf } from "../../support/cliStreet.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { readerOf } from "../../support/commands/cliStreet.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
 
 const PACKED = join(import.meta.dirname, "../../released/formats/prunedLedger.tar.gz");
 

@@ -10,8 +10,8 @@ import { startService } from "../../../agent/region/service/startService.ts";
 import { accepted, hex } from "../../released/formats/vector.ts";
 import { notHeld } from "../../released/heldAnswer.ts";
 import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { eventLog } from "../../support/eventLog.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
 import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
 import { edsoRegion } from "../../support/region/regionCli.ts";
 

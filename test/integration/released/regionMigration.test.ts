@@ -19,8 +19,8 @@ import { recomputePending } from "../../../agent/region/reports/sums/recompute.t
 import { storedSettings } from "../../../agent/region/service/storedSettings.ts";
 import { addStreet } from "../../../agent/region/streets/addStreet.ts";
 import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { eventLog } from "../../support/eventLog.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
 import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
 
 /** A street's uploads in their order, each with the release's answer. All bytes are in hexadecimal. */

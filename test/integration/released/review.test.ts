@@ -13,10 +13,10 @@ import { microCoinsOf } from "../../../agent/core/market/coins.ts";
 import { microCoins } from "../../../agent/core/units.ts";
 import { type ContinuedLedger, withContinuedLedger } from "../../released/continuedLedger.ts";
 import { withUnpacked } from "../../released/recordedFiles.ts";
-import { memberIdOfKey } from "../../support/billedStreet.ts";
-import { hasPrograms } from "../../support/hasPrograms.ts";
-import { hledgerBalances } from "../../support/hledger.ts";
-import { keys } from "../../support/office.ts";
+import { memberIdOfKey } from "../../support/accounts/billedStreet.ts";
+import { hledgerBalances } from "../../support/accounts/hledger.ts";
+import { keys } from "../../support/commands/office.ts";
+import { hasPrograms } from "../../support/runner/hasPrograms.ts";
 
 test("after four months, the next SEPA files settle exactly the shortfall, and the issued bills stay as they are", () =>
   withAccounts("months", async ({ data, review, follow, lastOrders, assertBalances }) => {

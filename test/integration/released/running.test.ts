@@ -9,7 +9,7 @@ import { frozenLists } from "../../released/frozenLists.ts";
 import { literalPhrases } from "../../released/literalPhrases.ts";
 import { offeredRunning } from "../../released/offeredRunning.ts";
 import { broken, type Surface } from "../../released/surface.ts";
-import { buildProgram, PROGRAM } from "../../support/demoProcess.ts";
+import { buildProgram, PROGRAM } from "../../support/processes/demoProcess.ts";
 
 const lists = frozenLists("running.json");
 const logLines: string[] = [];

@@ -6,8 +6,8 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
-import { buildProgram, edso } from "../../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 
 const PACKED = join(import.meta.dirname, "../../released/formats/site.tar.gz");
 const PACKED_BILLS = join(import.meta.dirname, "../../released/formats/bills.tar.gz");

@@ -9,10 +9,10 @@ import { clockAt, withCommands } from "../../released/commandsOn.ts";
 import { notHeld } from "../../released/heldAnswer.ts";
 import { migrationDigests } from "../../released/migrationDigests.ts";
 import { recorded, recordedPath, withUnpacked } from "../../released/recordedFiles.ts";
-import { buildProgram, edso } from "../../support/demoProcess.ts";
-import { eventLog } from "../../support/eventLog.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 import { edsoRegion } from "../../support/region/regionCli.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 
 /** The release's `--json` outputs by command line. */
 type Answers = Readonly<Record<string, unknown>>;

@@ -9,8 +9,8 @@ import { FEATURES, KINDS } from "../../rigs/administration/years/plan.ts";
 import { simulate } from "../../rigs/administration/years/simulate.ts";
 import type { Options } from "../../rigs/administration/years/world.ts";
 import { cheapDirectory } from "../../rigs/rig.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { propertySeed } from "../../support/propertySeed.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { propertySeed } from "../../support/runner/propertySeed.ts";
 
 type Edso = Options["edso"];
 

@@ -9,7 +9,7 @@ import type { Change, ChangeStore } from "../../../agent/ports/changeStore.ts";
 import { OPERATIONS, signAgain, type User } from "../../rigs/administration/operations.ts";
 import { runStreet } from "../../rigs/administration/runStreet.ts";
 import { book, importMeters, whileStopped } from "../../rigs/administration/site.ts";
-import { propertySeed } from "../../support/propertySeed.ts";
+import { propertySeed } from "../../support/runner/propertySeed.ts";
 
 const SEED = propertySeed("administration");
 /** A new operation changes what every seed does, so a planted fault is sought in several streets. */

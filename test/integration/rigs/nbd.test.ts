@@ -8,7 +8,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { serveBlocks } from "../../rigs/image/nbd.ts";
 import { RecordedDisk } from "../../rigs/powercut/recordedDisk.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const run = promisify(execFile);
 const SIZE = 1_048_576;

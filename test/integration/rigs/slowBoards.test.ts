@@ -3,7 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { sharedWorkPlugin } from "../../rigs/sim/sharedWorkPlugin.ts";
 import type { runSlowStreet, SlowPlan } from "../../rigs/sim/slow/slowStreet.ts";
-import { withPlantedBug } from "../../support/plantedBug.ts";
+import { withPlantedBug } from "../../support/sources/plantedBug.ts";
 
 const test = suite("a street on boards that are ten times slower");
 

@@ -11,8 +11,8 @@ import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const INTERVAL_MS = 900_000;
 const HOURS_24 = 96;

@@ -19,9 +19,9 @@ import { height, intervalIndex, round, wh } from "../../../agent/core/units.ts";
 import { encodeReadingMessage, encodeVoteMessage } from "../../../agent/core/wire/envelope.ts";
 import type { Channel } from "../../../agent/ports/transport.ts";
 import { ConsensusService } from "../../../agent/services/consensus/consensus.ts";
-import { failsWith } from "../../support/failure.ts";
-import { publicKeyOf, signMessage } from "../../support/fixtureSignatures.ts";
-import { MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { publicKeyOf, signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { lyingTransport } from "./lyingDso.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;

@@ -5,9 +5,9 @@ import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { GRID_ADMIN, type TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import { height } from "../../../agent/core/units.ts";
 import { accepted } from "../../released/formats/vector.ts";
-import { paymentsOf, signBatch } from "../../support/batchCases.ts";
-import { enrolmentOf, MemoryStreet } from "../../support/memoryStreet.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { paymentsOf, signBatch } from "../../support/ledger/batchCases.ts";
+import { enrolmentOf, MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("batches in a running street");
 

@@ -4,9 +4,9 @@ import * as assert from "uvu/assert";
 import type { BidRequest } from "../../../agent/api/bids.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { height } from "../../../agent/core/units.ts";
-import { signTransaction } from "../../support/chainBuilder.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
+import { signTransaction } from "../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("bids of a street");
 

@@ -10,13 +10,13 @@ import { encodeTransaction, type TransactionContent } from "../../../agent/core/
 import { microCoins } from "../../../agent/core/units.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import { accepted } from "../../released/formats/vector.ts";
-import { paymentsOf, signBatch } from "../../support/batchCases.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { byAdmin, successionOf } from "../../support/governedChain.ts";
-import { memoryChanges } from "../../support/memoryChanges.ts";
-import { enrolmentOf, MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
-import { adminRecover, renounceGateway, reportsOf } from "../../support/recovery.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { memoryChanges } from "../../support/fakes/memoryChanges.ts";
+import { paymentsOf, signBatch } from "../../support/ledger/batchCases.ts";
+import { byAdmin, successionOf } from "../../support/ledger/governedChain.ts";
+import { enrolmentOf, MemoryStreet, type StreetOptions } from "../../support/streets/memoryStreet.ts";
+import { adminRecover, renounceGateway, reportsOf } from "../../support/streets/recovery.ts";
 
 const test = suite("the queue of changes");
 

@@ -15,13 +15,13 @@ import { configuredActuators } from "../../../drivers/configuredActuators.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { meterDefinition } from "../../../drivers/registry.ts";
 import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
-import { memoryHolds } from "../../support/actuatorHolds.ts";
-import { memberNamed, testContext } from "../../support/chainBuilder.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { type FakeActuator, fakeActuator } from "../../support/fakeActuator.ts";
-import { consumptionOrder } from "../../support/marketCases.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import { until } from "../../support/until.ts";
+import { until } from "../../support/base/until.ts";
+import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { type FakeActuator, fakeActuator } from "../../support/fakes/fakeActuator.ts";
+import { memberNamed, testContext } from "../../support/ledger/chainBuilder.ts";
+import { consumptionOrder } from "../../support/market/marketCases.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("curtailment, end to end");
 

@@ -17,8 +17,15 @@ import { applyDisconnectionAct } from "../../../agent/core/ledger/transactions/s
 import { balanceOf } from "../../../agent/core/market/accounts.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints.ts";
-import { outcomeOf } from "../../support/governedChain.ts";
-import { FLAT, moveOf, type PrepaidSite, paidBy, prepaidSite, steps } from "../../support/prepaidSite.ts";
+import { outcomeOf } from "../../support/ledger/governedChain.ts";
+import {
+  FLAT,
+  moveOf,
+  type PrepaidSite,
+  paidBy,
+  prepaidSite,
+  steps,
+} from "../../support/streets/prepaidSite.ts";
 
 const test = suite("disconnections");
 

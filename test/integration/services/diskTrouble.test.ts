@@ -6,10 +6,15 @@ import { JournalError } from "../../../agent/adapters/journal/journalError.ts";
 import { StoreError } from "../../../agent/adapters/store/storeError.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { height } from "../../../agent/core/units.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { HubWitness } from "../../support/hubWitness.ts";
-import { INTERVAL_MS, MemoryStreet, type StreetOptions, secretKeyOf } from "../../support/memoryStreet.ts";
-import { wrappedStore } from "../../support/wrappedStore.ts";
+import { wrappedStore } from "../../support/fakes/wrappedStore.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { HubWitness } from "../../support/streets/hubWitness.ts";
+import {
+  INTERVAL_MS,
+  MemoryStreet,
+  type StreetOptions,
+  secretKeyOf,
+} from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 const LOW_BYTES = 1_000_000;

@@ -11,8 +11,8 @@ import { intervalAt } from "../../../agent/core/metering/interval.ts";
 import { readingSignBytes, type SignedReading } from "../../../agent/core/metering/reading.ts";
 import { height, intervalIndex, round } from "../../../agent/core/units.ts";
 import { encodeReadingMessage, encodeVoteMessage } from "../../../agent/core/wire/envelope.ts";
-import { publicKeyOf, signMessage } from "../../support/fixtureSignatures.ts";
-import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf, signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("evidence in a street");
 

@@ -5,8 +5,8 @@ import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { GRID_ADMIN } from "../../../agent/core/ledger/state/transaction.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { height } from "../../../agent/core/units.ts";
-import { signTransaction } from "../../support/chainBuilder.ts";
-import { enrolmentOf, INTERVAL_MS, MemoryStreet } from "../../support/memoryStreet.ts";
+import { signTransaction } from "../../support/ledger/chainBuilder.ts";
+import { enrolmentOf, INTERVAL_MS, MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("a home's first interval");
 const HOME = "dep2";

@@ -10,8 +10,8 @@ import { type StreetReport, streetReport } from "../../../agent/core/ledger/repo
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import { pricePerKwh } from "../../../agent/core/units.ts";
 import { type Draw, drawFor } from "../../rigs/sim/draw.ts";
-import { keyOf } from "../../support/governedChain.ts";
-import { GridStreet } from "../../support/gridStreet.ts";
+import { keyOf } from "../../support/ledger/governedChain.ts";
+import { GridStreet } from "../../support/ledger/gridStreet.ts";
 
 /** The number of intervals in a day. */
 const DAY = 96;

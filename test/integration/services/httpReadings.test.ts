@@ -2,9 +2,9 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Meter } from "../../../agent/ports/meter.ts";
-import { httpMeterAt } from "../../support/httpMeterAt.ts";
-import { type HttpMeterMock, type MockFault, startHttpMeter } from "../../support/httpMeters.ts";
-import { INTERVAL_MS, MeteringWorld } from "../../support/meteringWorld.ts";
+import { httpMeterAt } from "../../support/devices/httpMeterAt.ts";
+import { type HttpMeterMock, type MockFault, startHttpMeter } from "../../support/devices/httpMeters.ts";
+import { INTERVAL_MS, MeteringWorld } from "../../support/streets/meteringWorld.ts";
 
 /** The import counter at one boundary, and what else is different then. */
 type Boundary = number | { readonly wh: number; readonly fault?: MockFault; readonly serial?: string };

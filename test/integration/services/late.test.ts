@@ -8,8 +8,8 @@ import * as assert from "uvu/assert";
 import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const NAMES = ["dep1", "dep2", "dep3", "dep4"] as const;
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;

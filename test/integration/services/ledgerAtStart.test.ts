@@ -13,10 +13,10 @@ import { encodeState } from "../../../agent/core/ledger/state/state.ts";
 import { height } from "../../../agent/core/units.ts";
 import type { EnteredEpoch } from "../../../agent/ports/voteJournal.ts";
 import { ledgerAtStart } from "../../../agent/services/ledgerAtStart.ts";
-import { ChainBuilder, testContext } from "../../support/chainBuilder.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { failsWith } from "../../support/failure.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { ChainBuilder, testContext } from "../../support/ledger/chainBuilder.ts";
 
 const test = suite("ledgerAtStart");
 const context = testContext(2);

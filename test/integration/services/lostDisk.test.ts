@@ -9,8 +9,13 @@ import { decode } from "../../../agent/core/codec.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { MAX_READING_BYTES, signedReading } from "../../../agent/core/metering/reading.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { INTERVAL_MS, MemoryStreet, type StreetGateway, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import {
+  INTERVAL_MS,
+  MemoryStreet,
+  type StreetGateway,
+  secretKeyOf,
+} from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [0, 100], dep2: [300, 0], dep3: [0, 50], dep4: [0, 70] } as const;
 const DEP4 = memberIdOf(publicKeyOf(secretKeyOf("dep4")));

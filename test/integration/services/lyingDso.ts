@@ -10,8 +10,8 @@ import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts"
 import { wh } from "../../../agent/core/units.ts";
 import { encodeVoteMessage, readWire } from "../../../agent/core/wire/envelope.ts";
 import type { Transport } from "../../../agent/ports/transport.ts";
-import { signMessage } from "../../support/fixtureSignatures.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
 
 /** What the malicious DSO needs to sign its altered block. */
 export type ByzantineOptions = { readonly context: LedgerContext; readonly secretKey: Uint8Array };

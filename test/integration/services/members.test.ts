@@ -6,10 +6,10 @@ import * as assert from "uvu/assert";
 import { TransportError } from "../../../agent/adapters/transport/transportError.ts";
 import { GRID_ADMIN, type TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
-import { signTransaction } from "../../support/chainBuilder.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { signTransaction } from "../../support/ledger/chainBuilder.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { enrolmentOf, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("members of a running street");
 

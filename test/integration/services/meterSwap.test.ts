@@ -11,8 +11,8 @@ import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import type { MemberState } from "../../../agent/core/ledger/state/memberState.ts";
 import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const FIRST_WH = 1_000_000n;
 const USUAL_WH = 100;

@@ -5,10 +5,10 @@ import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { GRID_ADMIN, type TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { height, microCoins } from "../../../agent/core/units.ts";
-import { signTransaction } from "../../support/chainBuilder.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
-import { signPolicy, testPolicy, testStep } from "../../support/testPolicy.ts";
+import { signTransaction } from "../../support/ledger/chainBuilder.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { signPolicy, testPolicy, testStep } from "../../support/ledger/testPolicy.ts";
+import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("money of a street");
 

@@ -13,12 +13,12 @@ import { Ballots } from "../../../agent/services/duties/ballots.ts";
 import { ledgerHistory } from "../../../agent/services/ledger/ledgerHistory.ts";
 import { Audit } from "../../../agent/services/records/audit.ts";
 import type { RecordsModules } from "../../../agent/services/records/recordsContext.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import { commitPaper, paperLedger, type Wish } from "../../support/paperLedger.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import { commitPaper, paperLedger, type Wish } from "../../support/ledger/paperLedger.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("a new SD card");
 const { context } = new MemoryStreet({

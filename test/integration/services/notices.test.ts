@@ -4,8 +4,8 @@ import * as assert from "uvu/assert";
 import { STATUS_METRICS } from "../../../agent/adapters/metrics/statusMetrics.ts";
 import { agentFindingsOf } from "../../../agent/app/doctor/checks/street.ts";
 import { statusText } from "../../../agent/cli/gateway/status.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("notices");
 

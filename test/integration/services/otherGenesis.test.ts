@@ -7,11 +7,11 @@ import * as assert from "uvu/assert";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { ledgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { genesisSignBytes } from "../../../agent/core/membership/genesis.ts";
-import { failsWith } from "../../support/failure.ts";
-import { signMessage } from "../../support/fixtureSignatures.ts";
-import { LevelStreet } from "../../support/levelGateway.ts";
-import { INTERVAL_MS, secretKeyOf } from "../../support/memoryStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { LevelStreet } from "../../support/streets/levelGateway.ts";
+import { INTERVAL_MS, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("a genesis that is not this gateway's");
 

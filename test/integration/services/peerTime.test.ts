@@ -4,8 +4,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { MemoryStreet, type StreetOptions, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { MemoryStreet, type StreetOptions, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [0, 100], dep2: [300, 0], dep3: [0, 50], dep4: [0, 0] } as const;
 const DEP1 = memberIdOf(publicKeyOf(secretKeyOf("dep1")));

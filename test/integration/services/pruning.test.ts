@@ -29,6 +29,19 @@ import type { Unaudited } from "../../../agent/services/ledger/ledgerOpening.ts"
 import { openChain } from "../../../agent/services/ledger/ledgerOpening.ts";
 import { pruneOldest, storedHeader } from "../../../agent/services/ledger/pruning.ts";
 import { startAgent } from "../../../agent/services/startAgent.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { running, stopped, writeStreet } from "../../support/commands/cliStreet.ts";
+import type { CliOverrides } from "../../support/commands/cliWorld.ts";
+import { edso, SOUND_CONFIG, writeConfig } from "../../support/commands/cliWorld.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import type { StoreDisk } from "../../support/fakes/memoryStore.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
+import { wrappedStore } from "../../support/fakes/wrappedStore.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
+import { outcomeOf } from "../../support/ledger/governedChain.ts";
+import { commitPaper, paperLedger } from "../../support/ledger/paperLedger.ts";
 import {
   AGED_BLOCKS,
   agedLedger,
@@ -36,25 +49,12 @@ import {
   FAST_AGEING,
   headStateOf,
   withArchives,
-} from "../../support/agedStreet.ts";
-import { askerOf } from "../../support/askerOf.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { running, stopped, writeStreet } from "../../support/cliStreet.ts";
-import type { CliOverrides } from "../../support/cliWorld.ts";
-import { edso, SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { failsWith } from "../../support/failure.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
-import { outcomeOf } from "../../support/governedChain.ts";
-import { giveLedger } from "../../support/longChain.ts";
-import type { StoreDisk } from "../../support/memoryStore.ts";
-import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
-import type { StreetGateway } from "../../support/memoryStreet.ts";
-import { enrolmentOf, type MemoryStreet } from "../../support/memoryStreet.ts";
-import { commitPaper, paperLedger } from "../../support/paperLedger.ts";
-import { adminRecover, adoptGenesis, loseVoteJournal, reportsOf } from "../../support/recovery.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { wrappedStore } from "../../support/wrappedStore.ts";
+} from "../../support/streets/agedStreet.ts";
+import { askerOf } from "../../support/streets/askerOf.ts";
+import { giveLedger } from "../../support/streets/longChain.ts";
+import type { StreetGateway } from "../../support/streets/memoryStreet.ts";
+import { enrolmentOf, type MemoryStreet } from "../../support/streets/memoryStreet.ts";
+import { adminRecover, adoptGenesis, loseVoteJournal, reportsOf } from "../../support/streets/recovery.ts";
 
 const paper = agedStreet();
 const { context } = paper;

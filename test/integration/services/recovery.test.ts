@@ -8,12 +8,12 @@ import { verifyNext } from "../../../agent/core/ledger/chain/chain.ts";
 import { genesisState, type LedgerContext } from "../../../agent/core/ledger/state/context.ts";
 import { readWire } from "../../../agent/core/wire/envelope.ts";
 import type { Transport } from "../../../agent/ports/transport.ts";
-import { failsWith } from "../../support/failure.ts";
-import type { StoreDisk } from "../../support/memoryStore.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import { adminRecover, adoptGenesis, loseVoteJournal, reportsOf } from "../../support/recovery.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import type { StoreDisk } from "../../support/fakes/memoryStore.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
+import { adminRecover, adoptGenesis, loseVoteJournal, reportsOf } from "../../support/streets/recovery.ts";
 
 const test = suite("recovery");
 

@@ -12,11 +12,16 @@ import { unlessWithheld } from "../../../agent/core/region/blockTotals.ts";
 import { encodeUploadAnswer } from "../../../agent/core/region/uploadAnswer.ts";
 import { height } from "../../../agent/core/units.ts";
 import { delayMs, offsetMs, retryMs } from "../../../agent/services/region/schedule.ts";
-import { byAdmin } from "../../support/governedChain.ts";
-import { giveLedger, longChain, startAfter } from "../../support/longChain.ts";
-import { enrolmentOf, INTERVAL_MS, MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
+import { byAdmin } from "../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
 import { StandInRegion } from "../../support/region/standInRegion.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
+import { giveLedger, longChain, startAfter } from "../../support/streets/longChain.ts";
+import {
+  enrolmentOf,
+  INTERVAL_MS,
+  MemoryStreet,
+  type StreetOptions,
+} from "../../support/streets/memoryStreet.ts";
 
 const test = suite("the sender");
 const MINUTE_MS = 60_000;

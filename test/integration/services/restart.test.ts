@@ -8,10 +8,15 @@ import type { Message } from "../../../agent/core/consensus/message.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { height } from "../../../agent/core/units.ts";
 import { readWire } from "../../../agent/core/wire/envelope.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { HubWitness, signersOf } from "../../support/hubWitness.ts";
-import { INTERVAL_MS, MemoryStreet, type StreetOptions, secretKeyOf } from "../../support/memoryStreet.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { HubWitness, signersOf } from "../../support/streets/hubWitness.ts";
+import {
+  INTERVAL_MS,
+  MemoryStreet,
+  type StreetOptions,
+  secretKeyOf,
+} from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 const NAMES = ["dep1", "dep2", "dep3", "dep4"] as const;

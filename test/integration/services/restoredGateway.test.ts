@@ -8,14 +8,14 @@ import type { CliDependencies } from "../../../agent/cli/shared/dependencies.ts"
 import { toHex } from "../../../agent/core/bytes.ts";
 import { hashBytes, hashOf } from "../../../agent/core/hash.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
-import { edso, SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { HubWitness } from "../../support/hubWitness.ts";
-import { emptyOutboxDisk } from "../../support/memoryOutbox.ts";
-import { emptyStoreDisk } from "../../support/memoryStore.ts";
-import { MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
-import { REAL_DISK } from "../../support/realDisk.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso, SOUND_CONFIG, writeConfig } from "../../support/commands/cliWorld.ts";
+import { emptyOutboxDisk } from "../../support/fakes/memoryOutbox.ts";
+import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { REAL_DISK } from "../../support/storage/realDisk.ts";
+import { HubWitness } from "../../support/streets/hubWitness.ts";
+import { MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const PASSPHRASE = "correct horse battery staple";
 const test = suite("a gateway restored from its backup");

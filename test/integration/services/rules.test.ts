@@ -15,9 +15,9 @@ import { readSyncAnswer } from "../../../agent/core/wire/syncAnswer.ts";
 import { encodeSyncRequest } from "../../../agent/core/wire/syncRequest.ts";
 import type { Received, Transport } from "../../../agent/ports/transport.ts";
 import type { AgentModules } from "../../../agent/services/agentModules.ts";
-import { byAdmin, outcomeOf, rulesFrom } from "../../support/governedChain.ts";
-import { memoryStore } from "../../support/memoryStore.ts";
-import { INTERVAL_MS, MemoryStreet } from "../../support/memoryStreet.ts";
+import { memoryStore } from "../../support/fakes/memoryStore.ts";
+import { byAdmin, outcomeOf, rulesFrom } from "../../support/ledger/governedChain.ts";
+import { INTERVAL_MS, MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("releases side by side");
 const ENERGIES = { dep1: [500, 200], dep2: [0, 400], dep3: [0, 100], dep4: [300, 0] } as const;

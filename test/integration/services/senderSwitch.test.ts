@@ -3,9 +3,9 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { RegionLink } from "../../../agent/core/ledger/state/regionState.ts";
 import type { RegionAccess, RegionAddress } from "../../../agent/ports/region.ts";
-import { byAdmin } from "../../support/governedChain.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
+import { byAdmin } from "../../support/ledger/governedChain.ts";
 import { StandInRegion } from "../../support/region/standInRegion.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [500, 200], dep2: [0, 400] } as const;
 const SETTING = "https://region.test";

@@ -1,7 +1,7 @@
 /** A lone site is its own quorum, so no neighbour stops it from closing intervals by a wrong clock. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { tenantSite } from "../../support/tenantSite.ts";
+import { tenantSite } from "../../support/streets/tenantSite.ts";
 
 const test = suite("the clock of a lone site");
 const DAY_MS = 86_400_000;

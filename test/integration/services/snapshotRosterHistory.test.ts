@@ -9,11 +9,11 @@ import { ABSENT_CERTIFICATES } from "../../../agent/core/ledger/transactions/abs
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { height } from "../../../agent/core/units.ts";
-import { ChainBuilder } from "../../support/chainBuilder.ts";
-import { diskOf, settleWith } from "../../support/changedChain.ts";
-import { giveLedger, startAfter } from "../../support/longChain.ts";
-import type { StoreDisk } from "../../support/memoryStore.ts";
-import { enrolmentOf, MemoryStreet } from "../../support/memoryStreet.ts";
+import type { StoreDisk } from "../../support/fakes/memoryStore.ts";
+import { ChainBuilder } from "../../support/ledger/chainBuilder.ts";
+import { diskOf, settleWith } from "../../support/ledger/changedChain.ts";
+import { giveLedger, startAfter } from "../../support/streets/longChain.ts";
+import { enrolmentOf, MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const BLOCKS = 600;
 const BEFORE_SNAPSHOT = 40;

@@ -3,10 +3,10 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { height } from "../../../agent/core/units.ts";
-import { giveLedger, longChain, startAfter } from "../../support/longChain.ts";
-import { lyingPeer } from "../../support/lyingPeer.ts";
-import type { StreetOptions } from "../../support/memoryStreet.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
+import { giveLedger, longChain, startAfter } from "../../support/streets/longChain.ts";
+import { lyingPeer } from "../../support/streets/lyingPeer.ts";
+import type { StreetOptions } from "../../support/streets/memoryStreet.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 const BLOCKS = 600;

@@ -2,9 +2,9 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../agent/core/units.ts";
-import { type FakeActuator, fakeActuator } from "../../support/fakeActuator.ts";
-import { MemoryStreet, type StreetOptions } from "../../support/memoryStreet.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { type FakeActuator, fakeActuator } from "../../support/fakes/fakeActuator.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { MemoryStreet, type StreetOptions } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("a start that fails");
 

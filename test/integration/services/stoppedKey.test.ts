@@ -1,9 +1,9 @@
 /** Real agents continue while a key is stopped, and lose nothing when the stop is undone. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { byAdmin } from "../../support/governedChain.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import { homeId, proposing } from "../../support/votingStreet.ts";
+import { byAdmin } from "../../support/ledger/governedChain.ts";
+import { homeId, proposing } from "../../support/ledger/votingStreet.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("a stopped key");
 const ENERGIES = { dep1: [500, 200], dep2: [0, 400] } as const;

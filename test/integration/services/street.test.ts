@@ -5,8 +5,8 @@ import { decodeCommitCertificate } from "../../../agent/core/consensus/certifica
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { intervalEndMs } from "../../../agent/core/metering/interval.ts";
 import { height, intervalIndex } from "../../../agent/core/units.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 

@@ -16,15 +16,19 @@ import { intervalStartMs } from "../../../agent/core/metering/interval.ts";
 import { encodeNote, type Note, noteSignBytes } from "../../../agent/core/surplus/note.ts";
 import { microCoins } from "../../../agent/core/units.ts";
 import { blockerOf } from "../../../agent/services/surplus/blockers.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { publicKeyOf, signMessage } from "../../support/fixtureSignatures.ts";
-import { GridStreet } from "../../support/gridStreet.ts";
-import { secretKeyOf } from "../../support/memoryStreet.ts";
-import { type HomePowers, SurplusStreet, type SurplusStreetOptions } from "../../support/surplusStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../../support/testPolicy.ts";
-import { euroPolicy } from "../../support/testTariff.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { publicKeyOf, signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { GridStreet } from "../../support/ledger/gridStreet.ts";
+import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
+import { secretKeyOf } from "../../support/streets/memoryStreet.ts";
+import {
+  type HomePowers,
+  SurplusStreet,
+  type SurplusStreetOptions,
+} from "../../support/streets/surplusStreet.ts";
 
 const test = suite("the surplus signal");
 

@@ -8,10 +8,10 @@ import { genesisState } from "../../../agent/core/ledger/state/context.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { readWire } from "../../../agent/core/wire/envelope.ts";
 import type { Transport } from "../../../agent/ports/transport.ts";
-import { publicKeyOf } from "../../support/fixtureSignatures.ts";
-import { lyingPeer } from "../../support/lyingPeer.ts";
-import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
-import type { Hop } from "../../support/memoryTransport.ts";
+import type { Hop } from "../../support/fakes/memoryTransport.ts";
+import { publicKeyOf } from "../../support/ledger/fixtureSignatures.ts";
+import { lyingPeer } from "../../support/streets/lyingPeer.ts";
+import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 

@@ -15,9 +15,9 @@ import { encodeVoteMessage } from "../../../agent/core/wire/envelope.ts";
 import type { CertifiedBlock, SyncAnswer } from "../../../agent/core/wire/syncAnswer.ts";
 import { encodeSyncRequest, readSyncRequest } from "../../../agent/core/wire/syncRequest.ts";
 import type { Transport } from "../../../agent/ports/transport.ts";
-import { publicKeyOf, signMessage } from "../../support/fixtureSignatures.ts";
-import { type Lie, lyingPeer } from "../../support/lyingPeer.ts";
-import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import { publicKeyOf, signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { type Lie, lyingPeer } from "../../support/streets/lyingPeer.ts";
+import { INTERVAL_MS, MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 const TOO_FAR = height(1_000_000);

@@ -5,7 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../../agent/core/units.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("transactions of a street");
 

@@ -4,9 +4,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { encodeUploadChoices } from "../../../agent/core/wire/uploadNotices.ts";
-import { byAdmin } from "../../support/governedChain.ts";
-import { enrolmentOf } from "../../support/memoryStreet.ts";
+import { byAdmin } from "../../support/ledger/governedChain.ts";
 import { HOST, NoticedStreet, withNoticedStreet } from "../../support/region/noticedStreet.ts";
+import { enrolmentOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("upload notices");
 const THROUGH_DEP3 = { recipient: HOST, isDecided: false, gateways: ["dep3"], withheld: null };

@@ -11,11 +11,11 @@ import {
   recipientOf,
 } from "../../../agent/core/wire/uploadNotices.ts";
 import { UploadNotices } from "../../../agent/services/exchange/uploadNotices.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
-import { MemoryStreet, signerOf } from "../../support/memoryStreet.ts";
-import { openLibp2pStreet } from "../../support/transportStreet.ts";
-import { eventually } from "../../support/until.ts";
+import { eventually } from "../../support/base/until.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { openLibp2pStreet } from "../../support/network/transportStreet.ts";
+import { MemoryStreet, signerOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("upload notices over libp2p");
 const DAY = 96;

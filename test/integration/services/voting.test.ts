@@ -6,10 +6,10 @@ import { hashOf } from "../../../agent/core/hash.ts";
 import { memberIdOf } from "../../../agent/core/membership/address.ts";
 import { height, round } from "../../../agent/core/units.ts";
 import { encodeVoteMessage, readWire } from "../../../agent/core/wire/envelope.ts";
-import { publicKeyOf, signMessage } from "../../support/fixtureSignatures.ts";
-import { HubWitness } from "../../support/hubWitness.ts";
-import { MemoryStreet, type StreetOptions, secretKeyOf } from "../../support/memoryStreet.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { publicKeyOf, signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { HubWitness } from "../../support/streets/hubWitness.ts";
+import { MemoryStreet, type StreetOptions, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const ENERGIES = { dep1: [700, 200], dep2: [300, 400], dep3: [0, 350], dep4: [100, 100] } as const;
 const idOf = (name: string) => memberIdOf(publicKeyOf(secretKeyOf(name)));

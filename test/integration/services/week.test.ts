@@ -1,7 +1,7 @@
 // time limit: 600 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { HOMES, week } from "../../support/meteredWeek.ts";
+import { HOMES, week } from "../../support/streets/meteredWeek.ts";
 
 const test = suite("a week of six homes");
 

@@ -6,9 +6,9 @@ import { candidates } from "../../../agent/core/consensus/candidates.ts";
 import { genesisState, seatingOf } from "../../../agent/core/ledger/state/context.ts";
 import { readState } from "../../../agent/core/ledger/state/state.ts";
 import { intervalAt } from "../../../agent/core/metering/interval.ts";
-import { headStateOf } from "../../support/agedStreet.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { INTERVAL_MS, MemoryStreet } from "../../support/memoryStreet.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import { headStateOf } from "../../support/streets/agedStreet.ts";
+import { INTERVAL_MS, MemoryStreet } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("a clock that was wrong");
 

@@ -8,7 +8,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { CLOCK_MARKERS } from "../../../agent/adapters/clock/clockEvidence.ts";
 import { BOARDS } from "../../../firmware-config/boards.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const FOLDER = fileURLToPath(new URL("../../../systemd/", import.meta.url));
 /** The highest allowed exposure score, in tenths. */

@@ -12,8 +12,8 @@ import { CLOCK_MARKERS, CLOCK_QUERIES } from "../../../agent/adapters/clock/cloc
 import { settableClock } from "../../../agent/adapters/clock/settableClock.ts";
 import type { ClockStep } from "../../../agent/ports/settableClock.ts";
 import { systemFiles, unitsOf } from "../../../deploy/deb/systemFiles.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { until } from "../../support/until.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { until } from "../../support/base/until.ts";
 
 const REPOSITORY = fileURLToPath(new URL("../../../", import.meta.url));
 const SCRIPT = "systemd/bin/set-clock";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const ROOT = fileURLToPath(new URL("../../../", import.meta.url));
 const UNITS = ["edso-return.service", "edso-update.service", "edso-update.timer"];

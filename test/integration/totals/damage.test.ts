@@ -8,12 +8,17 @@ import type { AccountTotals } from "../../../agent/history/totals/accountTotals.
 import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
 import type { HouseholdTotals } from "../../../agent/history/totals/householdTotals.ts";
 import { openTotals } from "../../../agent/history/totals/openTotals.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { stopped, writeStreet } from "../../support/cliStreet.ts";
-import { edso } from "../../support/cliWorld.ts";
-import { failsWith } from "../../support/failure.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { REKEY_AT, randomLedger, TotalsGateway, type TotalsLedger } from "../../support/totalsStreet.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { stopped, writeStreet } from "../../support/commands/cliStreet.ts";
+import { edso } from "../../support/commands/cliWorld.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
+import {
+  REKEY_AT,
+  randomLedger,
+  TotalsGateway,
+  type TotalsLedger,
+} from "../../support/streets/totalsStreet.ts";
 
 const PLAN = { seed: 7, intervalMs: 3_600_000, blocks: 30, longestBlock: 8 };
 const LEDGER = await randomLedger(PLAN);

@@ -5,10 +5,10 @@ import * as assert from "uvu/assert";
 import { isAgentError } from "../../../agent/core/errors.ts";
 import { height } from "../../../agent/core/units.ts";
 import { PASS_DELAY_MS, TotalsUpdater } from "../../../agent/history/totals/totalsUpdater.ts";
-import { headStateOf } from "../../support/agedStreet.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { randomLedger, TotalsGateway } from "../../support/totalsStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { headStateOf } from "../../support/streets/agedStreet.ts";
+import { randomLedger, TotalsGateway } from "../../support/streets/totalsStreet.ts";
 
 const LEDGER = await randomLedger({ seed: 3, intervalMs: 3_600_000, blocks: 19, longestBlock: 16 });
 const HEAD = headStateOf(LEDGER.disk);

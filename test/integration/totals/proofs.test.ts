@@ -14,13 +14,18 @@ import { intervalIndex } from "../../../agent/core/units.ts";
 import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
 import { fileName, seriesOf } from "../../../agent/history/totals/totalsFiles.ts";
 import { updateTotals } from "../../../agent/history/totals/updateTotals.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { failsWith } from "../../support/failure.ts";
-import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import { commitPaper, PaperHouseholds, paperLedger, paperReadings } from "../../support/paperLedger.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { TotalsGateway } from "../../support/totalsStreet.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import {
+  commitPaper,
+  PaperHouseholds,
+  paperLedger,
+  paperReadings,
+} from "../../support/ledger/paperLedger.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
+import { TotalsGateway } from "../../support/streets/totalsStreet.ts";
 
 const HOUR_SECONDS = 3_600;
 /** The street begins at a UTC midnight, and its last day has six blocks. */

@@ -7,13 +7,19 @@ import { encodeArchive, readArchive } from "../../../agent/core/ledger/reports/a
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
-import { agedLedger, agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/agedStreet.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { memoryStatements } from "../../support/memoryStatements.ts";
-import { memoryStore, type StoreDisk } from "../../support/memoryStore.ts";
-import { enrolmentOf } from "../../support/memoryStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { TotalsGateway } from "../../support/totalsStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { memoryStatements } from "../../support/fakes/memoryStatements.ts";
+import { memoryStore, type StoreDisk } from "../../support/fakes/memoryStore.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import {
+  agedLedger,
+  agedStreet,
+  FAST_AGEING,
+  headStateOf,
+  withArchives,
+} from "../../support/streets/agedStreet.ts";
+import { enrolmentOf } from "../../support/streets/memoryStreet.ts";
+import { TotalsGateway } from "../../support/streets/totalsStreet.ts";
 
 const { context } = agedStreet();
 const whole = await agedLedger();

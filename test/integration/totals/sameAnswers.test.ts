@@ -4,9 +4,9 @@ import { DAY_MS } from "../../../agent/core/units.ts";
 import { checkTotals } from "../../../agent/history/totals/checkTotals.ts";
 import { nextBoundary, QUARTER_HOUR_MS } from "../../../agent/history/totals/nextBoundary.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
-import { propertySeed } from "../../support/propertySeed.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { randomLedger, TotalsGateway } from "../../support/totalsStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { propertySeed } from "../../support/runner/propertySeed.ts";
+import { randomLedger, TotalsGateway } from "../../support/streets/totalsStreet.ts";
 
 const seed = propertySeed("sameAnswers");
 /** Seven minutes divide neither a quarter hour nor a day. */

@@ -6,22 +6,22 @@ import { encodeArchive, readArchive } from "../../../agent/core/ledger/reports/a
 import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
 import type { ArchiveStore } from "../../../agent/ports/archiveStore.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
-import { agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/agedStreet.ts";
-import { FIRST_INTERVAL, verify } from "../../support/chainBuilder.ts";
-import { type CliStreet, running, stopped, writeStreet } from "../../support/cliStreet.ts";
-import { type CliOverrides, edso } from "../../support/cliWorld.ts";
-import { emptyStoreDisk, memoryStore, type StoreDisk } from "../../support/memoryStore.ts";
-import { enrolmentOf } from "../../support/memoryStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { type CliStreet, running, stopped, writeStreet } from "../../support/commands/cliStreet.ts";
+import { type CliOverrides, edso } from "../../support/commands/cliWorld.ts";
+import { emptyStoreDisk, memoryStore, type StoreDisk } from "../../support/fakes/memoryStore.ts";
+import { FIRST_INTERVAL, verify } from "../../support/ledger/chainBuilder.ts";
 import {
   commitPaper,
   PaperHouseholds,
   paperLedger,
   paperReadings,
   type Wish,
-} from "../../support/paperLedger.ts";
-import { paidBy, prepaidSite, steps } from "../../support/prepaidSite.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { TotalsGateway } from "../../support/totalsStreet.ts";
+} from "../../support/ledger/paperLedger.ts";
+import { agedStreet, FAST_AGEING, headStateOf, withArchives } from "../../support/streets/agedStreet.ts";
+import { enrolmentOf } from "../../support/streets/memoryStreet.ts";
+import { paidBy, prepaidSite, steps } from "../../support/streets/prepaidSite.ts";
+import { TotalsGateway } from "../../support/streets/totalsStreet.ts";
 
 const street = agedStreet({ gateways: 4, newcomers: ["dep3", "dep4"] });
 const { context } = street;

@@ -1,6 +1,6 @@
 /** Changes that would fork a running street. The vectors alone must catch each of them. */
 
-import type { Patch } from "../../support/plantedBug.ts";
+import type { Patch } from "../../support/sources/plantedBug.ts";
 
 /** A fault, and the start of a line that the comparison with vectors.json must report for it. */
 export type PlantedFault = {

@@ -10,7 +10,7 @@ import { genesisState, ledgerContext } from "../../../agent/core/ledger/state/co
 import { type LedgerState, stateRoot } from "../../../agent/core/ledger/state/state.ts";
 import { readGenesis } from "../../../agent/core/membership/readGenesis.ts";
 import { height } from "../../../agent/core/units.ts";
-import { verify } from "../../support/chainBuilder.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
 import { accepted } from "./vector.ts";
 
 /** The name of `NAME.tar.gz` and `NAME.json` in this folder. */

@@ -11,10 +11,10 @@ import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import type { InvitationRequest } from "../../../agent/ports/invitations.ts";
 import type { UploadNoticeStore } from "../../../agent/ports/uploadNoticeStore.ts";
 import type { StartedAgent } from "../../../agent/services/startAgent.ts";
-import { readerTools } from "../../support/billedStreet.ts";
-import { stopped } from "../../support/cliStreet.ts";
-import { type CliOverrides, type CliRun, edso } from "../../support/cliWorld.ts";
-import type { MemoryStreet } from "../../support/memoryStreet.ts";
+import { readerTools } from "../../support/accounts/billedStreet.ts";
+import { stopped } from "../../support/commands/cliStreet.ts";
+import { type CliOverrides, type CliRun, edso } from "../../support/commands/cliWorld.ts";
+import type { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 import { identityNamed } from "./homes.ts";
 import { Inviter } from "./invitations.ts";
 

@@ -8,10 +8,10 @@ import {
   enrolmentSignBytes,
 } from "../../../agent/core/membership/enrolment.ts";
 import type { Identity } from "../../../agent/ports/signer.ts";
-import { SOUND_CONFIG, writeConfig } from "../../support/cliWorld.ts";
-import { signMessage } from "../../support/fixtureSignatures.ts";
-import { enrolmentOf, secretKeyOf } from "../../support/memoryStreet.ts";
-import { identityOf } from "../../support/realDisk.ts";
+import { SOUND_CONFIG, writeConfig } from "../../support/commands/cliWorld.ts";
+import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
+import { identityOf } from "../../support/storage/realDisk.ts";
+import { enrolmentOf, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 /** An address that invitations accept. Nothing dials it, because the network is in memory. */
 export const ADDRESS = "/ip4/127.0.0.1/tcp/4001";

@@ -1,6 +1,6 @@
 /** The table of what happens to a street between operations. */
 import { SNAPSHOT_EVERY } from "../../../agent/core/ledger/chain/snapshotPlan.ts";
-import { memoryStore } from "../../support/memoryStore.ts";
+import { memoryStore } from "../../support/fakes/memoryStore.ts";
 import type { Draw } from "./draw.ts";
 import type { Street } from "./street.ts";
 

@@ -13,8 +13,8 @@ import type { OpenInvitations } from "../../../agent/cli/shared/dependencies.ts"
 import type { Clock } from "../../../agent/ports/clock.ts";
 import type { RequestHandler } from "../../../agent/ports/transport.ts";
 import type { StartedAgent } from "../../../agent/services/startAgent.ts";
-import type { FakeClock } from "../../support/fakeClock.ts";
-import { type MemoryStreet, secretKeyOf } from "../../support/memoryStreet.ts";
+import type { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { type MemoryStreet, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { ADDRESS, identityNamed } from "./homes.ts";
 
 /** Owns the invitation service of one run of a gateway. */

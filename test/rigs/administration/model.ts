@@ -11,7 +11,7 @@ import {
 } from "../../../agent/core/ledger/state/transaction.ts";
 import type { StoredBlock } from "../../../agent/ports/ledgerStore.ts";
 import type { DeploymentState } from "../../../agent/region/steering/api.ts";
-import type { CliRun } from "../../support/cliWorld.ts";
+import type { CliRun } from "../../support/commands/cliWorld.ts";
 import { isAlsoAutomatic, isWantedOnce, labelsOf } from "./labels.ts";
 
 /** The error of an operation during which the power failed. */

@@ -9,9 +9,9 @@ import { buildDeb, bundlePrograms } from "../../../deploy/deb/buildDeb.ts";
 import { KEYRING } from "../../../deploy/release/aptRepository.ts";
 import manifest from "../../../package.json" with { type: "json" };
 import { type Ended, SystemCopy } from "../../integration/deploy/systemCopy.ts";
-import { createArchiveKey, publish, withServedFolder } from "../../support/aptServer.ts";
-import { guideBlock } from "../../support/guideCommands.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { createArchiveKey, publish, withServedFolder } from "../../support/deploy/aptServer.ts";
+import { guideBlock } from "../../support/guides/guideCommands.ts";
 import { Notes } from "../image/notes.ts";
 import { leftOut, positionalsOf, runRig, type Totals } from "../rig.ts";
 

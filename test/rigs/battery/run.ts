@@ -5,9 +5,9 @@
 import { readFile, writeFile } from "node:fs/promises";
 import * as assert from "uvu/assert";
 import type { DispatchableView } from "../../../agent/api/dispatchables.ts";
-import { withCommandStreet } from "../../support/commandStreet.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { until } from "../../support/until.ts";
+import { until } from "../../support/base/until.ts";
+import { withCommandStreet } from "../../support/processes/commandStreet.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
 
 const BATTERY = {

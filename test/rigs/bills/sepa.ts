@@ -8,9 +8,9 @@ import { readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
-import { type BilledHouse, HOUR_MS, withBilledHouse } from "../../support/billedHouse.ts";
-import { type BilledStreet, withBilledStreet } from "../../support/billedStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { type BilledHouse, HOUR_MS, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { type BilledStreet, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { parseFlags, runRig, type Totals, UsageError } from "../rig.ts";
 import { Screenshots } from "../screenshots/screenshots.ts";
 

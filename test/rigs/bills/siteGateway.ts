@@ -9,8 +9,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
-import { PROGRAM } from "../../support/demoProcess.ts";
-import { EdsoProcess } from "../../support/edsoProcess.ts";
+import { PROGRAM } from "../../support/processes/demoProcess.ts";
+import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 import { shiftClocks } from "../homes/shiftedClock.ts";
 
 const MOST_ATTEMPTS = 5;

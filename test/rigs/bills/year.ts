@@ -14,7 +14,7 @@ import { addTo } from "../../../agent/core/integers.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { intervalPostings } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import { height } from "../../../agent/core/units.ts";
-import { buildProgram, edso } from "../../support/demoProcess.ts";
+import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 import { parseFlags, runRig } from "../rig.ts";
 import { SiteGateway } from "./siteGateway.ts";
 

@@ -10,17 +10,17 @@ import { type TradedInterval, tradeInterval } from "../../../agent/core/market/t
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
 import { microCoins, pricePerKwh, wh } from "../../../agent/core/units.ts";
-import { auctionCase } from "../../support/auctionCases.ts";
+import { testPolicy } from "../../support/ledger/testPolicy.ts";
+import { auctionCase } from "../../support/market/auctionCases.ts";
 import {
   auctionPermutationViolations,
   clearingViolations,
   pairViolations,
-} from "../../support/auctionProperties.ts";
-import { type BidCase, bidCase } from "../../support/bidCases.ts";
-import { cutInput, marketCase } from "../../support/marketCases.ts";
-import { cutViolations, outcomeViolations } from "../../support/marketProperties.ts";
-import { claimViolations } from "../../support/provenanceProperties.ts";
-import { testPolicy } from "../../support/testPolicy.ts";
+} from "../../support/market/auctionProperties.ts";
+import { type BidCase, bidCase } from "../../support/market/bidCases.ts";
+import { cutInput, marketCase } from "../../support/market/marketCases.ts";
+import { cutViolations, outcomeViolations } from "../../support/market/marketProperties.ts";
+import { claimViolations } from "../../support/market/provenanceProperties.ts";
 import { type CampaignProperty, property } from "./campaignProperty.ts";
 import { moneyViolations } from "./moneyProperties.ts";
 

@@ -2,7 +2,7 @@
 
 import { pause } from "../../../agent/cli/shared/terminal/terminal.ts";
 import type { Roster } from "../../../agent/core/membership/roster.ts";
-import { streetAt } from "../../support/streetAt.ts";
+import { streetAt } from "../../support/storage/streetAt.ts";
 import { UNTIMED_LIMIT_MS } from "../rig.ts";
 import type { ChaosStreet } from "./chaosStreet.ts";
 import { areAllVoting, growthCheck, haveOneHead, inTimeCheck } from "./checks.ts";

@@ -4,7 +4,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import type { GatewayPlace } from "../../../agent/demo/street/setup.ts";
-import { type EdsoProcess, startConfigured } from "../../support/edsoProcess.ts";
+import { type EdsoProcess, startConfigured } from "../../support/processes/edsoProcess.ts";
 import { PROGRAM } from "./program.ts";
 
 /** The name of the log file in a gateway's directory. */

@@ -5,7 +5,7 @@
 
 import type { Street } from "../../../agent/demo/street/setup.ts";
 import { timeLapseOf } from "../../../agent/demo/street/street.ts";
-import { streetAt } from "../../support/streetAt.ts";
+import { streetAt } from "../../support/storage/streetAt.ts";
 import { paperMeters } from "./paperMeters.ts";
 import { PaperStreet } from "./paperStreet.ts";
 

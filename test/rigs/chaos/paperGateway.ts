@@ -38,7 +38,7 @@ import type { ReadingPool } from "../../../agent/services/pools/readingPool.ts";
 import type { TransactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import { type OwnVotes, ownVotes } from "../../../agent/services/voting/ownVotes.ts";
 import { VotingRight } from "../../../agent/services/voting/votingRight.ts";
-import { memoryFrames } from "../../support/memoryFrames.ts";
+import { memoryFrames } from "../../support/fakes/memoryFrames.ts";
 
 /** The objects that all gateways of the street share, so that no message between them is lost. */
 export type PaperWorld = {

@@ -20,7 +20,7 @@ import type { GatewayPlace } from "../../../agent/demo/street/setup.ts";
 import { buildProposal, cutOffMs } from "../../../agent/services/consensus/buildProposal.ts";
 import { readingPool } from "../../../agent/services/pools/readingPool.ts";
 import { transactionPool } from "../../../agent/services/pools/transactionPool.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
 import { PaperGateway, type PaperWorld } from "./paperGateway.ts";
 
 /** The real time allowed for every reading of an interval to become durable. */

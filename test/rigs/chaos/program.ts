@@ -6,7 +6,7 @@ import { execFile } from "node:child_process";
 import { copyFile, rm } from "node:fs/promises";
 import { resolve } from "node:path";
 import { promisify } from "node:util";
-import * as shared from "../../support/demoProcess.ts";
+import * as shared from "../../support/processes/demoProcess.ts";
 
 const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../../..");

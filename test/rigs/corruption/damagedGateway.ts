@@ -20,9 +20,9 @@ import { type StartedAgent, startAgent } from "../../../agent/services/startAgen
 import { type RunStart, superviseRuns } from "../../../agent/services/supervisor.ts";
 import { METER_DEFINITIONS } from "../../../drivers/registry.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
-import { eventLog, type LoggedEvent } from "../../support/eventLog.ts";
-import { type GatewayDisk, openGatewayDisk } from "../../support/gatewayDisk.ts";
-import { wrappedTransport } from "../../support/wrappedTransport.ts";
+import { eventLog, type LoggedEvent } from "../../support/fakes/eventLog.ts";
+import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
+import { type GatewayDisk, openGatewayDisk } from "../../support/storage/gatewayDisk.ts";
 import type { BuiltStreet } from "./builtStreet.ts";
 import { type KeptTotals, keepTotals } from "./dailyTotals.ts";
 

@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { loadConfig } from "../../../agent/config/settings/load.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
-import { openGatewayDisk } from "../../support/gatewayDisk.ts";
+import { openGatewayDisk } from "../../support/storage/gatewayDisk.ts";
 import { cheapDirectory } from "../rig.ts";
 import { BuiltStreet } from "./builtStreet.ts";
 import { type Classified, classifyOutcome, type Sound, votesWritten } from "./classifyOutcome.ts";

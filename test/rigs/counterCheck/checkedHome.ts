@@ -2,8 +2,8 @@
 import type { CounterMismatch } from "../../../agent/core/metering/counterMismatch.ts";
 import { CounterChecks } from "../../../agent/services/metering/counterChecks.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
 import { FlowMeter, type MeterKind } from "./meters.ts";
 
 export const HOUR_MS = 3_600_000;

@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { coinsText } from "../../../agent/core/market/coins.ts";
 import { SUPPLIER_PAYERS } from "../../../agent/core/membership/tariff.ts";
 import { isDate } from "../../../agent/input/calendar.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { leftOut, oneOf, parseFlags, runRig, type Totals, UsageError, valueFlag, whole } from "../rig.ts";
 import { lackingForSecond } from "../secondMarket/settleSecond.ts";
 import { type Month, madeUpMonth } from "./madeUpMonth.ts";

@@ -12,12 +12,12 @@ import type { SupplierPayer } from "../../../agent/core/membership/tariff.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
 import { type Closers, closeAll } from "../../../agent/services/base/closers.ts";
 import { type DatedPrices, startDatedPrices } from "../../../agent/services/prices/datedPrices.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
-import { MeteredStreet } from "../../support/meteredStreet.ts";
-import { commitFeed, memoryQueue } from "../../support/publishingGateway.ts";
-import { signPolicy } from "../../support/testPolicy.ts";
-import { euroPolicy } from "../../support/testTariff.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { signPolicy } from "../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
+import { MeteredStreet } from "../../support/streets/meteredStreet.ts";
+import { commitFeed, memoryQueue } from "../../support/streets/publishingGateway.ts";
 import { HOMES, type Month, QUARTER_MS, TIME_ZONE } from "./madeUpMonth.ts";
 
 /** The balances in micro-units by home or account, and what the tie order is drawn from. */

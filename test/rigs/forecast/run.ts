@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { forecastOf } from "../../../agent/app/statements/streetForecast.ts";
-import { madeUpBalancesWh } from "../../support/madeUpBalances.ts";
+import { madeUpBalancesWh } from "../../support/market/madeUpBalances.ts";
 import { parseFlags, runRig, type Totals, UsageError, valueFlag, whole } from "../rig.ts";
 
 const HOUR_MS = 3_600_000;

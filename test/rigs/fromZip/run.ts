@@ -11,8 +11,8 @@ import * as assert from "uvu/assert";
 import { debianPart } from "../../../deploy/image/debianPart.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import manifest from "../../../package.json" with { type: "json" };
-import { guideBlock } from "../../support/guideCommands.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { guideBlock } from "../../support/guides/guideCommands.ts";
 import { Notes } from "../image/notes.ts";
 import { positionalsOf, runRig, type Totals } from "../rig.ts";
 

@@ -28,9 +28,9 @@ import {
   mbusFrames,
   notification,
   sealed,
-} from "../../support/dlmsFrames.ts";
-import { linkyHistoric, linkyStandard, withEvenParity } from "../../support/linkyFrames.ts";
-import { longFrame, MBUS_LAYOUTS, responseFrame } from "../../support/mbusFrames.ts";
+} from "../../support/devices/dlmsFrames.ts";
+import { linkyHistoric, linkyStandard, withEvenParity } from "../../support/devices/linkyFrames.ts";
+import { longFrame, MBUS_LAYOUTS, responseFrame } from "../../support/devices/mbusFrames.ts";
 import { TELEGRAMS } from "../../vectors/telegrams.ts";
 
 /** Valid content, and the function that gives any content its framing, checksums and encryption. */

@@ -8,7 +8,7 @@ import { parse, stringify } from "yaml";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
-import { MOSQUITTO } from "../../support/mosquitto.ts";
+import { MOSQUITTO } from "../../support/network/mosquitto.ts";
 import { HomeProcess } from "../homes/process.ts";
 import { statusFileCommand } from "./statusFile.ts";
 

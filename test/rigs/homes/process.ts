@@ -1,7 +1,7 @@
 /** Starts and stops one program inside a home, and writes its output to a file. */
 
 import { readFileSync } from "node:fs";
-import { EdsoProcess } from "../../support/edsoProcess.ts";
+import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 
 /** The time allowed for a clean stop. */
 const STOP_LIMIT_MS = 10_000;

@@ -3,8 +3,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import { edso } from "../../support/demoProcess.ts";
-import { EdsoProcess, TRUSTED_CLOCK } from "../../support/edsoProcess.ts";
+import { edso } from "../../support/processes/demoProcess.ts";
+import { EdsoProcess, TRUSTED_CLOCK } from "../../support/processes/edsoProcess.ts";
 import { householdMeter, type Meters, startMeters } from "./meterLine.ts";
 import { HOST_ADDRESS } from "./network.ts";
 import { endsWithUs } from "./ownProcesses.ts";

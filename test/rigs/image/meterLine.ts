@@ -3,7 +3,7 @@ import { unixMs } from "../../../agent/core/units.ts";
 import type { PlannedLine, PlannedMeter } from "../../../agent/ports/simulatedLine.ts";
 import { plannedMeter, startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { startLineOverTcp } from "../../support/lineOverTcp.ts";
+import { startLineOverTcp } from "../../support/devices/lineOverTcp.ts";
 
 const NOON_MINUTE = 720;
 const BAUD = 9_600;

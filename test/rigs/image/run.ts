@@ -8,7 +8,7 @@ import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { buildProgram } from "../../support/demoProcess.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { leftOut, runRig, type Totals } from "../rig.ts";
 import { readBootFiles } from "./bootFiles.ts";
 import type { Lab } from "./lab.ts";

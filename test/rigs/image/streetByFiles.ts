@@ -1,7 +1,7 @@
 /** Founds a street with one guest through the GridAdmin's files, which allows short intervals. */
 import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { edso } from "../../support/demoProcess.ts";
+import { edso } from "../../support/processes/demoProcess.ts";
 import type { Home } from "./home.ts";
 
 /** This is short enough to wait for. An emulated board cannot keep up with shorter intervals. */

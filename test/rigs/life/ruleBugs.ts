@@ -1,5 +1,5 @@
 /** Rules of protocol version 5 that never come into force, each with the case and the check that show it. */
-import type { Patch } from "../../support/plantedBug.ts";
+import type { Patch } from "../../support/sources/plantedBug.ts";
 import type { CaseName } from "./plan/cases.ts";
 
 const file = "agent/core/membership/contracts.ts";

@@ -1,7 +1,7 @@
 /** The code that the rig mutates, and the quick tests that must catch the mutations of each area. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join, posix, resolve } from "node:path";
-import { isQuick } from "../../support/testPlan.ts";
+import { isQuick } from "../../support/runner/testPlan.ts";
 
 /** Both patterns match paths from the root of the repository. */
 export type Area = { readonly name: string; readonly sources: RegExp; readonly tests: RegExp };

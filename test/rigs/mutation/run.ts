@@ -1,8 +1,8 @@
 /** Measures how many random mutations of the market, settlement, council and dispatch code the quick tests catch. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { bundleTests } from "../../support/bundleTests.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { bundleTests } from "../../support/runner/bundleTests.ts";
 import {
   drawnSeed,
   endOfRun,

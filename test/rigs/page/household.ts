@@ -3,17 +3,17 @@
  * measures when trades appear, and compares the money of a seller and of a buyer with independent sums.
  */
 import { pageAssets } from "../../../agent/web/shared/assets.ts";
-import { Chromium, type Tab } from "../../support/chromium.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
+import { until } from "../../support/base/until.ts";
+import { Chromium, type Tab } from "../../support/browser/chromium.ts";
 import {
   buyerOf,
   changes,
   type DemoWithPage,
   householdTour,
   withDemoPage,
-} from "../../support/householdTour.ts";
-import { PHONE } from "../../support/pageFlaws.ts";
-import { until } from "../../support/until.ts";
+} from "../../support/browser/householdTour.ts";
+import { PHONE } from "../../support/browser/pageFlaws.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { optionsOrExit, parseFlags } from "../rig.ts";
 import { wrongMoney } from "./moneyOnScreen.ts";
 

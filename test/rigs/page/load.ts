@@ -10,9 +10,9 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { eventsOf } from "../../../agent/adapters/http/serverSentEvents.ts";
 import type { NowView } from "../../../agent/api/household/now.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { withDemoPage } from "../../support/householdTour.ts";
-import { until } from "../../support/until.ts";
+import { until } from "../../support/base/until.ts";
+import { withDemoPage } from "../../support/browser/householdTour.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { IGNORE_TIMING, optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
 
 const { intervals, intervalMs, phones, flooders, isTimed } = optionsOrExit({

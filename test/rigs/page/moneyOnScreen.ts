@@ -2,9 +2,9 @@
  * Compares the money on the dashboard with sums that are computed here from the demo's energy figures. The prices
  * are written out again, and none of the product's money code is used.
  */
-import type { Tab } from "../../support/chromium.ts";
-import type { DemoLine, DemoProcess } from "../../support/demoProcess.ts";
-import { FIRST_QUARTER, openFirstDay } from "../../support/householdTour.ts";
+import type { Tab } from "../../support/browser/chromium.ts";
+import { FIRST_QUARTER, openFirstDay } from "../../support/browser/householdTour.ts";
+import type { DemoLine, DemoProcess } from "../../support/processes/demoProcess.ts";
 
 /** The showcase's prices in euros per kWh, from each hour of the day on. */
 const PRICES = [

@@ -6,7 +6,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
-import { checkHttpsProxy } from "../../support/httpsProxyCheck.ts";
+import { checkHttpsProxy } from "../../support/web/httpsProxyCheck.ts";
 import { optionsOrExit, positionalsOf } from "../rig.ts";
 
 optionsOrExit({

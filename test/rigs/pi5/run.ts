@@ -8,7 +8,7 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { type DebianPart, KERNEL } from "../../../deploy/image/recipe.ts";
 import { runTool } from "../../../deploy/runTool.ts";
-import { eventually } from "../../support/until.ts";
+import { eventually } from "../../support/base/until.ts";
 import { lastLines } from "../image/console.ts";
 import { CONSOLE_SHELL, ConsoleGuest } from "../image/consoleGuest.ts";
 import { heldIn } from "../image/ledgerReadings.ts";

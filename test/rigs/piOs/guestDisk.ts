@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { debianPart, type PartStore } from "../../../deploy/image/debianPart.ts";
 import { KERNEL, SYSTEM } from "../../../deploy/image/recipe.ts";
 import { runTool } from "../../../deploy/runTool.ts";
-import { CMDLINE_TXT, CONFIG_TXT, writeBootPartition } from "../../support/bootPartition.ts";
+import { CMDLINE_TXT, CONFIG_TXT, writeBootPartition } from "../../support/deploy/bootPartition.ts";
 import type { BootFiles } from "../image/bootFiles.ts";
 import { RECIPE, resembleRaspberryPiOs } from "./guestSystem.ts";
 import { PLAIN_INIT, plainInit, writePlainInitrd } from "./plainInitrd.ts";

@@ -3,8 +3,8 @@ import { execFile } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import type { Tab } from "../../support/chromium.ts";
-import { guideBlock } from "../../support/guideCommands.ts";
+import type { Tab } from "../../support/browser/chromium.ts";
+import { guideBlock } from "../../support/guides/guideCommands.ts";
 import type { SshKey } from "../image/shell.ts";
 import { HOST_NAME } from "./guestSystem.ts";
 

@@ -7,7 +7,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { buildDeb, bundlePrograms } from "../../../deploy/deb/buildDeb.ts";
-import { startHouseholdLine } from "../../support/householdLine.ts";
+import { startHouseholdLine } from "../../support/devices/householdLine.ts";
 import type { BootFiles } from "../image/bootFiles.ts";
 import { Card } from "../image/card.ts";
 import { Home } from "../image/home.ts";

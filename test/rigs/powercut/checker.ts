@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import "../../../agent/base/compat.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
-import { rememberedVerify } from "../../support/rememberedVerify.ts";
+import { rememberedVerify } from "../../support/ledger/rememberedVerify.ts";
 import type { Told } from "./acknowledged.ts";
 import { cutFaults } from "./cutFaults.ts";
 import { contextOf } from "./powercutStreet.ts";

@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
-import { type EdsoProcess, startConfigured } from "../../support/edsoProcess.ts";
+import { type EdsoProcess, startConfigured } from "../../support/processes/edsoProcess.ts";
 
 const TAIL_CHARACTERS = 1_500;
 

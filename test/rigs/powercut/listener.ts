@@ -11,8 +11,8 @@ import { height as heightOf } from "../../../agent/core/units.ts";
 import { accept, ignore, type Verdict } from "../../../agent/core/verdict.ts";
 import { readWire, type WireMessage } from "../../../agent/core/wire/envelope.ts";
 import type { Received } from "../../../agent/ports/transport.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { liveClock } from "../../support/liveClock.ts";
+import { liveClock } from "../../support/base/liveClock.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
 import { type Acknowledged, seenReading, seenTransaction, seenVote, type Told } from "./acknowledged.ts";
 import type { PowercutStreet, Seat } from "./powercutStreet.ts";
 

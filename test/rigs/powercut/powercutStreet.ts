@@ -12,7 +12,7 @@ import type { Verify } from "../../../agent/core/signature.ts";
 import { type GatewayPlace, gatewayConfig, layOutStreet } from "../../../agent/demo/street/setup.ts";
 import { DEFAULT_STREET, timeLapseOf } from "../../../agent/demo/street/street.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { streetAt } from "../../support/streetAt.ts";
+import { streetAt } from "../../support/storage/streetAt.ts";
 import { DEPENDENCIES, startHouseholdLine } from "../chaos/simulatedMeters.ts";
 import { GatewayLife } from "./gatewayLife.ts";
 

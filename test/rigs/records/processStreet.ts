@@ -8,9 +8,9 @@ import { once } from "node:events";
 import { existsSync, openSync } from "node:fs";
 import { join } from "node:path";
 import { profileRing } from "../../../agent/adapters/rings/profileRing.ts";
-import { edso } from "../../support/demoProcess.ts";
-import { startGateway } from "../../support/edsoProcess.ts";
-import { DAY_MS, plantedDay } from "../../support/plantedDay.ts";
+import { edso } from "../../support/processes/demoProcess.ts";
+import { startGateway } from "../../support/processes/edsoProcess.ts";
+import { DAY_MS, plantedDay } from "../../support/streets/plantedDay.ts";
 
 export const OWNER = "haus1";
 

@@ -6,9 +6,9 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { isDeepStrictEqual } from "node:util";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { PLANTED, plantedIn } from "../../support/plantedDay.ts";
-import { eventually } from "../../support/until.ts";
+import { eventually } from "../../support/base/until.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
+import { PLANTED, plantedIn } from "../../support/streets/plantedDay.ts";
 import { cheapDirectory, leftOut, parseFlags, runRig, valueFlag, whole } from "../rig.ts";
 import { OWNER, ProcessStreet } from "./processStreet.ts";
 

@@ -6,12 +6,12 @@ import { openPostgres } from "../../../agent/region/database/postgres.ts";
 import { QUARTER_HOUR_MS, simulatedPolicy } from "../../../agent/region/simulation/streetGenesis.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
 import { withSmallDisk } from "../../integration/adapters/store/smallDisk.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
 import { ServiceProcess } from "../../support/region/serviceProcess.ts";
 import { expectedRows, storedRows } from "../../support/region/storedRows.ts";
 import { TEST_SETTINGS, testStreet } from "../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { drawnSeed, leftOut, parseFlags, runRig, type Totals, valueFlag, whole } from "../rig.ts";
 import {
   changeBytes,

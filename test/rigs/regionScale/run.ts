@@ -16,12 +16,12 @@ import type {
 } from "../../../agent/region/reports/reportsApi.ts";
 import { recomputePending } from "../../../agent/region/reports/sums/recompute.ts";
 import type { StreetList } from "../../../agent/region/streets/streetsApi.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { eventLog } from "../../support/eventLog.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { hasPostgres, PostgresCluster } from "../../support/region/postgresCluster.ts";
 import { ServiceProcess } from "../../support/region/serviceProcess.ts";
 import { TEST_SETTINGS } from "../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
 import { leftOut, parseFlags, runRig, type Totals, valueFlag, whole } from "../rig.ts";
 import { ORIGINALS, populate, type Size } from "./population.ts";
 import { type Contact, contactsOfQuarterHour, type Senders, send } from "./traffic.ts";

@@ -1,5 +1,5 @@
 /** Types the commands of the region's guides on a computer of the rig. */
-import { guideBlock } from "../../support/guideCommands.ts";
+import { guideBlock } from "../../support/guides/guideCommands.ts";
 import type { Container } from "../systemd/container.ts";
 
 /**

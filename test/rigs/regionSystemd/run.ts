@@ -15,8 +15,9 @@
  * The statement needs one whole quarter hour of the clock in which both streets measure five households. On an
  * overloaded machine the simulated meters answer too late, and the rig then waits for the next quarter hour.
  */
-import { Chromium } from "../../support/chromium.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { Chromium } from "../../support/browser/chromium.ts";
 import { Notes } from "../image/notes.ts";
 import { parseFlags, runRig, type Totals, whole } from "../rig.ts";
 import { runInOwnNetwork } from "../systemd/preparation.ts";

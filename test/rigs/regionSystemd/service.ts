@@ -1,7 +1,7 @@
 /** What the operator does on the server, by set-up.md. */
 import { appendFileSync, copyFileSync } from "node:fs";
 import * as assert from "uvu/assert";
-import { guideBlock } from "../../support/guideCommands.ts";
+import { guideBlock } from "../../support/guides/guideCommands.ts";
 import type { Notes } from "../image/notes.ts";
 import type { Container } from "../systemd/container.ts";
 import { follow, type, withPackage } from "./guides.ts";

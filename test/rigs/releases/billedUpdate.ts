@@ -6,10 +6,10 @@ import { copyFile, writeFile } from "node:fs/promises";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
-import type { CommandStreet } from "../../support/commandStreet.ts";
-import { PROGRAM } from "../../support/demoProcess.ts";
-import { freePorts } from "../../support/freePorts.ts";
-import { type RewiredHome, withRewiredStreet } from "../../support/rewiredStreet.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
+import type { CommandStreet } from "../../support/processes/commandStreet.ts";
+import { PROGRAM } from "../../support/processes/demoProcess.ts";
+import { type RewiredHome, withRewiredStreet } from "../../support/processes/rewiredStreet.ts";
 import { sitePolicyText } from "../site/simulatedHouse.ts";
 
 /** The first protocol version whose release has sites. */

@@ -13,7 +13,7 @@ import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.t
 import { askSocket } from "../../released/askSocket.ts";
 import { type StoredGateway, startGateways, stopAgent, stopGateways } from "../../released/storedGateway.ts";
 import { type StoredStreet, unpackStreet } from "../../released/storedStreet.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 /** The time limit for one step. Twenty intervals take 100 s. */
 const PATIENCE_MS = 240_000;

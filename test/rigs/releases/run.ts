@@ -6,7 +6,7 @@ import { existsSync } from "node:fs";
 import { resolve } from "node:path";
 import * as assert from "uvu/assert";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
-import { buildProgram, PROGRAM } from "../../support/demoProcess.ts";
+import { buildProgram, PROGRAM } from "../../support/processes/demoProcess.ts";
 import { closingLine, EXIT_USAGE, optionsOrExit, parseFlags, UsageError, valueFlag, whole } from "../rig.ts";
 import { billSite, billStreet, FIRST_WITH_SITES } from "./billedUpdate.ts";
 import { type MixedStreet, withMixedStreet } from "./mixedStreet.ts";

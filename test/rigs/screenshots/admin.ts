@@ -1,6 +1,6 @@
 /** The screenshots of the administration area, in English and German. */
-import { adminTour } from "../../support/adminTour.ts";
-import type { Chromium } from "../../support/chromium.ts";
+import { adminTour } from "../../support/browser/adminTour.ts";
+import type { Chromium } from "../../support/browser/chromium.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 export async function admin(browser: Chromium, shots: Screenshots): Promise<void> {

@@ -1,11 +1,11 @@
 /** The screenshots of "Best time today", from a fake agent and the forecast of made-up homes. */
 import type { StatusView } from "../../../agent/api/status.ts";
 import type { TariffView } from "../../../agent/api/tariff.ts";
-import type { Chromium, Look, Tab } from "../../support/chromium.ts";
-import { statusAt, TARIFF } from "../../support/fakeAgentView.ts";
-import { type FakeHome, SOLAR, withFakeHome } from "../../support/fakeHome.ts";
-import { DESK, PHONE } from "../../support/pageFlaws.ts";
-import { surplusAdvice } from "../../support/surplusAdvice.ts";
+import type { Chromium, Look, Tab } from "../../support/browser/chromium.ts";
+import { type FakeHome, SOLAR, withFakeHome } from "../../support/browser/fakeHome.ts";
+import { DESK, PHONE } from "../../support/browser/pageFlaws.ts";
+import { statusAt, TARIFF } from "../../support/fakes/fakeAgentView.ts";
+import { surplusAdvice } from "../../support/fakes/surplusAdvice.ts";
 import type { Framing, Screenshots } from "./screenshots.ts";
 
 export const BEST_TIME: Framing = {

@@ -1,8 +1,8 @@
 /** The screens for the delivery of bills, in English and German. */
 
-import type { Chromium } from "../../support/chromium.ts";
-import { deliveryTour } from "../../support/month/deliveryTour.ts";
-import { PHONE } from "../../support/pageFlaws.ts";
+import type { Chromium } from "../../support/browser/chromium.ts";
+import { deliveryTour } from "../../support/browser/month/deliveryTour.ts";
+import { PHONE } from "../../support/browser/pageFlaws.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 export function bills(browser: Chromium, shots: Screenshots): Promise<void> {

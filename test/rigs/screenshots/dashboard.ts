@@ -1,13 +1,13 @@
 /** The screenshots of the demo's dashboard, at phone and desktop sizes and in both colour schemes. */
-import type { Chromium, Tab } from "../../support/chromium.ts";
+import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import {
   buyerOf,
   householdTour,
   openFirstDay,
   type Tour,
   withDemoPage,
-} from "../../support/householdTour.ts";
-import { DESK, PHONE } from "../../support/pageFlaws.ts";
+} from "../../support/browser/householdTour.ts";
+import { DESK, PHONE } from "../../support/browser/pageFlaws.ts";
 import type { Screenshots } from "./screenshots.ts";
 
 const INTERVAL_SECONDS = 5;

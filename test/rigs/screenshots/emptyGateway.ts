@@ -16,17 +16,17 @@ import { ownClaimCode } from "../../../agent/config/stored/claimCodeFile.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../../../agent/core/membership/shortCode.ts";
 import type { Founding } from "../../../agent/ports/founding.ts";
 import { scanLine } from "../../../drivers/commissioning/scan.ts";
-import { startGateway } from "../../support/edsoProcess.ts";
-import { EMPTY_NETWORK } from "../../support/fakeBench.ts";
-import { type Board, optionsOf, SEALED_KEYS } from "../../support/foundingStreet.ts";
-import { freePorts } from "../../support/freePorts.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
 import {
   type HouseholdLine,
   type HouseholdPower,
   readMeters,
   startHouseholdLine,
-} from "../../support/householdLine.ts";
-import { withPage } from "../../support/pageWorld.ts";
+} from "../../support/devices/householdLine.ts";
+import { EMPTY_NETWORK } from "../../support/fakes/fakeBench.ts";
+import { startGateway } from "../../support/processes/edsoProcess.ts";
+import { type Board, optionsOf, SEALED_KEYS } from "../../support/web/foundingStreet.ts";
+import { withPage } from "../../support/web/pageWorld.ts";
 
 /** A running gateway. `code` is the setup code on its SD card. */
 export type EmptyGateway = {

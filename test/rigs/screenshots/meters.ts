@@ -1,6 +1,6 @@
 /** The screens that change a home's meters and replace its gateway, in English and in German. */
-import { Chromium } from "../../support/chromium.ts";
-import { gatewayTour, metersTour } from "../../support/metersTour.ts";
+import { Chromium } from "../../support/browser/chromium.ts";
+import { gatewayTour, metersTour } from "../../support/browser/metersTour.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 export async function meters(browser: Chromium, shots: Screenshots): Promise<void> {

@@ -1,10 +1,10 @@
 /** The screenshots of the power flow and of Health in both languages, from a fake agent. */
 import type { StatusView } from "../../../agent/api/status.ts";
-import type { Chromium, Tab } from "../../support/chromium.ts";
-import { healthWith } from "../../support/fakeAgentView.ts";
-import { fakeDay, NAMED } from "../../support/fakeDay.ts";
-import { RUNNING, SOLAR, withFakeHome } from "../../support/fakeHome.ts";
-import { PHONE } from "../../support/pageFlaws.ts";
+import type { Chromium, Tab } from "../../support/browser/chromium.ts";
+import { RUNNING, SOLAR, withFakeHome } from "../../support/browser/fakeHome.ts";
+import { PHONE } from "../../support/browser/pageFlaws.ts";
+import { healthWith } from "../../support/fakes/fakeAgentView.ts";
+import { fakeDay, NAMED } from "../../support/fakes/fakeDay.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 const ENERGY_WH = { consumed: 700, fromNeighbours: 500, fromSupplier: 200 };

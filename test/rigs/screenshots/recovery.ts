@@ -1,6 +1,6 @@
 /** The screens for backups, restores and the spare admin key, in both languages. */
-import type { Chromium } from "../../support/chromium.ts";
-import { recoveryTour } from "../../support/recoveryTour.ts";
+import type { Chromium } from "../../support/browser/chromium.ts";
+import { recoveryTour } from "../../support/browser/recoveryTour.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 export async function recovery(browser: Chromium, shots: Screenshots): Promise<void> {

@@ -1,7 +1,7 @@
 /** The screenshots of the three parties' views in `edso region demo`. */
 import type { DemoView } from "../../../agent/region/demo/demoCommand.ts";
 import { ROLES, type Role } from "../../../agent/region/region.ts";
-import type { Chromium } from "../../support/chromium.ts";
+import type { Chromium } from "../../support/browser/chromium.ts";
 import { withRegionDemo } from "../../support/region/runningDemo.ts";
 import type { Screenshots } from "./screenshots.ts";
 

@@ -2,8 +2,8 @@
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { Chromium } from "../../support/chromium.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
+import { Chromium } from "../../support/browser/chromium.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { parseFlags, runRig, type Totals, UsageError } from "../rig.ts";
 import { admin } from "./admin.ts";
 import { bestTime } from "./bestTime.ts";

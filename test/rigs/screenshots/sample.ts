@@ -1,6 +1,5 @@
 /** Ten screens with fixed data and dates, for comparing the browser code before and after a change. */
-import type { Chromium } from "../../support/chromium.ts";
-import { fakeBench } from "../../support/fakeBench.ts";
+import type { Chromium } from "../../support/browser/chromium.ts";
 import {
   type MonthStreet,
   PASSPHRASE,
@@ -8,9 +7,10 @@ import {
   startHouse,
   startStreet,
   withMonth,
-} from "../../support/month/gateways.ts";
-import { DESK, PHONE } from "../../support/pageFlaws.ts";
-import { OWN_CODE, withPage } from "../../support/pageWorld.ts";
+} from "../../support/browser/month/gateways.ts";
+import { DESK, PHONE } from "../../support/browser/pageFlaws.ts";
+import { fakeBench } from "../../support/fakes/fakeBench.ts";
+import { OWN_CODE, withPage } from "../../support/web/pageWorld.ts";
 import { region } from "./region.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 import { signInTenant } from "./site.ts";

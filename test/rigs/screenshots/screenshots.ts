@@ -2,8 +2,8 @@
 import { execFileSync } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Tab } from "../../support/chromium.ts";
-import { pageFlaws } from "../../support/pageFlaws.ts";
+import type { Tab } from "../../support/browser/chromium.ts";
+import { pageFlaws } from "../../support/browser/pageFlaws.ts";
 
 /** A server's default font is unlike any phone's. Debian packages this font as fonts-inter. */
 const SET_FONT = `document.documentElement.style.setProperty("--font", "Inter, system-ui");

@@ -3,13 +3,13 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { socketUpdater } from "../../../agent/adapters/systemd/socketUpdater.ts";
 import { RequestedUpdates } from "../../../agent/app/update/requestedUpdates.ts";
-import { Browser, ownerCommand, PASSWORD } from "../../support/accessWorld.ts";
-import { withServer } from "../../support/apiWorld.ts";
-import type { Chromium } from "../../support/chromium.ts";
-import { TARIFF } from "../../support/fakeAgentView.ts";
-import { PHONE } from "../../support/pageFlaws.ts";
-import { householdIn, withPage } from "../../support/pageWorld.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import type { Chromium } from "../../support/browser/chromium.ts";
+import { PHONE } from "../../support/browser/pageFlaws.ts";
+import { TARIFF } from "../../support/fakes/fakeAgentView.ts";
+import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
+import { withServer } from "../../support/web/apiWorld.ts";
+import { householdIn, withPage } from "../../support/web/pageWorld.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 const CONFIG = `name: oak-1

@@ -6,12 +6,12 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { height } from "../../../agent/core/units.ts";
-import type { Chromium, Tab } from "../../support/chromium.ts";
-import { Board } from "../../support/foundingStreet.ts";
-import { guideReader } from "../../support/guideReader.ts";
-import { PHONE } from "../../support/pageFlaws.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { eventually } from "../../support/until.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { eventually } from "../../support/base/until.ts";
+import type { Chromium, Tab } from "../../support/browser/chromium.ts";
+import { PHONE } from "../../support/browser/pageFlaws.ts";
+import { guideReader } from "../../support/guides/guideReader.ts";
+import { Board } from "../../support/web/foundingStreet.ts";
 import { type EmptyGateway, withEmptyGateway } from "./emptyGateway.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 

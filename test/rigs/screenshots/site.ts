@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
-import type { Chromium, Tab } from "../../support/chromium.ts";
+import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import {
   type MonthGateway,
   PASSWORD,
@@ -10,8 +10,8 @@ import {
   startHouse,
   untilFinal,
   withMonth,
-} from "../../support/month/gateways.ts";
-import { PHONE } from "../../support/pageFlaws.ts";
+} from "../../support/browser/month/gateways.ts";
+import { PHONE } from "../../support/browser/pageFlaws.ts";
 import { BEST_TIME } from "./bestTime.ts";
 import type { Screenshots } from "./screenshots.ts";
 

@@ -1,11 +1,11 @@
 /** The setup wizard's screens with a fake gateway, in English on a phone and in German on a dark desktop. */
 import { de } from "../../../agent/ui/texts/de.ts";
 import { en } from "../../../agent/ui/texts/en.ts";
-import type { Chromium, Tab } from "../../support/chromium.ts";
-import { type FakeBench, fakeBench } from "../../support/fakeBench.ts";
-import { fakeHome } from "../../support/fakeFounding.ts";
-import { DESK, PHONE } from "../../support/pageFlaws.ts";
-import { OWN_CODE, type PageWorld, withPage } from "../../support/pageWorld.ts";
+import type { Chromium, Tab } from "../../support/browser/chromium.ts";
+import { DESK, PHONE } from "../../support/browser/pageFlaws.ts";
+import { type FakeBench, fakeBench } from "../../support/fakes/fakeBench.ts";
+import { fakeHome } from "../../support/fakes/fakeFounding.ts";
+import { OWN_CODE, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 type Visit = { readonly tab: Tab; readonly t: typeof en; take(name: string): Promise<void> };

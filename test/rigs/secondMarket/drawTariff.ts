@@ -6,7 +6,7 @@ import { SINCE } from "../../../agent/core/membership/contracts.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
 import { type DailyMix, type PolicyTariff, SUPPLIER_PAYERS } from "../../../agent/core/membership/tariff.ts";
 import { intervalIndex, pricePerKwh } from "../../../agent/core/units.ts";
-import { testMember } from "../../support/marketCases.ts";
+import { testMember } from "../../support/market/marketCases.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
 import { localMinuteOfWeek } from "../sim/tariffs/expectedTariff.ts";
 import { drawGridIntervals } from "./drawGrid.ts";

@@ -11,11 +11,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { intervalAt, laterInterval } from "../../../agent/core/metering/interval.ts";
 import { unixMs } from "../../../agent/core/units.ts";
 import { createHouse, startHouseLines } from "../../../agent/demo/site/createHouse.ts";
-import { buildProgram } from "../../support/demoProcess.ts";
-import { EdsoProcess } from "../../support/edsoProcess.ts";
-import { REAL_DISK } from "../../support/realDisk.ts";
+import { until } from "../../support/base/until.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
+import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 import { command, withRegionalService } from "../../support/region/withRegionalService.ts";
-import { until } from "../../support/until.ts";
+import { REAL_DISK } from "../../support/storage/realDisk.ts";
 import { cheapDirectory, parseFlags, runRig, UNTIMED_LIMIT_MS, valueFlag, whole } from "../rig.ts";
 
 type Options = { readonly blocks: number; readonly flats: number; readonly seconds: number };

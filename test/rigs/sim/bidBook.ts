@@ -12,9 +12,9 @@ import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { Fuel } from "../../../agent/core/membership/enrolment.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
 import { pricePerKwh, type Wh, wh as whOf } from "../../../agent/core/units.ts";
-import { clearingViolations, pairViolations } from "../../support/auctionProperties.ts";
-import { turned } from "../../support/marketCases.ts";
-import { chargesAll } from "../../support/marketProperties.ts";
+import { clearingViolations, pairViolations } from "../../support/market/auctionProperties.ts";
+import { turned } from "../../support/market/marketCases.ts";
+import { chargesAll } from "../../support/market/marketProperties.ts";
 import { excessFuels } from "./expectedFuels.ts";
 import type { ExpectedRoster } from "./rosterBook.ts";
 

@@ -1,6 +1,6 @@
 /** Plants each bug in a copy of the sources, and runs seeds until one of them detects it. */
 
-import { withPlantedBug } from "../../support/plantedBug.ts";
+import { withPlantedBug } from "../../support/sources/plantedBug.ts";
 import { AGREEMENT_BUGS } from "./bugs/agreementBugs.ts";
 import { AUCTION_BUGS } from "./bugs/auctionBugs.ts";
 import { CENSORSHIP_BUGS } from "./bugs/censorshipBugs.ts";

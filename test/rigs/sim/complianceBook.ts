@@ -5,7 +5,7 @@
 import type { BlockBody } from "../../../agent/core/ledger/blocks/block.ts";
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { CurtailmentOrder } from "../../../agent/core/market/curtail.ts";
-import { limitOf } from "../../support/curtailmentProperties.ts";
+import { limitOf } from "../../support/market/curtailmentProperties.ts";
 
 /** A tracked order. */
 type Entry = { readonly order: CurtailmentOrder; readonly height: number; isAcknowledged: boolean };

@@ -5,7 +5,7 @@
 import type { SettledInterval } from "../../../agent/core/ledger/settlement/settledInterval.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { EnrolmentBody } from "../../../agent/core/membership/enrolment.ts";
-import { sharesStepByStep, sum } from "../../support/largestRemainder.ts";
+import { sharesStepByStep, sum } from "../../support/market/largestRemainder.ts";
 import { expectedAdvance, expectedUnmetered } from "./expectedReading.ts";
 
 /** The positive Wh of each fuel, with undeclared energy last. */

@@ -1,6 +1,7 @@
 /** `npm run rig -- sim` runs seeds, campaigns, twins and planted bugs. Its last line is `N passed, N failed`. */
-import { withPlantedBug } from "../../support/plantedBug.ts";
-import { SEED_VARIABLE } from "../../support/propertySeed.ts";
+
+import { SEED_VARIABLE } from "../../support/runner/propertySeed.ts";
+import { withPlantedBug } from "../../support/sources/plantedBug.ts";
 import { addResult, drawnSeed, readResults, runRig, sourcesDigest, type Totals } from "../rig.ts";
 import { runWorkers } from "../workers.ts";
 import { runBugs } from "./bugRunner.ts";

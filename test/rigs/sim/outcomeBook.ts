@@ -9,7 +9,7 @@ import type { MemberPosition } from "../../../agent/core/market/position.ts";
 import { tieOrder } from "../../../agent/core/market/tieOrder.ts";
 import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { GenesisBody } from "../../../agent/core/membership/genesis.ts";
-import { chargesAll, energyViolations, outcomeViolations } from "../../support/marketProperties.ts";
+import { chargesAll, energyViolations, outcomeViolations } from "../../support/market/marketProperties.ts";
 import type { BidBook } from "./bidBook.ts";
 import type { ComplianceBook } from "./complianceBook.ts";
 import { expectedUnread } from "./expectedReading.ts";

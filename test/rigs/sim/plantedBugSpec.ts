@@ -1,5 +1,5 @@
 /** A bug to plant, and where to look for it. */
-import type { Patch } from "../../support/plantedBug.ts";
+import type { Patch } from "../../support/sources/plantedBug.ts";
 import type { Mode } from "./scenario.ts";
 
 /** A search through the seeds of one mode and one street size. */

@@ -20,13 +20,13 @@ import { initialEnergies } from "../../../drivers/simulator/energyCounter.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
-import { verify } from "../../support/chainBuilder.ts";
-import { PROGRAM } from "../../support/demoProcess.ts";
-import { EdsoProcess, TRUSTED_CLOCK } from "../../support/edsoProcess.ts";
-import { freePorts } from "../../support/freePorts.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { until } from "../../support/until.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { until } from "../../support/base/until.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { verify } from "../../support/ledger/chainBuilder.ts";
+import { PROGRAM } from "../../support/processes/demoProcess.ts";
+import { EdsoProcess, TRUSTED_CLOCK } from "../../support/processes/edsoProcess.ts";
 
 const INTERVAL_MS = 2_000;
 /** With this time lapse, a warning of two hours lasts one block. */

@@ -3,7 +3,7 @@
  * within a minute of each start.
  */
 
-import { buildProgram } from "../../support/demoProcess.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { IGNORE_TIMING, optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
 import { killDuringCuts } from "./killedDisconnections.ts";
 

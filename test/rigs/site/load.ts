@@ -8,10 +8,10 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../../agent/core/units.ts";
-import { buildProgram, edso } from "../../support/demoProcess.ts";
-import type { EdsoProcess } from "../../support/edsoProcess.ts";
-import { inNetwork } from "../../support/inNetwork.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
+import type { EdsoProcess } from "../../support/processes/edsoProcess.ts";
+import { inNetwork } from "../../support/processes/inNetwork.ts";
 import { optionsOrExit, parseFlags, valueFlag, whole } from "../rig.ts";
 import { sitePolicyText, startHouse } from "./simulatedHouse.ts";
 

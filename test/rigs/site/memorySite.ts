@@ -25,20 +25,20 @@ import { outboxesInEpoch } from "../../../agent/services/pools/outboxInEpoch.ts"
 import { type StartedAgent, startAgent } from "../../../agent/services/startAgent.ts";
 import { DriverError } from "../../../drivers/driverError.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
-import { FIRST_INTERVAL, testEnrolment, testGenesis } from "../../support/chainBuilder.ts";
-import { counterMeter } from "../../support/counterMeter.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
-import { memoryClockNotes } from "../../support/memoryClockNotes.ts";
-import { memoryFrames } from "../../support/memoryFrames.ts";
-import { emptyOutboxDisk, memoryOutbox } from "../../support/memoryOutbox.ts";
-import { emptyStoreDisk, memoryStore } from "../../support/memoryStore.ts";
-import { secretKeyOf } from "../../support/memoryStreet.ts";
-import { MemoryHub } from "../../support/memoryTransport.ts";
-import { emptyVoteJournalDisk, memoryVoteJournal } from "../../support/memoryVoteJournal.ts";
-import type { Power } from "../../support/poweredModules.ts";
-import { powered } from "../../support/poweredModules.ts";
-import { energyWh } from "../../support/testPolicy.ts";
+import { counterMeter } from "../../support/fakes/counterMeter.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { memoryClockNotes } from "../../support/fakes/memoryClockNotes.ts";
+import { memoryFrames } from "../../support/fakes/memoryFrames.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../../support/fakes/memoryOutbox.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
+import { MemoryHub } from "../../support/fakes/memoryTransport.ts";
+import { emptyVoteJournalDisk, memoryVoteJournal } from "../../support/fakes/memoryVoteJournal.ts";
+import type { Power } from "../../support/fakes/poweredModules.ts";
+import { powered } from "../../support/fakes/poweredModules.ts";
+import { FIRST_INTERVAL, testEnrolment, testGenesis } from "../../support/ledger/chainBuilder.ts";
+import { energyWh } from "../../support/ledger/testPolicy.ts";
+import { secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 export const QUARTER_MS = 900_000;
 

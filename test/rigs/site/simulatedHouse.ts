@@ -8,7 +8,7 @@ import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
 import { householdLoad, solarGeneration } from "../../../drivers/simulator/curve.ts";
 import { initialEnergies } from "../../../drivers/simulator/energyCounter.ts";
 import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { SETTINGS, systemNowMs } from "../../support/simulatedLine.ts";
+import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 
 const UNMETERED_W = 40;
 const FIRST_SERIAL = 21_040_000;

@@ -1,6 +1,6 @@
 /** The planted bugs of a site, each with a seed whose accounts reveal it. */
 
-import type { Patch } from "../../support/plantedBug.ts";
+import type { Patch } from "../../support/sources/plantedBug.ts";
 
 const SETTLEMENT = "agent/core/ledger/settlement";
 

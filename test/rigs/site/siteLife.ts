@@ -20,7 +20,7 @@ import {
 import { intervalAt, laterInterval } from "../../../agent/core/metering/interval.ts";
 import type { AccountStep } from "../../../agent/core/site/accountSteps.ts";
 import { height, type IntervalIndex, microCoins, pricePerKwh } from "../../../agent/core/units.ts";
-import { testPolicy } from "../../support/testPolicy.ts";
+import { testPolicy } from "../../support/ledger/testPolicy.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
 import { DisconnectionChecks, STRICT_TERMS } from "./disconnectionChecks.ts";
 import { MemorySite, type Place, QUARTER_MS, roleOf, signedByRegulator } from "./memorySite.ts";

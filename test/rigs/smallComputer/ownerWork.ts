@@ -3,8 +3,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { BillsPreview, ImportPreview } from "../../../agent/app/billing/accountingViews.ts";
 import { laterDate } from "../../../agent/input/calendar.ts";
 import type { AccountsState } from "../../../agent/web/accounts/accountsViews.ts";
-import { API, managerOf } from "../../support/accountsManager.ts";
-import { browserAt } from "../../support/pageWorld.ts";
+import { API, managerOf } from "../../support/accounts/accountsManager.ts";
+import { browserAt } from "../../support/web/pageWorld.ts";
 import type { Scenario } from "./scenarios.ts";
 
 export type OwnerWork = Awaited<ReturnType<typeof ownerWork>>;

@@ -11,7 +11,7 @@ import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../../agent/core/units.ts";
 import { openZip } from "../../../agent/input/zipArchive.ts";
 import type { LedgerStore } from "../../../agent/ports/ledgerStore.ts";
-import { PASSWORD } from "../../support/accountsManager.ts";
+import { PASSWORD } from "../../support/accounts/accountsManager.ts";
 import type { OwnerWork } from "./ownerWork.ts";
 
 /** A statement about the run, and whether it is true. */

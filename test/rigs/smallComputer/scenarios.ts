@@ -26,9 +26,9 @@ import { withAgedGateway } from "../../bench/agedLedger/agedGateway.ts";
 import { withKeptSite } from "../../bench/agedLedger/keptSite.ts";
 import { timedNode } from "../../bench/agedLedger/processes.ts";
 import { GATEWAY, INTERVAL_MS } from "../../bench/agedLedger/writeLedger.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { PROGRAM } from "../../support/demoProcess.ts";
-import { streetAt } from "../../support/streetAt.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import { PROGRAM } from "../../support/processes/demoProcess.ts";
+import { streetAt } from "../../support/storage/streetAt.ts";
 
 export type Scenario = {
   /** The data directory of the gateway on the small computer, and those of the other gateways. */

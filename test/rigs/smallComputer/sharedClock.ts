@@ -2,7 +2,7 @@
 import { renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
-import type { EdsoProcess } from "../../support/edsoProcess.ts";
+import type { EdsoProcess } from "../../support/processes/edsoProcess.ts";
 
 export type SharedClock = {
   /** The flags for Node and the environment with which a process follows this clock. */

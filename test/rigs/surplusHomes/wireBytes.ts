@@ -11,10 +11,10 @@ import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { memberIdFromBytes } from "../../../agent/core/membership/address.ts";
 import { encodeNote } from "../../../agent/core/surplus/note.ts";
 import { accept } from "../../../agent/core/verdict.ts";
-import { eventLog } from "../../support/eventLog.ts";
-import { liveClock } from "../../support/liveClock.ts";
-import { seedOf } from "../../support/transportStreet.ts";
-import { until } from "../../support/until.ts";
+import { liveClock } from "../../support/base/liveClock.ts";
+import { until } from "../../support/base/until.ts";
+import { eventLog } from "../../support/fakes/eventLog.ts";
+import { seedOf } from "../../support/network/transportStreet.ts";
 import { addPublicHost, PUBLIC_HOST } from "../publicHost.ts";
 import { UNTIMED_LIMIT_MS } from "../rig.ts";
 

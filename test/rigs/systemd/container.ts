@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
-import { eventually } from "../../support/until.ts";
+import { eventually } from "../../support/base/until.ts";
 
 /** The container gets a control group below the rig's own, and sees it as the root. */
 const BOOT = `echo $$ >"$1/cgroup.procs" && exec unshare --mount-proc --cgroup --pid --fork sh -c '

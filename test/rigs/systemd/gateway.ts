@@ -1,10 +1,10 @@
 /** A gateway in a container, and its owner's phone. */
 import { copyFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { PASSWORD } from "../../support/accessWorld.ts";
-import type { Chromium, Tab } from "../../support/chromium.ts";
-import { PHONE } from "../../support/pageFlaws.ts";
-import { eventually } from "../../support/until.ts";
+import { eventually } from "../../support/base/until.ts";
+import type { Chromium, Tab } from "../../support/browser/chromium.ts";
+import { PHONE } from "../../support/browser/pageFlaws.ts";
+import { PASSWORD } from "../../support/web/accessWorld.ts";
 import { Container } from "./container.ts";
 
 /** The files in the rig's directory. */

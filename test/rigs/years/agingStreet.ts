@@ -19,14 +19,19 @@ import type { LedgerStore } from "../../../agent/ports/ledgerStore.ts";
 import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
 import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
 import { MIN_FREE_BYTES } from "../../../agent/services/voting/diskGuard.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { emptyOutboxDisk } from "../../support/memoryOutbox.ts";
-import { emptyStoreDisk } from "../../support/memoryStore.ts";
-import { MemoryStreet } from "../../support/memoryStreet.ts";
-import type { Wish } from "../../support/paperLedger.ts";
-import { commitPaper, PaperHouseholds, paperLedger, paperReadings } from "../../support/paperLedger.ts";
-import { loseVoteJournal } from "../../support/recovery.ts";
-import { signPolicy } from "../../support/testPolicy.ts";
+import { emptyOutboxDisk } from "../../support/fakes/memoryOutbox.ts";
+import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import type { Wish } from "../../support/ledger/paperLedger.ts";
+import {
+  commitPaper,
+  PaperHouseholds,
+  paperLedger,
+  paperReadings,
+} from "../../support/ledger/paperLedger.ts";
+import { signPolicy } from "../../support/ledger/testPolicy.ts";
+import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
+import { loseVoteJournal } from "../../support/streets/recovery.ts";
 
 export const HOUR_MS = 3_600_000;
 /** The gateway that stores everything. */

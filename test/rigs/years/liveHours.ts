@@ -8,9 +8,9 @@ import type { TransactionContent } from "../../../agent/core/ledger/state/transa
 import type { RosterChange } from "../../../agent/core/membership/rosterDelta.ts";
 import { height } from "../../../agent/core/units.ts";
 import { cutOffMs } from "../../../agent/services/consensus/buildProposal.ts";
-import { memberNamed } from "../../support/chainBuilder.ts";
-import { enrolmentOf } from "../../support/memoryStreet.ts";
-import { signedWish, snapshotDisk } from "../../support/paperLedger.ts";
+import { memberNamed } from "../../support/ledger/chainBuilder.ts";
+import { signedWish, snapshotDisk } from "../../support/ledger/paperLedger.ts";
+import { enrolmentOf } from "../../support/streets/memoryStreet.ts";
 import { type AgingStreet, HOUR_MS, KEEPER } from "./agingStreet.ts";
 
 /** Each change of the roster takes two blocks, and no protocol version may begin during one. */

@@ -4,7 +4,7 @@ import { de } from "../../../agent/ui/admin/texts/de.ts";
 import { en } from "../../../agent/ui/admin/texts/en.ts";
 import { de as deSetup } from "../../../agent/ui/texts/de.ts";
 import { en as enSetup } from "../../../agent/ui/texts/en.ts";
-import type { Tab } from "../chromium.ts";
+import type { Tab } from "../browser/chromium.ts";
 
 /** A street signs with its key file, and a site that stores its admin key with the owner's password. */
 export type AdminProof =

@@ -5,11 +5,11 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import type { RequestChannel, RequestHandler } from "../../../agent/ports/transport.ts";
-import { type CliRun, edso, writeConfig } from "../cliWorld.ts";
-import { MemoryStreet } from "../memoryStreet.ts";
-import { withTemporaryDirectory } from "../temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../testPolicy.ts";
-import { wrappedTransport } from "../wrappedTransport.ts";
+import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
+import { type CliRun, edso, writeConfig } from "../commands/cliWorld.ts";
+import { wrappedTransport } from "../fakes/wrappedTransport.ts";
+import { signPolicy, testPolicy } from "../ledger/testPolicy.ts";
+import { MemoryStreet } from "../streets/memoryStreet.ts";
 import { StandInRegion } from "./standInRegion.ts";
 
 export const HOST = "region.test";

@@ -4,8 +4,8 @@ import { once } from "node:events";
 import { chownSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { hasPrograms } from "../hasPrograms.ts";
-import { said } from "../ttyPair.ts";
+import { said } from "../devices/ttyPair.ts";
+import { hasPrograms } from "../runner/hasPrograms.ts";
 
 const VERSIONS = "/usr/lib/postgresql";
 /** PostgreSQL refuses to run as root. */

@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { UPLOAD_MEDIA_TYPE, UPLOAD_PATH } from "../../../agent/core/region/upload.ts";
 import { readUploadAnswer, type UploadAnswer } from "../../../agent/core/region/uploadAnswer.ts";
 import { type RegionSettings, ROLES, type Role } from "../../../agent/region/region.ts";
-import { edso } from "../demoProcess.ts";
-import { EdsoProcess } from "../edsoProcess.ts";
+import { edso } from "../processes/demoProcess.ts";
+import { EdsoProcess } from "../processes/edsoProcess.ts";
 import { TEST_SETTINGS } from "./testRegion.ts";
 
 export class ServiceProcess {

@@ -2,7 +2,7 @@
 import { intervalAt, laterInterval } from "../../../agent/core/metering/interval.ts";
 import { unixMs } from "../../../agent/core/units.ts";
 import { createHouse } from "../../../agent/demo/site/createHouse.ts";
-import { REAL_DISK } from "../realDisk.ts";
+import { REAL_DISK } from "../storage/realDisk.ts";
 
 export async function createSite(dataDirectory: string, intervalMs: number): Promise<void> {
   const begin = laterInterval(intervalAt(unixMs(Date.now()), intervalMs), -4);

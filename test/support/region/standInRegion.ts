@@ -12,7 +12,7 @@ import {
   verifySender,
 } from "../../../agent/core/region/verifyUpload.ts";
 import type { PostResult, RegionAccess } from "../../../agent/ports/region.ts";
-import type { MemoryStreet } from "../memoryStreet.ts";
+import type { MemoryStreet } from "../streets/memoryStreet.ts";
 
 export class StandInRegion {
   readonly blocks: ProvenBlock[] = [];

@@ -8,9 +8,9 @@ import {
   type StreetPlan,
   simulatedPolicy,
 } from "../../../agent/region/simulation/streetGenesis.ts";
-import { verify } from "../chainBuilder.ts";
-import { eventLog } from "../eventLog.ts";
-import { secretKeyOf } from "../memoryStreet.ts";
+import { eventLog } from "../fakes/eventLog.ts";
+import { verify } from "../ledger/chainBuilder.ts";
+import { secretKeyOf } from "../streets/memoryStreet.ts";
 
 export const TEST_SETTINGS: RegionSettings = {
   name: "Test region",

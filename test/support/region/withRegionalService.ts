@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import { createKeys } from "../../../agent/adapters/signer/keyFiles.ts";
-import { edso } from "../demoProcess.ts";
+import { edso } from "../processes/demoProcess.ts";
 import { PostgresCluster } from "./postgresCluster.ts";
 import { ServiceProcess } from "./serviceProcess.ts";
 

@@ -12,8 +12,8 @@ import { labelsOf, paperName } from "../../case-study/labels.ts";
 import { DEFAULT_HOURS, DEFAULT_SEED, HOURS } from "../../case-study/options.ts";
 import { casePolicy } from "../../case-study/policy.ts";
 import { caseStreet, memberNamed, NAMES } from "../../case-study/street.ts";
-import { limitOf } from "../../support/curtailmentProperties.ts";
-import { consumptionOrder, testMember } from "../../support/marketCases.ts";
+import { limitOf } from "../../support/market/curtailmentProperties.ts";
+import { consumptionOrder, testMember } from "../../support/market/marketCases.ts";
 
 /** The run that produces the repository's files, and two with arbitrary seeds. */
 const STUDIES = [DEFAULT_SEED, "a", "b"].map((seed) => caseStudy(seed, DEFAULT_HOURS));

@@ -6,7 +6,7 @@ import * as assert from "uvu/assert";
 import { caseStudy } from "../../case-study/caseStudy.ts";
 import { caseStudyFiles, differences, writeFiles } from "../../case-study/files.ts";
 import { DEFAULT_HOURS, DEFAULT_SEED } from "../../case-study/options.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const COMMITTED = fileURLToPath(new URL("../../../docs/concepts/case-study", import.meta.url));
 const study = caseStudy(DEFAULT_SEED, DEFAULT_HOURS);

@@ -6,7 +6,7 @@ import * as assert from "uvu/assert";
 import { kwhText } from "../../case-study/amountText.ts";
 import { caseStudy } from "../../case-study/caseStudy.ts";
 import { DEFAULT_HOURS, DEFAULT_SEED } from "../../case-study/options.ts";
-import { usageFault } from "../../support/commandLines.ts";
+import { usageFault } from "../../support/commands/commandLines.ts";
 
 const FOLDER = fileURLToPath(new URL("../../../docs/concepts", import.meta.url));
 const PAGE = readFileSync(join(FOLDER, "case-study.md"), "utf8");

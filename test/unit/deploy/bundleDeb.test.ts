@@ -8,7 +8,7 @@ import type { DeployError } from "../../../deploy/deployError.ts";
 import { bundleDeb, verifyBundles } from "../../../deploy/release/bundleDeb.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import { readHead } from "../../../deploy/update/bundle.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const CONTROL =
   "Package: edso\nVersion: 0.2.0\nArchitecture: arm64\nMaintainer: a <a@b.example>\nDescription: small\n";

@@ -5,7 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DOCUMENTS, putPages } from "../../../deploy/deb/manuals.ts";
 import { PackageTree } from "../../../deploy/deb/packageTree.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../..");
 /** Matches the target of a Markdown link or image, or of an HTML attribute. */

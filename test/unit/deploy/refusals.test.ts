@@ -12,8 +12,8 @@ import { sourceEpoch } from "../../../deploy/deb/sourceEpoch.ts";
 import { runTool } from "../../../deploy/runTool.ts";
 import { takeOver } from "../../../deploy/takeOver/takeOver.ts";
 import { bytesOf } from "../../../deploy/update/source.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
-import { unprivileged } from "../../support/unprivileged.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { unprivileged } from "../../support/base/unprivileged.ts";
 
 const test = suite("refusals");
 

@@ -8,7 +8,7 @@ import * as assert from "uvu/assert";
 import { DeployError, type DeployErrorCode } from "../../../deploy/deployError.ts";
 import { releaseKey } from "../../../deploy/release/releaseKey.ts";
 import { signListed, signSums, verifySums, writeSums } from "../../../deploy/release/signedSums.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const NAMES = ["b.deb", "a.deb"];
 const test = suite("signed release");

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { settingsOf, systemFiles, unitsOf } from "../../../deploy/deb/systemFiles.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const INSTALL = "[Install]\nWantedBy=multi-user.target\n";
 const FILES: Readonly<Record<string, string>> = {

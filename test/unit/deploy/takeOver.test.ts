@@ -6,8 +6,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DeployError } from "../../../deploy/deployError.ts";
 import { takeOver } from "../../../deploy/takeOver/takeOver.ts";
-import { leaveOut } from "../../support/leaveOut.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const CONFIG = `name: dep1
 dataDirectory: .

@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { meterTables } from "../../support/meterTables.ts";
+import { meterTables } from "../../support/sources/meterTables.ts";
 
 const PAGE = new URL("../../../docs/reference/supported-meters.md", import.meta.url);
 

@@ -6,9 +6,9 @@ import { registerCount, termsOf } from "../../../drivers/definition/register.ts"
 import { decodeRegister } from "../../../drivers/reading/decode.ts";
 import { deviceMeter } from "../../../drivers/reading/deviceMeter.ts";
 import { knownMeter, METER_KINDS, meterDefinition } from "../../../drivers/registry.ts";
-import { fakeDevice } from "../../support/fakeDevice.ts";
-import { spaceOf } from "../../support/registerSpace.ts";
-import { oneDevice } from "../../support/sunspecDevice.ts";
+import { spaceOf } from "../../support/devices/registerSpace.ts";
+import { oneDevice } from "../../support/devices/sunspecDevice.ts";
+import { fakeDevice } from "../../support/fakes/fakeDevice.ts";
 import { MAPPED_DEVICES } from "../../vectors/mappedDevices.ts";
 import { CAPTURED_FRAMES } from "../../vectors/modbusFrames.ts";
 import { PUBLISHED_MODELS } from "../../vectors/publishedModels.ts";

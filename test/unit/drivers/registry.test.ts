@@ -15,7 +15,7 @@ import {
   METER_DEFINITIONS,
   meterDefinition,
 } from "../../../drivers/registry.ts";
-import { failsWith } from "../../support/failure.ts";
+import { failsWith } from "../../support/base/failure.ts";
 import { BUILT_DEVICES } from "../../vectors/builtDevices.ts";
 import { BUILT_FRAMES } from "../../vectors/builtFrames.ts";
 import { MAPPED_DEVICES } from "../../vectors/mappedDevices.ts";

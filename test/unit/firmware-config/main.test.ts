@@ -5,8 +5,8 @@ import { mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { heldToSchemas } from "../../support/heldToSchemas.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { heldToSchemas } from "../../support/commands/heldToSchemas.ts";
 
 const MAIN = resolve(import.meta.dirname, "../../../firmware-config/main.ts");
 const run = (...args: readonly string[]) =>

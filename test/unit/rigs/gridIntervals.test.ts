@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { checkRandomIntervals } from "../../rigs/grid/randomIntervals.ts";
-import { withPlantedBug } from "../../support/plantedBug.ts";
+import { withPlantedBug } from "../../support/sources/plantedBug.ts";
 
 const test = suite("random intervals with a grid");
 const [INTERVALS, SEED] = [120, 1];

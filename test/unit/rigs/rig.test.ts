@@ -17,7 +17,7 @@ import {
   UsageError,
   whole,
 } from "../../rigs/rig.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const door = suite("entry point of the rigs");
 

@@ -7,7 +7,7 @@ import { availableParallelism } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { coreDelayOf, killGroup } from "../../support/processGroup.ts";
+import { coreDelayOf, killGroup } from "../../support/runner/processGroup.ts";
 
 const BUSY = `${"while :; do :; done & ".repeat(2 * availableParallelism())} wait`;
 

@@ -1,6 +1,6 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { FakeClock } from "../../support/fakeClock.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
 
 const test = suite("FakeClock");
 

@@ -2,7 +2,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { sha256Of } from "../../../agent/core/hash.ts";
 import * as core from "../../../agent/core/signature.ts";
-import { publicKeyOf, signMessage } from "../../support/fixtureSignatures.ts";
+import { publicKeyOf, signMessage } from "../../support/ledger/fixtureSignatures.ts";
 
 const test = suite("the signatures of fixtures");
 

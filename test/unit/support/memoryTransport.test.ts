@@ -2,8 +2,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { accept } from "../../../agent/core/verdict.ts";
 import type { Transport } from "../../../agent/ports/transport.ts";
-import { FakeClock } from "../../support/fakeClock.ts";
-import { MemoryHub } from "../../support/memoryTransport.ts";
+import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { MemoryHub } from "../../support/fakes/memoryTransport.ts";
 
 const NAMES = ["a", "b", "c", "d"] as const;
 

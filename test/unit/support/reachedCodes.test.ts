@@ -5,8 +5,8 @@ import { runInNewContext } from "node:vm";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { CODES } from "../../../agent/codes/codes.ts";
-import { codesTo, tellingCodes } from "../../support/reachedCodes.ts";
-import { withTemporaryDirectory } from "../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { codesTo, tellingCodes } from "../../support/runner/reachedCodes.ts";
 
 const reached = suite("reached codes");
 

@@ -1,7 +1,7 @@
 /** Parses synthetic strace(1) lines that follow its manual. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { readTrace } from "../../support/straceTrace.ts";
+import { readTrace } from "../../support/processes/straceTrace.ts";
 
 const trace = suite("strace trace");
 

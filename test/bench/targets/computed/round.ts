@@ -6,7 +6,7 @@ import { readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
 import { type ChainEntry, verifyNext } from "../../../../agent/core/ledger/chain/chain.ts";
 import { genesisState, type LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
 import { encodeState } from "../../../../agent/core/ledger/state/state.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { median } from "../../timing.ts";
 import { type Figure, rounded, type Size } from "../figure.ts";
 import { cpuMs } from "./cpuTime.ts";

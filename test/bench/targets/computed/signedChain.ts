@@ -2,8 +2,8 @@
 import { generateKeyPairSync, sign, verify } from "node:crypto";
 import { batchVerify } from "../../../../agent/adapters/signer/batchVerify.ts";
 import type { LedgerContext } from "../../../../agent/core/ledger/state/context.ts";
-import { ChainBuilder, FIRST_INTERVAL, testContext } from "../../../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../../../support/testPolicy.ts";
+import { ChainBuilder, FIRST_INTERVAL, testContext } from "../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../support/ledger/testPolicy.ts";
 
 const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
 const MESSAGE = new Uint8Array(104);

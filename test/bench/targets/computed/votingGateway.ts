@@ -39,8 +39,8 @@ import type { LedgerStore } from "../../../../agent/ports/ledgerStore.ts";
 import type { Outbox } from "../../../../agent/ports/outbox.ts";
 import type { Signer } from "../../../../agent/ports/signer.ts";
 import type { VoteJournal } from "../../../../agent/ports/voteJournal.ts";
-import { signMessage } from "../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../support/memoryStreet.ts";
+import { signMessage } from "../../../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
 /** What one gateway measures and receives in a round in which all members report and vote. */
 export type Traffic = {

@@ -8,8 +8,8 @@ import {
   type ClockWatchOptions,
   rememberSet,
 } from "../../../../agent/adapters/clock/clockWatch.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
-import { until } from "../../../support/until.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { until } from "../../../support/base/until.ts";
 
 const BOOT = "0f1c7d5e-30a4-4a0e-9a53-3c9a6f0de001\n";
 const LOOK_EVERY_MS = 20;

@@ -7,9 +7,9 @@ import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { STORED_BLOCK } from "../../../../agent/api/blocks.ts";
 import { type Height, height } from "../../../../agent/core/units.ts";
 import { blockRun, RUN_BYTES, storedBlocks } from "../../../../agent/history/storedBlocks.ts";
-import { fetchBare, withServer } from "../../../support/apiWorld.ts";
-import { FakeAgentView, hashAt } from "../../../support/fakeAgentView.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { FakeAgentView, hashAt } from "../../../support/fakes/fakeAgentView.ts";
+import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite("runs of blocks");
 

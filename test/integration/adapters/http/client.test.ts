@@ -6,9 +6,9 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
-import { firstCommit } from "../../../support/apiWorld.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { hashAt } from "../../../support/fakeAgentView.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { hashAt } from "../../../support/fakes/fakeAgentView.ts";
+import { firstCommit } from "../../../support/web/apiWorld.ts";
 
 const test = suite<{ directory: string }>("agentClient");
 

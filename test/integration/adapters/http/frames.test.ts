@@ -8,9 +8,9 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { intervalIndex, unixMs } from "../../../../agent/core/units.ts";
 import type { FrameSet } from "../../../../agent/ports/frameStore.ts";
-import { fetchBare, withServer } from "../../../support/apiWorld.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { hashAt } from "../../../support/fakeAgentView.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { hashAt } from "../../../support/fakes/fakeAgentView.ts";
+import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite<{ directory: string }>("frames over the local API");
 

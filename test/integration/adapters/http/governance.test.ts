@@ -18,10 +18,10 @@ import {
   MAX_TRANSACTION_BYTES,
 } from "../../../../agent/core/ledger/state/transaction.ts";
 import { ServiceError } from "../../../../agent/services/base/serviceError.ts";
-import { withServer } from "../../../support/apiWorld.ts";
-import { signTransaction, testContext } from "../../../support/chainBuilder.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { ACCOUNTS, BIDS, DSO, EVIDENCE, POLICIES } from "../../../support/fakeAgentView.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { ACCOUNTS, BIDS, DSO, EVIDENCE, POLICIES } from "../../../support/fakes/fakeAgentView.ts";
+import { signTransaction, testContext } from "../../../support/ledger/chainBuilder.ts";
+import { withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite<{ directory: string }>("governance over the local API");
 

@@ -3,8 +3,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { height } from "../../../../agent/core/units.ts";
-import { withServer } from "../../../support/apiWorld.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite("history over the local API");
 

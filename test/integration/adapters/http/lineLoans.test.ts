@@ -6,11 +6,11 @@ import * as assert from "uvu/assert";
 import { type BorrowedLine, borrowLine } from "../../../../agent/adapters/http/borrowLine.ts";
 import type { LineLender } from "../../../../agent/ports/commissioning.ts";
 import { DriverError } from "../../../../drivers/driverError.ts";
-import { makeServer } from "../../../support/apiWorld.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { FakeAgentView } from "../../../support/fakeAgentView.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
-import { until } from "../../../support/until.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { until } from "../../../support/base/until.ts";
+import { FakeAgentView } from "../../../support/fakes/fakeAgentView.ts";
+import { makeServer } from "../../../support/web/apiWorld.ts";
 
 const PORT = "/dev/serial/by-id/usb-1";
 

@@ -8,8 +8,8 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { unixMs } from "../../../../agent/core/units.ts";
 import type { ProfileSample } from "../../../../agent/ports/profileStore.ts";
-import { fetchBare, withServer } from "../../../support/apiWorld.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite<{ directory: string }>("profile over the local API");
 

@@ -7,6 +7,9 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";
 import { height } from "../../../../agent/core/units.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { FakeAgentView, hashAt, intervalAtHeight, statusAt } from "../../../support/fakes/fakeAgentView.ts";
 import {
   fetchBare,
   firstCommit,
@@ -15,10 +18,7 @@ import {
   nextChunk,
   openStream,
   withServer,
-} from "../../../support/apiWorld.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { FakeAgentView, hashAt, intervalAtHeight, statusAt } from "../../../support/fakeAgentView.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+} from "../../../support/web/apiWorld.ts";
 
 const test = suite<{ directory: string }>("ApiServer");
 

@@ -5,8 +5,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openActuatorHolds } from "../../../../agent/adapters/journal/actuatorHolds.ts";
 import { unixMs } from "../../../../agent/core/units.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const test = suite("actuator holds");
 /** This is more than a single read of a file can return. */

@@ -10,9 +10,9 @@ import { encode } from "../../../../agent/core/codec.ts";
 import { hashOf } from "../../../../agent/core/hash.ts";
 import { height } from "../../../../agent/core/units.ts";
 import type { Outbox } from "../../../../agent/ports/outbox.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { journalBytes } from "../../../support/journalBytes.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { journalBytes } from "../../../support/storage/journalBytes.ts";
 
 const CAPACITY_BYTES = 8_192;
 const small = { capacityBytes: CAPACITY_BYTES };

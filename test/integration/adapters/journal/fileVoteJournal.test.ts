@@ -12,7 +12,8 @@ import {
 import { encode } from "../../../../agent/core/codec.ts";
 import { encodeOwnVote } from "../../../../agent/core/consensus/ownVoteCodec.ts";
 import type { VoteJournal } from "../../../../agent/ports/voteJournal.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import {
   ELECTORS,
   JOURNAL_VOTERS,
@@ -20,8 +21,7 @@ import {
   ownPrepare,
   ownProposal,
   ownRoundChange,
-} from "../../../support/journalVotes.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+} from "../../../support/storage/journalVotes.ts";
 
 const CAPACITY_BYTES = 32_768;
 const test = suite("vote journal file");

@@ -9,9 +9,9 @@ import {
   HEADER_BYTES,
   SECTOR_BYTES,
 } from "../../../../agent/adapters/journal/journalFormat.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { journalBytes } from "../../../support/journalBytes.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { journalBytes } from "../../../support/storage/journalBytes.ts";
 
 const OPTIONS = { format: "test", capacityBytes: 4_096 };
 const text = (value: string) => new TextEncoder().encode(value);

@@ -7,7 +7,7 @@ import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openOutbox } from "../../../../agent/adapters/journal/fileOutbox.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const CHILD = fileURLToPath(new URL("./outboxChild.ts", import.meta.url));
 /** Small, so that it is rewritten every thirty readings or so. */

@@ -8,8 +8,8 @@ import {
   voteJournalAtStart,
 } from "../../../../agent/adapters/journal/voteJournalAtStart.ts";
 import { height } from "../../../../agent/core/units.ts";
-import { JOURNAL_VOTERS, ownPrepare } from "../../../support/journalVotes.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { JOURNAL_VOTERS, ownPrepare } from "../../../support/storage/journalVotes.ts";
 
 const test = suite("vote journal at a start");
 

@@ -11,7 +11,7 @@ import {
   ownPrepare,
   ownProposal,
   ownRoundChange,
-} from "../../../support/journalVotes.ts";
+} from "../../../support/storage/journalVotes.ts";
 
 const [path, capacityBytes] = process.argv.slice(2);
 if (path === undefined) throw new Error("usage: voteJournalChild.ts PATH CAPACITY_BYTES");

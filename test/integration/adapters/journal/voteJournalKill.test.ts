@@ -9,7 +9,7 @@ import * as assert from "uvu/assert";
 import { openVoteJournal } from "../../../../agent/adapters/journal/fileVoteJournal.ts";
 import { highestRound } from "../../../../agent/core/consensus/ownVote.ts";
 import { ROUNDS_KEPT } from "../../../../agent/core/consensus/voteKeeper.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const CHILD = fileURLToPath(new URL("./voteJournalChild.ts", import.meta.url));
 /** Small, so that it is rewritten every few heights. */

@@ -9,7 +9,7 @@ import { fileURLToPath } from "node:url";
 import { spawn as spawnOnTerminal } from "@lydell/node-pty";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const CHILD = fileURLToPath(new URL("./logChild.ts", import.meta.url));
 const LINES = 2_000;

@@ -14,7 +14,7 @@ import {
 import { sentNotificationFile } from "../../../../agent/adapters/notifications/sentFile.ts";
 import type { NotifiedEvent } from "../../../../agent/ports/notifications.ts";
 import { notificationOf } from "../../../../agent/services/notifications/notificationText.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const EVENT: NotifiedEvent = {
   kind: "begun",

@@ -4,7 +4,7 @@ import * as assert from "uvu/assert";
 import { allowedProfile } from "../../../../agent/adapters/rings/allowedProfile.ts";
 import { profileRing } from "../../../../agent/adapters/rings/profileRing.ts";
 import { unixMs } from "../../../../agent/core/units.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const test = suite("a profile that its household may forbid");
 

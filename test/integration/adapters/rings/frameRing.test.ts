@@ -7,8 +7,8 @@ import { frameRing } from "../../../../agent/adapters/rings/frameRing.ts";
 import { framesHashOf } from "../../../../agent/core/metering/intervalContent.ts";
 import { intervalIndex, unixMs } from "../../../../agent/core/units.ts";
 import type { FrameSet } from "../../../../agent/ports/frameStore.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const FILE_BYTES = 4_096;
 

@@ -6,8 +6,8 @@ import * as assert from "uvu/assert";
 import { profileRing } from "../../../../agent/adapters/rings/profileRing.ts";
 import { unixMs } from "../../../../agent/core/units.ts";
 import type { ProfileSample } from "../../../../agent/ports/profileStore.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const DAY_MS = 86_400_000;
 const NOON_MS = Date.UTC(2026, 0, 10, 12);

@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { nonceOf, pinholeByPcp } from "../../../../agent/adapters/router/pcp.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const test = suite("PCP");
 /** IPv4's loopback in IPv6's form: not every machine has ::1. */

@@ -4,8 +4,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openSigner } from "../../../../agent/adapters/signer/fileSigner.ts";
 import { createKeys, loadKeys } from "../../../../agent/adapters/signer/keyFiles.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const FILES = ["ledger.key", "records.key", "transport.key"] as const;
 /** The order of P-256. @source SEC 2 §2.4.2 */

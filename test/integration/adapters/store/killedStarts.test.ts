@@ -18,9 +18,9 @@ import { encodeState } from "../../../../agent/core/ledger/state/state.ts";
 import { height } from "../../../../agent/core/units.ts";
 import type { LedgerStore } from "../../../../agent/ports/ledgerStore.ts";
 import { unpackStreet } from "../../../released/storedStreet.ts";
-import { ChainBuilder, testContext } from "../../../support/chainBuilder.ts";
-import { buildProgram, edso } from "../../../support/demoProcess.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { ChainBuilder, testContext } from "../../../support/ledger/chainBuilder.ts";
+import { buildProgram, edso } from "../../../support/processes/demoProcess.ts";
 
 const ROOT = resolve(import.meta.dirname, "../../../..");
 const BLOCKS = 5;

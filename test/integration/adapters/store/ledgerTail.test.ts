@@ -10,9 +10,9 @@ import { deltaOf, withDelta } from "../../../../agent/adapters/store/valueDelta.
 import { joinBytes } from "../../../../agent/core/bytes.ts";
 import { height } from "../../../../agent/core/units.ts";
 import type { LedgerStore } from "../../../../agent/ports/ledgerStore.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { stateAfter, storedBlock } from "../../../support/storedBlocks.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { stateAfter, storedBlock } from "../../../support/storage/storedBlocks.ts";
 
 const tailIn = (directory: string) => join(directory, "tail.journal");
 

@@ -26,10 +26,10 @@ import { joinBytes } from "../../../../agent/core/bytes.ts";
 import { isAgentError } from "../../../../agent/core/errors.ts";
 import { hashBytes } from "../../../../agent/core/hash.ts";
 import { height } from "../../../../agent/core/units.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { stateAfter, storedBlock } from "../../../support/storedBlocks.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
-import { unprivileged } from "../../../support/unprivileged.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { unprivileged } from "../../../support/base/unprivileged.ts";
+import { stateAfter, storedBlock } from "../../../support/storage/storedBlocks.ts";
 
 const CHILD = fileURLToPath(new URL("./storeChild.ts", import.meta.url));
 const BLOCKS = 12;

@@ -9,7 +9,7 @@ import {
   ledgersMovedAside,
   quarantineLedger,
 } from "../../../../agent/adapters/store/quarantine.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const NOW_MS = Date.UTC(2026, 10, 26, 10, 48, 20, 500);
 const test = suite("quarantine");

@@ -11,10 +11,10 @@ import { isAgentError } from "../../../../agent/core/errors.ts";
 import { height } from "../../../../agent/core/units.ts";
 import type { LedgerStore } from "../../../../agent/ports/ledgerStore.ts";
 import { isDiskFailure } from "../../../../agent/services/voting/diskGuard.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { JOURNAL_VOTERS, ownPrepare } from "../../../support/journalVotes.ts";
-import { leaveOut } from "../../../support/leaveOut.ts";
-import { stateAfter, storedBlock } from "../../../support/storedBlocks.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { leaveOut } from "../../../support/runner/leaveOut.ts";
+import { JOURNAL_VOTERS, ownPrepare } from "../../../support/storage/journalVotes.ts";
+import { stateAfter, storedBlock } from "../../../support/storage/storedBlocks.ts";
 import { mountLack, withSmallDisk } from "./smallDisk.ts";
 
 const SIZE_MIB = 16;

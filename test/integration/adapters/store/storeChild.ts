@@ -4,7 +4,7 @@
  */
 import { writeSync } from "node:fs";
 import { openStore } from "../../../../agent/adapters/store/levelStore.ts";
-import { stateAfter, storedBlock } from "../../../support/storedBlocks.ts";
+import { stateAfter, storedBlock } from "../../../support/storage/storedBlocks.ts";
 
 const [directory] = process.argv.slice(2);
 if (directory === undefined) throw new Error("usage: storeChild.ts DIRECTORY");

@@ -5,11 +5,11 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
-import { until } from "../../../support/until.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { until } from "../../../support/base/until.ts";
 
-const STAND_IN = fileURLToPath(new URL("../../../support/systemdStandIn.pl", import.meta.url));
-const CHILD = fileURLToPath(new URL("../../../support/livingChild.ts", import.meta.url));
+const STAND_IN = fileURLToPath(new URL("../../../support/processes/systemdStandIn.pl", import.meta.url));
+const CHILD = fileURLToPath(new URL("../../../support/processes/livingChild.ts", import.meta.url));
 const SILENCE_MS = 600;
 
 /** A service, and the notifications that its manager received. */

@@ -11,10 +11,10 @@ import { recipientsNotes } from "../../../../agent/adapters/transport/gossip/rec
 import { accept } from "../../../../agent/core/verdict.ts";
 import { MAX_DISPLAY_NAME_RECORDS_BYTES } from "../../../../agent/core/wire/displayNameRecords.ts";
 import type { PeerRequest } from "../../../../agent/ports/transport.ts";
-import { type RawGateway, startRawGateway, TEST_TOPICS } from "../../../support/rawGateway.ts";
-import { type Party, partyIn } from "../../../support/transportParty.ts";
-import { openLibp2pStreet } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { until } from "../../../support/base/until.ts";
+import { type RawGateway, startRawGateway, TEST_TOPICS } from "../../../support/network/rawGateway.ts";
+import { type Party, partyIn } from "../../../support/network/transportParty.ts";
+import { openLibp2pStreet } from "../../../support/network/transportStreet.ts";
 
 type Link = readonly [string, string];
 type Scene = Party & {

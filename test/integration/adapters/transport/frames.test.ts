@@ -4,9 +4,9 @@ import * as assert from "uvu/assert";
 import type { Libp2pTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
 import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
-import { startRawGateway, TEST_TOPICS } from "../../../support/rawGateway.ts";
-import { openLibp2pStreet, type StreetGateway, seedOf } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { until } from "../../../support/base/until.ts";
+import { startRawGateway, TEST_TOPICS } from "../../../support/network/rawGateway.ts";
+import { openLibp2pStreet, type StreetGateway, seedOf } from "../../../support/network/transportStreet.ts";
 
 const test = suite("frames");
 const KIB = 1024;

@@ -12,18 +12,18 @@ import {
 import { isAgentError } from "../../../../agent/core/errors.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import type { Transport } from "../../../../agent/ports/transport.ts";
-import { eventLog } from "../../../support/eventLog.ts";
-import { freePorts } from "../../../support/freePorts.ts";
-import { liveClock } from "../../../support/liveClock.ts";
-import { type RawGateway, startRawGateway, TEST_TOPICS } from "../../../support/rawGateway.ts";
+import { freePorts } from "../../../support/base/freePorts.ts";
+import { liveClock } from "../../../support/base/liveClock.ts";
+import { until } from "../../../support/base/until.ts";
+import { eventLog } from "../../../support/fakes/eventLog.ts";
+import { type RawGateway, startRawGateway, TEST_TOPICS } from "../../../support/network/rawGateway.ts";
 import {
   openLibp2pStreet,
   type StreetGateway,
   type StreetPlan,
   seedOf,
   type TransportStreet,
-} from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+} from "../../../support/network/transportStreet.ts";
 
 const test = suite("gossip over libp2p");
 

@@ -6,10 +6,10 @@ import { createTransport } from "../../../../agent/adapters/transport/libp2pTran
 import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
 import { visitorNode } from "../../../../agent/adapters/transport/visits/dialInviter.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
-import { eventLog } from "../../../support/eventLog.ts";
-import { liveClock } from "../../../support/liveClock.ts";
-import { seedOf } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { liveClock } from "../../../support/base/liveClock.ts";
+import { until } from "../../../support/base/until.ts";
+import { eventLog } from "../../../support/fakes/eventLog.ts";
+import { seedOf } from "../../../support/network/transportStreet.ts";
 
 const test = suite("hanging up");
 

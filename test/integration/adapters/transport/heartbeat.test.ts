@@ -8,7 +8,7 @@ import { limitsOf } from "../../../../agent/adapters/transport/limits.ts";
 import { transportKey } from "../../../../agent/adapters/transport/peerId.ts";
 import { refusalCounter, refusalRegister } from "../../../../agent/adapters/transport/refusals.ts";
 import { rosterMembers } from "../../../../agent/adapters/transport/roster.ts";
-import { FakeClock } from "../../../support/fakeClock.ts";
+import { FakeClock } from "../../../support/fakes/fakeClock.ts";
 
 function loneNode(clock: FakeClock) {
   const { peerIds: roster, hosts } = rosterMembers();

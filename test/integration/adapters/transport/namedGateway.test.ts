@@ -1,7 +1,7 @@
 /** A gateway whose address has changed is still reached by its name. */
 import { suite } from "uvu";
-import { partyIn } from "../../../support/transportParty.ts";
-import { openLibp2pStreet } from "../../../support/transportStreet.ts";
+import { partyIn } from "../../../support/network/transportParty.ts";
+import { openLibp2pStreet } from "../../../support/network/transportStreet.ts";
 
 const test = suite("gateways known by name");
 

@@ -2,8 +2,8 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { accept } from "../../../../agent/core/verdict.ts";
-import { openLibp2pStreet } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { until } from "../../../support/base/until.ts";
+import { openLibp2pStreet } from "../../../support/network/transportStreet.ts";
 
 /** At this size gossipsub's default scoring delivers nothing to a street behind one address. */
 const GATEWAYS = 20;

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { accept } from "../../../../agent/core/verdict.ts";
-import { openLibp2pStreet } from "../../../support/transportStreet.ts";
+import { openLibp2pStreet } from "../../../support/network/transportStreet.ts";
 
 const test = suite("silent callers");
 /** Eight connections a second are more than a stranger's host may open, but fewer than libp2p accepts from one host. */

@@ -9,11 +9,11 @@ import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
 import { startRelay } from "../../../../agent/adapters/transport/relay/relayServer.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import type { Relay } from "../../../../agent/ports/relay.ts";
-import { eventLog } from "../../../support/eventLog.ts";
-import { liveClock } from "../../../support/liveClock.ts";
-import { seedOf } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
-import { withoutPasses } from "../../../support/withoutPasses.ts";
+import { liveClock } from "../../../support/base/liveClock.ts";
+import { until } from "../../../support/base/until.ts";
+import { eventLog } from "../../../support/fakes/eventLog.ts";
+import { seedOf } from "../../../support/network/transportStreet.ts";
+import { withoutPasses } from "../../../support/network/withoutPasses.ts";
 
 const test = suite("relay");
 const LOOPBACK = "/ip4/127.0.0.1";

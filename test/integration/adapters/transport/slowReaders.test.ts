@@ -13,9 +13,9 @@ import {
 } from "../../../../agent/adapters/transport/requests/requestStreams.ts";
 import { isAgentError } from "../../../../agent/core/errors.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
-import { type RawGateway, startRawGateway } from "../../../support/rawGateway.ts";
-import { openLibp2pStreet } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { until } from "../../../support/base/until.ts";
+import { type RawGateway, startRawGateway } from "../../../support/network/rawGateway.ts";
+import { openLibp2pStreet } from "../../../support/network/transportStreet.ts";
 
 const test = suite("slow readers over libp2p");
 

@@ -7,10 +7,10 @@ import "../../../../agent/base/compat.ts";
 import { createTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import type { RosterEntry } from "../../../../agent/ports/transport.ts";
-import { eventLog } from "../../../support/eventLog.ts";
-import { liveClock } from "../../../support/liveClock.ts";
-import { seedOf } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { liveClock } from "../../../support/base/liveClock.ts";
+import { until } from "../../../support/base/until.ts";
+import { eventLog } from "../../../support/fakes/eventLog.ts";
+import { seedOf } from "../../../support/network/transportStreet.ts";
 
 /** The child's configuration. */
 export type ChildPlan = {

@@ -6,9 +6,9 @@ import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
-import { freePorts } from "../../../support/freePorts.ts";
-import { seedOf } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { freePorts } from "../../../support/base/freePorts.ts";
+import { until } from "../../../support/base/until.ts";
+import { seedOf } from "../../../support/network/transportStreet.ts";
 import type { ChildPlan, ChildReport } from "./transportChild.ts";
 
 const CHILD = fileURLToPath(new URL("./transportChild.ts", import.meta.url));

@@ -22,12 +22,12 @@ import { ZERO_HASH } from "../../../../agent/core/hash.ts";
 import { cborPass, type Pass, signPass } from "../../../../agent/core/membership/pass.ts";
 import { publicKeyOf, verifySignature } from "../../../../agent/core/signature.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
-import { eventLog } from "../../../support/eventLog.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { FakeClock } from "../../../support/fakeClock.ts";
-import { liveClock } from "../../../support/liveClock.ts";
-import { seedOf } from "../../../support/transportStreet.ts";
-import { until } from "../../../support/until.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { liveClock } from "../../../support/base/liveClock.ts";
+import { until } from "../../../support/base/until.ts";
+import { eventLog } from "../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../support/fakes/fakeClock.ts";
+import { seedOf } from "../../../support/network/transportStreet.ts";
 
 const test = suite("visitors");
 const [ANNA, BERT, VISITOR, STRANGER] = [1, 2, 3, 4];

@@ -2,8 +2,8 @@
 import * as assert from "uvu/assert";
 import { NEWEST_PROTOCOL_VERSION } from "../../../../agent/core/membership/contracts.ts";
 import { runStreet } from "../../../rigs/administration/runStreet.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 export function administrationTests(test: RegionTest): void {
   test("every deployment is applied once, or the region shows why not", async ({ database }) => {

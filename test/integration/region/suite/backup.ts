@@ -12,12 +12,12 @@ import { removeLogin } from "../../../../agent/region/logins/logins.ts";
 import type { Region } from "../../../../agent/region/region.ts";
 import { RegionError } from "../../../../agent/region/regionError.ts";
 import { EMBEDDED_MAINTENANCE } from "../../../../agent/region/service/embeddedMaintenance.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { addedStreet } from "../../../support/region/addedStreet.ts";
 import { loginAs } from "../../../support/region/regionApi.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { emptyRegion } from "../../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const HOUR_MS = 3_600_000;
 

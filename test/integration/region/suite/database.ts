@@ -2,7 +2,7 @@
 import * as assert from "uvu/assert";
 import { migrate } from "../../../../agent/region/database/migrate.ts";
 import { MIGRATIONS } from "../../../../agent/region/database/migrations.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 
 export function databaseTests(test: RegionTest): void {

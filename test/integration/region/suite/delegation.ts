@@ -22,9 +22,10 @@ import { receiveUpload } from "../../../../agent/region/ingest/receiveUpload.ts"
 import type { SimulatedStreet } from "../../../../agent/region/simulation/simulatedStreet.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
 import { accepted } from "../../../released/formats/vector.ts";
-import { signTransaction } from "../../../support/chainBuilder.ts";
-import { delegating, REVOKING } from "../../../support/delegation.ts";
-import { MemoryStreet, secretKeyOf } from "../../../support/memoryStreet.ts";
+import { signTransaction } from "../../../support/ledger/chainBuilder.ts";
+import { delegating, REVOKING } from "../../../support/ledger/delegation.ts";
+import { signPolicy as signedByRegulator } from "../../../support/ledger/testPolicy.ts";
+import { weeklyPolicy } from "../../../support/ledger/weeklyPolicy.ts";
 import { loginAs, stranger } from "../../../support/region/regionApi.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import {
@@ -33,8 +34,7 @@ import {
   withSteeredRegion,
 } from "../../../support/region/steeredRegion.ts";
 import { PARTIES, TEST_SETTINGS } from "../../../support/region/testRegion.ts";
-import { signPolicy as signedByRegulator } from "../../../support/testPolicy.ts";
-import { weeklyPolicy } from "../../../support/weeklyPolicy.ts";
+import { MemoryStreet, secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
 const OWN = randomNonceSigner(secretKeyOf("other"));
 const ADMIN = "--admin-keys @grid-admin";

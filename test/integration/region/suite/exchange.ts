@@ -14,13 +14,13 @@ import type { SimulatedStreet } from "../../../../agent/region/simulation/simula
 import { type StreetPlan, simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
 import { changeStreet, removeStreet } from "../../../../agent/region/streets/changeStreet.ts";
 import { lockStreet, saveStreet } from "../../../../agent/region/streets/storedStreet.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { addedStreet, runUntil, syncStreet } from "../../../support/region/addedStreet.ts";
 import { BERLIN, checkWithBlocks, MARCH_TERMS, settledFor } from "../../../support/region/exchangeSteps.ts";
 import { loginAs } from "../../../support/region/regionApi.ts";
 import { regionCommand } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { TEST_SETTINGS, type TestRegion } from "../../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const NORTH = "/exchange/areas/north";
 const START_MS = BERLIN.instantOf("2027-03-31 18:00");

@@ -15,7 +15,6 @@ import { streetIdOf, streetIdText } from "../../../../agent/region/region.ts";
 import type { SimulatedStreet } from "../../../../agent/region/simulation/simulatedStreet.ts";
 import { type PolicyTemplate, simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
 import { removeStreet } from "../../../../agent/region/streets/changeStreet.ts";
-import { hasPrograms } from "../../../support/hasPrograms.ts";
 import { runUntil } from "../../../support/region/addedStreet.ts";
 import { BERLIN, checkWithBlocks, settledFor } from "../../../support/region/exchangeSteps.ts";
 import { independentMonth, type MonthFacts } from "../../../support/region/independentMonth.ts";
@@ -26,6 +25,7 @@ import {
   withSteeredRegion,
 } from "../../../support/region/steeredRegion.ts";
 import { TEST_SETTINGS } from "../../../support/region/testRegion.ts";
+import { hasPrograms } from "../../../support/runner/hasPrograms.ts";
 
 const HOUR_MS = 3_600_000;
 const NORTH = "/exchange/areas/north";

@@ -21,14 +21,20 @@ import { recomputePending } from "../../../../agent/region/reports/sums/recomput
 import { supplierReport } from "../../../../agent/region/reports/supplierReport.ts";
 import { simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
-import { ChainBuilder, type Did, testEnrolment, testGenesis, verify } from "../../../support/chainBuilder.ts";
-import { publicKeyOf, signMessage } from "../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../support/memoryStreet.ts";
+import {
+  ChainBuilder,
+  type Did,
+  testEnrolment,
+  testGenesis,
+  verify,
+} from "../../../support/ledger/chainBuilder.ts";
+import { publicKeyOf, signMessage } from "../../../support/ledger/fixtureSignatures.ts";
+import { signPolicy } from "../../../support/ledger/testPolicy.ts";
 import { addedStreet, runUntil } from "../../../support/region/addedStreet.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { calculatedFigures } from "../../../support/region/reportFigures.ts";
 import { TEST_SETTINGS, TEST_START_MS, type TestRegion } from "../../../support/region/testRegion.ts";
-import { signPolicy } from "../../../support/testPolicy.ts";
+import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
 const [QUARTER_MS, HOUR_MS] = [900_000, 3_600_000];
 const ALL: Login = { name: "test", role: "regulator", areas: null };

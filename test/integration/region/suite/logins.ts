@@ -7,7 +7,7 @@ import { ROUTES } from "../../../../agent/region/http/routes.ts";
 import { areaName, coveredAreas } from "../../../../agent/region/logins/areas.ts";
 import { addLogin, removeLogin, renewLogin } from "../../../../agent/region/logins/logins.ts";
 import { type Region, ROLES } from "../../../../agent/region/region.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 import { appOf, callerOf, loginAs, stranger, TEST_ORIGIN } from "../../../support/region/regionApi.ts";
 import { regionCommand } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";

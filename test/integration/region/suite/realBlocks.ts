@@ -35,6 +35,7 @@ import { streetIdOf } from "../../../../agent/region/region.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
 import { removeStreet } from "../../../../agent/region/streets/changeStreet.ts";
 import { accepted } from "../../../released/formats/vector.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import {
   ChainBuilder,
   type Did,
@@ -42,15 +43,14 @@ import {
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../support/chainBuilder.ts";
-import { signMessage } from "../../../support/fixtureSignatures.ts";
-import { byAdmin, keyOf, successionOf } from "../../../support/governedChain.ts";
-import { secretKeyOf } from "../../../support/memoryStreet.ts";
-import { signRecovery } from "../../../support/recoveryCases.ts";
+} from "../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../support/ledger/fixtureSignatures.ts";
+import { byAdmin, keyOf, successionOf } from "../../../support/ledger/governedChain.ts";
+import { signRecovery } from "../../../support/ledger/recoveryCases.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { expectedRows, storedRows } from "../../../support/region/storedRows.ts";
 import type { TestRegion } from "../../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
 const NAMES = ["dep1", "dep2", "dep3", "dep4", "dep5"];
 const GENESIS = testGenesis(

@@ -19,12 +19,12 @@ import { supplierReport } from "../../../../agent/region/reports/supplierReport.
 import type { SimulatedStreet } from "../../../../agent/region/simulation/simulatedStreet.ts";
 import { simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
 import { changeStreet, keepBranch, removeStreet } from "../../../../agent/region/streets/changeStreet.ts";
-import { signTransaction } from "../../../support/chainBuilder.ts";
+import { signTransaction } from "../../../support/ledger/chainBuilder.ts";
+import { signPolicy } from "../../../support/ledger/testPolicy.ts";
 import { addedStreet, runUntil } from "../../../support/region/addedStreet.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { calculatedFigures, calculatedLoad } from "../../../support/region/reportFigures.ts";
 import { TEST_SETTINGS, TEST_START_MS, type TestRegion } from "../../../support/region/testRegion.ts";
-import { signPolicy } from "../../../support/testPolicy.ts";
 
 const [MINUTE_MS, HOUR_MS, DAY_MS] = [60_000, 3_600_000, 86_400_000];
 const ALL: Login = { name: "test", role: "regulator", areas: null };

@@ -22,17 +22,17 @@ import { AnswerIntake } from "../../../../agent/services/region/answerIntake.ts"
 import { contact } from "../../../../agent/services/region/contact.ts";
 import { UploadBuilder } from "../../../../agent/services/region/uploadBuilder.ts";
 import { accepted } from "../../../released/formats/vector.ts";
-import { ChainBuilder, testEnrolment, testGenesis } from "../../../support/chainBuilder.ts";
-import { memoryStore, type StoreDisk } from "../../../support/memoryStore.ts";
-import { MemoryStreet, signerOf } from "../../../support/memoryStreet.ts";
-import { recoveredStreet } from "../../../support/recoveredStreet.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { memoryStore, type StoreDisk } from "../../../support/fakes/memoryStore.ts";
+import { ChainBuilder, testEnrolment, testGenesis } from "../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../support/ledger/testPolicy.ts";
 import { addedStreet } from "../../../support/region/addedStreet.ts";
 import { regionCommand, sendTo } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { expectedRows, storedRows } from "../../../support/region/storedRows.ts";
 import type { TestRegion } from "../../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../../../support/testPolicy.ts";
+import { MemoryStreet, signerOf } from "../../../support/streets/memoryStreet.ts";
+import { recoveredStreet } from "../../../support/streets/recoveredStreet.ts";
 
 const MINUTE_MS = 60_000;
 

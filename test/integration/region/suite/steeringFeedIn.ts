@@ -22,12 +22,13 @@ import { planShares } from "../../../../agent/region/steering/signing/planInstru
 import { waitingTransactions } from "../../../../agent/region/steering/streetHooks.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
 import { changeStreet } from "../../../../agent/region/streets/changeStreet.ts";
-import { type Did, testGenesis, verify } from "../../../support/chainBuilder.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { signMessage } from "../../../support/fixtureSignatures.ts";
-import { GridStreet } from "../../../support/gridStreet.ts";
-import { secretKeyOf } from "../../../support/memoryStreet.ts";
-import { signRecovery } from "../../../support/recoveryCases.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { type Did, testGenesis, verify } from "../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../support/ledger/fixtureSignatures.ts";
+import { GridStreet } from "../../../support/ledger/gridStreet.ts";
+import { signRecovery } from "../../../support/ledger/recoveryCases.ts";
+import { signPolicy } from "../../../support/ledger/testPolicy.ts";
+import { weeklyPolicy } from "../../../support/ledger/weeklyPolicy.ts";
 import { runUntil } from "../../../support/region/addedStreet.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import {
@@ -36,8 +37,7 @@ import {
   withSteeredRegion,
 } from "../../../support/region/steeredRegion.ts";
 import { PARTIES, TEST_SETTINGS, TEST_START_MS } from "../../../support/region/testRegion.ts";
-import { signPolicy } from "../../../support/testPolicy.ts";
-import { weeklyPolicy } from "../../../support/weeklyPolicy.ts";
+import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
 const HOUR_MS = 3_600_000;
 const ADMIN = "--admin-keys @grid-admin";

@@ -32,7 +32,7 @@ import type { DeploymentList } from "../../../../agent/region/steering/api.ts";
 import { encodeDeployable } from "../../../../agent/region/steering/deployable.ts";
 import { type ReadyStreet, toBase64 } from "../../../../agent/region/steering/signingApi.ts";
 import { LAGS_BEHIND_POLICY } from "../../../../agent/region/steering/streetHooks.ts";
-import { secretKeyOf } from "../../../support/memoryStreet.ts";
+import { signPolicy } from "../../../support/ledger/testPolicy.ts";
 import { runUntil, syncStreet } from "../../../support/region/addedStreet.ts";
 import { loginAs } from "../../../support/region/regionApi.ts";
 import { regionCommand, sendTo } from "../../../support/region/regionCli.ts";
@@ -43,7 +43,7 @@ import {
   withSteeredRegion,
 } from "../../../support/region/steeredRegion.ts";
 import { PARTIES, TEST_SETTINGS, TEST_START_MS } from "../../../support/region/testRegion.ts";
-import { signPolicy } from "../../../support/testPolicy.ts";
+import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
 const OTHER = randomNonceSigner(secretKeyOf("other"));
 const PRICES = "prices --area north --supplier-sells 0.34 --keys @regulator";

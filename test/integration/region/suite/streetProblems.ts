@@ -15,15 +15,21 @@ import { QUARTER_HOUR_MS, simulatedPolicy } from "../../../../agent/region/simul
 import type { DeliveryReport, DeploymentList } from "../../../../agent/region/steering/api.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
 import type { Filter, StreetList } from "../../../../agent/region/streets/streetsApi.ts";
-import { ChainBuilder, type Did, testEnrolment, testGenesis, verify } from "../../../support/chainBuilder.ts";
-import { signMessage } from "../../../support/fixtureSignatures.ts";
-import { keyOf } from "../../../support/governedChain.ts";
-import { secretKeyOf } from "../../../support/memoryStreet.ts";
+import {
+  ChainBuilder,
+  type Did,
+  testEnrolment,
+  testGenesis,
+  verify,
+} from "../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../support/ledger/fixtureSignatures.ts";
+import { keyOf } from "../../../support/ledger/governedChain.ts";
 import { loginAs, type Party } from "../../../support/region/regionApi.ts";
 import { regionCommand } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { type SteeredRegion, withSteeredRegion } from "../../../support/region/steeredRegion.ts";
 import { TEST_SETTINGS, TEST_START_MS } from "../../../support/region/testRegion.ts";
+import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
 const NAMES = ["dep1", "dep2", "dep3", "dep4", "dep5", "dep6"];
 const KEYS = "--keys @regulator --admin-keys @grid-admin";

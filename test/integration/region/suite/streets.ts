@@ -8,15 +8,15 @@ import { storedFigures } from "../../../../agent/region/service/storedFigures.ts
 import { simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
 import type { StreetList } from "../../../../agent/region/streets/streetsApi.ts";
-import { testEnrolment, testGenesis } from "../../../support/chainBuilder.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { testEnrolment, testGenesis } from "../../../support/ledger/chainBuilder.ts";
 import { addedStreet, runUntil } from "../../../support/region/addedStreet.ts";
 import { loginAs } from "../../../support/region/regionApi.ts";
 import { regionCommand, sendTo } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { storedRows } from "../../../support/region/storedRows.ts";
 import { TEST_SETTINGS, TEST_START_MS, type TestRegion } from "../../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
 
 const HOUR_MS = 3_600_000;
 

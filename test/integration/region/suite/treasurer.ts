@@ -11,19 +11,19 @@ import { settleExchange } from "../../../../agent/region/exchange/settleExchange
 import { receiveUpload } from "../../../../agent/region/ingest/receiveUpload.ts";
 import { simulatedPolicy } from "../../../../agent/region/simulation/streetGenesis.ts";
 import { addStreet } from "../../../../agent/region/streets/addStreet.ts";
-import { headStateOf } from "../../../support/agedStreet.ts";
-import { type BilledStreet, withBilledStreet } from "../../../support/billedStreet.ts";
-import { edsoArguments } from "../../../support/commandLines.ts";
-import { guideSteps, guideText } from "../../../support/guideSteps.ts";
-import { signerOf } from "../../../support/memoryStreet.ts";
-import { keys } from "../../../support/office.ts";
+import { type BilledStreet, withBilledStreet } from "../../../support/accounts/billedStreet.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { edsoArguments } from "../../../support/commands/commandLines.ts";
+import { keys } from "../../../support/commands/office.ts";
+import { guideSteps, guideText } from "../../../support/guides/guideSteps.ts";
 import { addedStreet, runUntil } from "../../../support/region/addedStreet.ts";
 import { BERLIN } from "../../../support/region/exchangeSteps.ts";
 import { loginAs } from "../../../support/region/regionApi.ts";
 import { regionCommand } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { TEST_SETTINGS, type TestRegion } from "../../../support/region/testRegion.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { headStateOf } from "../../../support/streets/agedStreet.ts";
+import { signerOf } from "../../../support/streets/memoryStreet.ts";
 
 const PARTS = [
   "docs/guides/region/use.md#settle-the-exchange-between-streets",

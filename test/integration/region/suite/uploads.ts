@@ -9,7 +9,7 @@ import { RATES } from "../../../../agent/region/ingest/uploadLimits.ts";
 import type { Region } from "../../../../agent/region/region.ts";
 import type { SimulatedStreet } from "../../../../agent/region/simulation/simulatedStreet.ts";
 import type { ForkEvidence, Street } from "../../../../agent/region/streets/streetsApi.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 import { addedStreet, runUntil, syncStreet } from "../../../support/region/addedStreet.ts";
 import { loginAs, stranger } from "../../../support/region/regionApi.ts";
 import { regionCommand } from "../../../support/region/regionCli.ts";

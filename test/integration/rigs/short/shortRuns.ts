@@ -7,11 +7,11 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { RigRow } from "../../../rigs/rigRow.ts";
 import { RIGS } from "../../../rigs/table.ts";
-import { bundleTests, type TestBundle } from "../../../support/bundleTests.ts";
-import { buildProgram } from "../../../support/demoProcess.ts";
-import { hasPrograms } from "../../../support/hasPrograms.ts";
-import { leaveOut } from "../../../support/leaveOut.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { buildProgram } from "../../../support/processes/demoProcess.ts";
+import { bundleTests, type TestBundle } from "../../../support/runner/bundleTests.ts";
+import { hasPrograms } from "../../../support/runner/hasPrograms.ts";
+import { leaveOut } from "../../../support/runner/leaveOut.ts";
 
 /** One test of a rig's short run. */
 export type ShortRunTest = {

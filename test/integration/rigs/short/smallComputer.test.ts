@@ -1,6 +1,6 @@
 /** A short run of the rig that works within a small computer's memory. */
 import { controlGroupsLack } from "../../../rigs/smallComputer/controlGroups.ts";
-import { leaveOut } from "../../../support/leaveOut.ts";
+import { leaveOut } from "../../../support/runner/leaveOut.ts";
 import { testShortRuns } from "./shortRuns.ts";
 
 const lack = controlGroupsLack();

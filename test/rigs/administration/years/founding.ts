@@ -15,8 +15,8 @@ import type { ListedMeteringPoint } from "../../../../agent/core/membership/mete
 import { policySignBytes } from "../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../agent/core/units.ts";
 import type { Identity } from "../../../../agent/ports/signer.ts";
-import { identityOf, writeConfig } from "../../../support/cliWorld.ts";
-import { euroPolicy } from "../../../support/testTariff.ts";
+import { identityOf, writeConfig } from "../../../support/commands/cliWorld.ts";
+import { euroPolicy } from "../../../support/ledger/testTariff.ts";
 import { FIRST_DAY, INTERVAL_MS } from "./calendar.ts";
 import { HOMES, type Plan, startOf, type Terms, termsOn } from "./plan.ts";
 

@@ -6,7 +6,7 @@ import { ZERO_HASH } from "../../../../agent/core/hash.ts";
 import type { MemberId } from "../../../../agent/core/membership/address.ts";
 import type { RosterMember } from "../../../../agent/core/membership/roster.ts";
 import { intervalIndex, wh } from "../../../../agent/core/units.ts";
-import { measuredFrom } from "../../../support/chainBuilder.ts";
+import { measuredFrom } from "../../../support/ledger/chainBuilder.ts";
 import type { Draw } from "../draw.ts";
 import { HOME_NAMES } from "./founding.ts";
 import type { Meters, StatedReading } from "./ledger.ts";

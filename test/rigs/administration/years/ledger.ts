@@ -31,10 +31,10 @@ import type { RosterMember } from "../../../../agent/core/membership/roster.ts";
 import type { Reading, SignedReading } from "../../../../agent/core/metering/reading.ts";
 import { round } from "../../../../agent/core/units.ts";
 import { pruneOldest } from "../../../../agent/services/ledger/pruning.ts";
-import { signMessage } from "../../../support/fixtureSignatures.ts";
-import { memoryStatements } from "../../../support/memoryStatements.ts";
-import { memoryStore } from "../../../support/memoryStore.ts";
-import { secretKeyOf } from "../../../support/memoryStreet.ts";
+import { memoryStatements } from "../../../support/fakes/memoryStatements.ts";
+import { memoryStore } from "../../../support/fakes/memoryStore.ts";
+import { signMessage } from "../../../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 import { INTERVAL_MS } from "./calendar.ts";
 
 export type StatedReading = Pick<Reading, "member" | "interval" | "content">;

@@ -1,7 +1,7 @@
 /** `npm run rig -- accounts-years`: keeps the accounts of streets, sites or communities for years, and prints what the oracle finds. */
 import { rm } from "node:fs/promises";
 import { NEWEST_PROTOCOL_VERSION, SINCE } from "../../../../agent/core/membership/contracts.ts";
-import { edso } from "../../../support/cliWorld.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
 import {
   cheapDirectory,
   drawnSeed,

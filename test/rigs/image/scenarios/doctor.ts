@@ -6,7 +6,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
 import type { SimulatedLine } from "../../../../drivers/simulator/simulatedLine.ts";
-import { Tmux } from "../../../support/tmux.ts";
+import { Tmux } from "../../../support/processes/tmux.ts";
 import { firstEvent, nextReading, secondsOf } from "../events.ts";
 import type { Home } from "../home.ts";
 import { HostHome } from "../hostHome.ts";

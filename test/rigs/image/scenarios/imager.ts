@@ -3,7 +3,7 @@
  * checks the time servers, `edso selftest` and what status.txt says about the network.
  */
 import * as assert from "uvu/assert";
-import { IMAGER_ARGUMENTS, IMAGER_FILES, IMAGER_SECRETS } from "../../../support/imagerSettings.ts";
+import { IMAGER_ARGUMENTS, IMAGER_FILES, IMAGER_SECRETS } from "../../../support/deploy/imagerSettings.ts";
 import type { Home } from "../home.ts";
 import { type Lab, newHome } from "../lab.ts";
 import { DHCP_TIME_SERVER } from "../network.ts";

@@ -16,7 +16,7 @@ import {
   type Tenancy,
   withTenancy,
 } from "../../../../agent/core/site/tenancy.ts";
-import type { StoreDisk } from "../../../support/memoryStore.ts";
+import type { StoreDisk } from "../../../support/fakes/memoryStore.ts";
 import type { Books, Line, SupplierLine } from "./records.ts";
 import { QUARTER_MS, type Span } from "./time.ts";
 

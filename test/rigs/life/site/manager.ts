@@ -11,7 +11,7 @@ import {
 } from "../../../../agent/core/membership/meteringPoints.ts";
 import type { AccountStep } from "../../../../agent/core/site/accountSteps.ts";
 import { intervalIndex, microCoins, pricePerKwh } from "../../../../agent/core/units.ts";
-import { energyWh, testPolicy } from "../../../support/testPolicy.ts";
+import { energyWh, testPolicy } from "../../../support/ledger/testPolicy.ts";
 import { STRICT_TERMS } from "../../site/disconnectionChecks.ts";
 import { type MemorySite, roleOf, signedByRegulator } from "../../site/memorySite.ts";
 import { KEEP_DAYS, RATING_W } from "./bounds.ts";

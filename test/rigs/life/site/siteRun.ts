@@ -1,6 +1,6 @@
 /** Runs the real agent in a simulated building through the incidents of a plan, and records what it does. */
 
-import { memoryStatements } from "../../../support/memoryStatements.ts";
+import { memoryStatements } from "../../../support/fakes/memoryStatements.ts";
 import { MemoryRelay } from "../../site/disconnectionChecks.ts";
 import { MemorySite } from "../../site/memorySite.ts";
 import { FOLLOWED_STEP_MS, KEEP_DAYS } from "./bounds.ts";

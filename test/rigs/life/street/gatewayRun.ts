@@ -26,8 +26,8 @@ import { forgetEarly } from "../../../../agent/services/pools/forgetEarly.ts";
 import { OwnTransactions } from "../../../../agent/services/pools/ownTransactions.ts";
 import { readingPool } from "../../../../agent/services/pools/readingPool.ts";
 import { transactionPool } from "../../../../agent/services/pools/transactionPool.ts";
-import { memoryOutbox, type OutboxDisk } from "../../../support/memoryOutbox.ts";
-import { nothingHeard } from "../../../support/nothingHeard.ts";
+import { memoryOutbox, type OutboxDisk } from "../../../support/fakes/memoryOutbox.ts";
+import { nothingHeard } from "../../../support/fakes/nothingHeard.ts";
 import { LedgerCopy } from "./ledgerCopy.ts";
 import { SIGNATURE } from "./streetGenesis.ts";
 

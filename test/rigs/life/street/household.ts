@@ -5,7 +5,7 @@ import { type Enrolment, enrolledMember } from "../../../../agent/core/membershi
 import type { ActuatorHold } from "../../../../agent/ports/actuator.ts";
 import type { Logger } from "../../../../agent/ports/logger.ts";
 import type { CommittedBlock } from "../../../../agent/services/ledger/ledger.ts";
-import { emptyOutboxDisk } from "../../../support/memoryOutbox.ts";
+import { emptyOutboxDisk } from "../../../support/fakes/memoryOutbox.ts";
 import { dispatchablesOf, limiterOf } from "../homes/devicePorts.ts";
 import { PhysicalHome } from "../homes/physicalHome.ts";
 import { SimulatedMeter } from "../homes/simulatedMeter.ts";

@@ -1,7 +1,7 @@
 /** What each kind of incident does to a household. */
 import { protocolVersionInForce } from "../../../../agent/core/ledger/state/protocolVersion.ts";
 import { intervalIndex } from "../../../../agent/core/units.ts";
-import { energyWh } from "../../../support/testPolicy.ts";
+import { energyWh } from "../../../support/ledger/testPolicy.ts";
 import { SimulatedMeter } from "../homes/simulatedMeter.ts";
 import { SECOND_INVERTER } from "../plan/arrangements.ts";
 import { HOUR_MS, INTERVAL_MS, intervalOf } from "../plan/calendar.ts";

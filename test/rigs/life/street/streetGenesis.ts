@@ -5,8 +5,8 @@ import { type Enrolment, validateEnrolment } from "../../../../agent/core/member
 import { arrangementFaults } from "../../../../agent/core/membership/meterArrangement.ts";
 import type { PriceStep } from "../../../../agent/core/membership/policy.ts";
 import { intervalIndex, microCoins, pricePerKwh } from "../../../../agent/core/units.ts";
-import { testEnrolment, testGenesis } from "../../../support/chainBuilder.ts";
-import { energyWh, testPolicy } from "../../../support/testPolicy.ts";
+import { testEnrolment, testGenesis } from "../../../support/ledger/chainBuilder.ts";
+import { energyWh, testPolicy } from "../../../support/ledger/testPolicy.ts";
 import type { InstalledMeter } from "../plan/arrangements.ts";
 import { INTERVALS_PER_DAY, intervalOf } from "../plan/calendar.ts";
 import { AUCTION, CARBON, FEE, pricesAt } from "../plan/prices.ts";

@@ -3,7 +3,7 @@
 import { gridOf } from "../../../../agent/core/grid/gridState.ts";
 import type { TransactionContent } from "../../../../agent/core/ledger/state/transaction.ts";
 import { type IntervalIndex, intervalIndex } from "../../../../agent/core/units.ts";
-import { energyWh } from "../../../support/testPolicy.ts";
+import { energyWh } from "../../../support/ledger/testPolicy.ts";
 import { intervalOf } from "../plan/calendar.ts";
 import { AUCTION, CALL_PRICE, DEAR_HOURS } from "../plan/prices.ts";
 import type { Call, Incident, StreetPlan, Tactic } from "../plan/streetPlan.ts";

@@ -9,9 +9,9 @@ import {
   notification,
   type SealingKeys,
   sealed,
-} from "../../../support/dlmsFrames.ts";
-import { linkyHistoric, linkyStandard, withEvenParity } from "../../../support/linkyFrames.ts";
-import { electricityMeter, heatMeter, mbusOnTcp, mbusOnTty } from "../../../support/mbusSlaves.ts";
+} from "../../../support/devices/dlmsFrames.ts";
+import { linkyHistoric, linkyStandard, withEvenParity } from "../../../support/devices/linkyFrames.ts";
+import { electricityMeter, heatMeter, mbusOnTcp, mbusOnTty } from "../../../support/devices/mbusSlaves.ts";
 
 /** What a meter shows. The rig changes it while the meter runs. */
 export type Registers = { importWh: number; exportWh: number; powerW: number };

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
-import { edso } from "../../../support/demoProcess.ts";
-import { type EdsoProcess, startGateway } from "../../../support/edsoProcess.ts";
-import { freePorts } from "../../../support/freePorts.ts";
-import { until } from "../../../support/until.ts";
+import { freePorts } from "../../../support/base/freePorts.ts";
+import { until } from "../../../support/base/until.ts";
+import { edso } from "../../../support/processes/demoProcess.ts";
+import { type EdsoProcess, startGateway } from "../../../support/processes/edsoProcess.ts";
 import type { HomeClock } from "./homeClock.ts";
 import { HOUR_MS, type MeterKind, type Registers } from "./meterKinds.ts";
 

@@ -13,7 +13,7 @@ import {
   intervalAtHeight,
   POLICIES,
   statusAt,
-} from "../../../support/fakeAgentView.ts";
+} from "../../../support/fakes/fakeAgentView.ts";
 
 const test = suite("calls of the local API");
 const calls = Object.entries(ENDPOINTS);

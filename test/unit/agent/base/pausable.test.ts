@@ -13,9 +13,9 @@ import {
   statementOf,
   TERMS,
   transactionOf,
-} from "../../../support/bankFiles.ts";
-import { turnsDuring } from "../../../support/loopTurns.ts";
-import { plainCsv, sdatXml } from "../../../support/operatorFiles.ts";
+} from "../../../support/accounts/bankFiles.ts";
+import { plainCsv, sdatXml } from "../../../support/accounts/operatorFiles.ts";
+import { turnsDuring } from "../../../support/base/loopTurns.ts";
 
 const ROWS = Array.from({ length: 1_000 }, (_, at) => `15;Payer ${at};Rent;${at + 1},00`);
 

@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { onTick } from "../../../../agent/base/ticks.ts";
-import { FakeClock } from "../../../support/fakeClock.ts";
+import { FakeClock } from "../../../support/fakes/fakeClock.ts";
 
 /** Returns the times at which a check runs that starts at `fromMs` and repeats for six seconds. */
 async function runsOf(periodMs: number, fromMs: number): Promise<readonly number[]> {

@@ -4,8 +4,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { reviewImport } from "../../../../agent/cli/bankImport/reviewImport.ts";
 import type { Terminal } from "../../../../agent/cli/shared/terminal/terminal.ts";
-import { csvOf, TERMS } from "../../../support/bankFiles.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { csvOf, TERMS } from "../../../support/accounts/bankFiles.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const test = suite("questions about a bank file");
 

@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { COMMANDS } from "../../../../agent/cli/commands.ts";
 import { createProgram } from "../../../../agent/cli/program.ts";
 import type { BaseDependencies } from "../../../../agent/cli/shared/dependencies.ts";
-import { edso } from "../../../support/cliWorld.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
 
 const base = {
   version: "0.0.0",

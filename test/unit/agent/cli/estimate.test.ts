@@ -3,8 +3,15 @@ import { readFile } from "node:fs/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { EstimateView } from "../../../../agent/api/printed/estimate.ts";
-import { edso } from "../../../support/cliWorld.ts";
-import { csv, estimateOf, PRICES, refusalOf, runEstimate, withFiles } from "../../../support/estimateRun.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
+import {
+  csv,
+  estimateOf,
+  PRICES,
+  refusalOf,
+  runEstimate,
+  withFiles,
+} from "../../../support/commands/estimateRun.ts";
 
 /** A Friday. In the first quarter hour, a's 3 kWh meet a need of 6 kWh. In the second, 4 kWh meet 1 kWh. */
 const HOMES = {

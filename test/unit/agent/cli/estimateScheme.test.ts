@@ -3,7 +3,14 @@ import { readFile } from "node:fs/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { EstimateView } from "../../../../agent/api/printed/estimate.ts";
-import { edso } from "../../../support/cliWorld.ts";
+import {
+  edaWorkbook,
+  edcCsv,
+  type InventedFile,
+  plainCsv,
+  sdatXml,
+} from "../../../support/accounts/operatorFiles.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
 import {
   csv,
   estimateOf,
@@ -12,8 +19,7 @@ import {
   refusalOf,
   runEstimate,
   withFiles,
-} from "../../../support/estimateRun.ts";
-import { edaWorkbook, edcCsv, type InventedFile, plainCsv, sdatXml } from "../../../support/operatorFiles.ts";
+} from "../../../support/commands/estimateRun.ts";
 
 /** In the first quarter hour, a both imports and exports. In the second, it only imports. */
 const ROWS = [

@@ -10,8 +10,8 @@ import {
   SHARED_OPTIONS,
 } from "../../../../agent/cli/shared/options/sharedOptions.ts";
 import { MISSING_REASONS } from "../../../../agent/core/metering/reading.ts";
-import { edso } from "../../../support/cliWorld.ts";
-import { edsoArguments, inertProgram, usageFault } from "../../../support/commandLines.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
+import { edsoArguments, inertProgram, usageFault } from "../../../support/commands/commandLines.ts";
 
 const tooWide = (text: string) => text.split("\n").filter((line) => line.length > 80);
 

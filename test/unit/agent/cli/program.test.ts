@@ -4,9 +4,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MODE_RULES, pathOf } from "../../../../agent/cli/shared/options/ignoredOptions.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";
-import { edso, writeConfig } from "../../../support/cliWorld.ts";
-import { inertProgram } from "../../../support/commandLines.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../../support/commands/cliWorld.ts";
+import { inertProgram } from "../../../support/commands/commandLines.ts";
 
 const test = suite("edso");
 

@@ -3,9 +3,9 @@ import { resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { outputJsonSchemas } from "../../../../agent/api/printed/outputs.ts";
-import { edso } from "../../../support/cliWorld.ts";
-import { heldToSchemas } from "../../../support/heldToSchemas.ts";
-import { readRepository } from "../../../support/readRepository.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
+import { heldToSchemas } from "../../../support/commands/heldToSchemas.ts";
+import { readRepository } from "../../../support/sources/readRepository.ts";
 
 /** The two files that are left out build responses of the household API, which has its own schemas. */
 const PRINTING =

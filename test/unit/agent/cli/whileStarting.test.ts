@@ -7,8 +7,8 @@ import type { CliDependencies } from "../../../../agent/cli/shared/dependencies.
 import type { GatewayPaths } from "../../../../agent/config/settings/partialLoad.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";
 import { writeStartNote } from "../../../../agent/files/startNote.ts";
-import { edso, writeConfig } from "../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../../support/commands/cliWorld.ts";
 
 const WHY = "the agent is starting: checking the newest blocks";
 const test = suite("commands while the agent is starting");

@@ -5,8 +5,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { codesView } from "../../../../agent/api/diagnostics.ts";
 import { CODE_AREAS, CODES, codeText } from "../../../../agent/codes/codes.ts";
-import { edso } from "../../../support/cliWorld.ts";
-import { capitalsInSources } from "../../../support/sourceCodes.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
+import { capitalsInSources } from "../../../support/sources/sourceCodes.ts";
 
 const codes = suite("codes");
 const named = capitalsInSources();

@@ -3,8 +3,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import * as z from "zod";
 import { readDefinitionFile } from "../../../../agent/config/settings/definitionFile.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const test = suite("a definition that a gateway runs on");
 

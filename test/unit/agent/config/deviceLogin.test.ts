@@ -8,8 +8,8 @@ import { loadConfig } from "../../../../agent/config/settings/load.ts";
 import { readDeviceLogin } from "../../../../agent/config/settings/meterKeyFile.ts";
 import { addMeterKey } from "../../../../agent/config/stored/meterKeyFiles.ts";
 import { FileError } from "../../../../agent/files/fileError.ts";
-import { LINES } from "../../../support/configText.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { LINES } from "../../../support/commands/configText.ts";
 
 const test = suite("the login of an HTTP device");
 

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { loadConfig, parseConfig } from "../../../../agent/config/settings/load.ts";
-import { faultsOf, line, meter, place, SOUND, thrownBy } from "../../../support/configText.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { faultsOf, line, meter, place, SOUND, thrownBy } from "../../../support/commands/configText.ts";
 
 const faults = suite("faults of a configuration");
 

@@ -13,9 +13,9 @@ import { loadConfig } from "../../../../agent/config/settings/load.ts";
 import { settingAt } from "../../../../agent/config/settings/schema.ts";
 import { SERVICE_VARIABLES } from "../../../../agent/config/settings/serviceVariables.ts";
 import { ConfigError, faultText } from "../../../../agent/input/configError.ts";
-import { parse, SOUND } from "../../../support/configText.ts";
-import { policyFileText } from "../../../support/policyText.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { parse, SOUND } from "../../../support/commands/configText.ts";
+import { policyFileText } from "../../../support/commands/policyText.ts";
 
 function refusalOf(read: () => unknown): ConfigError {
   try {

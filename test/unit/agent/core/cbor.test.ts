@@ -4,7 +4,7 @@ import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeCbor } from "../../../../agent/core/cbor.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const cbor = suite("cbor");
 

@@ -6,7 +6,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { decodeCbor } from "../../../../agent/core/cborDecoder.ts";
 import { decode } from "../../../../agent/core/codec.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("cborDecoder");
 const DEPTH = 16;

@@ -17,7 +17,7 @@ import {
   text,
   tuple,
 } from "../../../../agent/core/codec.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("codec.property");
 const MAX_BYTES = 2_000_000;

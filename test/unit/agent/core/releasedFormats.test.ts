@@ -6,7 +6,7 @@ import { decodingDifferences, encodingDifferences, VECTORS } from "../../../rele
 import { PLANTED_FAULTS } from "../../../released/formats/plantedFaults.ts";
 import { CONTENTS } from "../../../released/formats/samples/transactions.ts";
 import { readFrozen, withNewEntries } from "../../../released/formats/vectorsFile.ts";
-import { withPlantedBug } from "../../../support/plantedBug.ts";
+import { withPlantedBug } from "../../../support/sources/plantedBug.ts";
 
 type Comparison = typeof import("../../../released/formats/allVectors.ts");
 

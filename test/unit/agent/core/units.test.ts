@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { height, intervalIndex, round, term, unixMs, watts, wh } from "../../../../agent/core/units.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 
 const units = suite("units");
 const COUNTS = { unixMs, intervalIndex, height, round, term };

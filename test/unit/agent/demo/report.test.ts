@@ -14,8 +14,8 @@ import {
   shellWord,
   summary,
 } from "../../../../agent/demo/street/report.ts";
-import { heldToSchemas } from "../../../support/heldToSchemas.ts";
-import { surplusAdvice } from "../../../support/surplusAdvice.ts";
+import { heldToSchemas } from "../../../support/commands/heldToSchemas.ts";
+import { surplusAdvice } from "../../../support/fakes/surplusAdvice.ts";
 
 const HEAD = `3fa9${"0".repeat(60)}` as Hash;
 const OTHER_HEAD = `77c1${"0".repeat(60)}` as Hash;

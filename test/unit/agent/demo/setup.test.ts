@@ -23,8 +23,8 @@ import {
   startUpMs,
 } from "../../../../agent/demo/street/setup.ts";
 import { DEFAULT_STREET } from "../../../../agent/demo/street/street.ts";
-import { identityOf } from "../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { identityOf } from "../../../support/commands/cliWorld.ts";
 
 /** The keys of a directory follow from its name. */
 const dependencies: DemoDependencies = {

@@ -9,7 +9,7 @@ import {
   planStreet,
   timeLapseOf,
 } from "../../../../agent/demo/street/street.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const street = suite("demo street");
 

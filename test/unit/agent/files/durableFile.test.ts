@@ -8,7 +8,7 @@ import {
   removeDurably,
   replaceDurably,
 } from "../../../../agent/files/durableFile.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const files = suite("durable files");
 const modeOf = async (path: string) => (await stat(path)).mode & 0o777;

@@ -6,7 +6,7 @@ import type { ChainEntry } from "../../../../agent/core/ledger/chain/chain.ts";
 import { genesisState } from "../../../../agent/core/ledger/state/context.ts";
 import { publicKeyOf, signMessage, type Verify } from "../../../../agent/core/signature.ts";
 import { replay } from "../../../../agent/history/replay.ts";
-import { ChainBuilder, testContext } from "../../../support/chainBuilder.ts";
+import { ChainBuilder, testContext } from "../../../support/ledger/chainBuilder.ts";
 
 const BLOCKS = 40;
 const DID = { dep1: [300, 10], dep2: [0, 90], dep3: [0, 70], dep4: [5, 5] } as const;

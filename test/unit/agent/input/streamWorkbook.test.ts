@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { withoutPauses } from "../../../../agent/base/pausable.ts";
 import { type SheetRow, streamWorkbook } from "../../../../agent/input/workbook.ts";
 import { streamZip } from "../../../../agent/input/zipArchive.ts";
-import { workbookOf, zipOf } from "../../../support/bankFiles.ts";
+import { workbookOf, zipOf } from "../../../support/accounts/bankFiles.ts";
 
 const PARTS = {
   "xl/sharedStrings.xml": "<sst><si><t>L1</t></si></sst>",

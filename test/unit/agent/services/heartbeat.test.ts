@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import type { StatusView } from "../../../../agent/api/status.ts";
 import type { ServiceNotification } from "../../../../agent/ports/serviceManager.ts";
 import { Heartbeat } from "../../../../agent/services/heartbeat.ts";
-import { FakeClock } from "../../../support/fakeClock.ts";
+import { FakeClock } from "../../../support/fakes/fakeClock.ts";
 
 const SILENCE_MS = 60_000;
 const STATUS = {

@@ -3,7 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isAgentError } from "../../../../agent/core/errors.ts";
 import { ownMember } from "../../../../agent/services/ownMember.ts";
-import { memberNamed, testContext } from "../../../support/chainBuilder.ts";
+import { memberNamed, testContext } from "../../../support/ledger/chainBuilder.ts";
 
 const enrolled = suite("enrolled as");
 

@@ -4,8 +4,8 @@ import * as assert from "uvu/assert";
 import type { ServiceNotification } from "../../../../agent/ports/serviceManager.ts";
 import type { StartProgress } from "../../../../agent/ports/startProgress.ts";
 import { FIRST_REPORT_MS, REPORT_MS, reportStart } from "../../../../agent/services/startReport.ts";
-import { eventLog } from "../../../support/eventLog.ts";
-import { FakeClock } from "../../../support/fakeClock.ts";
+import { eventLog } from "../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../support/fakes/fakeClock.ts";
 
 const test = suite("the report of a start");
 

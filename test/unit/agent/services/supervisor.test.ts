@@ -3,8 +3,8 @@ import * as assert from "uvu/assert";
 import { StoreError } from "../../../../agent/adapters/store/storeError.ts";
 import { ServiceError } from "../../../../agent/services/base/serviceError.ts";
 import { type RunStart, superviseRuns } from "../../../../agent/services/supervisor.ts";
-import { eventLog } from "../../../support/eventLog.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { eventLog } from "../../../support/fakes/eventLog.ts";
 
 const test = suite("runs");
 const DAMAGED = new StoreError("STORE_DAMAGED", { reason: "planted" });

@@ -4,8 +4,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { HomeView } from "../../../../agent/api/household/now.ts";
 import type { Live } from "../../../../agent/ui/home/live.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
-import { renderedText } from "../../../support/renderedText.ts";
+import { renderedText } from "../../../support/browser/renderedText.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 process.env.TZ = "Europe/Vienna";
 Object.defineProperty(globalThis, "navigator", { value: { language: "en-GB" }, configurable: true });

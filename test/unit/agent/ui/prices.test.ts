@@ -16,7 +16,7 @@ import { dePrices } from "../../../../agent/ui/texts/dePrices.ts";
 import { enPrices } from "../../../../agent/ui/texts/enPrices.ts";
 import { summaryOf } from "../../../../agent/web/prices/planPrices.ts";
 import type { PriceSummary } from "../../../../agent/web/prices/priceViews.ts";
-import { euroPolicy } from "../../../support/testTariff.ts";
+import { euroPolicy } from "../../../support/ledger/testTariff.ts";
 
 const VIENNA = { timeZone: "Europe/Vienna", language: "de-AT", locale: "de-AT" };
 const NIGHTS = [

@@ -8,9 +8,9 @@ import { kindOf, problemsOf } from "../../../../agent/ui/home/health/problems.ts
 import { deHealth } from "../../../../agent/ui/home/texts/deHealth.ts";
 import { enHealth } from "../../../../agent/ui/home/texts/enHealth.ts";
 import { healthOf } from "../../../../agent/web/live/health.ts";
-import { healthWith, statusAt } from "../../../support/fakeAgentView.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
-import { readRepository } from "../../../support/readRepository.ts";
+import { healthWith, statusAt } from "../../../support/fakes/fakeAgentView.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
+import { readRepository } from "../../../support/sources/readRepository.ts";
 
 Object.defineProperty(globalThis, "navigator", { value: { language: "de-DE" }, configurable: true });
 const { problemText } = await import("../../../../agent/ui/home/health/problemText.ts");

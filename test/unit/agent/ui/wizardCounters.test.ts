@@ -5,7 +5,7 @@ import type { TestSample } from "../../../../agent/core/metering/counterTest.ts"
 import { en } from "../../../../agent/ui/texts/en.ts";
 import type { MeterDraft } from "../../../../agent/ui/wizard/draft.ts";
 import { foundMeterOf, type Seen } from "../../../../agent/web/seenMeters.ts";
-import { TWO_METERS } from "../../../support/fakeBench.ts";
+import { TWO_METERS } from "../../../support/fakes/fakeBench.ts";
 
 Object.defineProperty(globalThis, "navigator", { value: { language: "en" }, configurable: true });
 const { choicesOf, meterProblem } = await import("../../../../agent/ui/wizard/household.ts");

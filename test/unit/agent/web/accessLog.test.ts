@@ -4,7 +4,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../../../agent/config/stored/ownerFiles.ts";
 import { AccessLog } from "../../../../agent/web/owner/accessLog.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const OWNER = { as: "owner", right: "change" } as const;
 const MINUTES_A_DAY = 1_440;

@@ -9,10 +9,10 @@ import {
 } from "../../../../agent/core/ledger/reports/inclusionProof.ts";
 import { statementLines } from "../../../../agent/core/ledger/reports/statementLine.ts";
 import { checkLine } from "../../../../agent/ui/home/check.ts";
-import { FIRST_INTERVAL } from "../../../support/chainBuilder.ts";
-import { MeteredStreet } from "../../../support/meteredStreet.ts";
-import { signPolicy, testPolicy } from "../../../support/testPolicy.ts";
-import { euroPolicy } from "../../../support/testTariff.ts";
+import { FIRST_INTERVAL } from "../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../../support/ledger/testTariff.ts";
+import { MeteredStreet } from "../../../support/streets/meteredStreet.ts";
 
 const test = suite("the browser's check");
 

@@ -14,7 +14,7 @@ import {
 import { isLanAddress } from "../../../../agent/web/hosts.ts";
 import { powerOf } from "../../../../agent/web/live/power.ts";
 import { termsOf } from "../../../../agent/web/live/terms.ts";
-import { ACCOUNTS, POLICIES, statusAt, TARIFF } from "../../../support/fakeAgentView.ts";
+import { ACCOUNTS, POLICIES, statusAt, TARIFF } from "../../../support/fakes/fakeAgentView.ts";
 
 const NO_SUMS = { intervals: 1, missing: 0, energyWh: {}, coins: {} };
 const STEP = { policyVersion: 2, trade: "200000", supplierSells: "320000", supplierBuys: "80000", fee: "0" };

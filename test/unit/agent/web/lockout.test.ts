@@ -7,7 +7,7 @@ import type { ShortCode } from "../../../../agent/core/membership/shortCode.ts";
 import { isOwnHost } from "../../../../agent/web/hosts.ts";
 import { LOCKOUT_MS, Lockout, MAX_REMOTE_FAILURES, MAX_WRONG_CODES } from "../../../../agent/web/lockout.ts";
 import { searchDomains } from "../../../../agent/web/searchDomains.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const OWN = "K7QM2X9F" as ShortCode;
 

@@ -6,7 +6,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import * as patches from "../../../../deploy/build/patches.ts";
 import { withPatches } from "../../../../deploy/build/withPatches.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const ALL = Object.values(patches).flat();
 

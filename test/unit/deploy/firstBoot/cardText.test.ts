@@ -7,7 +7,7 @@ import { readCardSettings } from "../../../../deploy/firstBoot/cardSettings.ts";
 import { readCardText } from "../../../../deploy/firstBoot/cardText.ts";
 import { maskValue, overwrite } from "../../../../deploy/firstBoot/maskValue.ts";
 import { wifiKey } from "../../../../deploy/firstBoot/wifi.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const TEXT = '# Café\r\n[wifi]\r\nssid = "Grün"\r\npassword = "correct horse" # mine\r\n';
 

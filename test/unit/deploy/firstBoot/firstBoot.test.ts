@@ -21,9 +21,9 @@ import { applyCard, type Report } from "../../../../deploy/firstBoot/firstBoot.t
 import { gatewayFacts } from "../../../../deploy/firstBoot/gatewayFacts.ts";
 import type { RunEdso } from "../../../../deploy/firstBoot/household.ts";
 import { statusPage, statusText } from "../../../../deploy/firstBoot/statusText.ts";
-import { edso } from "../../../support/cliWorld.ts";
-import { IMAGER_FILES, IMAGER_SECRETS } from "../../../support/imagerSettings.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { edso } from "../../../support/commands/cliWorld.ts";
+import { IMAGER_FILES, IMAGER_SECRETS } from "../../../support/deploy/imagerSettings.ts";
 
 const ADAPTER = "/dev/serial/by-id/usb-FTDI_FT232R_USB_UART_A50285BI-if00-port0";
 const KEY = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIMuaxbSQvCAvGOTTs3ZeFUPWE4GnQ8cRUcJ3LpKLEvS8 me@pc";

@@ -9,7 +9,7 @@ import {
   type WifiFacts,
 } from "../../../../deploy/firstBoot/networkFacts.ts";
 import { networkProblems } from "../../../../deploy/firstBoot/networkProblems.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const OFFLINE: NetworkFacts = { addresses: [], hasCable: false, wifi: null };
 const WPA2 = "[WPA2-PSK-CCMP][ESS]";

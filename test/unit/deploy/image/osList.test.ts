@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { publishToFlash } from "../../../../deploy/image/publish.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const NAME = "edso-gateway_1.0.0_arm64.img";
 const BYTES = 64 * 4096;

@@ -6,7 +6,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { blockMapText, freeBlocks, mappedBlocks } from "../../../../deploy/image/blockMap.ts";
 import { imageBytes, masterBootRecord, partitionsFor } from "../../../../deploy/image/partitions.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const MEBIBYTE = 1024 * 1024;
 /** Two groups as `dumpe2fs` prints them, e2fsprogs 1.47. */

@@ -4,7 +4,7 @@ import { dirname, join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { refuseSecrets, secretsIn } from "../../../../deploy/image/refuseSecrets.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const HARMLESS: Readonly<Record<string, string>> = {
   "etc/machine-id": "",

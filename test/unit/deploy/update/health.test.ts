@@ -10,7 +10,7 @@ import {
   type Trial,
   VOTE_WITHIN_MS,
 } from "../../../../deploy/update/health.ts";
-import { statusAt } from "../../../support/fakeAgentView.ts";
+import { statusAt } from "../../../support/fakes/fakeAgentView.ts";
 
 const MEASURED = { role: "generation", unitId: 1, state: "measured", reason: null };
 const MISSING = { role: "generation", unitId: 1, state: "missing", reason: "meter-timeout" };

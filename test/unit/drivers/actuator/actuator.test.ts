@@ -11,9 +11,9 @@ import {
 import { relayCoil } from "../../../../drivers/definitions/relayCoil.ts";
 import { froniusGen24Limit, sunspecLimit } from "../../../../drivers/definitions/sunspecLimit.ts";
 import { DriverError } from "../../../../drivers/driverError.ts";
-import { memoryHolds } from "../../../support/actuatorHolds.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { INVERTER_BODY, oneDevice, putModels } from "../../../support/sunspecDevice.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { INVERTER_BODY, oneDevice, putModels } from "../../../support/devices/sunspecDevice.ts";
+import { memoryHolds } from "../../../support/fakes/actuatorHolds.ts";
 import { type WritableDevice, writableDevice } from "./writableDevice.ts";
 
 /** Address of model 123 behind model 103; offsets of its points. */

@@ -2,10 +2,10 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { sunspecBattery } from "../../../../drivers/actuator/sunspecBattery.ts";
-import { memoryHolds } from "../../../support/actuatorHolds.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { registerSpace } from "../../../support/registerSpace.ts";
-import { common, putModels } from "../../../support/sunspecDevice.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { registerSpace } from "../../../support/devices/registerSpace.ts";
+import { common, putModels } from "../../../support/devices/sunspecDevice.ts";
+import { memoryHolds } from "../../../support/fakes/actuatorHolds.ts";
 
 /** The first register of model 124, and the offsets of its points. @source sunspec/models, model_124.json */
 const MODEL = 40_070;

@@ -1,6 +1,6 @@
 /** An in-memory device that accepts writes, and can delay or ignore them. */
 import type { RegisterAccess } from "../../../../drivers/reading/registerAccess.ts";
-import type { RegisterSpace } from "../../../support/registerSpace.ts";
+import type { RegisterSpace } from "../../../support/devices/registerSpace.ts";
 
 /** What was written, in order. */
 export type WritableDevice = RegisterAccess & {

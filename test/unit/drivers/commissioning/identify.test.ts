@@ -7,9 +7,9 @@ import type { ReadRegisters } from "../../../../drivers/reading/registerAccess.t
 import { KNOWN_METERS, METER_DEFINITIONS, meterDefinition } from "../../../../drivers/registry.ts";
 import type { CounterState } from "../../../../drivers/simulator/energyCounter.ts";
 import { answerRead } from "../../../../drivers/simulator/registerBank.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { registerSpace, textWords } from "../../../support/registerSpace.ts";
-import { solarEdge } from "../../../support/sunspecDevice.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { registerSpace, textWords } from "../../../support/devices/registerSpace.ts";
+import { solarEdge } from "../../../support/devices/sunspecDevice.ts";
 
 const STATE: CounterState = { virtualMinute: 0, powerW: 500, importMilliWh: 1_000_000n, exportMilliWh: 0n };
 

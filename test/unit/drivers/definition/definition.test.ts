@@ -8,7 +8,7 @@ import {
   meterSchema,
 } from "../../../../drivers/definition/schema.ts";
 import type { DriverErrorCode } from "../../../../drivers/driverError.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 
 type RegisterInput = MeterDefinitionInput["registers"][number];
 

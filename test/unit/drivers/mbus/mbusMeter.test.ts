@@ -9,10 +9,15 @@ import { findLongFrame } from "../../../../drivers/mbus/frame.ts";
 import { type MbusMeterOptions, mbusMeter } from "../../../../drivers/mbus/mbusMeter.ts";
 import type { MbusLink } from "../../../../drivers/mbus/session.ts";
 import { NO_COUNTS } from "../../../../drivers/modbus/counters.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { FakeClock } from "../../../support/fakeClock.ts";
-import { bcd, hex, integer, responseFrame } from "../../../support/mbusFrames.ts";
-import { electricityMeter, heatMeter, type MbusSlave, MbusSlaves } from "../../../support/mbusSlaves.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { bcd, hex, integer, responseFrame } from "../../../support/devices/mbusFrames.ts";
+import {
+  electricityMeter,
+  heatMeter,
+  type MbusSlave,
+  MbusSlaves,
+} from "../../../support/devices/mbusSlaves.ts";
+import { FakeClock } from "../../../support/fakes/fakeClock.ts";
 
 const QUARTER_MS = 900_000;
 const CHARACTER_MS = 11_000 / 2400;

@@ -22,7 +22,7 @@ import {
   type MbusIdentity,
   real,
   responseFrame,
-} from "../../../support/mbusFrames.ts";
+} from "../../../support/devices/mbusFrames.ts";
 
 type Sender = Partial<MbusIdentity> & { readonly rule?: TariffRule };
 

@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { JobQueue } from "../../../../drivers/modbus/jobQueue.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 
 const test = suite("drivers/modbus/jobQueue");
 

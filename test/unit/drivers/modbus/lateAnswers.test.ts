@@ -11,7 +11,7 @@ import {
 } from "../../../../drivers/modbus/lateAnswers.ts";
 import type { AnswerShape } from "../../../../drivers/modbus/lineRequest.ts";
 import type { RegisterRead } from "../../../../drivers/reading/plan.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const NEXT: RegisterRead = { table: "input", address: 72, count: 4 };
 const FOUR: AnswerShape = { table: "input", count: 4 };

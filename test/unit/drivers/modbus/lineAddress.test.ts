@@ -1,8 +1,8 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readLineAddress } from "../../../../drivers/modbus/lineAddress.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { LINE_ADDRESSES, NO_LINE_ADDRESSES } from "../../../support/lineAddresses.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { LINE_ADDRESSES, NO_LINE_ADDRESSES } from "../../../support/devices/lineAddresses.ts";
 
 const test = suite("drivers/modbus/lineAddress");
 

@@ -2,7 +2,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DriverError, type DriverErrorCode } from "../../../../drivers/driverError.ts";
 import { writeSafely } from "../../../../drivers/modbus/safeWrite.ts";
-import { failsWith } from "../../../support/failure.ts";
+import { failsWith } from "../../../support/base/failure.ts";
 
 const test = suite("drivers/modbus/safeWrite");
 

@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import { awaitedAnswer } from "../../../../drivers/modbus/answerSearch.ts";
 import { hasValidCrc, withCrc } from "../../../../drivers/modbus/crc16.ts";
 import { tcpFraming } from "../../../../drivers/modbus/tcpFraming.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const RUNS = { seed: propertySeed("tcpMessage"), numRuns: Number(process.env.EDSO_PROPERTY_RUNS ?? 3_000) };
 const UNIT = 1;

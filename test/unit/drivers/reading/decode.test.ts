@@ -10,8 +10,8 @@ import {
 } from "../../../../drivers/definition/register.ts";
 import { decodeIdentity, decodeRegister, decodeWhole } from "../../../../drivers/reading/decode.ts";
 import { meterDefinition } from "../../../../drivers/registry.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 import { ABB_ABSENT_POWER_FACTOR, SDM230_TRUNCATED_CAPTURE } from "../../../vectors/modbusFrames.ts";
 
 const ENERGY: MeterRegister = {

@@ -3,9 +3,9 @@ import * as assert from "uvu/assert";
 import type { Meter } from "../../../../agent/ports/meter.ts";
 import { deviceMeter } from "../../../../drivers/reading/deviceMeter.ts";
 import { meterDefinition } from "../../../../drivers/registry.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { fakeDevice } from "../../../support/fakeDevice.ts";
-import { type RegisterSpace, registerSpace, textWords } from "../../../support/registerSpace.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { type RegisterSpace, registerSpace, textWords } from "../../../support/devices/registerSpace.ts";
+import { fakeDevice } from "../../../support/fakes/fakeDevice.ts";
 
 const test = suite("drivers/deviceMeter");
 

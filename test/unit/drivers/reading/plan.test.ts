@@ -13,7 +13,7 @@ import {
   type RegisterRead,
   wordsOf,
 } from "../../../../drivers/reading/plan.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const TYPES: readonly RegisterType[] = ["u16", "i32", "f32", "u64"];
 const OPEN: ReadLimits = { maxRegistersPerRead: 60, maxGapRegisters: 8, readsInPairs: false };

@@ -5,9 +5,9 @@ import { defineMeter } from "../../../../drivers/definition/definition.ts";
 import { DriverError } from "../../../../drivers/driverError.ts";
 import { deviceMeter } from "../../../../drivers/reading/deviceMeter.ts";
 import { KNOWN_METERS, knownMeter } from "../../../../drivers/registry.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { fakeDevice } from "../../../support/fakeDevice.ts";
-import { type RegisterSpace, spaceOf } from "../../../support/registerSpace.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { type RegisterSpace, spaceOf } from "../../../support/devices/registerSpace.ts";
+import { fakeDevice } from "../../../support/fakes/fakeDevice.ts";
 
 const zeros = (registers: number) => "0000".repeat(registers);
 /** The floats 7000, 300, 50, 5001 and 2300, worked out from IEEE 754. */

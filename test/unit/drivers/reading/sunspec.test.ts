@@ -2,9 +2,15 @@ import * as fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_SUNSPEC_MODELS, SUNSPEC_BASES, walkSunspec } from "../../../../drivers/reading/sunspec.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
-import { registerSpace } from "../../../support/registerSpace.ts";
-import { common, oneDevice, putModels, SOLAREDGE, solarEdge } from "../../../support/sunspecDevice.ts";
+import { registerSpace } from "../../../support/devices/registerSpace.ts";
+import {
+  common,
+  oneDevice,
+  putModels,
+  SOLAREDGE,
+  solarEdge,
+} from "../../../support/devices/sunspecDevice.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const test = suite("drivers/sunspec");
 

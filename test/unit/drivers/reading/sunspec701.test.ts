@@ -4,9 +4,8 @@ import * as assert from "uvu/assert";
 import { identifyMeter } from "../../../../drivers/commissioning/identify.ts";
 import { deviceMeter } from "../../../../drivers/reading/deviceMeter.ts";
 import { KNOWN_METERS, knownMeter } from "../../../../drivers/registry.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { fakeDevice } from "../../../support/fakeDevice.ts";
-import { type RegisterSpace, registerSpace } from "../../../support/registerSpace.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import { type RegisterSpace, registerSpace } from "../../../support/devices/registerSpace.ts";
 import {
   type Body,
   common,
@@ -14,7 +13,8 @@ import {
   INVERTER_BODY,
   oneDevice,
   putModels,
-} from "../../../support/sunspecDevice.ts";
+} from "../../../support/devices/sunspecDevice.ts";
+import { fakeDevice } from "../../../support/fakes/fakeDevice.ts";
 
 const MODEL = 40_070;
 const ALL_ONES = [0xffff, 0xffff, 0xffff, 0xffff];

@@ -6,9 +6,8 @@ import { deviceMeter } from "../../../../drivers/reading/deviceMeter.ts";
 import { walkSunspec } from "../../../../drivers/reading/sunspec.ts";
 import { devicesOf, locateSunspec } from "../../../../drivers/reading/sunspecMeter.ts";
 import { knownMeter, SUNSPEC_DEFINITIONS } from "../../../../drivers/registry.ts";
-import { failsWith } from "../../../support/failure.ts";
-import { fakeDevice } from "../../../support/fakeDevice.ts";
-import type { RegisterSpace } from "../../../support/registerSpace.ts";
+import { failsWith } from "../../../support/base/failure.ts";
+import type { RegisterSpace } from "../../../support/devices/registerSpace.ts";
 import {
   type Body,
   INVERTER_BODY,
@@ -17,7 +16,8 @@ import {
   putModels,
   SOLAREDGE,
   solarEdge,
-} from "../../../support/sunspecDevice.ts";
+} from "../../../support/devices/sunspecDevice.ts";
+import { fakeDevice } from "../../../support/fakes/fakeDevice.ts";
 
 const test = suite("drivers/sunspecMeter");
 

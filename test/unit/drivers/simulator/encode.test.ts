@@ -4,7 +4,7 @@ import * as assert from "uvu/assert";
 import type { MeterRegister, WordOrder } from "../../../../drivers/definition/register.ts";
 import { decodeRegister, decodeWhole } from "../../../../drivers/reading/decode.ts";
 import { encodeCumulative, encodeNumber, encodeWhole } from "../../../../drivers/simulator/encode.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const MSW = "most-significant-first";
 const ENERGY: MeterRegister = {

@@ -4,7 +4,7 @@ import * as assert from "uvu/assert";
 import { unixMs } from "../../../../agent/core/units.ts";
 import { constantCurve, householdLoad, type PowerCurve } from "../../../../drivers/simulator/curve.ts";
 import { createEnergyCounter, initialEnergies } from "../../../../drivers/simulator/energyCounter.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
 
 const START_MS = 1_700_000_000_000;
 const NONE = { importWh: 0n, exportWh: 0n };

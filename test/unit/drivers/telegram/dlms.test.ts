@@ -21,8 +21,8 @@ import {
   notification,
   pushObjects,
   sealed,
-} from "../../../support/dlmsFrames.ts";
-import { linkyStandard } from "../../../support/linkyFrames.ts";
+} from "../../../support/devices/dlmsFrames.ts";
+import { linkyStandard } from "../../../support/devices/linkyFrames.ts";
 import { TELEGRAMS } from "../../../vectors/telegrams.ts";
 
 const { structure, obis, octets, text, u32, scale } = axdr;

@@ -19,7 +19,7 @@ import {
   linkyFrame,
   linkyHistoric,
   linkyStandard,
-} from "../../../support/linkyFrames.ts";
+} from "../../../support/devices/linkyFrames.ts";
 import { TELEGRAMS } from "../../../vectors/telegrams.ts";
 
 type SmlEntry = readonly [code: string, unit: "w" | "wh", value: number, status?: number | undefined];

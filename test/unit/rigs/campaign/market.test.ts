@@ -7,8 +7,8 @@ import { readOptions } from "../../../rigs/campaign/options.ts";
 import { PROPERTIES } from "../../../rigs/campaign/properties.ts";
 import { CHUNK_CASES, chunksLeft, reportLines } from "../../../rigs/campaign/results.ts";
 import { UsageError } from "../../../rigs/rig.ts";
-import { type Patch, withPlantedBug } from "../../../support/plantedBug.ts";
-import { propertySeed } from "../../../support/propertySeed.ts";
+import { propertySeed } from "../../../support/runner/propertySeed.ts";
+import { type Patch, withPlantedBug } from "../../../support/sources/plantedBug.ts";
 
 const seed = propertySeed("campaign market");
 const CASES = 200;

@@ -15,8 +15,8 @@ import { readEvidence } from "../../../rigs/chaos/evidence.ts";
 import { chainFaults, readingFaults } from "../../../rigs/chaos/evidenceChecks.ts";
 import { BLOCKS_BEFORE_AWAY, type History, writeHistory } from "../../../rigs/chaos/history.ts";
 import { DEPENDENCIES } from "../../../rigs/chaos/simulatedMeters.ts";
-import { streetAt } from "../../../support/streetAt.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { streetAt } from "../../../support/storage/streetAt.ts";
 
 const BLOCKS = 12;
 const INTERVAL_SECONDS = 5;

@@ -7,7 +7,7 @@ import { openLogger } from "../../../../agent/adapters/log/pinoLogger.ts";
 import { prepareDirectory } from "../../../../agent/adapters/store/storeDirectory.ts";
 import { LOG_FILE } from "../../../rigs/chaos/gatewayProcess.ts";
 import { complaints, damagedLedgers } from "../../../rigs/chaos/logSummary.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const test = suite("damaged ledgers of a chaos run");
 

@@ -4,8 +4,8 @@ import { encodeCommitCertificate } from "../../../../agent/core/consensus/certif
 import { hashOf } from "../../../../agent/core/hash.ts";
 import { height } from "../../../../agent/core/units.ts";
 import { signersOf } from "../../../rigs/chaos/votedIn.ts";
-import { testContext } from "../../../support/chainBuilder.ts";
-import { commitCertificate } from "../../../support/testCertificates.ts";
+import { testContext } from "../../../support/ledger/chainBuilder.ts";
+import { commitCertificate } from "../../../support/ledger/testCertificates.ts";
 
 const voted = suite("who signed a certificate");
 

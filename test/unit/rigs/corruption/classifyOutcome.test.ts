@@ -9,10 +9,10 @@ import { height, round } from "../../../../agent/core/units.ts";
 import { encodeVoteMessage } from "../../../../agent/core/wire/envelope.ts";
 import { classifyOutcome, type Sound } from "../../../rigs/corruption/classifyOutcome.ts";
 import type { Course } from "../../../rigs/corruption/damagedGateway.ts";
-import { testContext } from "../../../support/chainBuilder.ts";
-import { parse, SOUND } from "../../../support/configText.ts";
-import { statusAt } from "../../../support/fakeAgentView.ts";
-import { storedBlock } from "../../../support/storedBlocks.ts";
+import { parse, SOUND } from "../../../support/commands/configText.ts";
+import { statusAt } from "../../../support/fakes/fakeAgentView.ts";
+import { testContext } from "../../../support/ledger/chainBuilder.ts";
+import { storedBlock } from "../../../support/storage/storedBlocks.ts";
 
 const judge = suite("checker of the corruption rig");
 

@@ -5,7 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { seededRandom } from "../../../../drivers/simulator/seededRandom.ts";
 import { DAMAGES, damageFile } from "../../../rigs/corruption/damage.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const damaged = suite("damage");
 

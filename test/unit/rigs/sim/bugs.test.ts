@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { BUGS } from "../../../rigs/sim/bugRunner.ts";
-import { withPlantedBug } from "../../../support/plantedBug.ts";
+import { withPlantedBug } from "../../../support/sources/plantedBug.ts";
 
 const bugs = suite("planted bugs");
 

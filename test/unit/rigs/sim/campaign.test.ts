@@ -7,7 +7,7 @@ import { addResult, readResults } from "../../../rigs/rig.ts";
 import { type CampaignLine, CHUNK_SEEDS, chunksLeft, reportLines } from "../../../rigs/sim/campaign.ts";
 import { type Chunk, runChunk } from "../../../rigs/sim/chunk.ts";
 import { parseCommand } from "../../../rigs/sim/options.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const campaign = suite("campaign");
 

@@ -9,7 +9,12 @@ import { wh } from "../../../../agent/core/units.ts";
 import { specOf } from "../../../rigs/sim/chunk.ts";
 import { ComplianceBook } from "../../../rigs/sim/complianceBook.ts";
 import { playSeed } from "../../../rigs/sim/runSeed.ts";
-import { ChainBuilder, memberNamed, signTransaction, testContext } from "../../../support/chainBuilder.ts";
+import {
+  ChainBuilder,
+  memberNamed,
+  signTransaction,
+  testContext,
+} from "../../../support/ledger/chainBuilder.ts";
 
 const test = suite("model of curtailment orders");
 

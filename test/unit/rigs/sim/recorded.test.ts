@@ -15,7 +15,7 @@ import {
   recordsOf,
   writeRecords,
 } from "../../../rigs/sim/recorded.ts";
-import { withTemporaryDirectory } from "../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const recorded = suite("recorded campaigns");
 

@@ -8,7 +8,12 @@ import { specOf } from "../../../rigs/sim/chunk.ts";
 import { RosterBook } from "../../../rigs/sim/rosterBook.ts";
 import { playSeed } from "../../../rigs/sim/runSeed.ts";
 import { scenarioOf } from "../../../rigs/sim/scenario.ts";
-import { memberNamed, signTransaction, testContext, testEnrolment } from "../../../support/chainBuilder.ts";
+import {
+  memberNamed,
+  signTransaction,
+  testContext,
+  testEnrolment,
+} from "../../../support/ledger/chainBuilder.ts";
 
 const test = suite("model of the roster");
 

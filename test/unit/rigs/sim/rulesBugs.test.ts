@@ -14,7 +14,7 @@ import { GRID_BUGS } from "../../../rigs/sim/bugs/gridBugs.ts";
 import { RULES_BUGS } from "../../../rigs/sim/bugs/rulesBugs.ts";
 import { TARIFF_BUGS } from "../../../rigs/sim/bugs/tariffBugs.ts";
 import { SITE_BUGS } from "../../../rigs/site/siteBugs.ts";
-import { withPlantedBug } from "../../../support/plantedBug.ts";
+import { withPlantedBug } from "../../../support/sources/plantedBug.ts";
 
 const caught = suite("simulated changes of protocol version");
 

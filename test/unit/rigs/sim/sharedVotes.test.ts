@@ -12,7 +12,7 @@ import {
   prepareBy,
   roundChangeBy,
   voterIds,
-} from "../../../support/consensusNodes.ts";
+} from "../../../support/ledger/consensusNodes.ts";
 
 const votes = suite("lists of votes that grow");
 

@@ -10,7 +10,7 @@ import { hashOf as hashOfSimulator } from "../../../rigs/sim/shared/hash.ts";
 import { sha256 } from "../../../rigs/sim/shared/sha256.ts";
 import { forgetSharedWork, shared } from "../../../rigs/sim/shared/sharedWork.ts";
 import { sharedWorkPlugin } from "../../../rigs/sim/sharedWorkPlugin.ts";
-import { withPlantedBug } from "../../../support/plantedBug.ts";
+import { withPlantedBug } from "../../../support/sources/plantedBug.ts";
 
 const work = suite("shared work");
 

@@ -5,7 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { SITE_BUGS } from "../../../rigs/site/siteBugs.ts";
 import { runSite } from "../../../rigs/site/siteLife.ts";
-import { withPlantedBug } from "../../../support/plantedBug.ts";
+import { withPlantedBug } from "../../../support/sources/plantedBug.ts";
 
 const test = suite("a simulated site");
 

@@ -6,10 +6,10 @@ import { readEvccState } from "../../../../../agent/adapters/evcc/evccState.ts";
 import { accept } from "../../../../../agent/core/verdict.ts";
 import type { EvccAnswer } from "../../../../../agent/ports/evcc.ts";
 import { EvccClaims } from "../../../../../agent/services/surplus/evccClaims.ts";
-import { WAITING_CAR } from "../../../../support/evccLoadpoint.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { withServer } from "../../../../support/loopbackServer.ts";
-import { surplusAdvice } from "../../../../support/surplusAdvice.ts";
+import { withServer } from "../../../../support/base/loopbackServer.ts";
+import { WAITING_CAR } from "../../../../support/fakes/evccLoadpoint.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { surplusAdvice } from "../../../../support/fakes/surplusAdvice.ts";
 
 const THREE_PHASES = { phasesActive: 3, phasesConfigured: 3 };
 const BAD = "EVCC_BAD_ANSWER";

@@ -4,7 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { entitiesOf } from "../../../../../agent/adapters/homeAssistant/entities.ts";
 import type { StatusView } from "../../../../../agent/api/status.ts";
-import { healthWith, intervalAtHeight, statusAt, TARIFF } from "../../../../support/fakeAgentView.ts";
+import { healthWith, intervalAtHeight, statusAt, TARIFF } from "../../../../support/fakes/fakeAgentView.ts";
 
 const entities = suite("entities");
 const meters = statusAt(3).meters.map((meter, at) => ({ ...meter, serial: at === 0 ? "a/#" : "7" }));

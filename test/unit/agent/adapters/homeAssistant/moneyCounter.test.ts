@@ -7,12 +7,12 @@ import { MoneyCounter } from "../../../../../agent/adapters/homeAssistant/moneyC
 import type { StatusView } from "../../../../../agent/api/status.ts";
 import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import type { StoredBlock } from "../../../../../agent/ports/ledgerStore.ts";
-import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
-import { statusAt, TARIFF } from "../../../../support/fakeAgentView.ts";
-import { MeteredStreet } from "../../../../support/meteredStreet.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
-import { euroPolicy } from "../../../../support/testTariff.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { statusAt, TARIFF } from "../../../../support/fakes/fakeAgentView.ts";
+import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../../../support/ledger/testTariff.ts";
+import { MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 const where = { microgridId: testPolicy(FIRST_INTERVAL).microgridId, earliest: FIRST_INTERVAL };
 const policies = [signPolicy(euroPolicy({ supplierPaidBy: "homes" }, where))];

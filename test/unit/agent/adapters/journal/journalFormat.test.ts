@@ -7,8 +7,8 @@ import {
   encodeRecord,
   HEADER_BYTES,
 } from "../../../../../agent/adapters/journal/journalFormat.ts";
-import { journalBytes } from "../../../../support/journalBytes.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
+import { journalBytes } from "../../../../support/storage/journalBytes.ts";
 
 const seed = propertySeed("journalFormat");
 const SECTOR_BYTES = 512;

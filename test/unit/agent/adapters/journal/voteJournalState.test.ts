@@ -14,7 +14,7 @@ import {
 } from "../../../../../agent/adapters/journal/voteRecord.ts";
 import type { Hash } from "../../../../../agent/core/hash.ts";
 import { height } from "../../../../../agent/core/units.ts";
-import { JOURNAL_VOTERS, ownPrepare } from "../../../../support/journalVotes.ts";
+import { JOURNAL_VOTERS, ownPrepare } from "../../../../support/storage/journalVotes.ts";
 
 const test = suite("vote journal across epochs");
 const epoch = (number: number, base: number): VoteRecord & { kind: "epoch" } => ({

@@ -3,7 +3,7 @@ import { EventEmitter } from "node:events";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MemberSearch, type SearchSocket } from "../../../../../agent/adapters/mdns/memberSearch.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("member search");
 

@@ -4,7 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { gatewaysIn, type MdnsAnswer } from "../../../../../agent/adapters/mdns/waitingGateways.ts";
 import { memberIdOf } from "../../../../../agent/core/membership/address.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const test = suite("waiting gateways in mDNS answers");
 const seed = propertySeed("waitingGateways");

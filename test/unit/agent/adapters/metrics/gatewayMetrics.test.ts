@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { gatewayMetrics } from "../../../../../agent/adapters/metrics/gatewayMetrics.ts";
-import { statusAt } from "../../../../support/fakeAgentView.ts";
+import { statusAt } from "../../../../support/fakes/fakeAgentView.ts";
 
 const metrics = suite("metrics");
 const textOf = (path: string) => readFileSync(resolve(import.meta.dirname, "../../../../..", path), "utf8");

@@ -5,7 +5,7 @@ import { bufferedRings } from "../../../../../agent/adapters/rings/bufferedRings
 import { findFrameRecord } from "../../../../../agent/adapters/rings/frameRecord.ts";
 import { hashOf } from "../../../../../agent/core/hash.ts";
 import { intervalIndex, unixMs } from "../../../../../agent/core/units.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 import { memoryProfile } from "../../services/metering/memoryProfile.ts";
 
 const POINT = { atMs: unixMs(1), meter: 0, activePowerW: 1, importWh: 1, exportWh: null };

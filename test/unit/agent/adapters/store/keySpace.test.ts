@@ -17,7 +17,7 @@ import {
 import { toHex } from "../../../../../agent/core/bytes.ts";
 import { hashOf } from "../../../../../agent/core/hash.ts";
 import { height } from "../../../../../agent/core/units.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("keySpace");
 const test = suite("keySpace");

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { clearOpening, markOpening } from "../../../../../agent/adapters/store/openingMark.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const mark = suite("opening mark");
 

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { removeAbandonedCopies } from "../../../../../agent/adapters/store/tableCopies.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 /** Linux gives out no higher process id than 2^22. */
 const ENDED = 2 ** 22 + 1;

@@ -5,10 +5,10 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { keepHealthFile } from "../../../../../agent/adapters/systemd/healthFile.ts";
 import { agentProblems } from "../../../../../deploy/firstBoot/agentProblems.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { healthWith, statusAt } from "../../../../support/fakeAgentView.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { healthWith, statusAt } from "../../../../support/fakes/fakeAgentView.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("the health file");
 

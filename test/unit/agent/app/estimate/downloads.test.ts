@@ -1,8 +1,8 @@
 /** The files are made up, in the layouts that portals use. Every expected figure follows from the rows. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { listWorkbookOf, workbookOf, zipOf } from "../../../../support/bankFiles.ts";
-import { csv, estimateOf, type Files, refusalOf } from "../../../../support/estimateRun.ts";
+import { listWorkbookOf, workbookOf, zipOf } from "../../../../support/accounts/bankFiles.ts";
+import { csv, estimateOf, type Files, refusalOf } from "../../../../support/commands/estimateRun.ts";
 
 const VIENNA = ["--time-zone", "Europe/Vienna"];
 const TIME = "--start-column time --import-column kWh";

@@ -8,8 +8,8 @@ import { homesOf } from "../../../../../agent/app/estimate/meterData/homes.ts";
 import { readMeterFile } from "../../../../../agent/app/estimate/meterData/readMeterFile.ts";
 import { type DataFlags, readOptionsOf } from "../../../../../agent/cli/estimate/dataOptions.ts";
 import { encodingOf } from "../../../../../agent/files/textEncoding.ts";
-import { csv, estimateOf, type Files, refusalOf } from "../../../../support/estimateRun.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { csv, estimateOf, type Files, refusalOf } from "../../../../support/commands/estimateRun.ts";
 
 const UTC = ["--time-zone", "UTC"];
 const VIENNA = ["--time-zone", "Europe/Vienna"];

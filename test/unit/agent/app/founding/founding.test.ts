@@ -37,8 +37,11 @@ import {
 import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import { isConsentNeeded } from "../../../../../agent/core/membership/recordOffer.ts";
 import { shortCodeOf } from "../../../../../agent/core/membership/shortCode.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { publicKeyOf } from "../../../../support/fixtureSignatures.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { NO_CHANGES } from "../../../../support/fakes/memoryChanges.ts";
+import { publicKeyOf } from "../../../../support/ledger/fixtureSignatures.ts";
+import { identityOf } from "../../../../support/storage/realDisk.ts";
 import {
   Board,
   initGateway,
@@ -46,10 +49,7 @@ import {
   SEALED_KEYS,
   startPage,
   type WaitingGateway,
-} from "../../../../support/foundingStreet.ts";
-import { NO_CHANGES } from "../../../../support/memoryChanges.ts";
-import { identityOf } from "../../../../support/realDisk.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+} from "../../../../support/web/foundingStreet.ts";
 
 const test = suite("founding a street");
 const { verify } = nodeVerifier();

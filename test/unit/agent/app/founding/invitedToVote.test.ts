@@ -4,9 +4,9 @@ import * as assert from "uvu/assert";
 import { joinStreet } from "../../../../../agent/app/founding/invitations/joinStreet.ts";
 import { councilInGenesis } from "../../../../../agent/cli/shared/options/councilOptions.ts";
 import { motionHash } from "../../../../../agent/core/council/motion.ts";
-import { signTransaction } from "../../../../support/chainBuilder.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { withInvitingStreet } from "../../../../support/invitingStreet.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { signTransaction } from "../../../../support/ledger/chainBuilder.ts";
+import { withInvitingStreet } from "../../../../support/streets/invitingStreet.ts";
 
 const test = suite("an invitation where households decide");
 

@@ -7,8 +7,7 @@ import {
   MAX_OPERATOR_FILE_BYTES,
   readOperatorFile,
 } from "../../../../../agent/app/operator/read/readOperatorFile.ts";
-import { type BankFile, zipOf } from "../../../../support/bankFiles.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { type BankFile, zipOf } from "../../../../support/accounts/bankFiles.ts";
 import {
   type Cell,
   edaRows,
@@ -18,7 +17,8 @@ import {
   plainCsv,
   sdatXml,
   sheetsWorkbook,
-} from "../../../../support/operatorFiles.ts";
+} from "../../../../support/accounts/operatorFiles.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const QUARTER_MS = 900_000;
 const NONE = Number.NaN;

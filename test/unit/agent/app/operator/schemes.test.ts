@@ -11,9 +11,9 @@ import { total } from "../../../../../agent/app/operator/schemes/proportional.ts
 import { readAgreement } from "../../../../../agent/app/operator/schemes/readAgreement.ts";
 import { SCHEME_NAMES, SCHEMES, type SchemeName } from "../../../../../agent/app/operator/schemes/schemes.ts";
 import type { ConfigError } from "../../../../../agent/input/configError.ts";
-import { csv, withFiles } from "../../../../support/estimateRun.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { csv, withFiles } from "../../../../support/commands/estimateRun.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const NAMES = ["a", "b", "c", "d"];
 const seed = propertySeed("schemes");

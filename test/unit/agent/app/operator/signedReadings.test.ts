@@ -6,13 +6,13 @@ import { readSignedReadings } from "../../../../../agent/app/operator/reconcile/
 import type { LedgerContext } from "../../../../../agent/core/ledger/state/context.ts";
 import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { HOUR_MS } from "../../../../../agent/core/units.ts";
-import { agedLedger, agedStreet } from "../../../../support/agedStreet.ts";
-import { FIRST_INTERVAL, testEnrolment } from "../../../../support/chainBuilder.ts";
-import { readerOf } from "../../../../support/cliStreet.ts";
-import { memoryStatements } from "../../../../support/memoryStatements.ts";
-import { memoryStore, type StoreDisk } from "../../../../support/memoryStore.ts";
-import { snapshotDisk } from "../../../../support/paperLedger.ts";
-import { RegisterChain } from "../../../../support/registerChain.ts";
+import { readerOf } from "../../../../support/commands/cliStreet.ts";
+import { memoryStatements } from "../../../../support/fakes/memoryStatements.ts";
+import { memoryStore, type StoreDisk } from "../../../../support/fakes/memoryStore.ts";
+import { FIRST_INTERVAL, testEnrolment } from "../../../../support/ledger/chainBuilder.ts";
+import { snapshotDisk } from "../../../../support/ledger/paperLedger.ts";
+import { RegisterChain } from "../../../../support/ledger/registerChain.ts";
+import { agedLedger, agedStreet } from "../../../../support/streets/agedStreet.ts";
 
 /** Reads some hours, counted from the street's first. The two hours on each side are left out. */
 async function hoursOf(disk: StoreDisk, context: LedgerContext, names: string[], from: number, to: number) {

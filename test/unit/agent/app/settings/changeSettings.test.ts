@@ -19,15 +19,15 @@ import { restartDelayMs } from "../../../../../agent/app/settings/restartDelay.t
 import { withSettingsLock } from "../../../../../agent/app/settings/settingsLock.ts";
 import type { Config } from "../../../../../agent/config/settings/schema.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { until } from "../../../../support/base/until.ts";
 import {
   type CliOverrides,
   definitionsWithSml,
   edso,
   SOUND_CONFIG,
   writeConfig,
-} from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
-import { until } from "../../../../support/until.ts";
+} from "../../../../support/commands/cliWorld.ts";
 
 const NOBODY = 65_534;
 const OLD = `# Our gateway.\n${SOUND_CONFIG}`;

@@ -4,11 +4,11 @@ import { checkStreetConversion } from "../../../../../agent/app/site/streetConve
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import type { SupplierPayer } from "../../../../../agent/core/membership/tariff.ts";
 import { laterInterval } from "../../../../../agent/core/metering/interval.ts";
-import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
-import { signPolicy } from "../../../../support/testPolicy.ts";
-import { euroPolicy } from "../../../../support/testTariff.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
+import { signPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../../../support/ledger/testTariff.ts";
 
 const test = suite("the first metering point of a street");
 const TWO = { own: "solar", neighbour: "solar" } as const;

@@ -6,9 +6,9 @@ import { countReports } from "../../../../../agent/core/consensus/recoveryCount.
 import { planRecovery } from "../../../../../agent/core/ledger/chain/recover.ts";
 import { readState } from "../../../../../agent/core/ledger/state/state.ts";
 import { accepted } from "../../../../released/formats/vector.ts";
-import { MemoryStreet } from "../../../../support/memoryStreet.ts";
-import { adminRecover, adoptGenesis, reportsOf } from "../../../../support/recovery.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { MemoryStreet } from "../../../../support/streets/memoryStreet.ts";
+import { adminRecover, adoptGenesis, reportsOf } from "../../../../support/streets/recovery.ts";
 
 const test = suite("advice for a recovery");
 

@@ -6,12 +6,17 @@ import * as assert from "uvu/assert";
 import { statusText } from "../../../../../agent/cli/gateway/status.ts";
 import { encodeReport, readReport } from "../../../../../agent/core/ledger/chain/recoveryReport.ts";
 import { openGenesisFile } from "../../../../../agent/core/membership/genesisFile.ts";
-import { verify } from "../../../../support/chainBuilder.ts";
-import { agreedStreet, type CliStreet, copyOf, stopped } from "../../../../support/cliStreet.ts";
-import { edso, identityOf, writeConfig } from "../../../../support/cliWorld.ts";
-import { statusAt } from "../../../../support/fakeAgentView.ts";
-import { adminRecover, loseVoteJournal, renounceGateway, reportsOf } from "../../../../support/recovery.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { agreedStreet, type CliStreet, copyOf, stopped } from "../../../../support/commands/cliStreet.ts";
+import { edso, identityOf, writeConfig } from "../../../../support/commands/cliWorld.ts";
+import { statusAt } from "../../../../support/fakes/fakeAgentView.ts";
+import { verify } from "../../../../support/ledger/chainBuilder.ts";
+import {
+  adminRecover,
+  loseVoteJournal,
+  renounceGateway,
+  reportsOf,
+} from "../../../../support/streets/recovery.ts";
 
 const test = suite("recover");
 let agreed: CliStreet;

@@ -10,9 +10,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { voteJournalAtStart } from "../../../../../agent/adapters/journal/voteJournalAtStart.ts";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
-import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
-import { REAL_DISK } from "../../../../support/realDisk.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
+import { REAL_DISK } from "../../../../support/storage/realDisk.ts";
 
 const VECTORS = join(import.meta.dirname, "../../../../vectors");
 const FORMAT_1 = join(VECTORS, "backupFormat1.backup");

@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeContents, readContents, type StoredFile } from "../../../../../agent/app/backup/contents.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const test = suite("contents of a backup");
 

@@ -12,12 +12,12 @@ import { statementFiles } from "../../../../../agent/adapters/store/statementFil
 import { openAdminKey } from "../../../../../agent/app/admin/sealedAdminKey.ts";
 import { readPiece, recordsOf } from "../../../../../agent/app/backup/fullContents.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
-import { verify } from "../../../../support/chainBuilder.ts";
-import { readerOf } from "../../../../support/cliStreet.ts";
-import { edso } from "../../../../support/cliWorld.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { REAL_DISK } from "../../../../support/realDisk.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { readerOf } from "../../../../support/commands/cliStreet.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
+import { verify } from "../../../../support/ledger/chainBuilder.ts";
+import { REAL_DISK } from "../../../../support/storage/realDisk.ts";
 
 const PASSPHRASE = "correct horse battery staple";
 const STORED = join(import.meta.dirname, "../../../../released/formats");

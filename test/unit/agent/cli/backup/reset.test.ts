@@ -9,8 +9,8 @@ import { existingStore } from "../../../../../agent/adapters/store/existingStore
 import type { LocalApi } from "../../../../../agent/api/endpoints.ts";
 import type { LedgerReader } from "../../../../../agent/app/dependencies.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
-import { type CliOverrides, edso, writeConfig } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { type CliOverrides, edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
 
 /** The files that a gateway has after some months. */
 const MADE = [

@@ -6,9 +6,9 @@ import * as assert from "uvu/assert";
 import { readBootPartition } from "../../../../../firmware-config/bootPartition.ts";
 import { HEADER_BOARDS } from "../../../../../firmware-config/edit/headerBoards.ts";
 import { lintBoot } from "../../../../../firmware-config/lint/lint.ts";
-import { CMDLINE_TXT, CONFIG_TXT, writeBootPartition } from "../../../../support/bootPartition.ts";
-import { type CliRun, edso } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { type CliRun, edso } from "../../../../support/commands/cliWorld.ts";
+import { CMDLINE_TXT, CONFIG_TXT, writeBootPartition } from "../../../../support/deploy/bootPartition.ts";
 
 type Card = {
   readonly folder: string;

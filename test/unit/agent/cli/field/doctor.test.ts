@@ -11,6 +11,7 @@ import { allowed } from "../../../../../agent/app/doctor/supportReport.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
 import type { LineVerdict } from "../../../../../agent/ports/commissioning.ts";
 import type { DialOutcome, Machine } from "../../../../../agent/ports/machine.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import {
   type CliOverrides,
   edso,
@@ -18,9 +19,8 @@ import {
   SOUND_CONFIG,
   SOUND_MACHINE,
   writeConfig,
-} from "../../../../support/cliWorld.ts";
-import { healthWith, statusAt } from "../../../../support/fakeAgentView.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+} from "../../../../support/commands/cliWorld.ts";
+import { healthWith, statusAt } from "../../../../support/fakes/fakeAgentView.ts";
 
 type Case = {
   status?: Partial<StatusView> | null;

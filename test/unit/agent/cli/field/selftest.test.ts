@@ -15,9 +15,9 @@ import {
 import type { StatusView } from "../../../../../agent/api/status.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
 import type { Machine, Supervision } from "../../../../../agent/ports/machine.ts";
-import { edso, SOUND_CONFIG, SOUND_MACHINE, writeConfig } from "../../../../support/cliWorld.ts";
-import { statusAt } from "../../../../support/fakeAgentView.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, SOUND_CONFIG, SOUND_MACHINE, writeConfig } from "../../../../support/commands/cliWorld.ts";
+import { statusAt } from "../../../../support/fakes/fakeAgentView.ts";
 
 type Case = {
   readonly probe?: Partial<ProbeView>;

@@ -2,8 +2,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { clockNoteFiles } from "../../../../../agent/adapters/clock/clockNoteFiles.ts";
 import { rememberClockSet } from "../../../../../agent/adapters/clock/openClock.ts";
-import { edso, writeConfig } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
 
 const test = suite("edso clock confirm");
 

@@ -1,8 +1,8 @@
 /** `edso config`: faults with their place, settings with their origin, the schema. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { edso, SOUND_CONFIG, writeConfig } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, SOUND_CONFIG, writeConfig } from "../../../../support/commands/cliWorld.ts";
 
 const test = suite("edso config");
 

@@ -14,13 +14,13 @@ import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { readerOf } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts";
 import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
-import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
-import { edso } from "../../../../support/cliWorld.ts";
-import { DSO, EVIDENCE, hashAt, statusAt } from "../../../../support/fakeAgentView.ts";
-import { NO_CHANGES } from "../../../../support/memoryChanges.ts";
-import { memoryStore } from "../../../../support/memoryStore.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
+import { DSO, EVIDENCE, hashAt, statusAt } from "../../../../support/fakes/fakeAgentView.ts";
+import { NO_CHANGES } from "../../../../support/fakes/memoryChanges.ts";
+import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
+import { testEnrolment, testGenesis, verify } from "../../../../support/ledger/chainBuilder.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("edso dso, evidence, submit and admin");
 

@@ -20,8 +20,8 @@ import { chainIdOf, MAX_GENESIS_BYTES } from "../../../../../agent/core/membersh
 import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import { learnSealed } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { verifySignature } from "../../../../../agent/core/signature.ts";
-import { edso, identityOf } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, identityOf } from "../../../../support/commands/cliWorld.ts";
 
 const init = suite("edso init");
 

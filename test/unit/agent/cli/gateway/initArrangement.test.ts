@@ -9,9 +9,9 @@ import { loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
 import { isSerialOfDevice, serialOfPart } from "../../../../../agent/core/metering/sameSerial.ts";
-import { testEnrolment } from "../../../../support/chainBuilder.ts";
-import { definitionsWithSml, edso } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { definitionsWithSml, edso } from "../../../../support/commands/cliWorld.ts";
+import { testEnrolment } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("arrangements of meters at setup");
 const ROOF = ["--meter", "generation:sdm120:1:roof:solar"];

@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { pageUrls } from "../../../../../agent/cli/gateway/pageWelcome.ts";
-import { edso } from "../../../../support/cliWorld.ts";
-import { Board, foundingOn } from "../../../../support/foundingStreet.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
+import { Board, foundingOn } from "../../../../support/web/foundingStreet.ts";
 
 const test = suite("the wizard's addresses and setup code");
 const openFounding = foundingOn(new Board());

@@ -13,16 +13,16 @@ import {
 } from "../../../../../agent/core/ledger/state/transaction.ts";
 import { cborEnrolment } from "../../../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
+import { STREET_INFO } from "../../../../support/fakes/fakeAgentView.ts";
 import {
   signTransaction,
   testContext,
   testEnrolment,
   testGenesis,
-} from "../../../../support/chainBuilder.ts";
-import { edso } from "../../../../support/cliWorld.ts";
-import { STREET_INFO } from "../../../../support/fakeAgentView.ts";
-import { byAdmin, keyOf } from "../../../../support/governedChain.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { byAdmin, keyOf } from "../../../../support/ledger/governedChain.ts";
 
 const test = suite("edso relay");
 

@@ -5,8 +5,8 @@ import * as assert from "uvu/assert";
 import type { StopSignal } from "../../../../../agent/cli/shared/terminal/terminal.ts";
 import type { Config } from "../../../../../agent/config/settings/schema.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
-import { edso, writeConfig } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
 
 const test = suite("edso start");
 

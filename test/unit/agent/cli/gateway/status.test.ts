@@ -10,11 +10,11 @@ import { statusText } from "../../../../../agent/cli/gateway/status.ts";
 import type { Code } from "../../../../../agent/codes/codes.ts";
 import { writeStartNote } from "../../../../../agent/files/startNote.ts";
 import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
-import { edso, writeConfig } from "../../../../support/cliWorld.ts";
-import { healthWith, statusAt } from "../../../../support/fakeAgentView.ts";
-import { NO_CHANGES } from "../../../../support/memoryChanges.ts";
-import { memoryStore } from "../../../../support/memoryStore.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
+import { healthWith, statusAt } from "../../../../support/fakes/fakeAgentView.ts";
+import { NO_CHANGES } from "../../../../support/fakes/memoryChanges.ts";
+import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
 
 const test = suite("edso status");
 process.env.TZ = "Europe/Berlin";

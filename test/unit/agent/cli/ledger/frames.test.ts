@@ -5,9 +5,9 @@ import * as assert from "uvu/assert";
 import { FrameStoreError } from "../../../../../agent/adapters/rings/frameStoreError.ts";
 import { framesHashOf } from "../../../../../agent/core/metering/intervalContent.ts";
 import type { FrameSet, FrameStore } from "../../../../../agent/ports/frameStore.ts";
-import { agreedStreet, running, stopped, writeStreet } from "../../../../support/cliStreet.ts";
-import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { agreedStreet, running, stopped, writeStreet } from "../../../../support/commands/cliStreet.ts";
+import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
 
 const agreed = await agreedStreet();
 const { frames: store } = agreed.street.gateway("dep1");

@@ -12,18 +12,24 @@ import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import type { StoredChange } from "../../../../../agent/ports/ledgerStore.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import {
+  agreedStreet,
+  copyOf,
+  running,
+  stopped,
+  writeStreet,
+} from "../../../../support/commands/cliStreet.ts";
+import { edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
+import type { StoreDisk } from "../../../../support/fakes/memoryStore.ts";
 import {
   ChainBuilder,
   memberNamed,
   testContext,
   testEnrolment,
   testGenesis,
-} from "../../../../support/chainBuilder.ts";
-import { diskOf, settleWith } from "../../../../support/changedChain.ts";
-import { agreedStreet, copyOf, running, stopped, writeStreet } from "../../../../support/cliStreet.ts";
-import { edso, writeConfig } from "../../../../support/cliWorld.ts";
-import type { StoreDisk } from "../../../../support/memoryStore.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { diskOf, settleWith } from "../../../../support/ledger/changedChain.ts";
 
 /** The offset of a certificate signature within a membership history entry. */
 const SIGNATURE_AT = 400;

@@ -7,8 +7,8 @@ import { certifiedBase } from "../../../../../agent/app/ledger/reader/states.ts"
 import type { LedgerSource } from "../../../../../agent/app/ledger/source.ts";
 import { encode } from "../../../../../agent/core/codec.ts";
 import { height } from "../../../../../agent/core/units.ts";
-import { testContext } from "../../../../support/chainBuilder.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("history");
 

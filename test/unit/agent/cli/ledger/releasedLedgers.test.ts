@@ -19,10 +19,10 @@ import {
 } from "../../../../released/formats/storedLedger.ts";
 import { hex } from "../../../../released/formats/vector.ts";
 import { notHeld } from "../../../../released/heldAnswer.ts";
-import { verify } from "../../../../support/chainBuilder.ts";
-import { readerOf } from "../../../../support/cliStreet.ts";
-import { edso } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { readerOf } from "../../../../support/commands/cliStreet.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
+import { verify } from "../../../../support/ledger/chainBuilder.ts";
 
 const NAMES = ["disconnection", "dispatch"] as const;
 

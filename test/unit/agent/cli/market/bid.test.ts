@@ -3,8 +3,8 @@ import * as assert from "uvu/assert";
 import { ApiError } from "../../../../../agent/adapters/http/apiError.ts";
 import type { BidRequest, BidsView } from "../../../../../agent/api/bids.ts";
 import type { LocalApi } from "../../../../../agent/api/endpoints.ts";
-import { edso } from "../../../../support/cliWorld.ts";
-import { BIDS, hashAt, TARIFF } from "../../../../support/fakeAgentView.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
+import { BIDS, hashAt, TARIFF } from "../../../../support/fakes/fakeAgentView.ts";
 
 const test = suite("edso bid");
 

@@ -10,10 +10,10 @@ import { cborSignedPolicy } from "../../../../../agent/core/membership/policy.ts
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
 import type { ConfigError } from "../../../../../agent/input/configError.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { testMember } from "../../../../support/marketCases.ts";
-import { policyFileText } from "../../../../support/policyText.ts";
-import { signPolicy } from "../../../../support/testPolicy.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { policyFileText } from "../../../../support/commands/policyText.ts";
+import { signPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const QUARTER_MS = 900_000;
 const compiled = (changes: Readonly<Record<string, string>> = {}) =>

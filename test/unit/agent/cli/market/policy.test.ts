@@ -16,12 +16,12 @@ import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { readerOf } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { publicKeyOf, signMessage } from "../../../../../agent/core/signature.ts";
 import type { Identity } from "../../../../../agent/ports/signer.ts";
-import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
-import { edso } from "../../../../support/cliWorld.ts";
-import { ACCOUNTS, POLICIES } from "../../../../support/fakeAgentView.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
-import { policyFileText } from "../../../../support/policyText.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
+import { policyFileText } from "../../../../support/commands/policyText.ts";
+import { ACCOUNTS, POLICIES } from "../../../../support/fakes/fakeAgentView.ts";
+import { testEnrolment, testGenesis, verify } from "../../../../support/ledger/chainBuilder.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("edso policy, accounts and admin policy");
 

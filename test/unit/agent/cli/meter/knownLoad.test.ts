@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../../../agent/core/units.ts";
-import { edso, linesThatRead } from "../../../../support/cliWorld.ts";
+import { edso, linesThatRead } from "../../../../support/commands/cliWorld.ts";
 
 const ARGS = "meter test --port /dev/ttyUSB0 --definition sdm120 --sign-seconds 0 --load-watts 2000".split(
   " ",

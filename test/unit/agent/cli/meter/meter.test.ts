@@ -7,8 +7,8 @@ import { AgentError } from "../../../../../agent/core/errors.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
-import { edso, linesThatRead, writeConfig } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, linesThatRead, writeConfig } from "../../../../support/commands/cliWorld.ts";
 
 const ON_PORT = ["meter", "read", "--port", "/dev/ttyUSB0", "--definition", "sdm120"];
 

@@ -8,7 +8,7 @@ import { unixMs } from "../../../../../agent/core/units.ts";
 import type { WireFrame } from "../../../../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
-import { edso, linesThatRead } from "../../../../support/cliWorld.ts";
+import { edso, linesThatRead } from "../../../../support/commands/cliWorld.ts";
 
 const METER = ["--port", "/dev/ttyUSB0", "--definition", "sdm630", "--unit", "2"];
 const FRAME: WireFrame = {

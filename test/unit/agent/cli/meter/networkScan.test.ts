@@ -5,7 +5,7 @@ import { isOnLoopback } from "../../../../../agent/app/meters/networkDevices.ts"
 import type { AnnouncedService } from "../../../../../agent/ports/announcements.ts";
 import type { HttpIdentity } from "../../../../../agent/ports/commissioning.ts";
 import { HTTP_DEFINITIONS } from "../../../../../drivers/registry.ts";
-import { edso } from "../../../../support/cliWorld.ts";
+import { edso } from "../../../../support/commands/cliWorld.ts";
 
 const test = suite("edso meter scan on the network");
 const RULES = HTTP_DEFINITIONS.flatMap(({ maker, announcements }) =>

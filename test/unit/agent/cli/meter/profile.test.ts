@@ -3,8 +3,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { ProfileQuery, ProfileSample } from "../../../../../agent/ports/profileStore.ts";
-import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
-import { statusAt } from "../../../../support/fakeAgentView.ts";
+import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
+import { statusAt } from "../../../../support/fakes/fakeAgentView.ts";
 
 const UNTIL_MS = Date.UTC(2026, 0, 31, 12);
 const ARGS = ["meter", "profile", "--socket", "x", "--until", "2026-01-31T12:00:00Z"];

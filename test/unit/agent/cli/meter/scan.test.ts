@@ -3,9 +3,9 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unitIdsOf } from "../../../../../agent/cli/meter/scan.ts";
 import type { FoundDevice, ScanOptions, ScanReport } from "../../../../../agent/ports/commissioning.ts";
-import { edso, writeConfig } from "../../../../support/cliWorld.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
 
 const ON_PORT = ["meter", "scan", "--port", "/dev/ttyUSB0"];
 const AT_9600 = { baudRate: 9600, parity: "none", stopBits: 1 } as const;

@@ -3,8 +3,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { SwapRequest } from "../../../../../agent/api/governance.ts";
 import { AgentError } from "../../../../../agent/core/errors.ts";
-import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
-import { hashAt } from "../../../../support/fakeAgentView.ts";
+import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
+import { hashAt } from "../../../../support/fakes/fakeAgentView.ts";
 
 const ARGS = ["meter", "swap", "--socket", "x", "--role", "consumption", "--old", "11", "--new", "22"];
 const REGISTERS = ["--old-end", "12345.6789", "--new-start", "0.5"];

@@ -9,14 +9,14 @@ import type {
   WireTry,
 } from "../../../../../agent/ports/commissioning.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import {
   definitionsWithSml,
   edso,
   linesThatRead,
   SOUND_CONFIG,
   writeConfig,
-} from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+} from "../../../../support/commands/cliWorld.ts";
 
 const ON_PORT = ["meter", "test", "--port", "/dev/ttyUSB0", "--unit", "3"];
 /** Skips the direction check. */

@@ -7,8 +7,8 @@ import * as assert from "uvu/assert";
 import type { MeterTarget } from "../../../../../agent/app/dependencies.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import type { MeterReadOut } from "../../../../../agent/ports/meter.ts";
-import { edso, linesThatRead } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { edso, linesThatRead } from "../../../../support/commands/cliWorld.ts";
 
 const OWN = `id: acme-m1
 maker: Acme

@@ -12,11 +12,11 @@ import { readGenesisFile } from "../../../../../agent/config/stored/genesisFile.
 import { readStoredMeteringPoints } from "../../../../../agent/config/stored/siteFiles.ts";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
-import { listWorkbookOf } from "../../../../support/bankFiles.ts";
-import { type CliOverrides, edso, linesThatRead } from "../../../../support/cliWorld.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { policyFileText } from "../../../../support/policyText.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { listWorkbookOf } from "../../../../support/accounts/bankFiles.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { type CliOverrides, edso, linesThatRead } from "../../../../support/commands/cliWorld.ts";
+import { policyFileText } from "../../../../support/commands/policyText.ts";
 
 const test = suite("edso site");
 const LIST =

@@ -12,6 +12,16 @@ import { GRID_ADMIN } from "../../../../../agent/core/ledger/state/transaction.t
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { microCoins } from "../../../../../agent/core/units.ts";
 import type { FrameSet, FrameStore } from "../../../../../agent/ports/frameStore.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import {
+  agreedStreet,
+  copyOf,
+  running,
+  stopped,
+  writeStreet,
+} from "../../../../support/commands/cliStreet.ts";
+import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
+import type { StoreDisk } from "../../../../support/fakes/memoryStore.ts";
 import {
   ChainBuilder,
   FIRST_INTERVAL,
@@ -20,11 +30,7 @@ import {
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../../support/chainBuilder.ts";
-import { agreedStreet, copyOf, running, stopped, writeStreet } from "../../../../support/cliStreet.ts";
-import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
-import type { StoreDisk } from "../../../../support/memoryStore.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const agreed = await agreedStreet();
 const { frames: store } = agreed.street.gateway("dep1");

@@ -9,17 +9,17 @@ import { ledgerContext } from "../../../../../agent/core/ledger/state/context.ts
 import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { stopped } from "../../../../support/commands/cliStreet.ts";
+import { type CliOverrides, edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
 import {
   ChainBuilder,
   memberNamed,
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../../support/chainBuilder.ts";
-import { stopped } from "../../../../support/cliStreet.ts";
-import { type CliOverrides, edso, writeConfig } from "../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
 
 const HOUR_MS = 3_600_000;
 const LONGEST_AREA = "the-long-house-behind-the-church";

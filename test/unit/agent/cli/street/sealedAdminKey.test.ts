@@ -3,7 +3,7 @@
 import { createHash } from "node:crypto";
 import { suite } from "uvu";
 import { openAdminKey } from "../../../../../agent/app/admin/sealedAdminKey.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const test = suite("sealed admin key");
 

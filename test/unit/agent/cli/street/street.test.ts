@@ -8,17 +8,17 @@ import * as assert from "uvu/assert";
 import { createKeys, loadKeys } from "../../../../../agent/adapters/signer/keyFiles.ts";
 import { openAdminKey, sealAdminKey } from "../../../../../agent/app/admin/sealedAdminKey.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
-import { type CliOverrides, edso } from "../../../../support/cliWorld.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
+import { keyOf } from "../../../../support/ledger/governedChain.ts";
+import { streetAt } from "../../../../support/storage/streetAt.ts";
 import {
   Board,
   foundingOn,
   initGateway,
   startPage,
   type WaitingGateway,
-} from "../../../../support/foundingStreet.ts";
-import { keyOf } from "../../../../support/governedChain.ts";
-import { streetAt } from "../../../../support/streetAt.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+} from "../../../../support/web/foundingStreet.ts";
 
 const test = suite("edso street");
 const PASSPHRASE = "kettle orbit velvet sandal";

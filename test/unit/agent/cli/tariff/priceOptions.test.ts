@@ -2,7 +2,7 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { plannedTariff } from "../../../../../agent/cli/shared/prices/priceOptions.ts";
-import { EURO_REQUEST, NEW_STREET } from "../../../../support/testTariff.ts";
+import { EURO_REQUEST, NEW_STREET } from "../../../../support/ledger/testTariff.ts";
 
 test("an islanded street refuses a choice of who pays the supplier", () => {
   const [request, street] = [

@@ -9,8 +9,8 @@ import {
 } from "../../../../../agent/app/prices/priceFile/readPriceFile.ts";
 import { ConfigError, faultText } from "../../../../../agent/input/configError.ts";
 import { fixedZone } from "../../../../../agent/input/timestamps.ts";
-import { listWorkbookOf } from "../../../../support/bankFiles.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { listWorkbookOf } from "../../../../support/accounts/bankFiles.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const test = suite("file of market prices");
 const STREET = { currency: "EUR", timeZone: "Europe/Vienna", usualPrice: 320_000n };

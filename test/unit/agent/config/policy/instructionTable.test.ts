@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import { readFeedInRequestTable } from "../../../../../agent/config/policy/instructionTable.ts";
 import type { ConfigError } from "../../../../../agent/input/configError.ts";
 import { LocalTime } from "../../../../../agent/input/localTime.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const test = suite("a table of feed-in requests");
 const CLOCK = { time: new LocalTime("Europe/Vienna"), intervalMs: 900_000 };

@@ -13,9 +13,9 @@ import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { policyFault } from "../../../../../agent/core/membership/validatePolicy.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../agent/core/units.ts";
 import { clockText } from "../../../../../agent/input/localTime.ts";
-import { testMember } from "../../../../support/marketCases.ts";
-import { policyFileText } from "../../../../support/policyText.ts";
-import { EURO_REQUEST, euroPolicy, NEW_STREET } from "../../../../support/testTariff.ts";
+import { policyFileText } from "../../../../support/commands/policyText.ts";
+import { EURO_REQUEST, euroPolicy, NEW_STREET } from "../../../../support/ledger/testTariff.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const EURO = euroPolicy();
 const NAMES_CURRENCY = { currency: "EUR", timeZone: "Europe/Vienna" };

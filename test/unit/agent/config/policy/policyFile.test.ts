@@ -8,9 +8,9 @@ import * as assert from "uvu/assert";
 import { parsePolicyFile, readPolicyFile } from "../../../../../agent/config/policy/policyFile.ts";
 import { policyJsonSchema } from "../../../../../agent/config/policy/policySchema.ts";
 import { ConfigError } from "../../../../../agent/input/configError.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { policyFileText } from "../../../../support/policyText.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { policyFileText } from "../../../../support/commands/policyText.ts";
 
 const ROOT = fileURLToPath(new URL("../../../../..", import.meta.url));
 const faultsOf = (changes: Readonly<Record<string, string>>) => {

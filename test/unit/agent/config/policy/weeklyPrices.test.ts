@@ -8,7 +8,7 @@ import { currentWeek, requestedWeek } from "../../../../../agent/config/policy/w
 import type { WeeklyPrices } from "../../../../../agent/core/membership/tariff.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
 import { clockText, LocalTime } from "../../../../../agent/input/localTime.ts";
-import { policyFileText } from "../../../../support/policyText.ts";
+import { policyFileText } from "../../../../support/commands/policyText.ts";
 
 const FLAT = { supplierSells: "0.32", supplierBuys: "0.08" };
 const NIGHT = [{ from: "06:00" }, { from: "22:00", supplierSells: "0.24" }];

@@ -16,9 +16,9 @@ import {
 import { termsOf } from "../../../../../drivers/definition/register.ts";
 import { decodeRegister } from "../../../../../drivers/reading/decode.ts";
 import { covers, planReads, wordsOf } from "../../../../../drivers/reading/plan.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const SOUND = {
   id: "acme-m1",

@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import { type Environment, environmentSettings } from "../../../../../agent/config/settings/environment.ts";
 import { findGatewayPaths } from "../../../../../agent/config/settings/findGatewayPaths.ts";
 import { loadGatewayPaths } from "../../../../../agent/config/settings/partialLoad.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const VALUES = ["data", "/abs/x", '""', "~", "7", "007", "true", "[a]", "{}", "!!set {a}", "x".repeat(4097)];
 const SOUND = "dataDirectory: data\n";

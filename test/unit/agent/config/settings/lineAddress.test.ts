@@ -2,8 +2,8 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { isLineAddress } from "../../../../../agent/config/settings/lineAddress.ts";
-import { faultsOf, HEAD, LINES, parse, place } from "../../../../support/configText.ts";
-import { LINE_ADDRESSES, NO_LINE_ADDRESSES } from "../../../../support/lineAddresses.ts";
+import { faultsOf, HEAD, LINES, parse, place } from "../../../../support/commands/configText.ts";
+import { LINE_ADDRESSES, NO_LINE_ADDRESSES } from "../../../../support/devices/lineAddresses.ts";
 
 const test = suite("config/lineAddress");
 

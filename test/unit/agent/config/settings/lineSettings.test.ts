@@ -6,8 +6,8 @@ import { answerTimeoutMs } from "../../../../../agent/config/settings/lineSettin
 import { parseConfig } from "../../../../../agent/config/settings/load.ts";
 import { readMeterKey } from "../../../../../agent/config/settings/meterKeyFile.ts";
 import type { ConfigError } from "../../../../../agent/input/configError.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const test = suite("config/lineSettings");
 

@@ -8,9 +8,17 @@ import { environmentSettings } from "../../../../../agent/config/settings/enviro
 import { explainConfig, loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { ConfigError, MAX_CONFIG_BYTES } from "../../../../../agent/input/configError.ts";
 import { ACTUATOR_DEFINITIONS } from "../../../../../drivers/registry.ts";
-import { faultsOf, HEAD, LINES, linesWith, parse, place, SOUND } from "../../../../support/configText.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import {
+  faultsOf,
+  HEAD,
+  LINES,
+  linesWith,
+  parse,
+  place,
+  SOUND,
+} from "../../../../support/commands/configText.ts";
 
 const sound = suite("loadConfig of a valid file");
 

@@ -6,8 +6,8 @@ import * as assert from "uvu/assert";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
 import { selfContainedConfig } from "../../../../../agent/config/settings/selfContainedConfig.ts";
 import { ConfigError } from "../../../../../agent/input/configError.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const test = suite("a self-contained configuration");
 

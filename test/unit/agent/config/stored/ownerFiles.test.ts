@@ -3,7 +3,7 @@ import { appendFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../../../../agent/config/stored/ownerFiles.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 
 const test = suite("the owner's files");
 

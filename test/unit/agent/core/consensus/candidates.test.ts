@@ -11,8 +11,8 @@ import {
   officeAfter,
 } from "../../../../../agent/core/consensus/candidates.ts";
 import { round, term } from "../../../../../agent/core/units.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const order = suite("candidates");
 

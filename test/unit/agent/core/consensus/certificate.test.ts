@@ -13,6 +13,7 @@ import { type Item, itemListOf, itemsOf, NO_ITEMS } from "../../../../../agent/c
 import type { PreparedCertificate } from "../../../../../agent/core/consensus/message.ts";
 import { height, round } from "../../../../../agent/core/units.ts";
 import type { Verdict } from "../../../../../agent/core/verdict.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 import {
   block,
   commitBy,
@@ -20,8 +21,7 @@ import {
   roundChangeBy,
   verifyContext,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
-import { failsWith } from "../../../../support/failure.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const certificates = suite("certificate");
 

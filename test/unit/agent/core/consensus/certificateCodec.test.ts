@@ -27,6 +27,7 @@ import type { CommitCertificate, PreparedCertificate } from "../../../../../agen
 import { quorum } from "../../../../../agent/core/consensus/quorum.ts";
 import { hashBytes } from "../../../../../agent/core/hash.ts";
 import { round } from "../../../../../agent/core/units.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 import {
   block,
   commitBy,
@@ -34,8 +35,7 @@ import {
   prepareBy,
   roundChangeBy,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
-import { failsWith } from "../../../../support/failure.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const codec = suite("certificateCodec");
 

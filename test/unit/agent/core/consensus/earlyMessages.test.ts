@@ -8,7 +8,13 @@ import {
   noEarlyMessages,
 } from "../../../../../agent/core/consensus/earlyMessages.ts";
 import type { Message } from "../../../../../agent/core/consensus/message.ts";
-import { block, HEIGHT_1, prepareBy, proposalBy, voterIds } from "../../../../support/consensusNodes.ts";
+import {
+  block,
+  HEIGHT_1,
+  prepareBy,
+  proposalBy,
+  voterIds,
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const early = suite("earlyMessages");
 

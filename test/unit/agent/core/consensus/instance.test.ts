@@ -10,7 +10,7 @@ import {
   TestNode,
   voterIds,
   wordsOf,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 import {
   again,
   begin,
@@ -24,7 +24,7 @@ import {
   type Transition,
   timeout,
   transitionSuite,
-} from "../../../../support/transitionTable.ts";
+} from "../../../../support/ledger/transitionTable.ts";
 
 const A = block("a");
 const B = block("b");

@@ -19,7 +19,7 @@ import {
   roundChangeBy,
   verifyContext,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const justification = suite("justification");
 

@@ -17,7 +17,7 @@ import type {
 } from "../../../../../agent/core/consensus/message.ts";
 import { ZERO_HASH } from "../../../../../agent/core/hash.ts";
 import { height, round, term } from "../../../../../agent/core/units.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const mandate = suite("mandate");
 

@@ -18,7 +18,7 @@ import {
   prepareBy,
   proposalBy,
   roundChangeBy,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const message = suite("message");
 

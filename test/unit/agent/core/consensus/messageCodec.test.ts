@@ -15,6 +15,7 @@ import {
 } from "../../../../../agent/core/consensus/messageCodec.ts";
 import { hashBytes } from "../../../../../agent/core/hash.ts";
 import { type Height, height, round } from "../../../../../agent/core/units.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 import {
   block,
   commitBy,
@@ -23,9 +24,8 @@ import {
   proposalBy,
   roundChangeBy,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const codec = suite("messageCodec");
 

@@ -15,7 +15,7 @@ import {
   roundChangeBy,
   TestNode,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const test = suite("missingVotes");
 

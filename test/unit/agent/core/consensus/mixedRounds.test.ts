@@ -1,6 +1,6 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withPlantedBug } from "../../../../support/plantedBug.ts";
+import { withPlantedBug } from "../../../../support/sources/plantedBug.ts";
 import { type MixedRounds, playMixedRounds } from "./mixedRounds.ts";
 
 const mixed = suite("COMMITs of mixed rounds");

@@ -6,7 +6,7 @@
 import type { VoterId } from "../../../../../agent/core/consensus/candidates.ts";
 import { type Hash, hashOf } from "../../../../../agent/core/hash.ts";
 import { round } from "../../../../../agent/core/units.ts";
-import { block, TestNode, voterIds } from "../../../../support/consensusNodes.ts";
+import { block, TestNode, voterIds } from "../../../../support/ledger/consensusNodes.ts";
 
 /**
  * Describes one round: the voters that exchange ROUND_CHANGEs, the DSO, and the only voter that receives the PREPAREs

@@ -21,7 +21,7 @@ import {
   roundChangeBy,
   signed,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const VOTERS = voterIds(4);
 const A = block("a");

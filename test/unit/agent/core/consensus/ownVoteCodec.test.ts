@@ -19,7 +19,7 @@ import {
   proposalBy,
   roundChangeBy,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const VOTERS = voterIds(4);
 const ELECTORS = VOTERS.map((id) => ({ id }));

@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_VOTERS, maxFaulty, quorum } from "../../../../../agent/core/consensus/quorum.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const quorums = suite("quorum");
 

@@ -17,7 +17,7 @@ import {
   TestNode,
   voterIds,
   wordsOf,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const VOTERS = voterIds(4);
 const A = block("a");

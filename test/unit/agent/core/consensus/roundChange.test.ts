@@ -1,7 +1,7 @@
 import type { InstanceInput } from "../../../../../agent/core/consensus/instanceState.ts";
 import { type Item, itemListOf } from "../../../../../agent/core/consensus/item.ts";
 import { round } from "../../../../../agent/core/units.ts";
-import { block, commitBy, roundChangeBy, signed } from "../../../../support/consensusNodes.ts";
+import { block, commitBy, roundChangeBy, signed } from "../../../../support/ledger/consensusNodes.ts";
 import {
   begin,
   body,
@@ -12,7 +12,7 @@ import {
   proposal,
   timeout,
   transitionSuite,
-} from "../../../../support/transitionTable.ts";
+} from "../../../../support/ledger/transitionTable.ts";
 
 const A = block("a");
 const B = block("b");

@@ -19,7 +19,7 @@ import {
   verifyContext,
   voterIds,
   wordsOf,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const rules = suite("rules of an honest voter");
 

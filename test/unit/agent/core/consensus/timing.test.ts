@@ -8,7 +8,7 @@ import {
   roundTimeoutMs,
 } from "../../../../../agent/core/consensus/timing.ts";
 import { round } from "../../../../../agent/core/units.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const timing = suite("timing");
 

@@ -14,7 +14,7 @@ import {
   signed,
   verifyContext,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const door = suite("verifyMessage");
 

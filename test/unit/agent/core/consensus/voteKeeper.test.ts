@@ -19,7 +19,7 @@ import {
   prepareBy,
   roundChangeBy,
   voterIds,
-} from "../../../../support/consensusNodes.ts";
+} from "../../../../support/ledger/consensusNodes.ts";
 
 const keeper = suite("voteKeeper");
 

@@ -14,8 +14,8 @@ import {
   underBylaws,
 } from "../../../../../agent/core/council/bylaws.ts";
 import { intervalIndex, microCoins, pricePerKwh } from "../../../../../agent/core/units.ts";
-import { home } from "../../../../support/councilCases.ts";
-import { testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { home } from "../../../../support/ledger/councilCases.ts";
+import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
 
 const test = suite("bylaws");
 const dated = (from: number, changes: Partial<Bylaws>) => ({

@@ -14,7 +14,7 @@ import {
 } from "../../../../../agent/core/council/council.ts";
 import { cborCouncil, councilDecoder } from "../../../../../agent/core/council/councilCodec.ts";
 import type { Motion } from "../../../../../agent/core/council/motion.ts";
-import { testEnrolment } from "../../../../support/chainBuilder.ts";
+import { testEnrolment } from "../../../../support/ledger/chainBuilder.ts";
 import {
   about,
   codeOf,
@@ -26,8 +26,8 @@ import {
   rosterMotion,
   stops,
   streetOf,
-} from "../../../../support/councilCases.ts";
-import { proposing, VotingStreet } from "../../../../support/votingStreet.ts";
+} from "../../../../support/ledger/councilCases.ts";
+import { proposing, VotingStreet } from "../../../../support/ledger/votingStreet.ts";
 
 const test = suite("the council's state");
 const REKEY = { kind: "rekey", member: home(2), enrolment: testEnrolment("dep4") } as const;

@@ -29,7 +29,7 @@ import {
 import { least } from "../../../../../agent/core/integers.ts";
 import { PROVENANCES } from "../../../../../agent/core/market/provenance.ts";
 import { pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const SEED = propertySeed("exchange");
 const MINUTE_MS = 60_000;

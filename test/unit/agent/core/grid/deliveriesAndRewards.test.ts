@@ -7,8 +7,14 @@ import { givenWh, rewardPostings, rewardsOf } from "../../../../../agent/core/gr
 import { balance } from "../../../../../agent/core/market/balance.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { balanceInput, callOf, delivered, dispatchOf, fuelsOf } from "../../../../support/paperMarket.ts";
-import { A, B, C, D, inMicroCoins, inWh, perKwh } from "../../../../support/plainFigures.ts";
+import {
+  balanceInput,
+  callOf,
+  delivered,
+  dispatchOf,
+  fuelsOf,
+} from "../../../../support/market/paperMarket.ts";
+import { A, B, C, D, inMicroCoins, inWh, perKwh } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("deliveries and rewards");
 const at = intervalIndex;

@@ -7,8 +7,8 @@ import { balanceOf } from "../../../../../agent/core/market/accounts.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { pricePerKwh } from "../../../../../agent/core/units.ts";
-import type { Did } from "../../../../support/chainBuilder.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
+import type { Did } from "../../../../support/ledger/chainBuilder.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
 
 const test = suite("rewards");
 const EVENING = { home: [0, 2_400] } as const;

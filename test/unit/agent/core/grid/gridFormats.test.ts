@@ -33,7 +33,7 @@ import {
 } from "../../../../../agent/core/grid/restriction.ts";
 import { type MemberId, memberIdBytes } from "../../../../../agent/core/membership/address.ts";
 import { height, intervalIndex } from "../../../../../agent/core/units.ts";
-import { delivered, dispatchOf, offerOf } from "../../../../support/paperMarket.ts";
+import { delivered, dispatchOf, offerOf } from "../../../../support/market/paperMarket.ts";
 import {
   A,
   atAndAbove,
@@ -43,7 +43,7 @@ import {
   inWh,
   isDecoded,
   perKwh,
-} from "../../../../support/plainFigures.ts";
+} from "../../../../support/market/plainFigures.ts";
 
 const test = suite("the grid's spans and records");
 const span = (from: number, to: number) => ({ from: intervalIndex(from), to: intervalIndex(to) });

@@ -14,9 +14,9 @@ import { openStreetHistory, supplierFuelIn } from "../../../../../agent/core/led
 import { rootAlong } from "../../../../../agent/core/ledger/state/merkle.ts";
 import { balanceOf } from "../../../../../agent/core/market/accounts.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { keyOf } from "../../../../support/governedChain.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
-import { energyWh, testStep } from "../../../../support/testPolicy.ts";
+import { keyOf } from "../../../../support/ledger/governedChain.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
+import { energyWh, testStep } from "../../../../support/ledger/testPolicy.ts";
 
 const test = suite("feed-in requests and dispatch");
 const HOMES = { sun: "solar", store: "battery", engine: "diesel" } as const;

@@ -18,6 +18,7 @@ import type { BalanceInput } from "../../../../../agent/core/market/balance.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { height, intervalIndex } from "../../../../../agent/core/units.ts";
+import { testPolicy } from "../../../../support/ledger/testPolicy.ts";
 import {
   balanceInput,
   bidOf,
@@ -26,9 +27,8 @@ import {
   dispatchOf,
   fuelsOf,
   offerOf,
-} from "../../../../support/paperMarket.ts";
-import { A, B, C, D, inWh, memberNumbered, perKwh } from "../../../../support/plainFigures.ts";
-import { testPolicy } from "../../../../support/testPolicy.ts";
+} from "../../../../support/market/paperMarket.ts";
+import { A, B, C, D, inWh, memberNumbered, perKwh } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("the grid's state after an interval");
 const at = intervalIndex;

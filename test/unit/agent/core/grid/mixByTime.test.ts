@@ -8,9 +8,13 @@ import { policyInForce } from "../../../../../agent/core/ledger/state/policyInFo
 import { encodeState, readState } from "../../../../../agent/core/ledger/state/state.ts";
 import type { DailyMix } from "../../../../../agent/core/membership/tariff.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { ChainBuilder, FIRST_INTERVAL as FIRST, testContext } from "../../../../support/chainBuilder.ts";
-import { signPolicy } from "../../../../support/testPolicy.ts";
-import { weeklyPolicy } from "../../../../support/weeklyPolicy.ts";
+import {
+  ChainBuilder,
+  FIRST_INTERVAL as FIRST,
+  testContext,
+} from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { weeklyPolicy } from "../../../../support/ledger/weeklyPolicy.ts";
 
 const NIGHT: DailyMix["target"] = [
   ["solar", 100],

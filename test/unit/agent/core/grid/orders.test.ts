@@ -5,8 +5,8 @@ import { maxOf } from "../../../../../agent/core/market/curtail.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { microCoins } from "../../../../../agent/core/units.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
-import { energyWh } from "../../../../support/testPolicy.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
+import { energyWh } from "../../../../support/ledger/testPolicy.ts";
 
 const test = suite("orders and the net flow");
 const HOMES = { roof: "solar", store: "battery", home: "solar" } as const;

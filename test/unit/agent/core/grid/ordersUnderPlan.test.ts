@@ -18,8 +18,8 @@ import {
   fuelsOf,
   mixWanting,
   planInput,
-} from "../../../../support/paperMarket.ts";
-import { A, B, C, inWh } from "../../../../support/plainFigures.ts";
+} from "../../../../support/market/paperMarket.ts";
+import { A, B, C, inWh } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("orders under a plan");
 const TIED = { mode: "grid-tied", physicalFlows: true } as const;

@@ -19,8 +19,8 @@ import {
   mixWanting,
   offerOf,
   planInput,
-} from "../../../../support/paperMarket.ts";
-import { A, B, C, D, inWh, memberNumbered } from "../../../../support/plainFigures.ts";
+} from "../../../../support/market/paperMarket.ts";
+import { A, B, C, D, inWh, memberNumbered } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("a plan");
 const TIED = { mode: "grid-tied", physicalFlows: true } as const;

@@ -3,8 +3,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { pricePerKwh } from "../../../../../agent/core/units.ts";
 import { type Ability, dueOffer } from "../../../../../agent/services/grid/dueOffer.ts";
-import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
+import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
 
 const test = suite("minimum dispatch");
 const ENGINE = { wh: 1_500, least: 500, price: 150_000 };

@@ -5,9 +5,9 @@ import { maxOf } from "../../../../../agent/core/market/curtail.ts";
 import { serve } from "../../../../../agent/core/market/sharing.ts";
 import { PRICINGS } from "../../../../../agent/core/membership/policy.ts";
 import { microCoins } from "../../../../../agent/core/units.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
-import { shortage } from "../../../../support/islandShortage.ts";
-import { energyWh } from "../../../../support/testPolicy.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
+import { energyWh } from "../../../../support/ledger/testPolicy.ts";
+import { shortage } from "../../../../support/market/islandShortage.ts";
 
 const test = suite("who gets which energy");
 const HOMES = { sun: "solar", engine: "diesel", anna: "solar", ben: "solar" } as const;

@@ -10,9 +10,9 @@ import type { Provenance } from "../../../../../agent/core/market/provenance.ts"
 import type { TradeInput } from "../../../../../agent/core/market/tradeInterval.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import type { Fuel } from "../../../../../agent/core/membership/meterRoles.ts";
-import { balanceInput, bidOf, fuelsOf, mixWanting } from "../../../../support/paperMarket.ts";
-import { A, B, C, D, inWh, perKwh } from "../../../../support/plainFigures.ts";
-import { testPolicy } from "../../../../support/testPolicy.ts";
+import { testPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { balanceInput, bidOf, fuelsOf, mixWanting } from "../../../../support/market/paperMarket.ts";
+import { A, B, C, D, inWh, perKwh } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("who gets which lot");
 const NO_RULES: LotRules = {

@@ -37,10 +37,10 @@ import {
   memberNamed,
   testEnrolment,
   testGenesis,
-} from "../../../../support/chainBuilder.ts";
-import { appendValidated, outcomeOf } from "../../../../support/governedChain.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
-import { testPolicy } from "../../../../support/testPolicy.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { appendValidated, outcomeOf } from "../../../../support/ledger/governedChain.ts";
+import { testPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const test = suite("what is signed is read back");
 const BIG = 2n ** 62n;

@@ -14,7 +14,7 @@ import {
   type Posting,
 } from "../../../../../agent/core/market/accounts.ts";
 import { microCoins } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

@@ -9,15 +9,15 @@ import { type AuctionInput, type Clearing, clear } from "../../../../../agent/co
 import { type MatchingPreferences, pair, type Trade } from "../../../../../agent/core/market/pairing.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { type AuctionCase, auctionCase } from "../../../../support/auctionCases.ts";
+import { type AuctionCase, auctionCase } from "../../../../support/market/auctionCases.ts";
 import {
   type AuctionViolation,
   auctionPermutationViolations,
   clearingViolations,
   pairViolations,
-} from "../../../../support/auctionProperties.ts";
-import { testMember } from "../../../../support/marketCases.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+} from "../../../../support/market/auctionProperties.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const CASES = 20_000;
 const seed = propertySeed("auction.property");

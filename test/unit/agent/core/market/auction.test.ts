@@ -4,7 +4,7 @@ import { type AuctionInput, clear, type Offer } from "../../../../../agent/core/
 import { MarketError, type MarketErrorCode } from "../../../../../agent/core/market/marketError.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const [A, B, C, D, E, F] = [0, 1, 2, 3, 4, 5].map(testMember) as [
   MemberId,

@@ -10,7 +10,7 @@ import {
   type IntervalOutcome,
 } from "../../../../../agent/core/market/balance.ts";
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
-import { limitOf } from "../../../../support/curtailmentProperties.ts";
+import { limitOf } from "../../../../support/market/curtailmentProperties.ts";
 import {
   consumptionOrder,
   cutInput,
@@ -19,14 +19,14 @@ import {
   marketCase,
   measured,
   testMember,
-} from "../../../../support/marketCases.ts";
+} from "../../../../support/market/marketCases.ts";
 import {
   cutViolations,
   type MarketViolation,
   outcomeViolations,
   permutationViolations,
-} from "../../../../support/marketProperties.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+} from "../../../../support/market/marketProperties.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const CASES = 100_000;
 const seed = propertySeed("balance.property");

@@ -4,7 +4,7 @@ import { type BalanceInput, balance } from "../../../../../agent/core/market/bal
 import { curtailedWh } from "../../../../../agent/core/market/curtail.ts";
 import { MarketError, type MarketErrorCode } from "../../../../../agent/core/market/marketError.ts";
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
-import { consumptionOrder, measured, testMember } from "../../../../support/marketCases.ts";
+import { consumptionOrder, measured, testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

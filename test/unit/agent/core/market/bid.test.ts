@@ -15,7 +15,7 @@ import {
   withBid,
 } from "../../../../../agent/core/market/bid.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const [A, B] = [testMember(0), testMember(1)].sort() as [
   ReturnType<typeof testMember>,

@@ -3,7 +3,12 @@ import * as assert from "uvu/assert";
 import { complianceOf, toleratedWh } from "../../../../../agent/core/market/compliance.ts";
 import type { CurtailmentOrder } from "../../../../../agent/core/market/curtail.ts";
 import { height, wh } from "../../../../../agent/core/units.ts";
-import { consumptionOrder, generationOrder, measured, testMember } from "../../../../support/marketCases.ts";
+import {
+  consumptionOrder,
+  generationOrder,
+  measured,
+  testMember,
+} from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

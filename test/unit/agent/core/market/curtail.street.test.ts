@@ -5,10 +5,15 @@ import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { CurtailmentOrder } from "../../../../../agent/core/market/curtail.ts";
-import { consumptionOrder, testMember } from "../../../../support/marketCases.ts";
-import { outcomeViolations } from "../../../../support/marketProperties.ts";
-import { isAtRest, limitsOf, runStreet, type StreetInterval } from "../../../../support/obedientStreet.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { consumptionOrder, testMember } from "../../../../support/market/marketCases.ts";
+import { outcomeViolations } from "../../../../support/market/marketProperties.ts";
+import {
+  isAtRest,
+  limitsOf,
+  runStreet,
+  type StreetInterval,
+} from "../../../../support/market/obedientStreet.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("curtail.street");
 /** 100 Wh wanted; of 50 Wh the shares are 20, 15, 10, 5. */

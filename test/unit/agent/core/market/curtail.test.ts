@@ -8,7 +8,7 @@ import {
 } from "../../../../../agent/core/market/curtail.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
-import { consumptionOrder, testMember } from "../../../../support/marketCases.ts";
+import { consumptionOrder, testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { curtailedWh, curtailGeneration } from "../../../../../agent/core/market/curtail.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
-import { consumptionOrder, generationOrder, testMember } from "../../../../support/marketCases.ts";
+import { consumptionOrder, generationOrder, testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

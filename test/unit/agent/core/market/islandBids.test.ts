@@ -7,8 +7,8 @@ import { maxOf } from "../../../../../agent/core/market/curtail.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { microCoins, pricePerKwh } from "../../../../../agent/core/units.ts";
-import type { Did } from "../../../../support/chainBuilder.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
+import type { Did } from "../../../../support/ledger/chainBuilder.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
 
 const test = suite("an island pays for what was drawn");
 const HOMES = { roof: "solar", mill: "wind", plain: "solar", picky: "solar" } as const;

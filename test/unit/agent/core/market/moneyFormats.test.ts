@@ -37,7 +37,7 @@ import {
 } from "../../../../../agent/core/market/siteAccount.ts";
 import { MAX_KEYS } from "../../../../../agent/core/membership/rosterDelta.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { A, atAndAbove, B, inMicroCoins, memberNumbered } from "../../../../support/plainFigures.ts";
+import { A, atAndAbove, B, inMicroCoins, memberNumbered } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("the formats of money");
 

@@ -22,11 +22,11 @@ import {
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { FUELS } from "../../../../../agent/core/membership/enrolment.ts";
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
-import { type BidCase, bidCase } from "../../../../support/bidCases.ts";
-import { measured, testMember } from "../../../../support/marketCases.ts";
-import { outcomeViolations, permutationViolations } from "../../../../support/marketProperties.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
-import { type ClaimViolation, claimViolations } from "../../../../support/provenanceProperties.ts";
+import { type BidCase, bidCase } from "../../../../support/market/bidCases.ts";
+import { measured, testMember } from "../../../../support/market/marketCases.ts";
+import { outcomeViolations, permutationViolations } from "../../../../support/market/marketProperties.ts";
+import { type ClaimViolation, claimViolations } from "../../../../support/market/provenanceProperties.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const CASES = 20_000;
 const seed = propertySeed("offers.property");

@@ -6,7 +6,7 @@ import { type Bid, NO_PREFERENCE, type StandingBid } from "../../../../../agent/
 import { type AuctionAllocation, auction } from "../../../../../agent/core/market/offers.ts";
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { consumptionOrder, measured, testMember } from "../../../../support/marketCases.ts";
+import { consumptionOrder, measured, testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

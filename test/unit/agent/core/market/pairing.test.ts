@@ -4,7 +4,7 @@ import { type Preference, pair } from "../../../../../agent/core/market/pairing.
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import type { Fuel } from "../../../../../agent/core/membership/enrolment.ts";
 import { type Wh, wh } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

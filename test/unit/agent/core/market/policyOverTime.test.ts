@@ -14,8 +14,8 @@ import {
 import { policiesOver, policiesUnder } from "../../../../../agent/core/market/runOn.ts";
 import { KEEP_DAYS, type Policy, type SignedPolicy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { A, B, inMicroCoins, perKwh, unsigned } from "../../../../support/plainFigures.ts";
-import { testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { A, B, inMicroCoins, perKwh, unsigned } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("policies over time");
 const HOUR_MS = 3_600_000;

@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { MarketError } from "../../../../../agent/core/market/marketError.ts";
 import { positionOf } from "../../../../../agent/core/market/position.ts";
 import { wh } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const position = suite("position");
 const member = testMember(0);

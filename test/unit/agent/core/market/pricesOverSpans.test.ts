@@ -20,8 +20,8 @@ import {
 import type { GenesisBody } from "../../../../../agent/core/membership/genesis.ts";
 import type { Policy, SignedPolicy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { inMicroCoins, inWh, perKwh, unsigned } from "../../../../support/plainFigures.ts";
-import { testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { inMicroCoins, inWh, perKwh, unsigned } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("prices over spans");
 const HOUR_MS = 3_600_000;

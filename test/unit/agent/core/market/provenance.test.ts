@@ -14,7 +14,7 @@ import {
 import type { EnrolledMeter } from "../../../../../agent/core/membership/enrolment.ts";
 import type { Measured } from "../../../../../agent/core/metering/reading.ts";
 import { wh } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

@@ -9,8 +9,8 @@ import { balance, type IntervalOutcome } from "../../../../../agent/core/market/
 import { postingsOf, settle } from "../../../../../agent/core/market/settle.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { measured, testMember } from "../../../../support/marketCases.ts";
-import { testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { measured, testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

@@ -11,7 +11,7 @@ import {
 } from "../../../../../agent/core/market/settleLate.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../agent/core/units.ts";
-import { signPolicy, testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { signPolicy, testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
 
 const at = intervalIndex;
 /**

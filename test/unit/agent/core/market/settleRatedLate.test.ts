@@ -9,8 +9,8 @@ import { policiesOver } from "../../../../../agent/core/market/runOn.ts";
 import { settleRatedLate } from "../../../../../agent/core/market/settleRatedLate.ts";
 import type { GenesisBody } from "../../../../../agent/core/membership/genesis.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
-import { testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 /** The supplier's selling and buying price in one interval, in cents per kWh. */
 type Hour = readonly [sells: number, buys: number];

@@ -17,10 +17,10 @@ import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import type { Split } from "../../../../../agent/core/membership/policy.ts";
 import { NOT_READ } from "../../../../../agent/core/metering/energy.ts";
 import { height, intervalIndex, type Wh } from "../../../../../agent/core/units.ts";
-import { measured } from "../../../../support/chainBuilder.ts";
-import { balanceInput, bidOf, drawing, feeding } from "../../../../support/paperMarket.ts";
-import { A, B, C, D, inWh, perKwh } from "../../../../support/plainFigures.ts";
-import { testPolicy } from "../../../../support/testPolicy.ts";
+import { measured } from "../../../../support/ledger/chainBuilder.ts";
+import { testPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { balanceInput, bidOf, drawing, feeding } from "../../../../support/market/paperMarket.ts";
+import { A, B, C, D, inWh, perKwh } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("the market at its limits");
 const ORDER = [A, B, C, D];

@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { MarketError, type MarketErrorCode } from "../../../../../agent/core/market/marketError.ts";
 import { split } from "../../../../../agent/core/market/split.ts";
 import { wh } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const A = testMember(0);
 const B = testMember(1);

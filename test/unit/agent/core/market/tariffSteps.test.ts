@@ -13,10 +13,10 @@ import { weeklySteps } from "../../../../../agent/core/market/tariffSteps.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex as at, pricePerKwh } from "../../../../../agent/core/units.ts";
 import { LocalTime } from "../../../../../agent/input/localTime.ts";
-import { testMember } from "../../../../support/marketCases.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
-import { signPolicy, testStep } from "../../../../support/testPolicy.ts";
-import { datedTerms, testSeries, weekEntry, weeklyPolicy } from "../../../../support/weeklyPolicy.ts";
+import { signPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { datedTerms, testSeries, weekEntry, weeklyPolicy } from "../../../../support/ledger/weeklyPolicy.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const [MINUTE_MS, QUARTER_MS, HOUR_MS] = [60_000, 900_000, 3_600_000];
 const [ANNA, BEN] = [testMember(1), testMember(2)];

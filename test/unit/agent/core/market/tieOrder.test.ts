@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { MarketError } from "../../../../../agent/core/market/marketError.ts";
 import { byMemberId, rotated, tieOrder } from "../../../../../agent/core/market/tieOrder.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
 
 const members = [0, 1, 2, 3, 4, 5].map(testMember);
 const seedOf = (text: string) => new TextEncoder().encode(text);

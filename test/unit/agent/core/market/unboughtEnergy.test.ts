@@ -9,10 +9,10 @@ import { generatedByFuel } from "../../../../../agent/core/market/provenance.ts"
 import { settle } from "../../../../../agent/core/market/settle.ts";
 import type { Policy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex, type PricePerKwh } from "../../../../../agent/core/units.ts";
-import { measured } from "../../../../support/chainBuilder.ts";
-import { balanceInput, bidOf, feeding, fuelsOf } from "../../../../support/paperMarket.ts";
-import { A, B, C, inWh, perKwh, unsigned } from "../../../../support/plainFigures.ts";
-import { testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { measured } from "../../../../support/ledger/chainBuilder.ts";
+import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { balanceInput, bidOf, feeding, fuelsOf } from "../../../../support/market/paperMarket.ts";
+import { A, B, C, inWh, perKwh, unsigned } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("unbought energy");
 const at = intervalIndex;

@@ -18,10 +18,10 @@ import {
   readerOf,
   sealDirectory,
 } from "../../../../../agent/core/membership/sealedDirectory.ts";
-import { aliasedGenesis, DIRECTORY_KEY, readBy } from "../../../../support/aliasedStreet.ts";
-import { ChainBuilder, testContext, testEnrolment, verify } from "../../../../support/chainBuilder.ts";
-import { byAdmin, keyOf, nextWith, outcomeOf } from "../../../../support/governedChain.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
+import { ChainBuilder, testContext, testEnrolment, verify } from "../../../../support/ledger/chainBuilder.ts";
+import { byAdmin, keyOf, nextWith, outcomeOf } from "../../../../support/ledger/governedChain.ts";
+import { aliasedGenesis, DIRECTORY_KEY, readBy } from "../../../../support/streets/aliasedStreet.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("a street with a directory");
 const namesIn = ({ roster }: LedgerContext) => roster.members.map(({ name }) => name).sort();

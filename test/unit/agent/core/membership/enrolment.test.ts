@@ -14,7 +14,7 @@ import {
   type MeterRole,
   validateEnrolment,
 } from "../../../../../agent/core/membership/enrolment.ts";
-import { testEnrolment, verify } from "../../../../support/chainBuilder.ts";
+import { testEnrolment, verify } from "../../../../support/ledger/chainBuilder.ts";
 
 const good = testEnrolment("dep1");
 const changed = (changes: Partial<EnrolmentBody>) => testEnrolment("dep1", ["grid"], changes);

@@ -13,10 +13,10 @@ import {
 } from "../../../../../agent/core/membership/genesis.ts";
 import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
-import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
-import { publicKeyOf } from "../../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+import { testEnrolment, testGenesis, verify } from "../../../../support/ledger/chainBuilder.ts";
+import { publicKeyOf } from "../../../../support/ledger/fixtureSignatures.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const members = [
   testEnrolment("dep1"),

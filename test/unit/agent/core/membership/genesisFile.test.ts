@@ -22,8 +22,8 @@ import {
 import { rosterOf } from "../../../../../agent/core/membership/roster.ts";
 import { NO_DELTA } from "../../../../../agent/core/membership/rosterDelta.ts";
 import { height, round } from "../../../../../agent/core/units.ts";
-import { testEnrolment, testGenesis, verify } from "../../../../support/chainBuilder.ts";
-import { signRecovery } from "../../../../support/recoveryCases.ts";
+import { testEnrolment, testGenesis, verify } from "../../../../support/ledger/chainBuilder.ts";
+import { signRecovery } from "../../../../support/ledger/recoveryCases.ts";
 
 const members = ["dep1", "dep2", "dep3"].map((name) => testEnrolment(name));
 const genesis = testGenesis(members);

@@ -14,8 +14,8 @@ import {
   type EnrolmentBody,
   enrolledMember,
 } from "../../../../../agent/core/membership/enrolment.ts";
-import { testEnrolment } from "../../../../support/chainBuilder.ts";
-import { meterOf, RegisterChain } from "../../../../support/registerChain.ts";
+import { testEnrolment } from "../../../../support/ledger/chainBuilder.ts";
+import { meterOf, RegisterChain } from "../../../../support/ledger/registerChain.ts";
 
 const test = suite("more meters with the same key");
 

@@ -23,7 +23,7 @@ import {
 } from "../../../../../agent/core/membership/pairing.ts";
 import { type ShortCode, shortCodeOf } from "../../../../../agent/core/membership/shortCode.ts";
 import { publicKeyOf } from "../../../../../agent/core/signature.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const test = suite("pairing by code");
 const seed = propertySeed("pairing");

@@ -19,9 +19,9 @@ import {
 } from "../../../../../agent/core/membership/validatePolicy.ts";
 import { publicKeyOf } from "../../../../../agent/core/signature.ts";
 import { intervalIndex, microCoins, pricePerKwh, wh } from "../../../../../agent/core/units.ts";
-import { testMember } from "../../../../support/marketCases.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
-import { signPolicy, testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { signPolicy, testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { testMember } from "../../../../support/market/marketCases.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const { verify } = nodeVerifier();
 const street = { microgridId: "test-street", regulatorKey: publicKeyOf(secretKeyOf("regulator")) };

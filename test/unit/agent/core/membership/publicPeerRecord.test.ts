@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { validatePublicPeerRecord } from "../../../../../agent/core/membership/publicPeerRecord.ts";
-import { memberNamed, testContext, verify } from "../../../../support/chainBuilder.ts";
+import { memberNamed, testContext, verify } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("public peer record");
 

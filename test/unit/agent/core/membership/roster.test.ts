@@ -8,7 +8,7 @@ import { enrolledMember } from "../../../../../agent/core/membership/enrolment.t
 import { chainIdOf } from "../../../../../agent/core/membership/genesis.ts";
 import { rosterOf, voterKeysOf } from "../../../../../agent/core/membership/roster.ts";
 import { NO_DELTA, withChange } from "../../../../../agent/core/membership/rosterDelta.ts";
-import { testEnrolment, testGenesis } from "../../../../support/chainBuilder.ts";
+import { testEnrolment, testGenesis } from "../../../../support/ledger/chainBuilder.ts";
 
 const names = ["dep1", "dep2", "dep3", "dep4", "dep5", "dep6"];
 const members = names.map((name) => testEnrolment(name));

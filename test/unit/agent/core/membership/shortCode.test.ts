@@ -9,7 +9,7 @@ import {
   shortCodeOf,
   showShortCode,
 } from "../../../../../agent/core/membership/shortCode.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const test = suite("short codes");
 const seed = propertySeed("claimCode");

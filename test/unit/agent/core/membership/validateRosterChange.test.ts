@@ -4,7 +4,7 @@ import * as assert from "uvu/assert";
 import { rosterOf } from "../../../../../agent/core/membership/roster.ts";
 import { MAX_REMOVED, NO_DELTA, withChange } from "../../../../../agent/core/membership/rosterDelta.ts";
 import { validateRosterChange } from "../../../../../agent/core/membership/validateRosterChange.ts";
-import { memberNamed, testContext, verify } from "../../../../support/chainBuilder.ts";
+import { memberNamed, testContext, verify } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("validateRosterChange");
 

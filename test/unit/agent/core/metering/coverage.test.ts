@@ -21,7 +21,7 @@ import {
   type Piece,
 } from "../../../../../agent/core/metering/coverage.ts";
 import { type IntervalIndex, intervalIndex, wh } from "../../../../../agent/core/units.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("coverage");
 const at = (value: number): IntervalIndex => intervalIndex(value);

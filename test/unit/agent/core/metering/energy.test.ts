@@ -11,7 +11,7 @@ import {
   registerCount,
 } from "../../../../../agent/core/metering/energy.ts";
 import { wh } from "../../../../../agent/core/units.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("energy");
 

@@ -12,7 +12,7 @@ import {
   memberNamed,
   testContext,
   testReading,
-} from "../../../../support/chainBuilder.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("a generator's own base");
 const context = testContext(1);

@@ -9,7 +9,7 @@ import {
   laterInterval,
 } from "../../../../../agent/core/metering/interval.ts";
 import { intervalIndex, unixMs } from "../../../../../agent/core/units.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const QUARTER_MS = 900_000;
 const intervals = suite("intervals");

@@ -4,7 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { quorum } from "../../../../../agent/core/consensus/quorum.ts";
 import { agreedOffset, MAX_CLOCK_DIFFERENCE_MS } from "../../../../../agent/core/metering/peerTime.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("peer time");
 const test = suite("core/metering/peerTime");

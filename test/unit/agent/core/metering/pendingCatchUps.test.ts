@@ -14,7 +14,7 @@ import {
   testContext,
   testReading,
   verify,
-} from "../../../../support/chainBuilder.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("gaps that need a catch-up reading");
 

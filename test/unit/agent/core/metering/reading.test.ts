@@ -18,8 +18,8 @@ import {
   TIME_STATUSES,
 } from "../../../../../agent/core/metering/reading.ts";
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
-import { measured, testContext, testReading } from "../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { measured, testContext, testReading } from "../../../../support/ledger/chainBuilder.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("reading");
 const context = testContext(1);

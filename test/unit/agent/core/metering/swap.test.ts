@@ -38,7 +38,7 @@ import {
   testContext,
   testReading,
   verify,
-} from "../../../../support/chainBuilder.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const context = testContext(1);
 const dep1 = memberNamed(context, "dep1");

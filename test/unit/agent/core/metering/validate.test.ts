@@ -29,7 +29,7 @@ import {
   testGenesis,
   testReading,
   verify,
-} from "../../../../support/chainBuilder.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const members = [testEnrolment("dep1"), testEnrolment("dep2", ["grid", "generation"])];
 const context = ledgerContext(testGenesis(members), verify);

@@ -13,8 +13,8 @@ import {
   cborBlockTotals,
 } from "../../../../../agent/core/region/blockTotals.ts";
 import { seededRandom } from "../../../../../drivers/simulator/seededRandom.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const SEED = propertySeed("privacy.property");
 const STREETS = 24;

@@ -29,12 +29,12 @@ import {
   testGenesis,
   testReading,
   verify,
-} from "../../../../support/chainBuilder.ts";
-import { outcomeOf } from "../../../../support/governedChain.ts";
-import { GridStreet } from "../../../../support/gridStreet.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { outcomeOf } from "../../../../support/ledger/governedChain.ts";
+import { GridStreet } from "../../../../support/ledger/gridStreet.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { weeklyPolicy } from "../../../../support/ledger/weeklyPolicy.ts";
 import { PARTIES, TEST_START_MS, testStreet } from "../../../../support/region/testRegion.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
-import { weeklyPolicy } from "../../../../support/weeklyPolicy.ts";
 
 const DAY_MS = 86_400_000;
 const FOUR: Record<string, Did> = { dep1: [900, 100], dep2: [0, 310], dep3: [0, 170], dep4: [50, 90] };

@@ -14,8 +14,8 @@ import {
   readWire,
   type WireChannel,
 } from "../../../../../agent/core/wire/envelope.ts";
-import { measured, testContext, testReading } from "../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { measured, testContext, testReading } from "../../../../support/ledger/chainBuilder.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("wire");
 const context = testContext(4);

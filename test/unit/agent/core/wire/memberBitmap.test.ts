@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { cborMemberBitmap, memberBitmapDecoder } from "../../../../../agent/core/wire/memberBitmap.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const test = suite("member bitmap");
 

@@ -18,8 +18,8 @@ import {
   readSnapshotRequest,
 } from "../../../../../agent/core/wire/snapshotRequest.ts";
 import { encodeSyncRequest } from "../../../../../agent/core/wire/syncRequest.ts";
-import { testContext } from "../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { testContext } from "../../../../support/ledger/chainBuilder.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const { roster } = testContext(4);
 const MARK = new Uint8Array(Buffer.from(roster.chainId, "hex")).subarray(0, 8);

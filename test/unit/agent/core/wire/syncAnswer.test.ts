@@ -13,7 +13,7 @@ import {
   readSyncAnswer,
   type SyncAnswer,
 } from "../../../../../agent/core/wire/syncAnswer.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const test = suite("syncAnswer");
 

@@ -15,8 +15,8 @@ import {
   readSyncRequest,
   type SyncSummary,
 } from "../../../../../agent/core/wire/syncRequest.ts";
-import { testContext } from "../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../support/propertySeed.ts";
+import { testContext } from "../../../../support/ledger/chainBuilder.ts";
+import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
 const test = suite("syncRequest");
 

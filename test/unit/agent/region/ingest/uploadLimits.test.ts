@@ -6,7 +6,7 @@ import {
   RATES,
   UploadLimits,
 } from "../../../../../agent/region/ingest/uploadLimits.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 
 const LIMITED = "UPLOAD_TOO_FREQUENT";
 const from = (key: string, address = "192.0.2.1"): Origin => ({ address, key });

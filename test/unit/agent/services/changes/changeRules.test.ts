@@ -7,7 +7,7 @@ import type { AccountStep } from "../../../../../agent/core/site/accountSteps.ts
 import { intervalIndex, microCoins } from "../../../../../agent/core/units.ts";
 import type { Change } from "../../../../../agent/ports/changeStore.ts";
 import { canSignAgain, withReplaced } from "../../../../../agent/services/changes/changeRules.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
 
 const test = suite("a refused change");
 

@@ -6,8 +6,8 @@ import {
   type BlockValidatorModules,
   blockValidator,
 } from "../../../../../agent/services/consensus/blockValidator.ts";
-import { testContext } from "../../../../support/chainBuilder.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("block validator");
 

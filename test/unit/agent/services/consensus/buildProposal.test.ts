@@ -17,8 +17,8 @@ import {
   measured,
   testContext,
   testReading,
-} from "../../../../support/chainBuilder.ts";
-import { recallOf } from "../../../../support/testCertificates.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { recallOf } from "../../../../support/ledger/testCertificates.ts";
 
 const INTERVAL_MS = 900_000;
 const GRACE_MS = 30_000;

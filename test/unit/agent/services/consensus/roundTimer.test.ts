@@ -10,8 +10,8 @@ import { timerSlots } from "../../../../../agent/services/base/timerSlots.ts";
 import { cutOffMs } from "../../../../../agent/services/consensus/buildProposal.ts";
 import { nextInstance } from "../../../../../agent/services/consensus/nextInstance.ts";
 import { roundTimer } from "../../../../../agent/services/consensus/roundTimer.ts";
-import { testContext } from "../../../../support/chainBuilder.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("round timer");
 

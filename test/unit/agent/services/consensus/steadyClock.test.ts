@@ -2,7 +2,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { intervalAt } from "../../../../../agent/core/metering/interval.ts";
 import { steadyClock } from "../../../../../agent/services/consensus/steadyClock.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("steady clock");
 const [INTERVAL_MS, DAY_MS] = [900_000, 86_400_000];

@@ -15,12 +15,12 @@ import {
   checksPerInterval,
 } from "../../../../../agent/services/curtailment/curtailment.ts";
 import type { LastSample } from "../../../../../agent/services/metering/meterReader.ts";
-import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
-import { counterMeter } from "../../../../support/counterMeter.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { type FakeActuator, fakeActuator } from "../../../../support/fakeActuator.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { consumptionOrder, generationOrder } from "../../../../support/marketCases.ts";
+import { counterMeter } from "../../../../support/fakes/counterMeter.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { type FakeActuator, fakeActuator } from "../../../../support/fakes/fakeActuator.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memberNamed, testContext } from "../../../../support/ledger/chainBuilder.ts";
+import { consumptionOrder, generationOrder } from "../../../../support/market/marketCases.ts";
 
 const context = testContext(2);
 const SELF = memberNamed(context, "dep1").id;

@@ -2,8 +2,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
 import { KEEPER_CHECK_MS, LedgerKeeper } from "../../../../../agent/services/duties/ledgerKeeper.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { MemoryStreet } from "../../../../support/memoryStreet.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { MemoryStreet } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("the ledger's keeper");
 

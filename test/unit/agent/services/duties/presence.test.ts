@@ -5,7 +5,7 @@ import type { LedgerState } from "../../../../../agent/core/ledger/state/state.t
 import { ABSENT_CERTIFICATES } from "../../../../../agent/core/ledger/transactions/absences.ts";
 import { height, term } from "../../../../../agent/core/units.ts";
 import { presenceDue } from "../../../../../agent/services/duties/presence.ts";
-import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
+import { memberNamed, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("presence");
 

@@ -6,10 +6,10 @@ import {
   type SignedPublicPeerRecord,
 } from "../../../../../agent/core/membership/publicPeerRecord.ts";
 import { AddressBook } from "../../../../../agent/services/exchange/addressBook.ts";
-import { memberNamed, testContext, verify } from "../../../../support/chainBuilder.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { signMessage } from "../../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memberNamed, testContext, verify } from "../../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("address book");
 const { roster } = testContext(3);

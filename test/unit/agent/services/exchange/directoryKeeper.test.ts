@@ -7,10 +7,10 @@ import { readDirectoryRequest } from "../../../../../agent/core/wire/directoryRe
 import { answerDirectory, DirectoryKeeper } from "../../../../../agent/services/exchange/directoryKeeper.ts";
 import { ownMember } from "../../../../../agent/services/ownMember.ts";
 import { enrolmentNotices } from "../../../../../agent/services/views/notices.ts";
-import { aliasedGenesis, readBy } from "../../../../support/aliasedStreet.ts";
-import { memberNamed, testEnrolment } from "../../../../support/chainBuilder.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memberNamed, testEnrolment } from "../../../../support/ledger/chainBuilder.ts";
+import { aliasedGenesis, readBy } from "../../../../support/streets/aliasedStreet.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("the directory's keeper");
 const ledgerOf = (next: LedgerContext) => ({ next, state: genesisState(next) });

@@ -12,7 +12,7 @@ import {
 } from "../../../../../agent/core/wire/displayNameRecords.ts";
 import type { RequestHandler } from "../../../../../agent/ports/transport.ts";
 import { DisplayNameExchange } from "../../../../../agent/services/exchange/displayNameExchange.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("exchange of display names");
 const [MINUTE, HOUR] = [60_000, 3_600_000];

@@ -3,7 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import { heardMembers } from "../../../../../agent/services/exchange/heardMembers.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("heard members");
 const INTERVAL_MS = 900_000;

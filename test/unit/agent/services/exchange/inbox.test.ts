@@ -21,15 +21,20 @@ import { publisher } from "../../../../../agent/services/exchange/publisher.ts";
 import { LedgerService } from "../../../../../agent/services/ledger/ledger.ts";
 import { readingPool } from "../../../../../agent/services/pools/readingPool.ts";
 import { transactionPool } from "../../../../../agent/services/pools/transactionPool.ts";
-import { ChainBuilder, memberNamed, testContext, testReading } from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { signMessage } from "../../../../support/fixtureSignatures.ts";
-import { byAdmin, outcomeOf, rulesFrom } from "../../../../support/governedChain.ts";
-import { memoryOutbox } from "../../../../support/memoryOutbox.ts";
-import { memoryStore } from "../../../../support/memoryStore.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
-import { nothingHeard } from "../../../../support/nothingHeard.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memoryOutbox } from "../../../../support/fakes/memoryOutbox.ts";
+import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
+import { nothingHeard } from "../../../../support/fakes/nothingHeard.ts";
+import {
+  ChainBuilder,
+  memberNamed,
+  testContext,
+  testReading,
+} from "../../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../../support/ledger/fixtureSignatures.ts";
+import { byAdmin, outcomeOf, rulesFrom } from "../../../../support/ledger/governedChain.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const INTERVAL_MS = 900_000;
 const SKEW_MS = 2_000;

@@ -19,7 +19,7 @@ import {
 } from "../../../../../agent/core/wire/mismatchReports.ts";
 import type { RequestHandler } from "../../../../../agent/ports/transport.ts";
 import { mismatchExchange } from "../../../../../agent/services/exchange/mismatchExchange.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("exchange of mismatch reports");
 const [MINUTE, QUARTER, HOUR] = [60_000, 900_000, 3_600_000];

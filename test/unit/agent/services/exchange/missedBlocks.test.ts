@@ -3,8 +3,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import { missedBlocks } from "../../../../../agent/services/exchange/missedBlocks.ts";
-import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { memberNamed, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("missed blocks");
 const self = memberNamed(testContext(3), "dep1").id;

@@ -15,11 +15,11 @@ import {
   type PublicPeerModules,
   PublicPeerService,
 } from "../../../../../agent/services/exchange/publicPeers.ts";
-import { memberNamed, testContext, verify } from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { signMessage } from "../../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memberNamed, testContext, verify } from "../../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("publicly reachable gateways");
 const context = testContext(3);

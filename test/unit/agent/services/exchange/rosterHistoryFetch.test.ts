@@ -19,10 +19,15 @@ import {
 import { answerRosterHistory } from "../../../../../agent/services/exchange/rosterHistoryAnswerer.ts";
 import { answerSnapshot } from "../../../../../agent/services/exchange/snapshotAnswerer.ts";
 import { fetchSnapshot } from "../../../../../agent/services/exchange/snapshotFetch.ts";
-import { askerOf } from "../../../../support/askerOf.ts";
-import { ChainBuilder, memberNamed, testContext, testEnrolment } from "../../../../support/chainBuilder.ts";
-import { diskOf, type PlannedChange, settleWith } from "../../../../support/changedChain.ts";
-import { memoryStore } from "../../../../support/memoryStore.ts";
+import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
+import {
+  ChainBuilder,
+  memberNamed,
+  testContext,
+  testEnrolment,
+} from "../../../../support/ledger/chainBuilder.ts";
+import { diskOf, type PlannedChange, settleWith } from "../../../../support/ledger/changedChain.ts";
+import { askerOf } from "../../../../support/streets/askerOf.ts";
 
 const context = testContext(5, { contracts: contractsOf(5) });
 const { chainId } = context.roster;

@@ -5,7 +5,7 @@ import { unixMs } from "../../../../../agent/core/units.ts";
 import { cutOffMs } from "../../../../../agent/services/consensus/buildProposal.ts";
 import { silentMembers } from "../../../../../agent/services/exchange/silentMembers.ts";
 import { readingPool } from "../../../../../agent/services/pools/readingPool.ts";
-import { memberNamed, testContext, testReading } from "../../../../support/chainBuilder.ts";
+import { memberNamed, testContext, testReading } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("silentMembers");
 

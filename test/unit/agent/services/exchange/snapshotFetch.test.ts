@@ -13,9 +13,9 @@ import {
 import { type PieceRequest, readSnapshotRequest } from "../../../../../agent/core/wire/snapshotRequest.ts";
 import { answerSnapshot } from "../../../../../agent/services/exchange/snapshotAnswerer.ts";
 import { fetchSnapshot, MAX_WAIT_MS } from "../../../../../agent/services/exchange/snapshotFetch.ts";
-import { ChainBuilder, testContext } from "../../../../support/chainBuilder.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { memoryStore } from "../../../../support/memoryStore.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
+import { ChainBuilder, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("fetching a snapshot");
 

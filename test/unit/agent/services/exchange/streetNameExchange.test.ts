@@ -10,8 +10,8 @@ import {
 } from "../../../../../agent/config/stored/displayNameFiles.ts";
 import type { RequestHandler } from "../../../../../agent/ports/transport.ts";
 import { StreetNameExchange } from "../../../../../agent/services/exchange/streetNameExchange.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("exchange of the street's name");
 const [MINUTE, HOUR] = [60_000, 3_600_000];

@@ -5,7 +5,7 @@ import { genesisState } from "../../../../../agent/core/ledger/state/context.ts"
 import { unixMs } from "../../../../../agent/core/units.ts";
 import { cutOffMs } from "../../../../../agent/services/consensus/buildProposal.ts";
 import { type PauseModules, pauseMs } from "../../../../../agent/services/exchange/syncPause.ts";
-import { testContext } from "../../../../support/chainBuilder.ts";
+import { testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("sync pause");
 

@@ -2,7 +2,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { height } from "../../../../../agent/core/units.ts";
 import { syncPeers } from "../../../../../agent/services/exchange/syncPeers.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("syncPeers");
 

@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MODEL } from "../../../../../drivers/simulator/limiter.ts";
-import { BATTERY, BatteryHome } from "../../../../support/batteryHome.ts";
+import { BATTERY, BatteryHome } from "../../../../support/streets/batteryHome.ts";
 
 const test = suite("batteryControl");
 /** Offsets of smdx_00124.xml, and two for the model's head. */

@@ -12,10 +12,14 @@ import type { Closers } from "../../../../../agent/services/base/closers.ts";
 import { type DispatchModules, DispatchService } from "../../../../../agent/services/grid/dispatch.ts";
 import { releaseAll } from "../../../../../agent/services/grid/releaseAll.ts";
 import { startDispatch } from "../../../../../agent/services/grid/startDispatch.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { underVersion } from "../../../../support/paperSettlement.ts";
-import { A } from "../../../../support/plainFigures.ts";
-import { ScriptedHome, scriptedBattery, scriptedGenerator } from "../../../../support/scriptedDevices.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import {
+  ScriptedHome,
+  scriptedBattery,
+  scriptedGenerator,
+} from "../../../../support/fakes/scriptedDevices.ts";
+import { underVersion } from "../../../../support/ledger/paperSettlement.ts";
+import { A } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("the checks and offers of the dispatch service");
 const GRID: TransactionContent = {

@@ -12,14 +12,14 @@ import type { Demand, DeviceControl, Pace } from "../../../../../agent/services/
 import { type Ability, dueOffer } from "../../../../../agent/services/grid/dueOffer.ts";
 import { GeneratorControl } from "../../../../../agent/services/grid/generatorControl.ts";
 import { WriteHealth } from "../../../../../agent/services/grid/writeHealth.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { inWh, perKwh } from "../../../../support/plainFigures.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 import {
   QUARTER_HOURS,
   type ScriptedDriver,
   scriptedBattery,
   scriptedGenerator,
-} from "../../../../support/scriptedDevices.ts";
+} from "../../../../support/fakes/scriptedDevices.ts";
+import { inWh, perKwh } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("the limits of devices");
 const REFUSED = new AgentError("DRIVER_EXCEPTION", {});

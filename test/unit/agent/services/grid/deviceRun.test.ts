@@ -10,15 +10,15 @@ import { height, unixMs, watts } from "../../../../../agent/core/units.ts";
 import type { Dispatchable } from "../../../../../agent/ports/dispatchable.ts";
 import type { MeterSample } from "../../../../../agent/ports/meter.ts";
 import { DeviceRun } from "../../../../../agent/services/grid/deviceRun.ts";
-import { drawing, feeding } from "../../../../support/paperMarket.ts";
-import { A, inWh, perKwh } from "../../../../support/plainFigures.ts";
 import {
   METERS,
   type ScriptedDriver,
   ScriptedHome,
   scriptedBattery,
   scriptedGenerator,
-} from "../../../../support/scriptedDevices.ts";
+} from "../../../../support/fakes/scriptedDevices.ts";
+import { drawing, feeding } from "../../../../support/market/paperMarket.ts";
+import { A, inWh, perKwh } from "../../../../support/market/plainFigures.ts";
 
 const test = suite("the run of one device");
 const TIMEOUT = new AgentError("DRIVER_TIMEOUT", {});

@@ -5,8 +5,8 @@ import { dispatchableLine } from "../../../../../agent/cli/gateway/dispatchableL
 import type { DispatchService } from "../../../../../agent/services/grid/dispatch.ts";
 import { dispatchNotices } from "../../../../../agent/services/views/notices.ts";
 import { MODEL } from "../../../../../drivers/simulator/limiter.ts";
-import { BATTERY, BatteryHome } from "../../../../support/batteryHome.ts";
-import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
+import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
+import { BATTERY, BatteryHome } from "../../../../support/streets/batteryHome.ts";
 
 const test = suite("dispatch");
 /** Offsets of smdx_00124.xml, and two for the model's head. */

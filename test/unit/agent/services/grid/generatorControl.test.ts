@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DriverError } from "../../../../../drivers/driverError.ts";
-import { BatteryHome, GENERATOR } from "../../../../support/batteryHome.ts";
+import { BatteryHome, GENERATOR } from "../../../../support/streets/batteryHome.ts";
 
 const test = suite("generatorControl");
 const SETTINGS = { generators: [GENERATOR] };

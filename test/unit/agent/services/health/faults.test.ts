@@ -13,9 +13,9 @@ import { liveSample, watchMeter } from "../../../../../agent/services/metering/m
 import { DriverError } from "../../../../../drivers/driverError.ts";
 import { isReadFromInverter } from "../../../../../drivers/inverters.ts";
 import { telegramFailure } from "../../../../../drivers/telegram/telegramAdvice.ts";
-import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
-import { counterMeter } from "../../../../support/counterMeter.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { counterMeter } from "../../../../support/fakes/counterMeter.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memberNamed, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("faults");
 

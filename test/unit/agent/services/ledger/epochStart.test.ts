@@ -16,6 +16,10 @@ import type { AdoptedBlock } from "../../../../../agent/core/membership/genesisF
 import { height } from "../../../../../agent/core/units.ts";
 import { openInEpoch } from "../../../../../agent/services/ledger/epochStart.ts";
 import { LedgerService } from "../../../../../agent/services/ledger/ledger.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { memoryOutbox } from "../../../../support/fakes/memoryOutbox.ts";
+import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
 import {
   ChainBuilder,
   memberNamed,
@@ -23,13 +27,14 @@ import {
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { byAdmin, nextWith, successionOf } from "../../../../support/governedChain.ts";
-import { memoryOutbox } from "../../../../support/memoryOutbox.ts";
-import { memoryStore } from "../../../../support/memoryStore.ts";
-import { preparedOf, reportBy, reportedChain, signRecovery } from "../../../../support/recoveryCases.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { byAdmin, nextWith, successionOf } from "../../../../support/ledger/governedChain.ts";
+import {
+  preparedOf,
+  reportBy,
+  reportedChain,
+  signRecovery,
+} from "../../../../support/ledger/recoveryCases.ts";
 
 const test = suite("openInEpoch");
 const context = testContext(2);

@@ -4,9 +4,9 @@ import * as assert from "uvu/assert";
 import { NEW_MEMBER } from "../../../../../agent/core/ledger/state/memberState.ts";
 import type { LedgerState } from "../../../../../agent/core/ledger/state/state.ts";
 import { skipForgotten } from "../../../../../agent/services/ledger/forgottenReadings.ts";
-import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { emptyOutboxDisk, memoryOutbox } from "../../../../support/memoryOutbox.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../../../../support/fakes/memoryOutbox.ts";
+import { memberNamed, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const forgotten = suite("forgotten readings");
 

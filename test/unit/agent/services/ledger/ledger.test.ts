@@ -10,6 +10,11 @@ import { height, intervalIndex } from "../../../../../agent/core/units.ts";
 import type { LedgerStore, StoredBlock } from "../../../../../agent/ports/ledgerStore.ts";
 import { LedgerService } from "../../../../../agent/services/ledger/ledger.ts";
 import { LedgerAudit } from "../../../../../agent/services/ledger/ledgerAudit.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { emptyOutboxDisk, memoryOutbox, type OutboxDisk } from "../../../../support/fakes/memoryOutbox.ts";
+import { memoryStore, type StoreDisk } from "../../../../support/fakes/memoryStore.ts";
 import {
   ChainBuilder,
   FIRST_INTERVAL,
@@ -17,13 +22,8 @@ import {
   memberNamed,
   testContext,
   testReading,
-} from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { emptyOutboxDisk, memoryOutbox, type OutboxDisk } from "../../../../support/memoryOutbox.ts";
-import { memoryStore, type StoreDisk } from "../../../../support/memoryStore.ts";
-import { commitCertificate } from "../../../../support/testCertificates.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { commitCertificate } from "../../../../support/ledger/testCertificates.ts";
 
 const context = testContext(4);
 const self = memberNamed(context, "dep1").id;

@@ -13,11 +13,11 @@ import {
 } from "../../../../../agent/services/ledger/ledgerAudit.ts";
 import { checkChain } from "../../../../../agent/services/ledger/ledgerCheck.ts";
 import { openChain } from "../../../../../agent/services/ledger/ledgerOpening.ts";
-import { ChainBuilder, testContext } from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { memoryStore, type StoreDisk } from "../../../../support/memoryStore.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { memoryStore, type StoreDisk } from "../../../../support/fakes/memoryStore.ts";
+import { ChainBuilder, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 /** The most that a power cut can leave above the mark of the second snapshot. */
 const BLOCKS = 767;

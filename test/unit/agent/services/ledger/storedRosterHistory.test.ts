@@ -6,10 +6,15 @@ import { encodeState } from "../../../../../agent/core/ledger/state/state.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import { openChain } from "../../../../../agent/services/ledger/ledgerOpening.ts";
 import { faultOfRosterHistory } from "../../../../../agent/services/ledger/storedRosterHistory.ts";
-import { ChainBuilder, memberNamed, testContext, testEnrolment } from "../../../../support/chainBuilder.ts";
-import { diskOf, settleWith } from "../../../../support/changedChain.ts";
-import { failsWith } from "../../../../support/failure.ts";
-import { memoryStore, type StoreDisk } from "../../../../support/memoryStore.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { memoryStore, type StoreDisk } from "../../../../support/fakes/memoryStore.ts";
+import {
+  ChainBuilder,
+  memberNamed,
+  testContext,
+  testEnrolment,
+} from "../../../../support/ledger/chainBuilder.ts";
+import { diskOf, settleWith } from "../../../../support/ledger/changedChain.ts";
 
 const context = testContext(5);
 const { id: dep5 } = memberNamed(context, "dep5");

@@ -7,7 +7,7 @@ import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { arrangementFaults } from "../../../../../agent/core/membership/meterArrangement.ts";
 import { isRoleSet } from "../../../../../agent/core/membership/meterRoles.ts";
 import { height } from "../../../../../agent/core/units.ts";
-import { type Enrolled, type Flows, MeteredStreet } from "../../../../support/meteredStreet.ts";
+import { type Enrolled, type Flows, MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 /** Wh of one interval. The battery's is above 0 when it discharges. */
 type Truth = {

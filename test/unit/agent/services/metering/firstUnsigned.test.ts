@@ -4,7 +4,12 @@ import * as assert from "uvu/assert";
 import { encodeReading } from "../../../../../agent/core/metering/reading.ts";
 import { type IntervalIndex, intervalIndex } from "../../../../../agent/core/units.ts";
 import { firstUnsigned } from "../../../../../agent/services/metering/firstUnsigned.ts";
-import { FIRST_INTERVAL, measured, testContext, testReading } from "../../../../support/chainBuilder.ts";
+import {
+  FIRST_INTERVAL,
+  measured,
+  testContext,
+  testReading,
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const unstated = suite("first unstated interval");
 

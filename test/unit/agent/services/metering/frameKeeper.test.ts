@@ -7,9 +7,9 @@ import { intervalIndex } from "../../../../../agent/core/units.ts";
 import type { FrameStore } from "../../../../../agent/ports/frameStore.ts";
 import { frameKeeper } from "../../../../../agent/services/metering/frameKeeper.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { memoryFrames } from "../../../../support/memoryFrames.ts";
-import { MeteringWorld } from "../../../../support/meteringWorld.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { memoryFrames } from "../../../../support/fakes/memoryFrames.ts";
+import { MeteringWorld } from "../../../../support/streets/meteringWorld.ts";
 
 const named = (log: MeteringWorld["log"], event: string) =>
   log.events.filter((logged) => logged.event === event);

@@ -6,11 +6,11 @@ import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { laterInterval } from "../../../../../agent/core/metering/interval.ts";
 import { meterFaults } from "../../../../../agent/services/health/meterFaults.ts";
 import { liveSample, watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { type HourlyMaker, HourlyMeter } from "../../../../support/hourlyMeter.ts";
-import { MemoryStreet } from "../../../../support/memoryStreet.ts";
-import { type Enrolled, MeteredStreet } from "../../../../support/meteredStreet.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { type HourlyMaker, HourlyMeter } from "../../../../support/fakes/hourlyMeter.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { MemoryStreet } from "../../../../support/streets/memoryStreet.ts";
+import { type Enrolled, MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;

@@ -14,6 +14,11 @@ import { LedgerService } from "../../../../../agent/services/ledger/ledger.ts";
 import { LateReadings } from "../../../../../agent/services/metering/lateReadings.ts";
 import { ownReadings } from "../../../../../agent/services/metering/ownReadings.ts";
 import { readingPool } from "../../../../../agent/services/pools/readingPool.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../../../../support/fakes/memoryOutbox.ts";
+import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
+import { nothingHeard } from "../../../../support/fakes/nothingHeard.ts";
 import {
   ChainBuilder,
   FIRST_INTERVAL,
@@ -21,15 +26,10 @@ import {
   memberNamed,
   testContext,
   testReading,
-} from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { publicKeyOf, signMessage } from "../../../../support/fixtureSignatures.ts";
-import { emptyOutboxDisk, memoryOutbox } from "../../../../support/memoryOutbox.ts";
-import { memoryStore } from "../../../../support/memoryStore.ts";
-import { secretKeyOf } from "../../../../support/memoryStreet.ts";
-import { nothingHeard } from "../../../../support/nothingHeard.ts";
-import { commitCertificate } from "../../../../support/testCertificates.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { publicKeyOf, signMessage } from "../../../../support/ledger/fixtureSignatures.ts";
+import { commitCertificate } from "../../../../support/ledger/testCertificates.ts";
+import { secretKeyOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("own late readings");
 

@@ -5,8 +5,8 @@ import * as assert from "uvu/assert";
 import type { Meter } from "../../../../../agent/ports/meter.ts";
 import { LineRound } from "../../../../../agent/services/metering/lineRound.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
-import { counterMeter } from "../../../../support/counterMeter.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { counterMeter } from "../../../../support/fakes/counterMeter.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("a line's round");
 const QUARTER_MS = 900_000;

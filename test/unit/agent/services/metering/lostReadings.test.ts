@@ -4,9 +4,14 @@ import * as assert from "uvu/assert";
 import { encodeReading, type SignedReading } from "../../../../../agent/core/metering/reading.ts";
 import { type IntervalIndex, intervalIndex } from "../../../../../agent/core/units.ts";
 import { LostReadings } from "../../../../../agent/services/metering/lostReadings.ts";
-import { FIRST_INTERVAL, measured, testContext, testReading } from "../../../../support/chainBuilder.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import {
+  FIRST_INTERVAL,
+  measured,
+  testContext,
+  testReading,
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("own readings from others");
 

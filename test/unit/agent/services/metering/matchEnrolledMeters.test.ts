@@ -8,8 +8,8 @@ import { withMeter } from "../../../../../agent/core/membership/rosterDelta.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import type { StoredHead } from "../../../../../agent/ports/ledgerStore.ts";
 import { matchEnrolledMeters } from "../../../../../agent/services/metering/matchEnrolledMeters.ts";
-import { memberNamed, testContext } from "../../../../support/chainBuilder.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
+import { memberNamed, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const context = testContext(2);
 const self = memberNamed(context, "dep1");

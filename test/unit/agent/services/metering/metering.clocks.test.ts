@@ -1,7 +1,7 @@
 /** Metering under clocks that are not trusted yet, jump, or are set back. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { INTERVAL_MS, MeteringWorld } from "../../../../support/meteringWorld.ts";
+import { INTERVAL_MS, MeteringWorld } from "../../../../support/streets/meteringWorld.ts";
 
 const eventsOf = (world: MeteringWorld, event: string) =>
   world.log.events.filter((logged) => logged.event === event);

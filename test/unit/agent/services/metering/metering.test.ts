@@ -7,8 +7,8 @@ import { validateReading } from "../../../../../agent/core/metering/validate.ts"
 import { intervalIndex, wh } from "../../../../../agent/core/units.ts";
 import { ServiceError } from "../../../../../agent/services/base/serviceError.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
-import { verify } from "../../../../support/chainBuilder.ts";
-import { INTERVAL_MS, MeteringWorld } from "../../../../support/meteringWorld.ts";
+import { verify } from "../../../../support/ledger/chainBuilder.ts";
+import { INTERVAL_MS, MeteringWorld } from "../../../../support/streets/meteringWorld.ts";
 
 const eventsOf = (world: MeteringWorld, event: string) =>
   world.log.events.filter((logged) => logged.event === event);

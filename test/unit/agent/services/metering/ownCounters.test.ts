@@ -4,9 +4,9 @@ import * as assert from "uvu/assert";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import type { GenesisBody } from "../../../../../agent/core/membership/genesis.ts";
 import type { MeterRole } from "../../../../../agent/core/membership/meterRoles.ts";
-import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
-import { MeteredStreet } from "../../../../support/meteredStreet.ts";
-import { signPolicy, testPolicy, testStep } from "../../../../support/testPolicy.ts";
+import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 const test = suite("counters that dip, leap or sleep");
 const SOLAR = ["generation", "consumption"] as const;

@@ -5,10 +5,10 @@ import { NEWEST_PROTOCOL_VERSION } from "../../../../../agent/core/membership/co
 import { intervalIndex } from "../../../../../agent/core/units.ts";
 import type { Outbox } from "../../../../../agent/ports/outbox.ts";
 import { ownReadings } from "../../../../../agent/services/metering/ownReadings.ts";
-import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
-import { emptyOutboxDisk, memoryOutbox } from "../../../../support/memoryOutbox.ts";
-import { MeteredStreet } from "../../../../support/meteredStreet.ts";
-import { nothingHeard } from "../../../../support/nothingHeard.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../../../../support/fakes/memoryOutbox.ts";
+import { nothingHeard } from "../../../../support/fakes/nothingHeard.ts";
+import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
+import { MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 const street = await new MeteredStreet({ a: ["consumption"] }).start();
 

@@ -6,8 +6,8 @@ import * as assert from "uvu/assert";
 import { type UnixMs, unixMs } from "../../../../../agent/core/units.ts";
 import type { Clock } from "../../../../../agent/ports/clock.ts";
 import { peerTime } from "../../../../../agent/services/metering/peerTime.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const VOTERS = ["self", "b", "c", "d"];
 /** A clock that was off overnight may be an hour behind. */

@@ -4,9 +4,9 @@ import * as assert from "uvu/assert";
 import { type UnixMs, unixMs } from "../../../../../agent/core/units.ts";
 import type { Meter } from "../../../../../agent/ports/meter.ts";
 import { Profile } from "../../../../../agent/services/metering/profile.ts";
-import { type CounterMeter, counterMeter } from "../../../../support/counterMeter.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { type CounterMeter, counterMeter } from "../../../../support/fakes/counterMeter.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 import { memoryProfile } from "./memoryProfile.ts";
 
 const INTERVAL_MS = 900_000;

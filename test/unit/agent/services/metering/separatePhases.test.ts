@@ -4,7 +4,7 @@
  */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { type Enrolled, type Flows, MeteredStreet } from "../../../../support/meteredStreet.ts";
+import { type Enrolled, type Flows, MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 /** Wh of one interval. The inverter feeds L1 only. */
 type Truth = { readonly solar: number; readonly loads: readonly [number, number, number] };

@@ -3,7 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { laterInterval } from "../../../../../agent/core/metering/interval.ts";
-import { MeteredStreet } from "../../../../support/meteredStreet.ts";
+import { MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 const DRAWS = { a: [[150, 0]] } as const;
 const OLD_END = [1_000_450, 1_000_000];

@@ -10,7 +10,7 @@ import {
   ownCreditReminder,
 } from "../../../../../agent/services/notifications/lowCredit.ts";
 import { Notifier } from "../../../../../agent/services/notifications/notifier.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const MINUTE = 60_000;
 

@@ -19,7 +19,7 @@ import {
   memberNamed,
   testContext,
   testReading,
-} from "../../../../support/chainBuilder.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("late readings to propose");
 

@@ -15,6 +15,7 @@ import {
 } from "../../../../../agent/core/metering/reading.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import { readingsInEpoch, transactionsInEpoch } from "../../../../../agent/services/pools/outboxInEpoch.ts";
+import { emptyOutboxDisk, memoryOutbox } from "../../../../support/fakes/memoryOutbox.ts";
 import {
   measured,
   memberNamed,
@@ -22,9 +23,8 @@ import {
   testContext,
   testReading,
   verify,
-} from "../../../../support/chainBuilder.ts";
-import { emptyOutboxDisk, memoryOutbox } from "../../../../support/memoryOutbox.ts";
-import { signerOf } from "../../../../support/memoryStreet.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { signerOf } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("outbox in an epoch");
 const context = testContext(1);

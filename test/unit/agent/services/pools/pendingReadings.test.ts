@@ -10,7 +10,7 @@ import {
   measured,
   testContext,
   testReading,
-} from "../../../../support/chainBuilder.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("poolPending");
 

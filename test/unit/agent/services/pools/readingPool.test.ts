@@ -5,7 +5,12 @@ import type { SignedReading } from "../../../../../agent/core/metering/reading.t
 import { type IntervalIndex, intervalIndex } from "../../../../../agent/core/units.ts";
 import { MAX_LATE_REPORTED } from "../../../../../agent/core/wire/lateHeld.ts";
 import { readingPool } from "../../../../../agent/services/pools/readingPool.ts";
-import { FIRST_INTERVAL, measured, testContext, testReading } from "../../../../support/chainBuilder.ts";
+import {
+  FIRST_INTERVAL,
+  measured,
+  testContext,
+  testReading,
+} from "../../../../support/ledger/chainBuilder.ts";
 
 const context = testContext(4);
 const at = (steps: number): IntervalIndex => intervalIndex(FIRST_INTERVAL + steps);

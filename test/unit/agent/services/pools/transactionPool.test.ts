@@ -5,7 +5,7 @@ import { GRID_ADMIN, type TransactionSigner } from "../../../../../agent/core/le
 import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import { transactionPool } from "../../../../../agent/services/pools/transactionPool.ts";
-import { memberNamed, signTransaction, testContext } from "../../../../support/chainBuilder.ts";
+import { memberNamed, signTransaction, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("transactionPool");
 

@@ -2,7 +2,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MAX_SERIES } from "../../../../../agent/core/market/priceSeries.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../agent/core/units.ts";
-import { FIRST, PublishingGateway } from "../../../../support/publishingGateway.ts";
+import { FIRST, PublishingGateway } from "../../../../support/streets/publishingGateway.ts";
 
 const test = suite("publisher of dated prices");
 const DAY = 96;

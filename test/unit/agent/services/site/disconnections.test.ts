@@ -4,9 +4,9 @@ import * as assert from "uvu/assert";
 import { DisconnectionService } from "../../../../../agent/services/site/disconnections.ts";
 import { MemoryRelay } from "../../../../rigs/site/disconnectionChecks.ts";
 import { QUARTER_MS } from "../../../../rigs/site/memorySite.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { prepaidSite } from "../../../../support/prepaidSite.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { prepaidSite } from "../../../../support/streets/prepaidSite.ts";
 
 const test = suite("disconnection service");
 

@@ -6,7 +6,7 @@ import {
   SummarySchedule,
   type SummaryScheduleModules,
 } from "../../../../../agent/services/site/summarySchedule.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("the schedule of a site's summaries");
 

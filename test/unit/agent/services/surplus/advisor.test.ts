@@ -12,8 +12,8 @@ import type { MeteredMeter } from "../../../../../agent/services/metering/meterR
 import { watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
 import { type Advice, Advisor } from "../../../../../agent/services/surplus/advisor.ts";
 import { MeterPower } from "../../../../../agent/services/surplus/meterPower.ts";
-import { counterMeter } from "../../../../support/counterMeter.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { counterMeter } from "../../../../support/fakes/counterMeter.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("the advisor of the surplus signal");
 

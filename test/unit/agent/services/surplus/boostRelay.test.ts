@@ -16,9 +16,9 @@ import { boostContact } from "../../../../../drivers/actuator/boostContact.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
 import type { RegisterAccess } from "../../../../../drivers/reading/registerAccess.ts";
 import { WritableSpace } from "../../../../../drivers/simulator/writableSpace.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
-import { surplusAdvice } from "../../../../support/surplusAdvice.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
+import { surplusAdvice } from "../../../../support/fakes/surplusAdvice.ts";
 
 const RATED_W = 2_000;
 const GENESIS = { intervalMs: 900_000, timeLapse: 1 };

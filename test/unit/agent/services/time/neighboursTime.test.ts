@@ -2,8 +2,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../../../agent/core/units.ts";
 import { neighboursNowMs } from "../../../../../agent/services/time/neighboursTime.ts";
-import { memberNamed } from "../../../../support/chainBuilder.ts";
-import { MemoryStreet } from "../../../../support/memoryStreet.ts";
+import { memberNamed } from "../../../../support/ledger/chainBuilder.ts";
+import { MemoryStreet } from "../../../../support/streets/memoryStreet.ts";
 
 const test = suite("the neighbours' time");
 

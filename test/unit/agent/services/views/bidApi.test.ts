@@ -13,8 +13,8 @@ import {
   memberNamed,
   signTransaction,
   testContext,
-} from "../../../../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+} from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
 
 const test = suite("bids of a running gateway");
 

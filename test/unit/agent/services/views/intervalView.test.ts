@@ -2,8 +2,13 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { intervalViews } from "../../../../../agent/services/views/intervalView.ts";
-import { ChainBuilder, FIRST_INTERVAL, memberNamed, testContext } from "../../../../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+import {
+  ChainBuilder,
+  FIRST_INTERVAL,
+  memberNamed,
+  testContext,
+} from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
 
 const context = testContext(3);
 const chain = new ChainBuilder(context);

@@ -3,8 +3,13 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { intervalIndex, microCoins } from "../../../../../agent/core/units.ts";
 import { accountsView, policiesView } from "../../../../../agent/services/views/moneyView.ts";
-import { ChainBuilder, FIRST_INTERVAL, memberNamed, testContext } from "../../../../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../../../../support/testPolicy.ts";
+import {
+  ChainBuilder,
+  FIRST_INTERVAL,
+  memberNamed,
+  testContext,
+} from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
 
 const { id } = memberNamed(testContext(2), "dep1");
 const policy = testPolicy(FIRST_INTERVAL, {

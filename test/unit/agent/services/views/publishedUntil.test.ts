@@ -4,10 +4,10 @@ import type { MemberId } from "../../../../../agent/core/membership/address.ts";
 import { laterInterval } from "../../../../../agent/core/metering/interval.ts";
 import { pricePerKwh } from "../../../../../agent/core/units.ts";
 import { tariffView } from "../../../../../agent/services/views/tariffView.ts";
-import { FIRST_INTERVAL } from "../../../../support/chainBuilder.ts";
-import { MeteredStreet } from "../../../../support/meteredStreet.ts";
-import { signPolicy } from "../../../../support/testPolicy.ts";
-import { euroPolicy } from "../../../../support/testTariff.ts";
+import { FIRST_INTERVAL } from "../../../../support/ledger/chainBuilder.ts";
+import { signPolicy } from "../../../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../../../support/ledger/testTariff.ts";
+import { MeteredStreet } from "../../../../support/streets/meteredStreet.ts";
 
 const test = suite("the end of the published prices");
 

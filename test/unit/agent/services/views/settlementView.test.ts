@@ -4,7 +4,7 @@ import * as assert from "uvu/assert";
 import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
 import { type UnixMs, unixMs } from "../../../../../agent/core/units.ts";
 import { settlementView } from "../../../../../agent/services/views/settlementView.ts";
-import { FIRST_INTERVAL, testContext } from "../../../../support/chainBuilder.ts";
+import { FIRST_INTERVAL, testContext } from "../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("settlement");
 

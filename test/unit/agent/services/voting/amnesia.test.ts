@@ -11,8 +11,8 @@ import {
   heightBeforeVoting,
   type StartFacts,
 } from "../../../../../agent/services/voting/amnesia.ts";
-import { ownPrepare } from "../../../../support/journalVotes.ts";
-import { withTemporaryDirectory } from "../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
+import { ownPrepare } from "../../../../support/storage/journalVotes.ts";
 
 /**
  * Describes a data directory: the starts that journal and outbox counted, the last vote's height and the ledger's

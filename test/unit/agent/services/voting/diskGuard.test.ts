@@ -9,8 +9,8 @@ import {
   RESUME_FREE_BYTES,
 } from "../../../../../agent/services/voting/diskGuard.ts";
 import { votingBlockers } from "../../../../../agent/services/voting/votingBlockers.ts";
-import { eventLog } from "../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { eventLog } from "../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const LOOK_MS = 10_000;
 const test = suite("diskGuard");

@@ -9,12 +9,12 @@ import { type Epoch, epochOf } from "../../../../../agent/core/membership/epoch.
 import { NO_DELTA } from "../../../../../agent/core/membership/rosterDelta.ts";
 import { height } from "../../../../../agent/core/units.ts";
 import { enterEpoch, renunciation } from "../../../../../agent/services/voting/epochEntry.ts";
-import { failsWith } from "../../../../support/failure.ts";
+import { failsWith } from "../../../../support/base/failure.ts";
 import {
   emptyVoteJournalDisk,
   memoryVoteJournal,
   type VoteJournalDisk,
-} from "../../../../support/memoryVoteJournal.ts";
+} from "../../../../support/fakes/memoryVoteJournal.ts";
 
 const test = suite("enterEpoch");
 const first: Epoch = { number: 0, chainId: ZERO_HASH, recovery: null };

@@ -7,9 +7,9 @@ import { height } from "../../../../../agent/core/units.ts";
 import type { VoteJournal } from "../../../../../agent/ports/voteJournal.ts";
 import type { ServiceError } from "../../../../../agent/services/base/serviceError.ts";
 import { ownVotes } from "../../../../../agent/services/voting/ownVotes.ts";
-import { CHAIN_ID, EPOCH, fakePublicKey, fakeSignature } from "../../../../support/consensusNodes.ts";
-import { ownCommit, ownPrepare, ownRoundChange } from "../../../../support/journalVotes.ts";
-import { memoryVoteJournal } from "../../../../support/memoryVoteJournal.ts";
+import { memoryVoteJournal } from "../../../../support/fakes/memoryVoteJournal.ts";
+import { CHAIN_ID, EPOCH, fakePublicKey, fakeSignature } from "../../../../support/ledger/consensusNodes.ts";
+import { ownCommit, ownPrepare, ownRoundChange } from "../../../../support/storage/journalVotes.ts";
 
 const test = suite("signing own votes");
 

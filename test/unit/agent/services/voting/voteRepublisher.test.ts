@@ -3,7 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Message } from "../../../../../agent/core/consensus/message.ts";
 import { VoteRepublisher } from "../../../../../agent/services/voting/voteRepublisher.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("publishing own votes again");
 

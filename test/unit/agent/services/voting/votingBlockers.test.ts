@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { votingBlockers } from "../../../../../agent/services/voting/votingBlockers.ts";
-import { FakeClock } from "../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("votingBlockers");
 

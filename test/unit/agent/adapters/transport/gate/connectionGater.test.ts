@@ -5,8 +5,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { rosterGater } from "../../../../../../agent/adapters/transport/gate/connectionGater.ts";
 import { peerIdOf } from "../../../../../../agent/adapters/transport/peerId.ts";
-import { FakeClock } from "../../../../../support/fakeClock.ts";
-import { seedOf } from "../../../../../support/transportStreet.ts";
+import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
+import { seedOf } from "../../../../../support/network/transportStreet.ts";
 
 const MEMBER = peerIdFromString(peerIdOf(seedOf(0)));
 const STRANGER = peerIdFromString(peerIdOf(seedOf(1)));

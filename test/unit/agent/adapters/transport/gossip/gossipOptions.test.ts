@@ -7,7 +7,7 @@ import {
 import { limitsOf } from "../../../../../../agent/adapters/transport/limits.ts";
 import { refusalCounter, refusalRegister } from "../../../../../../agent/adapters/transport/refusals.ts";
 import { toHex } from "../../../../../../agent/core/bytes.ts";
-import { eventLog } from "../../../../../support/eventLog.ts";
+import { eventLog } from "../../../../../support/fakes/eventLog.ts";
 
 const TOPICS = ["edso/1/test/readings", "edso/1/test/votes"];
 const ABC = new TextEncoder().encode("abc");

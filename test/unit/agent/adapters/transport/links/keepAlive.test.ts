@@ -4,7 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { keepAlive } from "../../../../../../agent/adapters/transport/links/keepAlive.ts";
 import { silenceOf } from "../../../../../../agent/adapters/transport/links/maintainConnections.ts";
-import { FakeClock } from "../../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
 
 const test = suite("keep-alive");
 

@@ -2,8 +2,8 @@ import { multiaddr } from "@multiformats/multiaddr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { LinkKeeper, type LinkLayer } from "../../../../../../agent/adapters/transport/links/linkKeeper.ts";
-import { eventLog } from "../../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../../support/fakeClock.ts";
+import { eventLog } from "../../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
 
 const SOMEWHERE = [multiaddr("/ip4/192.0.2.1/tcp/4001")];
 

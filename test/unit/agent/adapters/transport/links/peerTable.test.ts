@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { peerTable } from "../../../../../../agent/adapters/transport/links/peerTable.ts";
-import { FakeClock } from "../../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
 
 const test = suite("peerTable");
 

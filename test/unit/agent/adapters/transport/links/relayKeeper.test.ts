@@ -7,8 +7,8 @@ import {
   type RelayLayer,
 } from "../../../../../../agent/adapters/transport/links/relayKeeper.ts";
 import type { PeerLink } from "../../../../../../agent/ports/transport.ts";
-import { eventLog } from "../../../../../support/eventLog.ts";
-import { FakeClock } from "../../../../../support/fakeClock.ts";
+import { eventLog } from "../../../../../support/fakes/eventLog.ts";
+import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
 
 const test = suite("RelayKeeper");
 const RELAY = { peerId: "relay", address: multiaddr("/ip4/192.0.2.1/tcp/4001") };

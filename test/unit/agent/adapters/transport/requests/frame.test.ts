@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { frameAssembler, framed } from "../../../../../../agent/adapters/transport/requests/frame.ts";
-import { failsWith } from "../../../../../support/failure.ts";
+import { failsWith } from "../../../../../support/base/failure.ts";
 
 const test = suite("a frame");
 

@@ -5,7 +5,7 @@ import {
   REQUESTS_PER_SECOND,
   requestGate,
 } from "../../../../../../agent/adapters/transport/requests/requestGate.ts";
-import { FakeClock } from "../../../../../support/fakeClock.ts";
+import { FakeClock } from "../../../../../support/fakes/fakeClock.ts";
 
 const test = suite("requestGate");
 

@@ -11,7 +11,7 @@ import {
   refusalOf,
   statementOf,
   transactionOf,
-} from "../../../../../support/bankFiles.ts";
+} from "../../../../../support/accounts/bankFiles.ts";
 
 const [ONE, FIVE] = [referenceOf("0001"), referenceOf("0005")];
 const BOTH = ["payment 0001 61.50", "payment 0005 41.25"];

@@ -14,7 +14,7 @@ import {
   transactionOf,
   workbookOf,
   zipOf,
-} from "../../../../../support/bankFiles.ts";
+} from "../../../../../support/accounts/bankFiles.ts";
 
 const test = suite("reading bank files");
 const RETURNED = ["payment 0001 61.50", "bounced 0001 -61.50"];

@@ -15,8 +15,8 @@ import {
   swissQrBillOf,
 } from "../../../../../../agent/app/billing/document/swissQrBill.ts";
 import { type BillSettings, parseBillSettings } from "../../../../../../agent/config/policy/billSettings.ts";
-import { hasPrograms } from "../../../../../support/hasPrograms.ts";
-import { turnsDuring } from "../../../../../support/loopTurns.ts";
+import { turnsDuring } from "../../../../../support/base/loopTurns.ts";
+import { hasPrograms } from "../../../../../support/runner/hasPrograms.ts";
 
 const ISSUED_MS = Date.UTC(2026, 3, 2);
 const YAML = `issuer: LEG Grünau

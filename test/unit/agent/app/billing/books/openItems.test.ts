@@ -9,8 +9,8 @@ import type { Movement } from "../../../../../../agent/app/billing/books/movemen
 import { openItemsOf, openSum } from "../../../../../../agent/app/billing/books/openItems.ts";
 import { centsIn, openCents } from "../../../../../../agent/app/billing/document/billDocument.ts";
 import { keepBankRows, readBankRows } from "../../../../../../agent/config/stored/bankRowsFiles.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
-import { withTemporaryDirectory } from "../../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const TERMS = { settings: { changes: [] }, round: centsOf, today: "2027-03-01", digits: 2 };
 const END_MS = Date.parse("2027-02-01");

@@ -2,7 +2,7 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { SepaBatch } from "../../../../../../agent/api/printed/sepa.ts";
-import { csvOf, outcomes, paid, planOf, referenceOf } from "../../../../../support/bankFiles.ts";
+import { csvOf, outcomes, paid, planOf, referenceOf } from "../../../../../support/accounts/bankFiles.ts";
 
 const ID = "DEBITS-1-20261201-080000";
 const idOf = (account: string) => `${referenceOf(account)}-D1-1`;

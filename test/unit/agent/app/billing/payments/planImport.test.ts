@@ -12,7 +12,7 @@ import {
   referenceOf,
   refusalOf,
   transactionOf,
-} from "../../../../../support/bankFiles.ts";
+} from "../../../../../support/accounts/bankFiles.ts";
 
 const test = suite("planning an import");
 const SAME_STATEMENT = ["ing.csv", "erste.csv", "camt053.xml", "mt940.sta", "workbook.xlsx"];

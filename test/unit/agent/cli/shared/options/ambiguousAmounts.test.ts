@@ -5,8 +5,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { readSupplyTable } from "../../../../../../agent/config/policy/instructionTable.ts";
 import { LocalTime } from "../../../../../../agent/input/localTime.ts";
-import { edso } from "../../../../../support/cliWorld.ts";
-import { withTemporaryDirectory } from "../../../../../support/temporaryDirectory.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { edso } from "../../../../../support/commands/cliWorld.ts";
 
 const test = suite("ambiguous amounts");
 

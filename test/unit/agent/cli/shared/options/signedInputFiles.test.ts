@@ -8,11 +8,11 @@ import { encode } from "../../../../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../../../../agent/core/membership/enrolment.ts";
 import { encodeGenesis } from "../../../../../../agent/core/membership/genesis.ts";
 import { cborSignedPolicy } from "../../../../../../agent/core/membership/policy.ts";
-import { testEnrolment, testGenesis } from "../../../../../support/chainBuilder.ts";
-import { edso } from "../../../../../support/cliWorld.ts";
-import { policyFileText } from "../../../../../support/policyText.ts";
-import { withTemporaryDirectory } from "../../../../../support/temporaryDirectory.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { edso } from "../../../../../support/commands/cliWorld.ts";
+import { policyFileText } from "../../../../../support/commands/policyText.ts";
+import { testEnrolment, testGenesis } from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 const ENROLMENT = Buffer.from(encode(cborEnrolment(testEnrolment("dep1"))));
 const GENESIS = encodeGenesis(testGenesis([testEnrolment("dep1")]));

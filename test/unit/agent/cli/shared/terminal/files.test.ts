@@ -6,8 +6,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { explain } from "../../../../../../agent/app/failures/failures.ts";
 import { readTransactionFile, writeNewFile } from "../../../../../../agent/cli/shared/terminal/files.ts";
-import { failsWith } from "../../../../../support/failure.ts";
-import { withTemporaryDirectory } from "../../../../../support/temporaryDirectory.ts";
+import { failsWith } from "../../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
 
 const test = suite("files");
 

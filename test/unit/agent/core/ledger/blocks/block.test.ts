@@ -23,9 +23,14 @@ import type { IntervalOutcome } from "../../../../../../agent/core/market/balanc
 import type { ComplianceEntry } from "../../../../../../agent/core/market/compliance.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../../../../agent/core/membership/contracts.ts";
 import { height, intervalIndex, term, wh } from "../../../../../../agent/core/units.ts";
-import { ChainBuilder, type Did, memberNamed, testContext } from "../../../../../support/chainBuilder.ts";
-import { consumptionOrder } from "../../../../../support/marketCases.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
+import {
+  ChainBuilder,
+  type Did,
+  memberNamed,
+  testContext,
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { consumptionOrder } from "../../../../../support/market/marketCases.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("block");
 const islanded = testContext(4);

@@ -21,7 +21,7 @@ import {
   signTransaction,
   testContext,
   testReading,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 
 const completeness = suite("completeness");
 

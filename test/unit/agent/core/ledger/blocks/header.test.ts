@@ -4,8 +4,8 @@ import * as assert from "uvu/assert";
 import { encode } from "../../../../../../agent/core/codec.ts";
 import { blockHash, encodeBlock } from "../../../../../../agent/core/ledger/blocks/block.ts";
 import { readHeader } from "../../../../../../agent/core/ledger/blocks/header.ts";
-import { good, goodRecall } from "../../../../../support/nextBlock.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
+import { good, goodRecall } from "../../../../../support/ledger/nextBlock.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const test = suite("header");
 const codeOf = (bytes: Uint8Array) => {

@@ -16,8 +16,12 @@ import { seatingOf } from "../../../../../../agent/core/ledger/state/context.ts"
 import type { SignedTransaction } from "../../../../../../agent/core/ledger/state/transaction.ts";
 import type { MemberId } from "../../../../../../agent/core/membership/address.ts";
 import { round } from "../../../../../../agent/core/units.ts";
-import { ChainBuilder, signTransaction, testContext } from "../../../../../support/chainBuilder.ts";
-import { quorumOf, signedCommits, signedRoundChanges } from "../../../../../support/testCertificates.ts";
+import { ChainBuilder, signTransaction, testContext } from "../../../../../support/ledger/chainBuilder.ts";
+import {
+  quorumOf,
+  signedCommits,
+  signedRoundChanges,
+} from "../../../../../support/ledger/testCertificates.ts";
 
 const owed = suite("owed items");
 

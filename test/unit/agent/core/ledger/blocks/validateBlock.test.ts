@@ -13,8 +13,7 @@ import { MAX_LATE_PER_BLOCK } from "../../../../../../agent/core/ledger/settleme
 import { NO_LATE_MONEY } from "../../../../../../agent/core/market/settleLate.ts";
 import type { SignedReading } from "../../../../../../agent/core/metering/reading.ts";
 import { height, intervalIndex, round, term, wh } from "../../../../../../agent/core/units.ts";
-import { ChainBuilder, FIRST_INTERVAL, measured } from "../../../../../support/chainBuilder.ts";
-import { consumptionOrder } from "../../../../../support/marketCases.ts";
+import { ChainBuilder, FIRST_INTERVAL, measured } from "../../../../../support/ledger/chainBuilder.ts";
 import {
   altered,
   chain,
@@ -34,8 +33,9 @@ import {
   withReadings,
   withRecall,
   withStated,
-} from "../../../../../support/nextBlock.ts";
-import { commitCertificate, recallOf } from "../../../../../support/testCertificates.ts";
+} from "../../../../../support/ledger/nextBlock.ts";
+import { commitCertificate, recallOf } from "../../../../../support/ledger/testCertificates.ts";
+import { consumptionOrder } from "../../../../../support/market/marketCases.ts";
 
 const right = suite("block, valid");
 

@@ -5,8 +5,8 @@ import { proveState, validateLink } from "../../../../../../agent/core/ledger/ch
 import type { ChainEntry } from "../../../../../../agent/core/ledger/chain/chain.ts";
 import { encodeState } from "../../../../../../agent/core/ledger/state/state.ts";
 import { height, wh } from "../../../../../../agent/core/units.ts";
-import { ChainBuilder, testContext } from "../../../../../support/chainBuilder.ts";
-import { commitCertificate, quorumOf } from "../../../../../support/testCertificates.ts";
+import { ChainBuilder, testContext } from "../../../../../support/ledger/chainBuilder.ts";
+import { commitCertificate, quorumOf } from "../../../../../support/ledger/testCertificates.ts";
 
 const context = testContext(4);
 const chain = new ChainBuilder(context);

@@ -11,8 +11,8 @@ import { type ChainEntry, verifyNext } from "../../../../../../agent/core/ledger
 import { genesisState, type LedgerContext } from "../../../../../../agent/core/ledger/state/context.ts";
 import { encodeState, type LedgerState, stateRoot } from "../../../../../../agent/core/ledger/state/state.ts";
 import { height } from "../../../../../../agent/core/units.ts";
-import { ChainBuilder, type Did, testContext } from "../../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
+import { ChainBuilder, type Did, testContext } from "../../../../../support/ledger/chainBuilder.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("chain");
 

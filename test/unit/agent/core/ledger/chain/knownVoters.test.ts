@@ -37,11 +37,11 @@ import {
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../../../support/chainBuilder.ts";
-import { type PlannedChange, settleWith } from "../../../../../support/changedChain.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
-import { signRecovery } from "../../../../../support/recoveryCases.ts";
-import { commitCertificate, quorumOf } from "../../../../../support/testCertificates.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { type PlannedChange, settleWith } from "../../../../../support/ledger/changedChain.ts";
+import { signRecovery } from "../../../../../support/ledger/recoveryCases.ts";
+import { commitCertificate, quorumOf } from "../../../../../support/ledger/testCertificates.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 function wrong(what: string): never {
   throw new Error(what);

@@ -42,10 +42,15 @@ import {
   testGenesis,
   testReading,
   verify,
-} from "../../../../../support/chainBuilder.ts";
-import { signMessage } from "../../../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
-import { preparedOf, reportBy, reportedChain, signRecovery } from "../../../../../support/recoveryCases.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../../../support/ledger/fixtureSignatures.ts";
+import {
+  preparedOf,
+  reportBy,
+  reportedChain,
+  signRecovery,
+} from "../../../../../support/ledger/recoveryCases.ts";
+import { secretKeyOf } from "../../../../../support/streets/memoryStreet.ts";
 
 const DID = { dep1: [500, 100], dep2: [0, 300], dep3: [0, 50], dep4: [0, 0] } as const;
 const genesis = testGenesis(["dep1", "dep2", "dep3", "dep4"].map((name) => testEnrolment(name)));

@@ -24,8 +24,8 @@ import {
   FIRST_INTERVAL,
   memberNamed,
   testContext,
-} from "../../../../../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("checkProof");
 const PERIOD = { from: FIRST_INTERVAL, to: laterInterval(FIRST_INTERVAL, 1) };

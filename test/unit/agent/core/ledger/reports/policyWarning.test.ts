@@ -3,8 +3,8 @@ import * as assert from "uvu/assert";
 import { AFTER_END_TEXTS, policyWarning } from "../../../../../../agent/core/ledger/reports/policyWarning.ts";
 import type { Policy } from "../../../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
-import { testPolicy } from "../../../../../support/testPolicy.ts";
-import { euroPolicy, NEW_STREET } from "../../../../../support/testTariff.ts";
+import { testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { euroPolicy, NEW_STREET } from "../../../../../support/ledger/testTariff.ts";
 
 const test = suite("the warning of a policy's end");
 const DAY = 96;

@@ -27,9 +27,9 @@ import {
   signTransaction,
   testContext,
   testEnrolment,
-} from "../../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const test = suite("statement");
 const seed = propertySeed("statement");

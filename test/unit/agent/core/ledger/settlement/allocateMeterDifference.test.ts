@@ -46,9 +46,9 @@ import {
   measured,
   testEnrolment,
   testGenesis,
-} from "../../../../../support/chainBuilder.ts";
-import { appendValidated, byAdmin, outcomeOf } from "../../../../../support/governedChain.ts";
-import { energyWh, signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { appendValidated, byAdmin, outcomeOf } from "../../../../../support/ledger/governedChain.ts";
+import { energyWh, signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("a site's rules");
 const GATEWAY = testEnrolment("dep1", []);

@@ -35,11 +35,11 @@ import {
   memberNamed,
   testContext,
   testReading,
-} from "../../../../../support/chainBuilder.ts";
-import { appendValidated, outcomeOf } from "../../../../../support/governedChain.ts";
-import { type Flows, MeteredStreet } from "../../../../../support/meteredStreet.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
-import { signPolicy, testPolicy, testStep } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { appendValidated, outcomeOf } from "../../../../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy, testStep } from "../../../../../support/ledger/testPolicy.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
+import { type Flows, MeteredStreet } from "../../../../../support/streets/meteredStreet.ts";
 
 const test = suite("late and unusual energy");
 const SOLAR = ["generation", "consumption"] as const;

@@ -29,7 +29,7 @@ import type { CountedEnergy } from "../../../../../../agent/core/metering/countE
 import { pieceOf } from "../../../../../../agent/core/metering/piece.ts";
 import type { Reading } from "../../../../../../agent/core/metering/reading.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
-import { measured } from "../../../../../support/chainBuilder.ts";
+import { measured } from "../../../../../support/ledger/chainBuilder.ts";
 import {
   basisWith,
   contextWith,
@@ -41,8 +41,8 @@ import {
   sitePoint,
   stateWith,
   underVersion,
-} from "../../../../../support/paperSettlement.ts";
-import { A, B, inMicroCoins, inWh, isDecoded, perKwh } from "../../../../../support/plainFigures.ts";
+} from "../../../../../support/ledger/paperSettlement.ts";
+import { A, B, inMicroCoins, inWh, isDecoded, perKwh } from "../../../../../support/market/plainFigures.ts";
 
 const test = suite("the entries of late energy");
 const at = intervalIndex;

@@ -28,7 +28,7 @@ import {
   NO_DISCONNECTIONS,
 } from "../../../../../../agent/core/site/disconnectionRecord.ts";
 import { height, intervalIndex } from "../../../../../../agent/core/units.ts";
-import { measured } from "../../../../../support/chainBuilder.ts";
+import { measured } from "../../../../../support/ledger/chainBuilder.ts";
 import {
   contextWith,
   holding,
@@ -37,8 +37,8 @@ import {
   readingOf,
   sitePoint,
   stateWith,
-} from "../../../../../support/paperSettlement.ts";
-import { A, B, C, D, inMicroCoins, inWh } from "../../../../../support/plainFigures.ts";
+} from "../../../../../support/ledger/paperSettlement.ts";
+import { A, B, C, D, inMicroCoins, inWh } from "../../../../../support/market/plainFigures.ts";
 
 const test = suite("credit and disconnections");
 const SITE = contextWith([sitePoint(A), sitePoint(B), household(D)]);

@@ -21,7 +21,7 @@ import { NOTHING_CLOSED } from "../../../../../../agent/core/metering/coverage.t
 import { pieceOf } from "../../../../../../agent/core/metering/piece.ts";
 import type { Charge } from "../../../../../../agent/core/site/charge.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
-import { measured, testEnrolment } from "../../../../../support/chainBuilder.ts";
+import { measured, testEnrolment } from "../../../../../support/ledger/chainBuilder.ts";
 import {
   contextWith,
   correctionWith,
@@ -33,8 +33,8 @@ import {
   stateWith,
   underVersion,
   withOpenGaps,
-} from "../../../../../support/paperSettlement.ts";
-import { A, B, C, D, inMicroCoins, inWh, perKwh } from "../../../../../support/plainFigures.ts";
+} from "../../../../../support/ledger/paperSettlement.ts";
+import { A, B, C, D, inMicroCoins, inWh, perKwh } from "../../../../../support/market/plainFigures.ts";
 
 const test = suite("the accounts of the house");
 const at = intervalIndex;

@@ -39,7 +39,7 @@ import { FIRST_RELEASE } from "../../../../../../agent/core/membership/contracts
 import { MAIN_METERING_POINT } from "../../../../../../agent/core/membership/meteringPoints.ts";
 import { height, intervalIndex } from "../../../../../../agent/core/units.ts";
 import { INTERVAL_PARTS as SAMPLE } from "../../../../../released/formats/samples/interval.ts";
-import { measured } from "../../../../../support/chainBuilder.ts";
+import { measured } from "../../../../../support/ledger/chainBuilder.ts";
 import {
   basisWith,
   contextWith,
@@ -50,9 +50,17 @@ import {
   readingOf,
   sitePoint,
   stateWith,
-} from "../../../../../support/paperSettlement.ts";
-import { A, atAndAbove, B, C, inMicroCoins, inWh, perKwh } from "../../../../../support/plainFigures.ts";
-import { testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/paperSettlement.ts";
+import { testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import {
+  A,
+  atAndAbove,
+  B,
+  C,
+  inMicroCoins,
+  inWh,
+  perKwh,
+} from "../../../../../support/market/plainFigures.ts";
 
 const test = suite("the contents of an interval");
 const TRADE = {

@@ -24,8 +24,7 @@ import { NOT_READ } from "../../../../../../agent/core/metering/energy.ts";
 import { pieceOf } from "../../../../../../agent/core/metering/piece.ts";
 import type { Measured, SignedReading } from "../../../../../../agent/core/metering/reading.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
-import { measured } from "../../../../../support/chainBuilder.ts";
-import { bidOf, callOf } from "../../../../../support/paperMarket.ts";
+import { measured } from "../../../../../support/ledger/chainBuilder.ts";
 import {
   contextWith,
   holding,
@@ -37,8 +36,9 @@ import {
   stateWith,
   underVersion,
   withOpenGaps,
-} from "../../../../../support/paperSettlement.ts";
-import { A, B, C, D, inMicroCoins, inWh, perKwh } from "../../../../../support/plainFigures.ts";
+} from "../../../../../support/ledger/paperSettlement.ts";
+import { bidOf, callOf } from "../../../../../support/market/paperMarket.ts";
+import { A, B, C, D, inMicroCoins, inWh, perKwh } from "../../../../../support/market/plainFigures.ts";
 
 const test = suite("the steps of an interval");
 const at = intervalIndex;

@@ -30,7 +30,7 @@ import {
   testGenesis,
   testReading,
   verify,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 
 /** `correct.test.ts` covers what protocol version 3 does differently. */
 const contracts = contractsOf(2);

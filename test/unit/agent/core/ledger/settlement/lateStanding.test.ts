@@ -21,8 +21,8 @@ import { MAIN_METERING_POINT } from "../../../../../../agent/core/membership/met
 import { NOTHING_CLOSED } from "../../../../../../agent/core/metering/coverage.ts";
 import type { Measured, Reading } from "../../../../../../agent/core/metering/reading.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
-import { measured, measuredFrom, testContext } from "../../../../../support/chainBuilder.ts";
-import { outcomeOf } from "../../../../../support/governedChain.ts";
+import { measured, measuredFrom, testContext } from "../../../../../support/ledger/chainBuilder.ts";
+import { outcomeOf } from "../../../../../support/ledger/governedChain.ts";
 import {
   contextWith,
   household,
@@ -32,8 +32,8 @@ import {
   stateWith,
   underVersion,
   withOpenGaps,
-} from "../../../../../support/paperSettlement.ts";
-import { A, B, C, D, inWh } from "../../../../../support/plainFigures.ts";
+} from "../../../../../support/ledger/paperSettlement.ts";
+import { A, B, C, D, inWh } from "../../../../../support/market/plainFigures.ts";
 
 const test = suite("the standing of a late reading");
 const at = intervalIndex;

@@ -27,7 +27,7 @@ import { MAIN_METERING_POINT } from "../../../../../../agent/core/membership/met
 import type { MeterDifferenceRule } from "../../../../../../agent/core/membership/policy.ts";
 import { NO_ACCOUNTS } from "../../../../../../agent/core/site/accountsRecord.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
-import { measured } from "../../../../../support/chainBuilder.ts";
+import { measured } from "../../../../../support/ledger/chainBuilder.ts";
 import {
   basisWith,
   contextWith,
@@ -40,8 +40,8 @@ import {
   sitePoint,
   stateWith,
   withOpenGaps,
-} from "../../../../../support/paperSettlement.ts";
-import { A, B, C, D, inMicroCoins, inWh } from "../../../../../support/plainFigures.ts";
+} from "../../../../../support/ledger/paperSettlement.ts";
+import { A, B, C, D, inMicroCoins, inWh } from "../../../../../support/market/plainFigures.ts";
 
 const test = suite("a site's metering difference");
 const at = intervalIndex;

@@ -18,9 +18,9 @@ import {
   signTransaction,
   testContext,
   testEnrolment,
-} from "../../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
-import { signPolicy, testPolicy, testStep } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy, testStep } from "../../../../../support/ledger/testPolicy.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("money");
 const at = (steps: number) => intervalIndex(FIRST_INTERVAL + steps);

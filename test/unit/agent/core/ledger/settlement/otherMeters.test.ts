@@ -7,8 +7,8 @@ import { meteringPointIdOf } from "../../../../../../agent/core/membership/meter
 import type { Coverage } from "../../../../../../agent/core/metering/coverage.ts";
 import { coverageForMeters } from "../../../../../../agent/core/metering/coverageForMeters.ts";
 import { intervalIndex, wh } from "../../../../../../agent/core/units.ts";
-import { testEnrolment } from "../../../../../support/chainBuilder.ts";
-import { type Flows, meterOf, RegisterChain } from "../../../../../support/registerChain.ts";
+import { testEnrolment } from "../../../../../support/ledger/chainBuilder.ts";
+import { type Flows, meterOf, RegisterChain } from "../../../../../support/ledger/registerChain.ts";
 
 const test = suite("a gap across a change of meters");
 

@@ -8,9 +8,9 @@ import { stateTree } from "../../../../../../agent/core/ledger/state/state.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import type { Fuel } from "../../../../../../agent/core/membership/meterRoles.ts";
 import { blockTotalsOf, exposedMembers } from "../../../../../../agent/core/region/blockTotals.ts";
-import { publicKeyOf } from "../../../../../support/fixtureSignatures.ts";
-import { GridStreet } from "../../../../../support/gridStreet.ts";
-import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
+import { publicKeyOf } from "../../../../../support/ledger/fixtureSignatures.ts";
+import { GridStreet } from "../../../../../support/ledger/gridStreet.ts";
+import { secretKeyOf } from "../../../../../support/streets/memoryStreet.ts";
 
 type Energy = readonly [number, number];
 const times = <Item>(count: number, item: Item): Item[] => Array(count).fill(item);

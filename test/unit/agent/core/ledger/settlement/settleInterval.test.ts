@@ -22,9 +22,9 @@ import {
   testGenesis,
   testReading,
   verify,
-} from "../../../../../support/chainBuilder.ts";
-import { consumptionOrder, generationOrder } from "../../../../../support/marketCases.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { consumptionOrder, generationOrder } from "../../../../../support/market/marketCases.ts";
 
 /** `correct.test.ts` covers what protocol version 3 does differently. */
 const contracts = contractsOf(2);

@@ -17,9 +17,9 @@ import {
 } from "../../../../../../agent/core/membership/meteringPoints.ts";
 import type { Policy } from "../../../../../../agent/core/membership/policy.ts";
 import { intervalIndex, microCoins, pricePerKwh, wh } from "../../../../../../agent/core/units.ts";
-import { FIRST_INTERVAL, testEnrolment } from "../../../../../support/chainBuilder.ts";
-import { type Flows, meterOf, RegisterChain } from "../../../../../support/registerChain.ts";
-import { testPolicy, testStep } from "../../../../../support/testPolicy.ts";
+import { FIRST_INTERVAL, testEnrolment } from "../../../../../support/ledger/chainBuilder.ts";
+import { type Flows, meterOf, RegisterChain } from "../../../../../support/ledger/registerChain.ts";
+import { testPolicy, testStep } from "../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("late energy on a site");
 

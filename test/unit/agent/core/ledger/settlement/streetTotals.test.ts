@@ -11,8 +11,8 @@ import { rootAlong } from "../../../../../../agent/core/ledger/state/merkle.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import { wh } from "../../../../../../agent/core/units.ts";
 import { reject } from "../../../../../../agent/core/verdict.ts";
-import { ChainBuilder, FIRST_INTERVAL, testContext } from "../../../../../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+import { ChainBuilder, FIRST_INTERVAL, testContext } from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("street totals");
 const policy = testPolicy(FIRST_INTERVAL);

@@ -23,10 +23,10 @@ import {
   FIRST_INTERVAL as FIRST,
   memberNamed,
   testContext,
-} from "../../../../../support/chainBuilder.ts";
-import { correctionWith } from "../../../../../support/paperSettlement.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
-import { weeklyPolicy } from "../../../../../support/weeklyPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { correctionWith } from "../../../../../support/ledger/paperSettlement.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { weeklyPolicy } from "../../../../../support/ledger/weeklyPolicy.ts";
 
 const HOMES = weeklyPolicy(FIRST, { supplierPaidBy: "homes" });
 const STREET = weeklyPolicy(FIRST);

@@ -24,9 +24,9 @@ import {
   signTransaction,
   testContext,
   testReading,
-} from "../../../../../support/chainBuilder.ts";
-import { signMessage } from "../../../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../../../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../../../../../support/streets/memoryStreet.ts";
 
 const test = suite("evidence");
 

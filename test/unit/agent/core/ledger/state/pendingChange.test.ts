@@ -16,13 +16,13 @@ import { contractsOf } from "../../../../../../agent/core/membership/contracts.t
 import { enrolledMember } from "../../../../../../agent/core/membership/enrolment.ts";
 import type { RosterChange } from "../../../../../../agent/core/membership/rosterDelta.ts";
 import { accepted } from "../../../../../released/formats/vector.ts";
-import { signBatch } from "../../../../../support/batchCases.ts";
+import { signBatch } from "../../../../../support/ledger/batchCases.ts";
 import {
   ChainBuilder,
   signTransaction,
   testContext,
   testEnrolment,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("joint admissions");
 

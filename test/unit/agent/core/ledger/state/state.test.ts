@@ -39,10 +39,10 @@ import {
   term,
   wh,
 } from "../../../../../../agent/core/units.ts";
-import { testEnrolment } from "../../../../../support/chainBuilder.ts";
-import { consumptionOrder, generationOrder, testMember } from "../../../../../support/marketCases.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+import { testEnrolment } from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { consumptionOrder, generationOrder, testMember } from "../../../../../support/market/marketCases.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const seed = propertySeed("state");
 const A = testMember(0);

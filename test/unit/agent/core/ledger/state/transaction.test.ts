@@ -17,8 +17,8 @@ import {
 } from "../../../../../../agent/core/ledger/state/transaction.ts";
 import { memberIdBytes } from "../../../../../../agent/core/membership/address.ts";
 import { intervalIndex, pricePerKwh, wh } from "../../../../../../agent/core/units.ts";
-import { memberNamed, testContext, testEnrolment } from "../../../../../support/chainBuilder.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
+import { memberNamed, testContext, testEnrolment } from "../../../../../support/ledger/chainBuilder.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const test = suite("transaction");
 

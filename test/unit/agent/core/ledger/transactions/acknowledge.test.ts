@@ -16,7 +16,7 @@ import {
   memberNamed,
   signTransaction,
   testContext,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("acknowledgement");
 

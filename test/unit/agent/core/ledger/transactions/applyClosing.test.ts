@@ -21,9 +21,9 @@ import {
   measuredFrom,
   testEnrolment,
   testReading,
-} from "../../../../../support/chainBuilder.ts";
-import { appendValidated, outcomeOf } from "../../../../../support/governedChain.ts";
-import { meterOf, RegisterChain } from "../../../../../support/registerChain.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { appendValidated, outcomeOf } from "../../../../../support/ledger/governedChain.ts";
+import { meterOf, RegisterChain } from "../../../../../support/ledger/registerChain.ts";
 
 const test = suite("closing registers");
 

@@ -47,14 +47,14 @@ import {
 } from "../../../../../../agent/core/wire/transactionsHeld.ts";
 import { transactionPool } from "../../../../../../agent/services/pools/transactionPool.ts";
 import { CONTENTS } from "../../../../../released/formats/samples/transactions.ts";
-import { FIRST_INTERVAL, signTransaction } from "../../../../../support/chainBuilder.ts";
-import { delegatedPolicy, delegating, REGIONAL, REVOKING } from "../../../../../support/delegation.ts";
-import { signMessage } from "../../../../../support/fixtureSignatures.ts";
-import { keyOf } from "../../../../../support/governedChain.ts";
-import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
-import { signPolicy } from "../../../../../support/testPolicy.ts";
-import { homeId, VotingStreet } from "../../../../../support/votingStreet.ts";
-import { datedTerms, weekEntry, weeklyPolicy } from "../../../../../support/weeklyPolicy.ts";
+import { FIRST_INTERVAL, signTransaction } from "../../../../../support/ledger/chainBuilder.ts";
+import { delegatedPolicy, delegating, REGIONAL, REVOKING } from "../../../../../support/ledger/delegation.ts";
+import { signMessage } from "../../../../../support/ledger/fixtureSignatures.ts";
+import { keyOf } from "../../../../../support/ledger/governedChain.ts";
+import { signPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { homeId, VotingStreet } from "../../../../../support/ledger/votingStreet.ts";
+import { datedTerms, weekEntry, weeklyPolicy } from "../../../../../support/ledger/weeklyPolicy.ts";
+import { secretKeyOf } from "../../../../../support/streets/memoryStreet.ts";
 
 const test = suite("a street's delegate");
 const OWN = weeklyPolicy(FIRST_INTERVAL);

@@ -21,7 +21,7 @@ import {
   signTransaction,
   testContext,
   testEnrolment,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 
 const context = testContext(3);
 const id = (name: string) => memberNamed(context, name).id;

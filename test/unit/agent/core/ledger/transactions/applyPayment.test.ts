@@ -30,9 +30,9 @@ import {
   testContext,
   testEnrolment,
   testGenesis,
-} from "../../../../../support/chainBuilder.ts";
-import { byAdmin, nextWith, outcomeOf } from "../../../../../support/governedChain.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { byAdmin, nextWith, outcomeOf } from "../../../../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("transactions of protocol version 3");
 const chainOf = (changes: Partial<GenesisBody> = {}) => new ChainBuilder(testContext(2, changes));

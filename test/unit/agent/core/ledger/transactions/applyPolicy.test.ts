@@ -22,9 +22,9 @@ import {
   memberNamed,
   signTransaction,
   testContext,
-} from "../../../../../support/chainBuilder.ts";
-import { testMember } from "../../../../../support/marketCases.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { testMember } from "../../../../../support/market/marketCases.ts";
 
 const deployed = signPolicy(testPolicy(FIRST_INTERVAL, { to: intervalIndex(FIRST_INTERVAL + 10) }));
 const context = testContext(3, { policies: [deployed] });

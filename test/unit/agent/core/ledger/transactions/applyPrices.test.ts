@@ -21,10 +21,10 @@ import {
   memberNamed,
   signTransaction,
   testContext,
-} from "../../../../../support/chainBuilder.ts";
-import { underVersion } from "../../../../../support/paperSettlement.ts";
-import { signPolicy } from "../../../../../support/testPolicy.ts";
-import { datedTerms, testSeries, weeklyPolicy } from "../../../../../support/weeklyPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { underVersion } from "../../../../../support/ledger/paperSettlement.ts";
+import { signPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { datedTerms, testSeries, weeklyPolicy } from "../../../../../support/ledger/weeklyPolicy.ts";
 
 const context = testContext(3);
 const [dep1, dep2] = [memberNamed(context, "dep1").id, memberNamed(context, "dep2").id];

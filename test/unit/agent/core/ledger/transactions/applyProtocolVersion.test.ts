@@ -40,15 +40,15 @@ import {
   testGenesis,
   testReading,
   verify,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 import {
   byAdmin,
   nextWith,
   outcomeOf,
   rulesFrom,
   successionOf,
-} from "../../../../../support/governedChain.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("a change of protocol version");
 const ALL = [2, 2, 2, 2];

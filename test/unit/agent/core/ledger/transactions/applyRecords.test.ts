@@ -30,8 +30,8 @@ import {
   testContext,
   testEnrolment,
   testGenesis,
-} from "../../../../../support/chainBuilder.ts";
-import { byAdmin, nextWith, outcomeOf } from "../../../../../support/governedChain.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { byAdmin, nextWith, outcomeOf } from "../../../../../support/ledger/governedChain.ts";
 
 const test = suite("records on the ledger");
 const OPEN = { keepers: null, copies: 3, inquiryDays: 0 };

@@ -27,11 +27,17 @@ import {
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../../../support/chainBuilder.ts";
-import { signMessage } from "../../../../../support/fixtureSignatures.ts";
-import { byAdmin, keyOf, nextWith, outcomeOf, successionOf } from "../../../../../support/governedChain.ts";
-import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
-import { testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../../../support/ledger/fixtureSignatures.ts";
+import {
+  byAdmin,
+  keyOf,
+  nextWith,
+  outcomeOf,
+  successionOf,
+} from "../../../../../support/ledger/governedChain.ts";
+import { testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { secretKeyOf } from "../../../../../support/streets/memoryStreet.ts";
 
 const test = suite("a succession");
 const context = testContext(4);

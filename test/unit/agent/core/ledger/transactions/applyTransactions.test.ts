@@ -14,7 +14,7 @@ import {
   memberNamed,
   signTransaction,
   testContext,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("applyTransactions");
 

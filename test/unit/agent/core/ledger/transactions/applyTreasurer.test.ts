@@ -6,8 +6,8 @@ import { GRID_ADMIN } from "../../../../../../agent/core/ledger/state/transactio
 import { validateTransaction } from "../../../../../../agent/core/ledger/transactions/validateTransaction.ts";
 import { contractsOf } from "../../../../../../agent/core/membership/contracts.ts";
 import { microCoins } from "../../../../../../agent/core/units.ts";
-import { signTransaction } from "../../../../../support/chainBuilder.ts";
-import { homeId, VotingStreet, type Word } from "../../../../../support/votingStreet.ts";
+import { signTransaction } from "../../../../../support/ledger/chainBuilder.ts";
+import { homeId, VotingStreet, type Word } from "../../../../../support/ledger/votingStreet.ts";
 
 const test = suite("the treasurer's gateway on the ledger");
 const revision = (by: string, number: number, gateway = by): Word => [

@@ -20,8 +20,8 @@ import {
   transactionsHeldDecoder,
 } from "../../../../../../agent/core/wire/transactionsHeld.ts";
 import { transactionPool } from "../../../../../../agent/services/pools/transactionPool.ts";
-import { paymentsOf, signBatch } from "../../../../../support/batchCases.ts";
-import { ChainBuilder, memberNamed, testContext } from "../../../../../support/chainBuilder.ts";
+import { paymentsOf, signBatch } from "../../../../../support/ledger/batchCases.ts";
+import { ChainBuilder, memberNamed, testContext } from "../../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("a batch");
 

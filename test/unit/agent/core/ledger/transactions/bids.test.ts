@@ -25,8 +25,8 @@ import {
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../../../support/chainBuilder.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("bids on the ledger");
 

@@ -31,10 +31,15 @@ import { intervalIndex, pricePerKwh } from "../../../../../../agent/core/units.t
 import { presenceDue } from "../../../../../../agent/services/duties/presence.ts";
 import { councilApi } from "../../../../../../agent/services/views/councilApi.ts";
 import { ownVoteOf } from "../../../../../../agent/services/views/councilOwnVote.ts";
-import { signTransaction, testEnrolment, testGenesis, verify } from "../../../../../support/chainBuilder.ts";
-import { outcomeOf, successionOf } from "../../../../../support/governedChain.ts";
-import { signPolicy, testPolicy } from "../../../../../support/testPolicy.ts";
-import { homeId, proposing, VotingStreet, type Word } from "../../../../../support/votingStreet.ts";
+import {
+  signTransaction,
+  testEnrolment,
+  testGenesis,
+  verify,
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { outcomeOf, successionOf } from "../../../../../support/ledger/governedChain.ts";
+import { signPolicy, testPolicy } from "../../../../../support/ledger/testPolicy.ts";
+import { homeId, proposing, VotingStreet, type Word } from "../../../../../support/ledger/votingStreet.ts";
 
 const test = suite("the council");
 const bylaws = (changes: Partial<Bylaws>): Motion => ({ kind: "bylaws", changes });

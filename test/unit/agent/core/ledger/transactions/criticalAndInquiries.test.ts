@@ -15,11 +15,11 @@ import {
 } from "../../../../../../agent/core/records/inquiry.ts";
 import { settledSeconds } from "../../../../../../agent/core/records/register.ts";
 import { intervalIndex } from "../../../../../../agent/core/units.ts";
-import { signTransaction, testEnrolment } from "../../../../../support/chainBuilder.ts";
-import { signMessage } from "../../../../../support/fixtureSignatures.ts";
-import { keyOf, nextWith, outcomeOf, rulesFrom } from "../../../../../support/governedChain.ts";
-import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
-import { homeId, proposing, VotingStreet, type Word } from "../../../../../support/votingStreet.ts";
+import { signTransaction, testEnrolment } from "../../../../../support/ledger/chainBuilder.ts";
+import { signMessage } from "../../../../../support/ledger/fixtureSignatures.ts";
+import { keyOf, nextWith, outcomeOf, rulesFrom } from "../../../../../support/ledger/governedChain.ts";
+import { homeId, proposing, VotingStreet, type Word } from "../../../../../support/ledger/votingStreet.ts";
+import { secretKeyOf } from "../../../../../support/streets/memoryStreet.ts";
 
 const test = suite("critical members and inquiries");
 const DAY = 86_400;

@@ -20,12 +20,12 @@ import {
   FIRST_INTERVAL as FIRST,
   signTransaction,
   testContext,
-} from "../../../../../support/chainBuilder.ts";
-import { testMember } from "../../../../../support/marketCases.ts";
-import { underVersion } from "../../../../../support/paperSettlement.ts";
-import { propertySeed } from "../../../../../support/propertySeed.ts";
-import { signPolicy, testPolicy, testStep } from "../../../../../support/testPolicy.ts";
-import { datedTerms, weekEntry, weeklyPolicy } from "../../../../../support/weeklyPolicy.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { underVersion } from "../../../../../support/ledger/paperSettlement.ts";
+import { signPolicy, testPolicy, testStep } from "../../../../../support/ledger/testPolicy.ts";
+import { datedTerms, weekEntry, weeklyPolicy } from "../../../../../support/ledger/weeklyPolicy.ts";
+import { testMember } from "../../../../../support/market/marketCases.ts";
+import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const signing = testContext(3);
 /** Other tests check the Regulator's signature, and signing would take most of these tests' time. */

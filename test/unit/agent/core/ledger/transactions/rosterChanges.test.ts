@@ -33,9 +33,9 @@ import {
   testEnrolment,
   testGenesis,
   verify,
-} from "../../../../../support/chainBuilder.ts";
-import { publicKeyOf, signMessage } from "../../../../../support/fixtureSignatures.ts";
-import { secretKeyOf } from "../../../../../support/memoryStreet.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
+import { publicKeyOf, signMessage } from "../../../../../support/ledger/fixtureSignatures.ts";
+import { secretKeyOf } from "../../../../../support/streets/memoryStreet.ts";
 
 const test = suite("roster changes");
 

@@ -17,7 +17,7 @@ import {
   signTransaction,
   testContext,
   testEnrolment,
-} from "../../../../../support/chainBuilder.ts";
+} from "../../../../../support/ledger/chainBuilder.ts";
 
 const test = suite("validateTransaction");
 

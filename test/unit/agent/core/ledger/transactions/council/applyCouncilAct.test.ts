@@ -27,7 +27,7 @@ import {
   stateOf,
   stops,
   streetOf,
-} from "../../../../../../support/councilCases.ts";
+} from "../../../../../../support/ledger/councilCases.ts";
 
 const test = suite("an act in the council");
 const FIVE = streetOf(5);

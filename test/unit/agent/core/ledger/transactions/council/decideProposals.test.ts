@@ -19,7 +19,7 @@ import {
   stateOf,
   stops,
   streetOf,
-} from "../../../../../../support/councilCases.ts";
+} from "../../../../../../support/ledger/councilCases.ts";
 
 const test = suite("deciding proposals");
 const FIVE = streetOf(5);

@@ -7,7 +7,7 @@ import type { Motion } from "../../../../../../../agent/core/council/motion.ts";
 import type { LedgerState } from "../../../../../../../agent/core/ledger/state/stateParts.ts";
 import { enactMotion } from "../../../../../../../agent/core/ledger/transactions/council/enactMotion.ts";
 import { intervalIndex, pricePerKwh } from "../../../../../../../agent/core/units.ts";
-import { testEnrolment } from "../../../../../../support/chainBuilder.ts";
+import { testEnrolment } from "../../../../../../support/ledger/chainBuilder.ts";
 import {
   about,
   accepted,
@@ -20,8 +20,8 @@ import {
   stateOf,
   stops,
   streetOf,
-} from "../../../../../../support/councilCases.ts";
-import { signPolicy, testPolicy } from "../../../../../../support/testPolicy.ts";
+} from "../../../../../../support/ledger/councilCases.ts";
+import { signPolicy, testPolicy } from "../../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("enacting a motion");
 const [TWO, THREE, SIX] = [streetOf(2), streetOf(3), streetOf(6)];

@@ -10,9 +10,9 @@ import {
 import { validateTransaction } from "../../../../../../../agent/core/ledger/transactions/validateTransaction.ts";
 import { contractsOf } from "../../../../../../../agent/core/membership/contracts.ts";
 import { pricePerKwh, wh } from "../../../../../../../agent/core/units.ts";
-import { testEnrolment } from "../../../../../../support/chainBuilder.ts";
-import { byAdmin, keyOf, outcomeOf } from "../../../../../../support/governedChain.ts";
-import { GridStreet } from "../../../../../../support/gridStreet.ts";
+import { testEnrolment } from "../../../../../../support/ledger/chainBuilder.ts";
+import { byAdmin, keyOf, outcomeOf } from "../../../../../../support/ledger/governedChain.ts";
+import { GridStreet } from "../../../../../../support/ledger/gridStreet.ts";
 
 const test = suite("grid instructions, offers and source restrictions");
 /** Each connection carries 2,750 Wh. */

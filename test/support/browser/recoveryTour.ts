@@ -1,0 +1,199 @@
+/**
+ * Takes a real gateway on simulated meters through the screens for recovery in Chromium: the end of the wizard, a
+ * backup, the loss of the SD card, the restore with another adapter, the accounts and the spare key.
+ */
+
+import { randomBytes } from "node:crypto";
+import { existsSync } from "node:fs";
+import { readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { basename } from "node:path";
+import * as assert from "uvu/assert";
+import { loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
+import { sealAdminKey } from "../../../agent/app/admin/sealedAdminKey.ts";
+import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { de } from "../../../agent/ui/backup/texts/de.ts";
+import { deAdvice } from "../../../agent/ui/backup/texts/deAdvice.ts";
+import { en } from "../../../agent/ui/backup/texts/en.ts";
+import { enAdvice } from "../../../agent/ui/backup/texts/enAdvice.ts";
+import { de as deWizard } from "../../../agent/ui/texts/de.ts";
+import { en as enWizard } from "../../../agent/ui/texts/en.ts";
+import { type CommandStreet, withCommandStreet } from "../processes/commandStreet.ts";
+import { Browser, PASSWORD } from "../web/accessWorld.ts";
+import { OWN_CODE } from "../web/pageWorld.ts";
+import { withGatewayPage } from "../web/recoveryWorld.ts";
+import type { Chromium, Tab } from "./chromium.ts";
+import { PHONE } from "./pageFlaws.ts";
+
+const HOME = "oak-1";
+const ADMIN_PASSPHRASE = "copper lantern meadow river";
+const AGENT = { height: 1, isClockSet: true, meters: [], connected: 0, others: 0 };
+const TEXTS = {
+  "en-GB": { t: en, w: enWizard, advice: enAdvice },
+  "de-DE": { t: de, w: deWizard, advice: deAdvice },
+};
+
+export type TourLocale = keyof typeof TEXTS;
+/** Is called with each screen. */
+export type OnScreen = (tab: Tab, name: string) => Promise<void>;
+
+type Visit = (typeof TEXTS)[TourLocale] & {
+  readonly tab: Tab;
+  readonly url: string;
+  readonly street: CommandStreet;
+  take(name: string): Promise<void>;
+  /** Loads a page anew, because a change of the fragment alone may reload it while the tour is reading it. */
+  go(fragment: string): Promise<void>;
+};
+type Kept = Readonly<Record<"adminKey" | "spareKey" | "sparePassphrase" | "code", string>>;
+
+export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: OnScreen): Promise<void> {
+  return withCommandStreet(3, async (street) => {
+    const visit = (ports: readonly string[], use: (visit: Visit) => Promise<void>) =>
+      withGatewayPage(street.path(HOME), { ports, agentState: async () => AGENT }, async ({ url }) => {
+        const tab = await browser.open(`${url}/#${OWN_CODE}`, PHONE, { locale });
+        const go = (fragment: string) => tab.go("about:blank").then(() => tab.go(`${url}/${fragment}`));
+        await use({ ...TEXTS[locale], tab, url, street, go, take: (name) => onScreen(tab, name) });
+        // Chromium logs each refused request.
+        assert.equal(
+          tab.faults.filter((fault) => !/status of 40[19]/.test(fault)),
+          [],
+        );
+        await tab.close();
+      });
+    const port = await startFounder(street);
+    let [kept, backup] = [{} as Kept, ""];
+    await visit([], async (first) => {
+      kept = await endSetup(first);
+      backup = await backUpLater(first, kept);
+    });
+    await street.end(HOME, "SIGKILL");
+    for (const name of [HOME, "old-adapter"]) await rm(street.path(name), { recursive: true });
+    await visit([port], async (second) => {
+      await restore(second, backup, kept, port);
+      await takeOver(second, kept);
+    });
+  });
+}
+
+/** Starts a gateway as the wizard leaves it after it has created a street, and returns its serial port. */
+async function startFounder(street: CommandStreet): Promise<string> {
+  await street.enrol(HOME);
+  await street.found([HOME]);
+  const [{ path: port }, config] = [street.lines.get(HOME)!, street.path(HOME, "edso.yaml")];
+  await symlink(port, street.path("old-adapter"));
+  await writeFile(config, (await readFile(config, "utf8")).replace(port, street.path("old-adapter")));
+  const sealed = await sealAdminKey(await loadKeys(street.path("admin")), ADMIN_PASSPHRASE);
+  await writeFile(street.path(HOME, "grid-admin.sealed"), sealed);
+  await street.start(HOME);
+  return port;
+}
+
+async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
+  const shownCodes = async () => tab.page.locator(".notice .invitation").allInnerTexts();
+  const download = (text: string) => tab.press(text).then(() => tab.saveDownload(street.path("phone")));
+  const adminKey = await download(w.key.save);
+  await tab.does(w.key.saved, w.key.savedDone);
+  await tab.sees(t.keys.create);
+  await take("setup-end");
+  await tab.press(t.backup.make);
+  await download(t.backup.download);
+  await tab.sees(t.backup.done);
+  await tab.press(t.keys.create);
+  const spareKey = await download(t.keys.download);
+  const [code = "", sparePassphrase = ""] = await shownCodes();
+  await tab.does([w.settled.keyFile, { file: adminKey }]);
+  await tab.page.fill("#naming-passphrase", ADMIN_PASSPHRASE);
+  await tab.press(t.keys.name);
+  await tab.sees(t.keys.savedMissing);
+  await tab.press(t.keys.saved);
+  await take("setup-spare-key");
+  await tab.press(t.keys.name);
+  await tab.sees(t.keys.confirmed);
+  await go("#/gateway");
+  for (const text of [code, w.sheet.keyFiles.admin, w.sheet.keyFiles.spare]) await tab.sees(text);
+  await take("handover");
+  for (const format of ["A4", "Letter"])
+    assert.is(
+      (await tab.page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g)?.length,
+      1,
+      format,
+    );
+  return { adminKey, spareKey, sparePassphrase, code };
+}
+
+/** The household has a password and the street has accounts, so this backup needs the one and contains the other. */
+async function backUpLater({ tab, t, advice, street, url, take, go }: Visit, kept: Kept): Promise<string> {
+  const code = await new OwnerFiles(street.path(HOME), randomBytes).newCode();
+  await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
+  await street.until(HOME, async (agent) => (await agent.charter()).regulator.successor);
+  await street.run(`street recipient 0001 --name Recipient --data ~/${HOME}`);
+  await go("#/backup");
+  await tab.sees(advice.gaps.accounts);
+  await take("backup");
+  await tab.does([t.backup.password, PASSWORD], t.backup.make);
+  await tab.sees(t.backup.full);
+  await tab.press(t.backup.download);
+  const file = await tab.saveDownload(street.path("laptop"));
+  await tab.sees(t.backup.done);
+  const text: string = await tab.evaluate("document.body.innerText");
+  assert.equal([text.includes(kept.code), text.includes(advice.outdated)], [false, false]);
+  await take("backup-download");
+  return file;
+}
+
+async function restore(visit: Visit, file: string, { code }: Kept, port: string): Promise<void> {
+  const { tab, t, street, take } = visit;
+  await tab.press(t.start.replace);
+  await tab.sees(t.start.replaceTitle);
+  await take("start");
+  await tab.does(
+    t.start.restore,
+    [t.restore.file, { file }],
+    [t.restore.code, "another code"],
+    t.restore.open,
+  );
+  await tab.sees(t.refusals.BACKUP_PASSPHRASE_WRONG!);
+  await take("restore");
+  await tab.does([t.restore.code, code.toLowerCase()], t.restore.open, t.restore.start);
+  for (const text of [HOME, basename(port), t.restore.isOffMissing]) await tab.sees(text);
+  assert.not.ok(existsSync(street.path(HOME, "keys")));
+  await tab.press(t.restore.isOff);
+  await take("restore-review");
+  await tab.press(t.restore.start);
+  await tab.sees(t.restore.doneText);
+  await take("restored");
+  await street.start(HOME);
+  const { ledger } = await street.until(HOME, (agent) => agent.status());
+  await street.until(HOME, async (agent) => {
+    const status = await agent.status();
+    return status.ledger.height > ledger.height && status.meters[0]?.activePowerW !== null;
+  });
+  assert.match(await street.run(`street recipient 0001 --data ~/${HOME}`), "Recipient");
+}
+
+/** The accounts are lost as well, and then the admin key. */
+async function takeOver({ tab, t, w, advice, street, take, go }: Visit, kept: Kept): Promise<void> {
+  await street.run(`street recipient 0001 --name Later --data ~/${HOME}`);
+  await rm(street.path(HOME, "accounts"), { recursive: true });
+  await go("#/backup");
+  await tab.press(advice.fetch);
+  await tab.does(
+    [w.settled.keyFile, { file: kept.adminKey }],
+    [w.key.first, ADMIN_PASSPHRASE],
+    t.accounts.review,
+  );
+  await tab.sees(t.accounts.has(true, 0, 0));
+  await take("accounts");
+  await tab.press(t.accounts.takeOver);
+  await tab.sees(t.accounts.current);
+  assert.match(await street.run(`street recipient 0001 --data ~/${HOME}`), "Later");
+  await go("#/backup/keys");
+  await tab.does(
+    t.keys.lost,
+    [t.keys.file, { file: kept.spareKey }],
+    [t.keys.passphrase, kept.sparePassphrase],
+  );
+  await take("keys");
+  await tab.press(t.keys.takeOver);
+  await tab.sees(t.keys.pendingText);
+}

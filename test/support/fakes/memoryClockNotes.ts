@@ -1,0 +1,14 @@
+/** Clock notes in memory. The same object outlives the restarts of an agent. */
+import type { ClockNotes } from "../../../agent/ports/clockNotes.ts";
+
+/** Returns the notes of a gateway whose clock nobody has confirmed. */
+export function memoryClockNotes(): ClockNotes {
+  let steppedToMs: number | null = null;
+  return {
+    confirmedAtMs: async () => null,
+    steppedToMs: async () => steppedToMs,
+    noteStep: async (toMs) => {
+      steppedToMs = toMs;
+    },
+  };
+}

@@ -1,0 +1,170 @@
+/** Follows a guide as its reader would: in bash, with the built program, in a network of its own. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { mkdir, writeFile } from "node:fs/promises";
+import { dirname, join, resolve } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
+import { buildProgram, PROGRAM } from "../processes/demoProcess.ts";
+import { OwnNetwork } from "../processes/ownNetwork.ts";
+import { type GuideStep, guideSteps, guideText, missingLines } from "./guideSteps.ts";
+
+const WAIT_LIMIT_MS = 120_000;
+const POLL_MS = 250;
+/** The commands run as the test's user, so `sudo` only drops its own arguments. */
+const SHIMS = {
+  edso: `exec "${process.execPath}" "${PROGRAM}" "$@"`,
+  sudo: 'if [ "$1" = -u ]; then shift 2; fi; exec "$@"',
+};
+
+/**
+ * Shows the directory `$0` as the service's data directory, with an `/etc/edso` of its own, and then runs a command.
+ * The read-only overlays add the two mount points. They would hide a container's `/etc/hosts`, so it is copied.
+ */
+const AS_SERVICE = `mkdir -p -m 700 "$0" ".etc/$0" .root/etc/edso .root/var/lib/edso
+[ -e .root/etc/hosts ] || cat /etc/hosts > .root/etc/hosts
+for path in /etc /var/lib; do mount -n -t overlay overlay -o "lowerdir=$PWD/.root$path:$path" $path; done
+mount -n --bind "$0" /var/lib/edso
+mount -n --bind ".etc/$0" /etc/edso
+exec "$@"`;
+
+/** A shell command that was started. `output` has stdout and stderr so far. */
+export type Started = { readonly child: ChildProcess; readonly exit: Promise<number>; output: string };
+
+/** What a test supplies in place of the reader. */
+export type Reader = {
+  /** Replaces values that differ at each run, such as a serial port or a setup code. */
+  readonly adapt?: (text: string) => string | Promise<string>;
+  /** Returns what the reader types when the commands of a block ask. */
+  readonly answers?: (text: string) => string;
+  /** Waits for whatever the guide tells the reader to wait for before a block. */
+  readonly before?: (text: string) => unknown;
+};
+
+export class GuideShell {
+  readonly directory: string;
+  /** The subdirectory that later commands see as `/var/lib/edso`, each in a private mount namespace. */
+  gateway: string | null = null;
+  readonly env: Record<string, string | undefined>;
+  /** Everything that the blocks of guides have printed, for later blocks to refer to. */
+  printed = "";
+  readonly #network: OwnNetwork;
+  readonly #running = new Set<Started>();
+
+  constructor(directory: string, network: OwnNetwork) {
+    this.directory = directory;
+    this.#network = network;
+    // No time server can be reached from the test's network.
+    this.env = { ...process.env, PATH: `${directory}/.bin:${process.env.PATH}`, EDSO_CLOCK_TRUST: "assume" };
+  }
+
+  /** Runs every step of a page or of some sections (see `guideText`), and throws at the first that fails or prints something else. */
+  async follow(page: string, reader: Reader = {}): Promise<void> {
+    for (const step of guideSteps(guideText(page)))
+      await this.#take(step, reader).catch((error) => {
+        throw new Error(`${page}:${step.line}: ${error.message}`);
+      });
+  }
+
+  /** Runs a script and returns its output. It must end with that exit status. */
+  async run(script: string, input = "", status = 0): Promise<string> {
+    const started = this.#spawn(script, input);
+    const exit = await started.exit;
+    if (exit !== status) throw new Error(`exit status ${exit} of\n${script}\n${started.output}`);
+    return started.output;
+  }
+
+  /** Starts one command that keeps running until it is stopped, or until the test ends. */
+  start(command: string, input = ""): Started {
+    return this.#spawn(`exec ${command.trim()}`, input);
+  }
+
+  async stop({ child, exit }: Started): Promise<void> {
+    child.kill("SIGTERM");
+    await exit;
+  }
+
+  /** Repeats a script until it succeeds and its output matches, and returns that output. */
+  async until(script: string, wanted: RegExp): Promise<string> {
+    for (const endMs = Date.now() + WAIT_LIMIT_MS; ; await sleep(4 * POLL_MS)) {
+      const started = this.#spawn(script, "");
+      if ((await started.exit) === 0 && wanted.test(started.output)) return started.output;
+      if (Date.now() > endMs) throw new Error(`${script} did not print ${wanted}:\n${started.output}`);
+    }
+  }
+
+  async stopAll(): Promise<void> {
+    for (const started of [...this.#running].reverse()) await this.stop(started);
+  }
+
+  async #take(step: GuideStep, { adapt = (text) => text, answers, before }: Reader): Promise<void> {
+    await before?.(step.text);
+    if (step.kind === "not-run") return;
+    const text = await adapt(step.text);
+    if (step.kind === "file") {
+      const path = resolve(this.directory, await adapt(step.path));
+      await mkdir(dirname(path), { recursive: true });
+      return writeFile(path, text);
+    }
+    const input = answers?.(step.text) ?? "";
+    const output =
+      step.kind === "run"
+        ? await this.run(text, input, step.exit)
+        : await outputWith(step.expected, this.start(text, input));
+    this.printed += output;
+    const missing = missingLines(step.expected, output);
+    if (missing.length > 0) throw new Error(`the guide promises\n${missing.join("\n")}\nbut got\n${output}`);
+  }
+
+  #spawn(script: string, input: string): Started {
+    const mounts = this.gateway === null ? [] : ["unshare", "--mount", "sh", "-ec", AS_SERVICE, this.gateway];
+    const [program, ...args] = this.#network.inside([
+      ...mounts,
+      "bash",
+      "-e",
+      "-o",
+      "pipefail",
+      "-c",
+      script,
+    ]);
+    const child = spawn(program, args, { cwd: this.directory, env: this.env });
+    const exit = once(child, "close").then(([code]) => {
+      this.#running.delete(started);
+      return code ?? -1;
+    });
+    const started: Started = { child, exit, output: "" };
+    for (const stream of [child.stdout, child.stderr])
+      stream.setEncoding("utf8").on("data", (chunk) => {
+        started.output += chunk;
+      });
+    child.stdin.on("error", () => {}).end(input);
+    this.#running.add(started);
+    return started;
+  }
+}
+
+/** Gives a shell in an empty directory, and stops whatever still runs in it afterwards. */
+export async function withGuideShell(use: (shell: GuideShell) => Promise<void>): Promise<void> {
+  await buildProgram();
+  await withTemporaryDirectory(async (directory) => {
+    await mkdir(join(directory, ".bin"));
+    for (const [name, script] of Object.entries(SHIMS))
+      await writeFile(join(directory, ".bin", name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    const network = await OwnNetwork.open();
+    const shell = new GuideShell(directory, network);
+    try {
+      await use(shell);
+    } finally {
+      await shell.stopAll();
+      await network.close();
+    }
+  });
+}
+
+/** Returns the output of a running command once it has the expected lines, has ended, or has taken too long. */
+export async function outputWith(expected: readonly string[], started: Started): Promise<string> {
+  const endMs = Date.now() + WAIT_LIMIT_MS;
+  const isWaiting = () => started.child.exitCode === null && Date.now() < endMs;
+  while (isWaiting() && missingLines(expected, started.output).length > 0) await sleep(POLL_MS);
+  return started.output;
+}

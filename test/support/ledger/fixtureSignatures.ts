@@ -1,0 +1,21 @@
+/**
+ * Signs the tests' fixtures quickly. The results are the same bytes as those of core/signature.ts, whose
+ * point multiplication in JavaScript would take a quarter of the tests' CPU time.
+ */
+import { createECDH } from "node:crypto";
+import { signingWith } from "../../../agent/core/signature.ts";
+
+const curve = createECDH("prime256v1");
+
+/** Signs deterministically, as a gateway does. */
+export const signMessage = signingWith((scalar) => pointOf(scalar, "uncompressed"));
+
+/** Returns the compressed public key of a secret key. */
+export function publicKeyOf(secretKey: Uint8Array): Uint8Array {
+  return pointOf(secretKey, "compressed");
+}
+
+function pointOf(scalar: Uint8Array, format: "compressed" | "uncompressed"): Uint8Array {
+  curve.setPrivateKey(scalar);
+  return Uint8Array.from(curve.getPublicKey(null, format));
+}

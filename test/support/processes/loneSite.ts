@@ -1,0 +1,84 @@
+/** A site with one gateway, set up and run by the built program, with simulated meters on a terminal device. */
+
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import * as assert from "uvu/assert";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import type { StatusView } from "../../../agent/api/status.ts";
+import { sitePolicyText, startHouse } from "../../rigs/site/simulatedHouse.ts";
+import type { EdsoProcess } from "./edsoProcess.ts";
+import { OwnNetwork } from "./ownNetwork.ts";
+
+const INTERVAL_SECONDS = 2;
+
+/** The commands and processes of one site. */
+export class LoneSite {
+  readonly #network: OwnNetwork;
+  #agent: EdsoProcess | null = null;
+
+  constructor(network: OwnNetwork) {
+    this.#network = network;
+  }
+
+  /** Runs a command that must end with `exit`, and returns its standard output, or its errors if it failed. */
+  async edso(args: readonly string[], exit = 0): Promise<string> {
+    const { code, stdout, stderr } = await this.#network.edso(...args);
+    assert.is(code, exit, `edso ${args.join(" ")}\n${stdout}${stderr}`);
+    return exit === 0 ? stdout : stderr;
+  }
+
+  /** Starts the agent of a data directory, and returns its process. */
+  start(data: string): EdsoProcess {
+    this.#agent = this.#network.start("start", "--no-page", "--data", data);
+    return this.#agent;
+  }
+
+  /** Ends the agent with a signal, and waits until it is gone. */
+  async end(signal: NodeJS.Signals): Promise<void> {
+    await this.#agent?.stop(signal);
+  }
+
+  /** Waits until the running agent's status meets the condition. */
+  async status(data: string, isWanted: (status: StatusView) => boolean): Promise<StatusView> {
+    for (; ; await sleep(200)) {
+      assert.ok(this.#agent?.isRunning, "the agent has ended");
+      const status = await agentClient(join(data, "agent.sock"))
+        .status()
+        .catch(() => null);
+      if (status !== null && isWanted(status)) return status;
+    }
+  }
+}
+
+/** Sets a site of two flats up in `data`, with its input files in `scratch`, and ends its processes after `use`. */
+export async function withLoneSite(
+  data: string,
+  scratch: string,
+  use: (site: LoneSite) => Promise<void>,
+): Promise<void> {
+  const house = await startHouse({ flats: 2, lines: 2, timeLapse: 10, isInstant: true });
+  const network = await OwnNetwork.open();
+  const site = new LoneSite(network);
+  try {
+    const [prices, flats] = [join(scratch, "prices.yaml"), join(scratch, "flats.csv")];
+    await writeFile(prices, sitePolicyText(INTERVAL_SECONDS));
+    await writeFile(flats, house.list);
+    const terms = ["--policy", prices, "--interval-seconds", `${INTERVAL_SECONDS}`];
+    await site.edso([
+      "site",
+      "init",
+      "--name",
+      "elm-house",
+      "--data",
+      data,
+      ...house.lines.flatMap(({ path }) => ["--line", path]),
+      ...terms,
+    ]);
+    await site.edso(["site", "import", flats, "--data", data, "--yes"]);
+    await use(site);
+  } finally {
+    await site.end("SIGKILL");
+    await Promise.all([network.close(), house.stop()]);
+  }
+}
