@@ -1,7 +1,7 @@
 /** Sends e-mail for the accounts screens. It reads the server and its password from disk, and never from a request. */
 
 import { join } from "node:path";
-import { sendMails, sendTestMail } from "../app/billing/mail/sendMails.ts";
+import { sendMails, sendTestMail } from "../app/accounts/mail/sendMails.ts";
 import { COMMUNITY_DIRECTORY, isCommunity } from "../config/stored/communityFile.ts";
 import { mailJobRequest } from "../config/stored/mailFiles.ts";
 import { AgentError } from "../core/errors.ts";

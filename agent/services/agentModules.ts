@@ -30,10 +30,10 @@ import type { UpdateReport } from "../ports/updateReport.ts";
 import type { UploadNoticeStore } from "../ports/uploadNoticeStore.ts";
 import type { VoteJournal } from "../ports/voteJournal.ts";
 import type { LimitedDevice } from "./curtailment/curtailment.ts";
-import type { OwnDirectory } from "./exchange/directoryKeeper.ts";
 import type { MeteringPointMeter } from "./metering/meteringPoints.ts";
 import type { MeteredMeter } from "./metering/meterReader.ts";
 import type { ProfilePlan } from "./metering/profile.ts";
+import type { OwnDirectory } from "./network/directoryKeeper.ts";
 import type { OpenRecords } from "./records/onDemand.ts";
 import type { ConfiguredControllers } from "./surplus/startControllers.ts";
 import type { AdmissionFacts } from "./views/admissionNotices.ts";
@@ -98,9 +98,9 @@ export type AgentModules = OpenRecords &
     readonly region?: RegionAccess;
     /** The directory of plaintext names. If absent, no names are fetched. */
     readonly ownDirectory?: OwnDirectory;
-    /** Stores the homes' display names. If absent, none are exchanged. */
+    /** Stores the homes' display names. If absent, none are shared. */
     readonly displayNameStore?: DisplayNameStore;
-    /** Stores the street's reports of meters that counted wrongly. If absent, none are exchanged. */
+    /** Stores the street's reports of meters that counted wrongly. If absent, none are shared. */
     readonly mismatchReportStore?: MismatchReportStore;
     /** Stores the street's notices of uploads and the household's consents. Absent if nothing is persisted. */
     readonly uploadNoticeStore?: UploadNoticeStore;

@@ -9,16 +9,6 @@ import type { AgentModules } from "./agentModules.ts";
 import type { Closers } from "./base/closers.ts";
 import { type Refusals, refusalCounter } from "./base/refusals.ts";
 import { type Signal, signal } from "./base/signal.ts";
-import { AddressBook } from "./exchange/addressBook.ts";
-import { type CatchUpReport, catchUpReport } from "./exchange/catchUpReport.ts";
-import { DirectoryKeeper, type DirectoryModules } from "./exchange/directoryKeeper.ts";
-import { DisplayNameExchange } from "./exchange/displayNameExchange.ts";
-import { type HeardMembers, heardMembers } from "./exchange/heardMembers.ts";
-import { type NeighbourClocks, neighbourClocks } from "./exchange/neighbourClocks.ts";
-import { PeerPresence } from "./exchange/peerPresence.ts";
-import { type Publisher, publisher } from "./exchange/publisher.ts";
-import { StreetNameExchange } from "./exchange/streetNameExchange.ts";
-import { type SyncPeers, syncPeers } from "./exchange/syncPeers.ts";
 import { openInEpoch } from "./ledger/epochStart.ts";
 import { LedgerService } from "./ledger/ledger.ts";
 import { LedgerAudit } from "./ledger/ledgerAudit.ts";
@@ -27,6 +17,16 @@ import { type BaselineOf, openBaselines } from "./metering/baselines.ts";
 import { CounterSeries } from "./metering/counterSeries.ts";
 import { type LostReadings, lostReadingsOf } from "./metering/lostReadings.ts";
 import { type Profile, profileOf } from "./metering/profile.ts";
+import { AddressBook } from "./network/addressBook.ts";
+import { type CatchUpReport, catchUpReport } from "./network/catchUpReport.ts";
+import { DirectoryKeeper, type DirectoryModules } from "./network/directoryKeeper.ts";
+import { DisplayNameSharing } from "./network/displayNameSharing.ts";
+import { type HeardMembers, heardMembers } from "./network/heardMembers.ts";
+import { type NeighbourClocks, neighbourClocks } from "./network/neighbourClocks.ts";
+import { PeerPresence } from "./network/peerPresence.ts";
+import { type Publisher, publisher } from "./network/publisher.ts";
+import { StreetNameSharing } from "./network/streetNameSharing.ts";
+import { type SyncPeers, syncPeers } from "./network/syncPeers.ts";
 import { type TransactionPool, transactionPool } from "./pools/transactionPool.ts";
 import { chainEndMs } from "./time/chainEnd.ts";
 import { GuardedClock } from "./time/guardedClock.ts";
@@ -50,7 +50,7 @@ export type SharedServices = Omit<AgentModules, "self" | "profile" | "clock"> & 
   readonly peerPresence: PeerPresence;
   readonly clocks: NeighbourClocks;
   readonly addressBook: AddressBook;
-  readonly displayNames: Pick<DisplayNameExchange, "all"> & { street(): string | null };
+  readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
   /** The heads that other gateways claim to have. */
   readonly peers: SyncPeers;
   readonly catchUp: CatchUpReport;
@@ -181,22 +181,22 @@ function startDisplayNames(
   closers: Closers,
 ): SharedServices["displayNames"] {
   const { context, ledger } = modules;
-  const exchange = new DisplayNameExchange({
+  const homes = new DisplayNameSharing({
     ...modules,
     chainId: chainIdOf(context.genesis),
     members: () => ledger.next.roster.members,
     verify: context.voters.verify,
   });
-  const street = new StreetNameExchange({
+  const street = new StreetNameSharing({
     ...modules,
     microgridId: context.genesis.microgridId,
     streetNameStore: modules.displayNameStore?.street,
   });
-  for (const service of [exchange, street]) {
+  for (const service of [homes, street]) {
     closers.push(() => service.stop());
     service.start();
   }
-  return { all: () => exchange.all(), street: () => street.name };
+  return { all: () => homes.all(), street: () => street.name };
 }
 
 async function openAddressBook(modules: AgentModules, ledger: LedgerService): Promise<AddressBook> {

@@ -1,7 +1,7 @@
 /** The routes that need the billing code: a site's pages for tenants, and the accounts screens. */
 
 import type { Hono } from "hono";
-import { MAX_UPLOAD_BYTES } from "../app/billing/accountingViews.ts";
+import { MAX_UPLOAD_BYTES } from "../app/accounts/accountingViews.ts";
 import { isOwner } from "./access/visitors.ts";
 import { AccountingTurns } from "./accounts/accountingTurns.ts";
 import type { AccountsHost } from "./accounts/accountsHost.ts";

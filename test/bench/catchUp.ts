@@ -1,5 +1,5 @@
 /** `npm run rig -- bench-catch-up [blocks] [gateways]` compares a catch-up block by block with one from a snapshot. */
-import { BLOCKS_BEFORE_SNAPSHOT } from "../../agent/services/exchange/sync.ts";
+import { BLOCKS_BEFORE_SNAPSHOT } from "../../agent/services/network/sync.ts";
 import { optionsOrExit, positionalsOf, whole } from "../rigs/rig.ts";
 import { longChain } from "../support/streets/longChain.ts";
 import { MemoryStreet } from "../support/streets/memoryStreet.ts";

@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import type { HouseholdApi } from "../../agent/api/household/endpoints.ts";
 import type { StatusView } from "../../agent/api/status.ts";
 import type { TariffView } from "../../agent/api/tariff.ts";
-import type { OwnBillsView } from "../../agent/app/billing/delivery/ownBills.ts";
+import type { OwnBillsView } from "../../agent/app/accounts/delivery/ownBills.ts";
 import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { type FakeHome, RUNNING, SILENT, SOLAR, withFakeHome } from "../support/browser/fakeHome.ts";

@@ -1,8 +1,8 @@
 /** The column headings of the CSV files that people give to edso. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { meaningOf } from "../../agent/app/billing/bank/headings.ts";
-import { type KnownRecipients, parseBankDetailsList } from "../../agent/app/billing/sepa/bankDetailsList.ts";
+import { meaningOf } from "../../agent/app/accounts/bank/headings.ts";
+import { type KnownRecipients, parseBankDetailsList } from "../../agent/app/accounts/sepa/bankDetailsList.ts";
 import { parseMemberList } from "../../agent/app/community/memberList.ts";
 import { readMeteringPointList } from "../../agent/app/site/meteringPointList.ts";
 import {

@@ -64,7 +64,7 @@ const ALLOWED: readonly (readonly [string, string])[] = [
   ["agent/ports/meter.ts", 'import type { Wh } from "../core/units.ts";\nexport type Sample = { wh: Wh };'],
   ["agent/ports/brand.ts", "declare const brand: unique symbol;\nexport type A = { readonly [brand]: 1 };"],
   [
-    "agent/services/exchange/inbox.ts",
+    "agent/services/network/inbox.ts",
     'import "../../ports/clock.ts";\nimport { wh } from "../../core/units.ts";',
   ],
   ["agent/adapters/store/x.ts", 'import { Level } from "level";\nimport "node:fs";\nimport "./keySpace.ts";'],

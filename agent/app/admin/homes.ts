@@ -12,7 +12,7 @@ import type { Transaction } from "../../core/ledger/state/transaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
-import type { Household } from "../billing/street/households.ts";
+import type { Household } from "../accounts/street/households.ts";
 import { progressOnLedger, type StreetNow } from "../founding/invitations/admissions.ts";
 import { gapsToClose } from "./closeGap.ts";
 import { leavingMembers } from "./lowerTolerance.ts";

@@ -10,7 +10,7 @@ import { RESTORED_FILE } from "../../config/stored/accountsFiles.ts";
 import { keepBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityFile.ts";
 import type { Identity } from "../../ports/signer.ts";
-import { countBatches } from "../billing/sepa/batchFiles.ts";
+import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
 import { fillDirectory } from "./directory.ts";
 import { readPiece } from "./fullContents.ts";

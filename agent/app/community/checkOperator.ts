@@ -13,7 +13,7 @@ import { SHARES_FILE } from "../../config/stored/communityFile.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { DAY_MS, HOUR_MS } from "../../core/units.ts";
-import { groupsOf } from "../billing/bills/priceLines.ts";
+import { groupsOf } from "../accounts/bills/priceLines.ts";
 import type { OpenLedger, Progress, StateSource } from "../ledger/source.ts";
 import type { PointSeries } from "../operator/operatorFile.ts";
 import { reconcile } from "../operator/reconcile/reconcile.ts";

@@ -26,9 +26,9 @@ import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts"
 import { FileError } from "../../files/fileError.ts";
 import { dateAt } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
-import { type IssuedSeries, issuedSeries } from "../billing/bills/issuedSeries.ts";
-import { inCurrency } from "../billing/bills/runParts.ts";
-import type { Movement } from "../billing/books/movement.ts";
+import { type IssuedSeries, issuedSeries } from "../accounts/bills/issuedSeries.ts";
+import { inCurrency } from "../accounts/bills/runParts.ts";
+import type { Movement } from "../accounts/books/movement.ts";
 import { versionOf } from "./changeGuard.ts";
 import { CommunityError } from "./communityError.ts";
 import { movementsOf, type PaymentLists, readPayments } from "./communityPayments.ts";

@@ -6,21 +6,26 @@ import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
-import { type Accounting, type CommunityAccounting, todayOf } from "../billing/accounting.ts";
-import type { AccountsOverview } from "../billing/accountingViews.ts";
-import { totalOf } from "../billing/accounts/tally.ts";
-import { billAdvice } from "../billing/bills/billAdvice.ts";
-import { type BillOrder, type BillsPlan, ledgerFigures, summariseBills } from "../billing/bills/billsPlan.ts";
-import { documentOf } from "../billing/bills/documentOf.ts";
-import { centsOf } from "../billing/bills/figures.ts";
-import { issueBills } from "../billing/bills/issueBills.ts";
-import type { RunBill } from "../billing/bills/planRun.ts";
-import { groupsOf } from "../billing/bills/priceLines.ts";
-import { dayOf } from "../billing/books/movement.ts";
-import { byAccount } from "../billing/books/readBooks.ts";
-import type { ImportPlan, ImportTerms } from "../billing/payments/importPlan.ts";
-import { payerTerms } from "../billing/payments/payerTerms.ts";
-import { recipientAccount } from "../billing/recipients.ts";
+import { type Accounting, type CommunityAccounting, todayOf } from "../accounts/accounting.ts";
+import type { AccountsOverview } from "../accounts/accountingViews.ts";
+import { billAdvice } from "../accounts/bills/billAdvice.ts";
+import {
+  type BillOrder,
+  type BillsPlan,
+  ledgerFigures,
+  summariseBills,
+} from "../accounts/bills/billsPlan.ts";
+import { documentOf } from "../accounts/bills/documentOf.ts";
+import { centsOf } from "../accounts/bills/figures.ts";
+import { issueBills } from "../accounts/bills/issueBills.ts";
+import type { RunBill } from "../accounts/bills/planRun.ts";
+import { groupsOf } from "../accounts/bills/priceLines.ts";
+import { dayOf } from "../accounts/books/movement.ts";
+import { byAccount } from "../accounts/books/readBooks.ts";
+import type { ImportPlan, ImportTerms } from "../accounts/payments/importPlan.ts";
+import { payerTerms } from "../accounts/payments/payerTerms.ts";
+import { recipientAccount } from "../accounts/recipients.ts";
+import { totalOf } from "../accounts/site/tally.ts";
 import type { LedgerPlan } from "../plan.ts";
 import { changeGuard } from "./changeGuard.ts";
 import { accountsOf, type Community, INTERVAL_MS } from "./community.ts";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { type CommunityPayment, paymentList } from "../../config/stored/communityRecords.ts";
 import { addNumbered, readNumbered } from "../../config/stored/numberedFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
-import type { Movement } from "../billing/books/movement.ts";
+import type { Movement } from "../accounts/books/movement.ts";
 import { CommunityError } from "./communityError.ts";
 
 const DIRECTORY = join(ACCOUNTS_DIRECTORY, "payments");

@@ -6,8 +6,8 @@
 
 import type { Bill } from "../../api/printed/bills.ts";
 import type { Doubt } from "../../api/printed/community.ts";
-import type { Drafts, Run, RunBill } from "../billing/bills/planRun.ts";
-import { issuedPart, type Part } from "../billing/bills/runParts.ts";
+import type { Drafts, Run, RunBill } from "../accounts/bills/planRun.ts";
+import { issuedPart, type Part } from "../accounts/bills/runParts.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
 import { spanText } from "./days.ts";

@@ -7,7 +7,7 @@
 import type { Doubt } from "../../api/printed/community.ts";
 import type { CommunityFile, Holding } from "../../config/stored/communityFile.ts";
 import { kwhText } from "../../core/units.ts";
-import { groupsOf } from "../billing/bills/priceLines.ts";
+import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { QUALITIES } from "../operator/operatorFile.ts";
 import { BALANCE_TOLERANCE } from "../operator/reconcile/checkAllocation.ts";
 import { type DaySpan, dateOfDay, dayNumber, overlapOf, overlaps, spanText } from "./days.ts";

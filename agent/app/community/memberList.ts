@@ -18,11 +18,11 @@ import type { ConfigFault } from "../../input/configError.ts";
 import { listAsCsv } from "../../input/listFile.ts";
 import { parseTable, plainHeading, type TableRow, tableFault } from "../../input/tableFile.ts";
 import { type DateOrder, dateReader, type Parsed } from "../../input/valueParsers.ts";
-import type { NamedFile } from "../billing/accounting.ts";
-import { parseTenantText } from "../billing/accounts/typedValues.ts";
-import type { Take } from "../billing/moves/typedMove.ts";
-import { RECIPIENT_HEADINGS, recipientIn } from "../billing/recipientColumns.ts";
-import { BANK_HEADINGS } from "../billing/sepa/bankDetailsList.ts";
+import type { NamedFile } from "../accounts/accounting.ts";
+import type { Take } from "../accounts/moves/typedMove.ts";
+import { RECIPIENT_HEADINGS, recipientIn } from "../accounts/recipientColumns.ts";
+import { BANK_HEADINGS } from "../accounts/sepa/bankDetailsList.ts";
+import { parseTenantText } from "../accounts/site/typedValues.ts";
 
 const HEADINGS = {
   ...BANK_HEADINGS,

@@ -10,18 +10,18 @@ import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { intervalIndex } from "../../core/units.ts";
-import { centsOf } from "../billing/bills/figures.ts";
-import { RECENT_MS } from "../billing/bills/issuedSeries.ts";
+import { centsOf } from "../accounts/bills/figures.ts";
+import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
 import {
   assertNotBilledIn,
   billedTimes,
   carriedWarnings,
   readOtherBills,
-} from "../billing/bills/otherSource.ts";
-import { type Drafts, planRun, type Run, type RunRequest } from "../billing/bills/planRun.ts";
-import { type Part, without } from "../billing/bills/runParts.ts";
-import { taxedAdjustments } from "../billing/books/adjustmentTax.ts";
-import { byAccount } from "../billing/books/readBooks.ts";
+} from "../accounts/bills/otherSource.ts";
+import { type Drafts, planRun, type Run, type RunRequest } from "../accounts/bills/planRun.ts";
+import { type Part, without } from "../accounts/bills/runParts.ts";
+import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
+import { byAccount } from "../accounts/books/readBooks.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
 import { type DaySpan, dateOfDay, dayAt, spanText } from "./days.ts";

@@ -8,7 +8,7 @@ import type { ImportedFile, OperatorImportPreview } from "../../api/printed/comm
 import { mapPausably, type Pausable, pause, withPauses } from "../../base/pausable.ts";
 import type { OperatorImport } from "../../config/stored/communityRecords.ts";
 import { hashOf } from "../../core/hash.ts";
-import type { CommunityAccounting, NamedFile } from "../billing/accounting.ts";
+import type { CommunityAccounting, NamedFile } from "../accounts/accounting.ts";
 import type { Progress } from "../ledger/source.ts";
 import type { OperatorFile } from "../operator/operatorFile.ts";
 import { readOperatorFile } from "../operator/read/readOperatorFile.ts";

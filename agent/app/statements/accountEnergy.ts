@@ -11,10 +11,10 @@ import {
 } from "../../core/ledger/reports/statementSums.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { LocalTime } from "../../input/localTime.ts";
-import { Bookkeeper, siteTariff } from "../billing/accounts/bookkeeper.ts";
-import { isIn } from "../billing/accounts/dailySummary.ts";
-import { settledPart } from "../billing/accounts/siteAccounts.ts";
-import { type ItemKind, sumOfKinds, type UsageItem, usageOf } from "../billing/accounts/usage.ts";
+import { Bookkeeper, siteTariff } from "../accounts/site/bookkeeper.ts";
+import { isIn } from "../accounts/site/dailySummary.ts";
+import { settledPart } from "../accounts/site/siteAccounts.ts";
+import { type ItemKind, sumOfKinds, type UsageItem, usageOf } from "../accounts/site/usage.ts";
 import type { OpenLedger } from "../ledger/source.ts";
 import type { ReadStatement } from "./readStatement.ts";
 

@@ -4,7 +4,7 @@ import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { LatePeriod } from "../../core/site/tenancy.ts";
-import { addToTallies, sumOf, type Tallies, type TallyKind } from "../billing/accounts/tally.ts";
+import { addToTallies, sumOf, type Tallies, type TallyKind } from "../accounts/site/tally.ts";
 
 /** One interval of one metering point, or a period that was settled late. */
 export type IntervalRow = Period & {

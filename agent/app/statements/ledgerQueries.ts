@@ -34,7 +34,7 @@ const MAX_WAITING = 400;
 /** Enough for the days of ten years and some hourly sums. This takes about 5 MB. */
 const MAX_SUMS = 5_000;
 /** Enough for today and the most recent intervals. */
-const MAX_EXCHANGES = 6;
+const MAX_STREET_TRADES = 6;
 
 export type LedgerQueriesModules = {
   readonly agent: LedgerApi;
@@ -59,7 +59,7 @@ export class LedgerQueries {
   /** The chain id and household name that the cached sums belong to. */
   #of = "";
   #sums = new LruCache<string, Tally<HouseholdSums>>(MAX_SUMS);
-  #exchanges = new LruCache<string, Tally<StreetTrades>>(MAX_EXCHANGES);
+  #streetTrades = new LruCache<string, Tally<StreetTrades>>(MAX_STREET_TRADES);
   #balances: Balances = { from: 0, wh: [] };
 
   constructor(modules: LedgerQueriesModules) {
@@ -84,11 +84,11 @@ export class LedgerQueries {
 
   street({ from, to }: IntervalRange): Promise<StreetView> {
     return this.#inTurn(async (ledger, atMs) => {
-      const tally = this.#exchanges.get(`${from}-${to}`) ?? {
+      const tally = this.#streetTrades.get(`${from}-${to}`) ?? {
         upTo: from,
         value: { given: new Map(), heard: new Map() },
       };
-      this.#exchanges.set(`${from}-${to}`, tally);
+      this.#streetTrades.set(`${from}-${to}`, tally);
       const isComplete = await advance(ledger, tally, { to, atMs }, addStreetTrades);
       return {
         schema: "edso.household-street/1",
@@ -136,7 +136,7 @@ export class LedgerQueries {
     if (this.#ledger === null || of !== this.#of || !(await this.#ledger.canFollow(head))) {
       this.#ledger = new OwnLedger(context, agent);
       this.#of = of;
-      this.#exchanges = new LruCache(MAX_EXCHANGES);
+      this.#streetTrades = new LruCache(MAX_STREET_TRADES);
       this.#sums = new LruCache(MAX_SUMS);
       this.#balances = { from: 0, wh: [] };
     }

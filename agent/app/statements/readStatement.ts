@@ -4,7 +4,11 @@
  */
 
 import type { NeighbourView } from "../../api/printed/statement.ts";
-import { addExchange, addToNeighbours, type NeighbourSums } from "../../core/ledger/reports/neighbourSums.ts";
+import {
+  addNeighbourSum,
+  addToNeighbours,
+  type NeighbourSums,
+} from "../../core/ledger/reports/neighbourSums.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import {
   addInterval,
@@ -126,7 +130,7 @@ class StatementReader implements Reader {
     const summed = this.#summed.filter(({ to }) => to > household.period.from);
     if (!summed.every((days) => fits(days, household, this.#summedKeys))) return null;
     for (const days of summed)
-      for (const [account, exchange] of days.neighbours) addExchange(this.#neighbours, account, exchange);
+      for (const [account, sum] of days.neighbours) addNeighbourSum(this.#neighbours, account, sum);
     const pieces = [...this.#pieces, ...summed.flatMap((days) => days.parts)];
     const parts: DatedSums[] = [];
     for (const piece of pieces.sort((one, other) => one.from - other.from)) appendPart(parts, piece);

@@ -63,14 +63,14 @@ export async function advanceSums(
   return tally.upTo >= end;
 }
 
-/** Adds a block's trades between homes to `exchange`. Pruned blocks add nothing. */
+/** Adds a block's trades between homes to `trades`. Pruned blocks add nothing. */
 export function addStreetTrades(
-  exchange: StreetTrades,
+  trades: StreetTrades,
   { whole }: Entry,
   period: IntervalRange,
   ledger: OwnLedger,
 ): StreetTrades {
-  const { given, heard } = exchange;
+  const { given, heard } = trades;
   for (const { outcome } of whole === null ? [] : within(whole, period)) {
     for (const { member } of outcome.positions) heard.set(ledger.nameOf(member), true);
     for (const { member } of outcome.missing)
@@ -81,7 +81,7 @@ export function addStreetTrades(
       given.set(from, takers.set(to, (takers.get(to) ?? 0) + Number(trade.wh)));
     }
   }
-  return exchange;
+  return trades;
 }
 
 /**

@@ -1,9 +1,9 @@
 /** `edso sepa details`: shows, changes and imports the bank details of the recipients of bills. */
 
 import { Command, Option } from "commander";
-import { type Accounting, todayOf } from "../../app/billing/accounting.ts";
-import { planRecipients, type RecipientChange, recipientAccount } from "../../app/billing/recipients.ts";
-import { parseBankDetailsList } from "../../app/billing/sepa/bankDetailsList.ts";
+import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
+import { planRecipients, type RecipientChange, recipientAccount } from "../../app/accounts/recipients.ts";
+import { parseBankDetailsList } from "../../app/accounts/sepa/bankDetailsList.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";

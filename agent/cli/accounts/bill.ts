@@ -3,7 +3,7 @@
 import { Command, Option } from "commander";
 import type { BillsView } from "../../api/printed/bills.ts";
 import type { Doubt } from "../../api/printed/community.ts";
-import { asDrafts, assertIssuable, type BillsPlan } from "../../app/billing/bills/billsPlan.ts";
+import { asDrafts, assertIssuable, type BillsPlan } from "../../app/accounts/bills/billsPlan.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { print } from "../shared/terminal/print.ts";

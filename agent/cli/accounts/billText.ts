@@ -2,9 +2,9 @@
 
 import type { CrossCheck } from "../../api/printed/bills.ts";
 import type { CounterWarning } from "../../api/printed/counterWarnings.ts";
-import type { BillsPreview } from "../../app/billing/accountingViews.ts";
-import type { BillsPlan } from "../../app/billing/bills/billsPlan.ts";
-import { openCents } from "../../app/billing/document/billDocument.ts";
+import type { BillsPreview } from "../../app/accounts/accountingViews.ts";
+import type { BillsPlan } from "../../app/accounts/bills/billsPlan.ts";
+import { openCents } from "../../app/accounts/document/billDocument.ts";
 import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import { type BillSettings, missingSettings } from "../../config/policy/billSettings.ts";
 import { kwhText } from "../../core/units.ts";

@@ -1,10 +1,10 @@
 /** `edso books adjust`: enters a credit or a charge for an account's next bill. */
 
 import { Command, Option } from "commander";
-import type { Days } from "../../app/billing/accounting.ts";
-import { planLateCredit } from "../../app/billing/books/lateCredits.ts";
-import { planAdjustment } from "../../app/billing/books/planAdjustment.ts";
-import { EntryError } from "../../app/billing/entryError.ts";
+import type { Days } from "../../app/accounts/accounting.ts";
+import { planLateCredit } from "../../app/accounts/books/lateCredits.ts";
+import { planAdjustment } from "../../app/accounts/books/planAdjustment.ts";
+import { EntryError } from "../../app/accounts/entryError.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";

@@ -2,7 +2,7 @@
 
 import { Command } from "commander";
 import type { AccountItemsView, OpenItem, OpenItemsView } from "../../api/printed/books.ts";
-import { accountItemsViews } from "../../app/billing/books/readBooks.ts";
+import { accountItemsViews } from "../../app/accounts/books/readBooks.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { print } from "../shared/terminal/print.ts";

@@ -2,7 +2,7 @@
 
 import { basename, dirname } from "node:path";
 import { Command } from "commander";
-import { journalOf } from "../../app/billing/books/journalOf.ts";
+import { journalOf } from "../../app/accounts/books/journalOf.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { withSession } from "./accountsSession.ts";

@@ -2,7 +2,7 @@
 
 import { Command } from "commander";
 import type { BooksReviewView, Finding } from "../../api/printed/booksReview.ts";
-import { reviewBooks } from "../../app/billing/books/reviewBooks.ts";
+import { reviewBooks } from "../../app/accounts/books/reviewBooks.ts";
 import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";

@@ -1,6 +1,6 @@
 /** Opens the accounts of a registered community for the treasurer's commands. */
 
-import type { CommunityAccounting } from "../../app/billing/accounting.ts";
+import type { CommunityAccounting } from "../../app/accounts/accounting.ts";
 import { type Community, openCommunity } from "../../app/community/community.ts";
 import { communityAccounting } from "../../app/community/communityAccounting.ts";
 import { usageError } from "../../app/failures/appError.ts";

@@ -2,9 +2,9 @@
 
 import { Command } from "commander";
 import type { MailRow, MailView } from "../../api/printed/mail.ts";
-import { EntryError } from "../../app/billing/entryError.ts";
-import { planMail } from "../../app/billing/mail/planMail.ts";
-import { sendMails, sendTestMail } from "../../app/billing/mail/sendMails.ts";
+import { EntryError } from "../../app/accounts/entryError.ts";
+import { planMail } from "../../app/accounts/mail/planMail.ts";
+import { sendMails, sendTestMail } from "../../app/accounts/mail/sendMails.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";

@@ -1,13 +1,13 @@
 /** `edso mail server`: shows or changes the accounts' mail server. */
 
 import { Command, Option } from "commander";
-import { EntryError } from "../../app/billing/entryError.ts";
+import { EntryError } from "../../app/accounts/entryError.ts";
 import {
   changeMailServer,
   mailServerView,
   SUBMISSION_PORT,
   type TypedMailServer,
-} from "../../app/billing/mail/mailServer.ts";
+} from "../../app/accounts/mail/mailServer.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { MAIL_SECURITIES } from "../../config/stored/mailFiles.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";

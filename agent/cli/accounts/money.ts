@@ -6,8 +6,8 @@
 import { existsSync } from "node:fs";
 import type { Command } from "commander";
 import { Option } from "commander";
-import { knownAccount, parseTenantText } from "../../app/billing/accounts/typedValues.ts";
-import { planCashier, planInvoice, planTransfer } from "../../app/billing/payments/siteBookings.ts";
+import { planCashier, planInvoice, planTransfer } from "../../app/accounts/payments/siteBookings.ts";
+import { knownAccount, parseTenantText } from "../../app/accounts/site/typedValues.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { isNamedAccount } from "../../core/market/accounts.ts";
 import { type AccountStep, CASH } from "../../core/site/accountSteps.ts";

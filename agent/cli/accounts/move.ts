@@ -5,9 +5,9 @@
 
 import type { Command } from "commander";
 import { Option } from "commander";
-import { parseMoveList } from "../../app/billing/moves/moveList.ts";
-import { planTenancies } from "../../app/billing/moves/planMoves.ts";
-import { type Move, type MoveTexts, typedMove } from "../../app/billing/moves/typedMove.ts";
+import { parseMoveList } from "../../app/accounts/moves/moveList.ts";
+import { planTenancies } from "../../app/accounts/moves/planMoves.ts";
+import { type Move, type MoveTexts, typedMove } from "../../app/accounts/moves/typedMove.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { readList } from "../../input/listFile.ts";
 import { type DateOrder, dateReader } from "../../input/valueParsers.ts";

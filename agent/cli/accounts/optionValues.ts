@@ -5,10 +5,10 @@
 
 import type { Command } from "commander";
 import { Option } from "commander";
-import type { Accounting } from "../../app/billing/accounting.ts";
-import { intervalOf, parseTenantText } from "../../app/billing/accounts/typedValues.ts";
-import { recipientAccount } from "../../app/billing/recipients.ts";
-import { householdOf } from "../../app/billing/street/streetAccounts.ts";
+import type { Accounting } from "../../app/accounts/accounting.ts";
+import { recipientAccount } from "../../app/accounts/recipients.ts";
+import { intervalOf, parseTenantText } from "../../app/accounts/site/typedValues.ts";
+import { householdOf } from "../../app/accounts/street/streetAccounts.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { Tenant } from "../../config/stored/tenantsFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";

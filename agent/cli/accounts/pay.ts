@@ -1,7 +1,7 @@
 /** `edso pay` and `edso site pay`: import payments from a bank file or a list. */
 
 import { Command } from "commander";
-import { untilApplied } from "../../app/billing/street/submitPlanned.ts";
+import { untilApplied } from "../../app/accounts/street/submitPlanned.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { withAdminKey } from "../admin/adminKey.ts";
 import { type SubmitFlags, withSubmitOptions } from "../admin/confirmAndSubmit.ts";

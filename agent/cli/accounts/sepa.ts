@@ -3,16 +3,16 @@
 import { join } from "node:path";
 import { Command } from "commander";
 import type { SepaBatch, SepaFilesView, SepaPlanView } from "../../api/printed/sepa.ts";
-import { type Accounting, todayOf } from "../../app/billing/accounting.ts";
-import { centsIn } from "../../app/billing/document/billDocument.ts";
-import { recipientAccount } from "../../app/billing/recipients.ts";
-import { batchNamed, readBatches } from "../../app/billing/sepa/batchFiles.ts";
+import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
+import { centsIn } from "../../app/accounts/document/billDocument.ts";
+import { recipientAccount } from "../../app/accounts/recipients.ts";
+import { batchNamed, readBatches } from "../../app/accounts/sepa/batchFiles.ts";
 import {
   cancelSepaFile,
   planSepaFile,
   type SepaFilePlan,
   sepaFile,
-} from "../../app/billing/sepa/sepaFile.ts";
+} from "../../app/accounts/sepa/sepaFile.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";

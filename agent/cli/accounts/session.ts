@@ -1,8 +1,8 @@
 /** What the commands for the accounts of a site and of a street share: their output and their confirmation. */
 
-import type { Accounting } from "../../app/billing/accounting.ts";
-import { BillingError } from "../../app/billing/billingError.ts";
-import { householdOf } from "../../app/billing/street/streetAccounts.ts";
+import type { Accounting } from "../../app/accounts/accounting.ts";
+import { BillingError } from "../../app/accounts/billingError.ts";
+import { householdOf } from "../../app/accounts/street/streetAccounts.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";

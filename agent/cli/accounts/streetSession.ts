@@ -1,12 +1,12 @@
 /** Opens a street's accounts for the treasurer's commands. */
 
-import { streetAccounting } from "../../app/billing/street/streetAccounting.ts";
+import { streetAccounting } from "../../app/accounts/street/streetAccounting.ts";
 import {
   isStreet,
   readStreetAccounts,
   type StreetAccounts,
-} from "../../app/billing/street/streetAccounts.ts";
-import { TreasuryError } from "../../app/billing/street/treasuryError.ts";
+} from "../../app/accounts/street/streetAccounts.ts";
+import { TreasuryError } from "../../app/accounts/street/treasuryError.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";

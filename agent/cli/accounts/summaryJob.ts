@@ -1,7 +1,7 @@
 /** `edso site accounts --summary-job`: writes the missing daily summaries for the running agent. */
 
 import { setTimeout as sleep } from "node:timers/promises";
-import { Bookkeeper, siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
+import { Bookkeeper, siteTariff } from "../../app/accounts/site/bookkeeper.ts";
 import { agentSource } from "../../app/ledger/source.ts";
 import { readBillSettings } from "../../config/policy/billSettings.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";

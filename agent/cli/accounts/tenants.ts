@@ -4,9 +4,9 @@
  */
 
 import { Command, Option } from "commander";
-import { knownAccount } from "../../app/billing/accounts/typedValues.ts";
-import { overviewOf } from "../../app/billing/bills/overview.ts";
-import { newTenantCode, planRecipients } from "../../app/billing/recipients.ts";
+import { overviewOf } from "../../app/accounts/bills/overview.ts";
+import { newTenantCode, planRecipients } from "../../app/accounts/recipients.ts";
+import { knownAccount } from "../../app/accounts/site/typedValues.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";

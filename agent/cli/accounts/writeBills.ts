@@ -2,18 +2,18 @@
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { Accounting } from "../../app/billing/accounting.ts";
-import { billsCsv } from "../../app/billing/bills/billCsv.ts";
-import { billJson } from "../../app/billing/bills/billFiles.ts";
-import type { BillsPlan } from "../../app/billing/bills/billsPlan.ts";
-import type { BillDocument } from "../../app/billing/document/billDocument.ts";
+import type { Accounting } from "../../app/accounts/accounting.ts";
+import { billsCsv } from "../../app/accounts/bills/billCsv.ts";
+import { billJson } from "../../app/accounts/bills/billFiles.ts";
+import type { BillsPlan } from "../../app/accounts/bills/billsPlan.ts";
+import type { BillDocument } from "../../app/accounts/document/billDocument.ts";
 import {
   billExports,
   billFileName,
   type ExportFile,
   separatorOf,
-} from "../../app/billing/document/billExports.ts";
-import { replacedBills } from "../../app/billing/document/bookkeepingCsv.ts";
+} from "../../app/accounts/document/billExports.ts";
+import { replacedBills } from "../../app/accounts/document/bookkeepingCsv.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { type Display, withProgress } from "../shared/terminal/progress.ts";

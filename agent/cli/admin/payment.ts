@@ -1,10 +1,10 @@
 /** `edso admin payment`: records a payment to or from the street, or reverses an earlier one. */
 
 import { Command, Option } from "commander";
+import { billingLedger } from "../../app/accounts/billingLedger.ts";
+import { readHouseholds } from "../../app/accounts/street/households.ts";
+import { householdOf, isStreet } from "../../app/accounts/street/streetAccounts.ts";
 import { ledgerOf } from "../../app/admin/signingStreet.ts";
-import { billingLedger } from "../../app/billing/billingLedger.ts";
-import { readHouseholds } from "../../app/billing/street/households.ts";
-import { householdOf, isStreet } from "../../app/billing/street/streetAccounts.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { headState } from "../../app/ledger/reader/states.ts";

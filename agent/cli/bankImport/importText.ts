@@ -1,10 +1,10 @@
 /** Formats a bank statement and its plan for a terminal and for `--json`. */
 
 import type { BankImportView } from "../../api/printed/bankImport.ts";
-import type { Statement } from "../../app/billing/bank/statement.ts";
-import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/billing/payments/importPlan.ts";
-import { reasonText } from "../../app/billing/payments/reasonText.ts";
-import { isSameAccount } from "../../app/billing/payments/screenRows.ts";
+import type { Statement } from "../../app/accounts/bank/statement.ts";
+import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/accounts/payments/importPlan.ts";
+import { reasonText } from "../../app/accounts/payments/reasonText.ts";
+import { isSameAccount } from "../../app/accounts/payments/screenRows.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import { coinsText, unitName } from "../../core/market/coins.ts";
 import { columnLines } from "../../input/columnReport.ts";

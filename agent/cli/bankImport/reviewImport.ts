@@ -1,10 +1,10 @@
 /** Reads a bank file, asks about its doubtful rows, and shows what would be recorded. The caller signs it. */
 
 import type { BankImportView } from "../../api/printed/bankImport.ts";
-import type { Accounting } from "../../app/billing/accounting.ts";
-import { MAX_STATEMENT_BYTES } from "../../app/billing/bank/statement.ts";
-import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/billing/payments/importPlan.ts";
-import { checkDigest } from "../../app/billing/payments/planImport.ts";
+import type { Accounting } from "../../app/accounts/accounting.ts";
+import { MAX_STATEMENT_BYTES } from "../../app/accounts/bank/statement.ts";
+import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/accounts/payments/importPlan.ts";
+import { checkDigest } from "../../app/accounts/payments/planImport.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { LedgerPlan } from "../../app/plan.ts";
 import { type Answers, SKIP } from "../../config/stored/bankImportsFile.ts";
@@ -50,7 +50,7 @@ export async function reviewImport(request: ImportRequest): Promise<ReviewedImpo
   const { path, accounting, flags, terminal, accountText } = request;
   const [mapping, given] = [mappingOf(flags), answersOf(flags)];
   const file = { name: path, bytes: await readInputFile(path, MAX_STATEMENT_BYTES) };
-  const { openBankImport } = await import("../../app/billing/payments/bankImport.ts");
+  const { openBankImport } = await import("../../app/accounts/payments/bankImport.ts");
   const options = { dateOrder: flags.dates, mapping };
   const reading = { label: "Reading", total: 100, unit: "%" };
   const { statement, terms, ...opened } = await withProgress(terminal, reading, (report) =>

@@ -2,7 +2,7 @@
 
 import { basename, resolve } from "node:path";
 import { Command, Option } from "commander";
-import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
+import { parseTenantText } from "../../app/accounts/site/typedValues.ts";
 import { createCommunity, type NewCommunity, openCommunity } from "../../app/community/community.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { SCHEMES } from "../../app/operator/schemes/schemes.ts";

@@ -6,9 +6,9 @@
 import { Command } from "commander";
 import type { DisconnectionView } from "../../api/disconnections.ts";
 import type { SiteStepsView } from "../../api/printed/bills.ts";
-import { submitContents } from "../../app/billing/accounts/openAccounts.ts";
-import { pointName } from "../../app/billing/accounts/siteAccounts.ts";
-import { flatsOf } from "../../app/billing/bills/overview.ts";
+import { flatsOf } from "../../app/accounts/bills/overview.ts";
+import { submitContents } from "../../app/accounts/site/openAccounts.ts";
+import { pointName } from "../../app/accounts/site/siteAccounts.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { stageText } from "../../app/ledger/disconnectionEventView.ts";
 import { balanceOf } from "../../core/market/accounts.ts";

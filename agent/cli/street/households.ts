@@ -1,8 +1,8 @@
 /** `edso street households` lists the accounts, and `edso street recipient` sets whom their bills are addressed to. */
 
 import { Command, Option } from "commander";
-import { planRecipients } from "../../app/billing/recipients.ts";
-import { householdOf } from "../../app/billing/street/streetAccounts.ts";
+import { planRecipients } from "../../app/accounts/recipients.ts";
+import { householdOf } from "../../app/accounts/street/streetAccounts.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readTenants, type Tenants } from "../../config/stored/tenantsFile.ts";
 import { tenantOptions } from "../accounts/optionValues.ts";

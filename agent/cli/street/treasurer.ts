@@ -3,9 +3,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { Command, Option } from "commander";
-import type { StreetAccounts } from "../../app/billing/street/streetAccounts.ts";
-import { gatewayText, standingOf, storedAccountsOf, UNGUARDED } from "../../app/billing/street/treasurer.ts";
-import { markReconciled, type TakeOverPlan, takeOver } from "../../app/billing/treasury/takeOver.ts";
+import type { StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
+import { gatewayText, standingOf, storedAccountsOf, UNGUARDED } from "../../app/accounts/street/treasurer.ts";
+import { markReconciled, type TakeOverPlan, takeOver } from "../../app/accounts/treasury/takeOver.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { UNRECONCILED_FILE } from "../../config/stored/accountsFiles.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";

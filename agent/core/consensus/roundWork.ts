@@ -39,12 +39,12 @@ export function workMs(work: RoundWork, round: Round, graceMs: number): number {
   // A slow DSO may still be reading what this gateway has already handled: the ROUND_CHANGEs of a later round, or
   // else the votes on the parent block and the readings.
   const backlogMs =
-    round > 0 ? phaseMs : Math.max(0, votingMs - sinceParentMs, exchangeMs(gateways) - graceMs);
+    round > 0 ? phaseMs : Math.max(0, votingMs - sinceParentMs, allToAllMs(gateways) - graceMs);
   const proposingMs = backlogMs + Math.min(entries, MAX_ENTRIES) * ENTRY_MS + gateways * MESSAGE_MS;
   return proposedBytes === null ? proposingMs : proposingMs + proposedBytes * BYTE_MS + votingMs;
 }
 
 /** Returns the time allowed for sending one message to each gateway and receiving one from each. */
-export function exchangeMs(gateways: number): number {
+export function allToAllMs(gateways: number): number {
   return 2 * gateways * MESSAGE_MS;
 }

@@ -6,7 +6,7 @@
  */
 import type { Round } from "../units.ts";
 import { ConsensusError } from "./consensusError.ts";
-import { exchangeMs, type RoundWork, workMs } from "./roundWork.ts";
+import { allToAllMs, type RoundWork, workMs } from "./roundWork.ts";
 
 const GRACE_SHARE = 1 / 10;
 const MIN_GRACE_MS = 500;
@@ -69,7 +69,7 @@ export function graceMs(intervalMs: number): number {
  * @throws ConsensusError `CONSENSUS_OUT_OF_RANGE` unless `intervalMs` is positive
  */
 export function graceExtensionMs(intervalMs: number, gateways: number): number {
-  const lackingMs = allowanceShare(intervalMs) * exchangeMs(gateways) - graceMs(intervalMs);
+  const lackingMs = allowanceShare(intervalMs) * allToAllMs(gateways) - graceMs(intervalMs);
   return clamp(lackingMs, 0, longestRoundMs(intervalMs, gateways) * MAX_EXTENSION_SHARE);
 }
 
@@ -78,7 +78,7 @@ export function graceExtensionMs(intervalMs: number, gateways: number): number {
  * be queued behind one message from each of them.
  */
 export function answerTimeoutMs(gateways: number): number {
-  return Math.max(MIN_ANSWER_TIMEOUT_MS, exchangeMs(gateways));
+  return Math.max(MIN_ANSWER_TIMEOUT_MS, allToAllMs(gateways));
 }
 
 /**

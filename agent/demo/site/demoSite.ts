@@ -1,6 +1,6 @@
 /** Creates the demo building and settles its history up to the present. */
 
-import { Bookkeeper } from "../../app/billing/accounts/bookkeeper.ts";
+import { Bookkeeper } from "../../app/accounts/site/bookkeeper.ts";
 import type { DemoSite, DemoSitePlan } from "../../cli/shared/dependencies.ts";
 import { memberIdOf } from "../../core/membership/address.ts";
 import { intervalAt } from "../../core/metering/interval.ts";

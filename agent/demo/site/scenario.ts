@@ -4,14 +4,14 @@
  */
 
 import { randomBytes } from "node:crypto";
-import { moveBookings } from "../../app/billing/accounts/balances.ts";
-import type { Bookkeeper } from "../../app/billing/accounts/bookkeeper.ts";
-import { type SiteAccounts, withSteps } from "../../app/billing/accounts/siteAccounts.ts";
-import { usageOf } from "../../app/billing/accounts/usage.ts";
-import { centsOf, microCoinsPerCent } from "../../app/billing/bills/figures.ts";
-import { invoiceBookings } from "../../app/billing/bills/invoice.ts";
-import { planMoves } from "../../app/billing/moves/planMoves.ts";
-import { paymentSteps } from "../../app/billing/payments/sitePayments.ts";
+import { centsOf, microCoinsPerCent } from "../../app/accounts/bills/figures.ts";
+import { invoiceBookings } from "../../app/accounts/bills/invoice.ts";
+import { planMoves } from "../../app/accounts/moves/planMoves.ts";
+import { paymentSteps } from "../../app/accounts/payments/sitePayments.ts";
+import { moveBookings } from "../../app/accounts/site/balances.ts";
+import type { Bookkeeper } from "../../app/accounts/site/bookkeeper.ts";
+import { type SiteAccounts, withSteps } from "../../app/accounts/site/siteAccounts.ts";
+import { usageOf } from "../../app/accounts/site/usage.ts";
 import { readBillSettings } from "../../config/policy/billSettings.ts";
 import { changeTenants } from "../../config/stored/tenantsFile.ts";
 import { shortCoins } from "../../core/market/coins.ts";

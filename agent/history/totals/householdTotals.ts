@@ -9,7 +9,7 @@ import type { PeriodSums } from "../../api/household/accounts.ts";
 import { addTo } from "../../core/integers.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import {
-  addExchange,
+  addNeighbourSum,
   addToNeighbours,
   type NeighbourSums,
   oldestFirst,
@@ -167,7 +167,7 @@ export class HouseholdSums {
 export function addNeighboursOf({ neighbours }: HouseholdTotals, last: number, sums: NeighbourSums): void {
   for (const [place, [account, received, given, change, fuels]] of neighbours.entries()) {
     const amounts = { received: BigInt(received), given: BigInt(given), change: BigInt(change) };
-    addExchange(sums, account, { ...amounts, fuels, newest: [last, place] });
+    addNeighbourSum(sums, account, { ...amounts, fuels, newest: [last, place] });
   }
 }
 

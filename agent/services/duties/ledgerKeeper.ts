@@ -23,13 +23,13 @@ import type { Logger } from "../../ports/logger.ts";
 import type { Random } from "../../ports/random.ts";
 import type { Transport } from "../../ports/transport.ts";
 import type { Refusals } from "../base/refusals.ts";
-import type { BackfillModules } from "../exchange/backfill.ts";
-import { fetchBackfill, PAST_FREE_BYTES, servesPast } from "../exchange/backfill.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { ChainModules } from "../ledger/ledgerOpening.ts";
 import type { PruningModules } from "../ledger/pruning.ts";
 import { pruneOldest, storedHeader } from "../ledger/pruning.ts";
 import type { Releases } from "../ledger/releases.ts";
+import type { BackfillModules } from "../network/backfill.ts";
+import { fetchBackfill, PAST_FREE_BYTES, servesPast } from "../network/backfill.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
 
 /** The dependencies of {@link LedgerKeeper}. */

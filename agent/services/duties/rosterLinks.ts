@@ -11,8 +11,8 @@ import { gatewaysOf } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress, RosterEntry, Transport } from "../../ports/transport.ts";
-import type { AddressBook } from "../exchange/addressBook.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { AddressBook } from "../network/addressBook.ts";
 
 /** The dependencies of {@link RosterLinks}. */
 export type RosterLinksModules = {

@@ -1,6 +1,6 @@
 /** Finds the faults of the network and of the other gateways. */
 import type { StatusView } from "../../api/status.ts";
-import type { PresentPeer } from "../exchange/peerPresence.ts";
+import type { PresentPeer } from "../network/peerPresence.ts";
 import { type FoundFault, fault, someOf } from "./fault.ts";
 
 /** The inputs of {@link peerFaults}. */

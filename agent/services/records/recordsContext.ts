@@ -34,9 +34,9 @@ import type { Signer } from "../../ports/signer.ts";
 import type { Transport } from "../../ports/transport.ts";
 import type { Refusals } from "../base/refusals.ts";
 import type { Duties } from "../duties/duties.ts";
-import type { HeardMembers } from "../exchange/heardMembers.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { Profile } from "../metering/profile.ts";
+import type { HeardMembers } from "../network/heardMembers.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 
 /** A ledger that is older than both this and two intervals may have missed a revocation. */

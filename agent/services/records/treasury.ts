@@ -19,7 +19,7 @@ import { intervalAt } from "../../core/metering/interval.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Treasury, TreasuryIo } from "../../ports/treasury.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
-import type { AccountsExchange } from "./accountsExchange.ts";
+import type { AccountsSharing } from "./accountsSharing.ts";
 import type { RecordsContext } from "./recordsContext.ts";
 
 /** A member can have four waiting transactions. The last two are reserved for new bills and SEPA files. */
@@ -34,7 +34,7 @@ export type TreasuryModules = Omit<RecordsContext, "transactionPool" | "store"> 
   readonly isBehind: () => boolean;
 };
 
-type Opened = TreasuryIo & AccountsExchange;
+type Opened = TreasuryIo & AccountsSharing;
 
 /** Loads its storage and its channel only in a street that has a treasurer. */
 export class TreasuryService implements TreasurerApi {
@@ -159,9 +159,9 @@ export class TreasuryService implements TreasurerApi {
 
   #open(): Promise<Opened> | undefined {
     this.#opening ??= this.#modules.treasury?.open().then(async (io) => {
-      const { startExchange } = await import("./accountsExchange.ts");
+      const { startSharing } = await import("./accountsSharing.ts");
       const own = { isStopping: () => this.#isStopping, treasurer: () => this.#confirmed() };
-      return { ...io, ...startExchange({ ...this.#modules, ...io, ...own }) };
+      return { ...io, ...startSharing({ ...this.#modules, ...io, ...own }) };
     });
     return this.#opening;
   }

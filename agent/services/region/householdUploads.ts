@@ -12,8 +12,8 @@ import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import { FILES, MAX_CONSENTS, recipientOf } from "../../core/wire/uploadNotices.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
-import type { UploadNotices } from "../exchange/uploadNotices.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { UploadNotices } from "../network/uploadNotices.ts";
 import { withheldOf } from "./blockExposure.ts";
 import { RecentExposure, type RecentExposureModules } from "./recentExposure.ts";
 

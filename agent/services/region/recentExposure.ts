@@ -5,8 +5,8 @@ import { height } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
-import type { UploadNotices } from "../exchange/uploadNotices.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { UploadNotices } from "../network/uploadNotices.ts";
 import { type BlockExposure, blockExposureOf, without } from "./blockExposure.ts";
 import { RosterCursor } from "./rosterCursor.ts";
 

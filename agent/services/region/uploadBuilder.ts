@@ -31,10 +31,10 @@ import type { Clock } from "../../ports/clock.ts";
 import type { LedgerStore, StoredBlock } from "../../ports/ledgerStore.ts";
 import type { RegionAccess } from "../../ports/region.ts";
 import type { Signer } from "../../ports/signer.ts";
-import type { UploadNotices } from "../exchange/uploadNotices.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { ledgerDamaged } from "../ledger/ledgerOpening.ts";
 import { changesBetween } from "../ledger/storedRosterHistory.ts";
+import type { UploadNotices } from "../network/uploadNotices.ts";
 import { type BlockExposure, blockExposureOf, without } from "./blockExposure.ts";
 import { RosterCursor } from "./rosterCursor.ts";
 

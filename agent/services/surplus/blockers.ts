@@ -16,8 +16,8 @@ import type { NoGrantReason } from "../../core/surplus/reasons.ts";
 import type { IntervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Transport } from "../../ports/transport.ts";
-import type { PeerPresence } from "../exchange/peerPresence.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { PeerPresence } from "../network/peerPresence.ts";
 
 /** The dependencies of the functions in this file. */
 export type BlockerModules = {

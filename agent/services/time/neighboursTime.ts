@@ -9,7 +9,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { unixMs } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
-import type { NeighbourClocks } from "../exchange/neighbourClocks.ts";
+import type { NeighbourClocks } from "../network/neighbourClocks.ts";
 
 /** The roster and the clock offsets from which the time is derived. */
 export type NeighboursTimeModules = {

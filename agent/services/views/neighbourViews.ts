@@ -2,9 +2,9 @@
 import type { NeighbourView } from "../../api/status.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { PeerLink, Transport } from "../../ports/transport.ts";
-import type { NeighbourClocks } from "../exchange/neighbourClocks.ts";
-import type { PeerPresence } from "../exchange/peerPresence.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { NeighbourClocks } from "../network/neighbourClocks.ts";
+import type { PeerPresence } from "../network/peerPresence.ts";
 
 /** The inputs of the neighbour views. */
 export type NeighbourFacts = {

@@ -3,8 +3,8 @@ import type { UploadConsentApi, UploadsView } from "../../api/uploadNotices.ts";
 import { regionLinkOf } from "../../core/ledger/state/regionState.ts";
 import { recipientOf } from "../../core/wire/uploadNotices.ts";
 import type { Closers } from "../base/closers.ts";
-import type { UploadNotices } from "../exchange/uploadNotices.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
+import type { UploadNotices } from "../network/uploadNotices.ts";
 import type { HouseholdUploads, HouseholdUploadsModules } from "../region/householdUploads.ts";
 import type { Uploads } from "../region/onDemand.ts";
 

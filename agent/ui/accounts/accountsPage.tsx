@@ -2,7 +2,7 @@
 
 import { render, type VNode } from "preact";
 import { useLayoutEffect, useMemo } from "preact/hooks";
-import type { Progress } from "../../app/billing/accounting.ts";
+import type { Progress } from "../../app/accounts/accounting.ts";
 import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
 import { Button } from "../shared/form.tsx";

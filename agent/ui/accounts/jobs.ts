@@ -1,7 +1,7 @@
 /** Starts jobs on the gateway and follows them to their end. */
 
 import { signal } from "@preact/signals";
-import type { Progress } from "../../app/billing/accounting.ts";
+import type { Progress } from "../../app/accounts/accounting.ts";
 import type { JobRefusal, JobView } from "../../web/accounts/accountsViews.ts";
 import { type Answer, askHousehold, post, postFile } from "../gateway.ts";
 

@@ -1,7 +1,7 @@
 /** Explains why the gateway has refused a request. */
 
 import type { VNode } from "preact";
-import type { ColumnsQuestion } from "../../app/billing/bank/columnsError.ts";
+import type { ColumnsQuestion } from "../../app/accounts/bank/columnsError.ts";
 import type { JobRefusal } from "../../web/accounts/accountsViews.ts";
 import { language } from "../shared/locale.ts";
 import { withManualLinks } from "../shared/manualLinks.tsx";

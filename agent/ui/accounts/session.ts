@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { StatusView } from "../../api/status.ts";
-import type { Progress } from "../../app/billing/accounting.ts";
+import type { Progress } from "../../app/accounts/accounting.ts";
 import type { AccountsState, JobRefusal } from "../../web/accounts/accountsViews.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
 import { act, askHousehold, askOwnerState, encryptForGateway, Secret } from "../gateway.ts";

@@ -2,7 +2,7 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import type { OwnBill, OwnBillsView, OwnTransfer } from "../../app/billing/delivery/ownBills.ts";
+import type { OwnBill, OwnBillsView, OwnTransfer } from "../../app/accounts/delivery/ownBills.ts";
 import { inGroupsOfFour } from "../../input/bankIdentifiers.ts";
 import { askHousehold } from "../gateway.ts";
 import { Button } from "../shared/form.tsx";

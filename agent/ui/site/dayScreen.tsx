@@ -2,7 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
-import type { BillMessages } from "../../app/billing/bills/billMessages.ts";
+import type { BillMessages } from "../../app/accounts/bills/billMessages.ts";
 import type { IntervalRow } from "../../app/statements/intervalRow.ts";
 import type { DayView, IntervalRowProof, ReadProgress } from "../../web/site/siteViews.ts";
 import { askSite } from "../gateway.ts";

@@ -3,14 +3,14 @@
  */
 
 import type { VNode } from "preact";
-import type { BillMessages } from "../../app/billing/bills/billMessages.ts";
+import type { BillMessages } from "../../app/accounts/bills/billMessages.ts";
 import {
   costTable,
   meterTable,
   paymentList,
   sourceChart,
   titledSection,
-} from "../../app/billing/bills/billParts.ts";
+} from "../../app/accounts/bills/billParts.ts";
 import { laterDate } from "../../input/calendar.ts";
 import type { AccountPageView, HousePageView, PeriodFrame, TotalsView } from "../../web/site/siteViews.ts";
 import { SITE_API } from "../gateway.ts";

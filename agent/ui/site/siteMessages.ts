@@ -1,6 +1,6 @@
 /** The texts of the site's web UI in English and German, in addition to those it shares with the bills. */
 import type { Bill } from "../../api/printed/bills.ts";
-import { type BillMessages, billMessages } from "../../app/billing/bills/billMessages.ts";
+import { type BillMessages, billMessages } from "../../app/accounts/bills/billMessages.ts";
 import type { Answer } from "../gateway.ts";
 import { language } from "../shared/locale.ts";
 import { translated } from "../shared/translated.ts";

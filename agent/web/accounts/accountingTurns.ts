@@ -1,9 +1,9 @@
 import { join } from "node:path";
+import type { Accounting } from "../../app/accounts/accounting.ts";
+import type { Bookkeeper } from "../../app/accounts/site/bookkeeper.ts";
+import { openAccounts } from "../../app/accounts/site/openAccounts.ts";
+import { siteAccounting } from "../../app/accounts/site/siteAccounting.ts";
 import { readQueue } from "../../app/admin/readQueue.ts";
-import type { Accounting } from "../../app/billing/accounting.ts";
-import type { Bookkeeper } from "../../app/billing/accounts/bookkeeper.ts";
-import { openAccounts } from "../../app/billing/accounts/openAccounts.ts";
-import { siteAccounting } from "../../app/billing/accounts/siteAccounting.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { COMMUNITY_DIRECTORY, isCommunity, isHandedOver } from "../../config/stored/communityFile.ts";
 import { isAgentError } from "../../core/errors.ts";
@@ -65,8 +65,8 @@ export class AccountingTurns {
   }
 
   async #streetOf({ ledger, place }: Bookkeeper): Promise<Accounting> {
-    const { streetAccounting } = await import("../../app/billing/street/streetAccounting.ts");
-    const { readStreetAccounts } = await import("../../app/billing/street/streetAccounts.ts");
+    const { streetAccounting } = await import("../../app/accounts/street/streetAccounting.ts");
+    const { readStreetAccounts } = await import("../../app/accounts/street/streetAccounts.ts");
     const agent = this.#modules.accounts.agent();
     return streetAccounting(await readStreetAccounts({ ...place, ledger, agent, env: process.env }));
   }

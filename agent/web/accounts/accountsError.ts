@@ -1,5 +1,5 @@
 /** The errors of the accounts screens. */
-import { ColumnsError } from "../../app/billing/bank/columnsError.ts";
+import { ColumnsError } from "../../app/accounts/bank/columnsError.ts";
 import { AgentError, isAgentError } from "../../core/errors.ts";
 import { ConfigError } from "../../input/configError.ts";
 import { codeOf } from "../pageError.ts";

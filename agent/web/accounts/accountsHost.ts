@@ -1,7 +1,7 @@
 /** What the accounts screens need from the server that offers them: a gateway's web UI, or a community's. */
 
 import type { Context } from "hono";
-import type { Accounting } from "../../app/billing/accounting.ts";
+import type { Accounting } from "../../app/accounts/accounting.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbound } from "../../ports/outbound.ts";
 import type { Report } from "./jobs.ts";

@@ -6,11 +6,11 @@
 
 import { type Context, Hono } from "hono";
 import * as z from "zod";
-import type { NamedFile } from "../../app/billing/accounting.ts";
-import { accountItemsViews } from "../../app/billing/books/readBooks.ts";
-import { reviewBooks } from "../../app/billing/books/reviewBooks.ts";
-import { changeMailServer } from "../../app/billing/mail/mailServer.ts";
-import { cancelSepaFile } from "../../app/billing/sepa/sepaFile.ts";
+import type { NamedFile } from "../../app/accounts/accounting.ts";
+import { accountItemsViews } from "../../app/accounts/books/readBooks.ts";
+import { reviewBooks } from "../../app/accounts/books/reviewBooks.ts";
+import { changeMailServer } from "../../app/accounts/mail/mailServer.ts";
+import { cancelSepaFile } from "../../app/accounts/sepa/sepaFile.ts";
 import { hashOf } from "../../core/hash.ts";
 import { clientOf, isFromOwnPage } from "../clients.ts";
 import { limitBody, ownPageOnly, refuse, withValidBody } from "../guards.ts";

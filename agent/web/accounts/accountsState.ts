@@ -1,16 +1,16 @@
 /** Builds the state that the accounts screens show, and replaces tenant codes. */
 
 import type { SepaBatch } from "../../api/printed/sepa.ts";
-import { type Accounting, todayOf } from "../../app/billing/accounting.ts";
-import { openSum } from "../../app/billing/books/openItems.ts";
-import { type AccountBooks, readBooks } from "../../app/billing/books/readBooks.ts";
-import { undeliveredBills } from "../../app/billing/delivery/undelivered.ts";
-import { centsIn } from "../../app/billing/document/billDocument.ts";
-import { EntryError } from "../../app/billing/entryError.ts";
-import { mailServerView } from "../../app/billing/mail/mailServer.ts";
-import { newTenantCode, planRecipients } from "../../app/billing/recipients.ts";
-import { readBatches } from "../../app/billing/sepa/batchFiles.ts";
-import { whyNotCurrent } from "../../app/billing/street/treasurer.ts";
+import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
+import { openSum } from "../../app/accounts/books/openItems.ts";
+import { type AccountBooks, readBooks } from "../../app/accounts/books/readBooks.ts";
+import { undeliveredBills } from "../../app/accounts/delivery/undelivered.ts";
+import { centsIn } from "../../app/accounts/document/billDocument.ts";
+import { EntryError } from "../../app/accounts/entryError.ts";
+import { mailServerView } from "../../app/accounts/mail/mailServer.ts";
+import { newTenantCode, planRecipients } from "../../app/accounts/recipients.ts";
+import { readBatches } from "../../app/accounts/sepa/batchFiles.ts";
+import { whyNotCurrent } from "../../app/accounts/street/treasurer.ts";
 import { whyClosed } from "../../app/community/changeGuard.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";

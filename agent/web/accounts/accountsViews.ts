@@ -1,7 +1,7 @@
 /** The data that the accounts screens receive. Amounts are in the currency's smallest unit. */
 
 import type { MembersPreview, OperatorImportPreview } from "../../api/printed/community.ts";
-import type { Progress } from "../../app/billing/accounting.ts";
+import type { Progress } from "../../app/accounts/accounting.ts";
 import type {
   AccountsOverview,
   AdjustmentPreview,
@@ -11,9 +11,9 @@ import type {
   MovesPreview,
   PaymentPreview,
   SepaPreview,
-} from "../../app/billing/accountingViews.ts";
-import type { MailServerView } from "../../app/billing/mail/mailServer.ts";
-import type { MailPlan } from "../../app/billing/mail/planMail.ts";
+} from "../../app/accounts/accountingViews.ts";
+import type { MailServerView } from "../../app/accounts/mail/mailServer.ts";
+import type { MailPlan } from "../../app/accounts/mail/planMail.ts";
 import type { BillingDetails } from "../../config/policy/billingDetails.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";

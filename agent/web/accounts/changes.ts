@@ -1,6 +1,6 @@
 /** Makes reviewed changes, one at a time, after checking the password or the key that confirms them. */
 
-import type { Progress } from "../../app/billing/accounting.ts";
+import type { Progress } from "../../app/accounts/accounting.ts";
 import type { Client } from "../clients.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { AccountsHost } from "./accountsHost.ts";

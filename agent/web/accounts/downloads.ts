@@ -1,15 +1,15 @@
 /** Writes the files that the accounts screens offer. The PDF library is loaded on first use. */
 
-import { type Accounting, type NamedFile, todayOf } from "../../app/billing/accounting.ts";
-import { BillingError } from "../../app/billing/billingError.ts";
-import { asDrafts } from "../../app/billing/bills/billsPlan.ts";
-import { journalOf } from "../../app/billing/books/journalOf.ts";
-import type { BillDocument } from "../../app/billing/document/billDocument.ts";
-import { billExports, billFileName, separatorOf } from "../../app/billing/document/billExports.ts";
-import { bookkeepingCsv, replacedBills } from "../../app/billing/document/bookkeepingCsv.ts";
-import { zipFile } from "../../app/billing/document/zipFile.ts";
-import { batchNamed, readBatches } from "../../app/billing/sepa/batchFiles.ts";
-import { sepaFile } from "../../app/billing/sepa/sepaFile.ts";
+import { type Accounting, type NamedFile, todayOf } from "../../app/accounts/accounting.ts";
+import { BillingError } from "../../app/accounts/billingError.ts";
+import { asDrafts } from "../../app/accounts/bills/billsPlan.ts";
+import { journalOf } from "../../app/accounts/books/journalOf.ts";
+import type { BillDocument } from "../../app/accounts/document/billDocument.ts";
+import { billExports, billFileName, separatorOf } from "../../app/accounts/document/billExports.ts";
+import { bookkeepingCsv, replacedBills } from "../../app/accounts/document/bookkeepingCsv.ts";
+import { zipFile } from "../../app/accounts/document/zipFile.ts";
+import { batchNamed, readBatches } from "../../app/accounts/sepa/batchFiles.ts";
+import { sepaFile } from "../../app/accounts/sepa/sepaFile.ts";
 import type { Progress } from "../../app/ledger/source.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { laterDate } from "../../input/calendar.ts";
@@ -106,7 +106,7 @@ async function pdfOf(
   bills: readonly BillDocument[],
   onProgress?: Progress,
 ): Promise<WrittenFile> {
-  const { bytes, unprintable } = await (await import("../../app/billing/document/billPdf.ts")).billPdf(
+  const { bytes, unprintable } = await (await import("../../app/accounts/document/billPdf.ts")).billPdf(
     bills,
     onProgress,
   );

@@ -1,6 +1,6 @@
 /** Runs work that may take longer than a request, and keeps its progress and its result for the browser. */
 import { randomBytes } from "node:crypto";
-import type { NamedFile, Progress } from "../../app/billing/accounting.ts";
+import type { NamedFile, Progress } from "../../app/accounts/accounting.ts";
 import { LruCache } from "../../base/lruCache.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Logger } from "../../ports/logger.ts";

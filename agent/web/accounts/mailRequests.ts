@@ -1,8 +1,8 @@
 /** The web UI's side of e-mail. It may not reach a mail server itself, so an outbound job does that. */
 
-import type { Accounting } from "../../app/billing/accounting.ts";
-import { planMail } from "../../app/billing/mail/planMail.ts";
-import type { MailOutcome } from "../../app/billing/mail/sendMails.ts";
+import type { Accounting } from "../../app/accounts/accounting.ts";
+import { planMail } from "../../app/accounts/mail/planMail.ts";
+import type { MailOutcome } from "../../app/accounts/mail/sendMails.ts";
 import type { MailJobRequest } from "../../config/stored/mailFiles.ts";
 import type { AccountsHost } from "./accountsHost.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";

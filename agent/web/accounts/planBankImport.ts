@@ -1,15 +1,15 @@
 /** Shows the import of an uploaded bank file in pages. It is loaded on demand, because it brings the XML parser. */
 
-import type { Accounting } from "../../app/billing/accounting.ts";
+import type { Accounting } from "../../app/accounts/accounting.ts";
 import {
   type ImportPreview,
   type ImportRow,
   ROWS_PER_PAGE,
   type RowGroup,
-} from "../../app/billing/accountingViews.ts";
-import { centsOf } from "../../app/billing/bills/figures.ts";
-import { openBankImport } from "../../app/billing/payments/bankImport.ts";
-import type { PlannedRow } from "../../app/billing/payments/importPlan.ts";
+} from "../../app/accounts/accountingViews.ts";
+import { centsOf } from "../../app/accounts/bills/figures.ts";
+import { openBankImport } from "../../app/accounts/payments/bankImport.ts";
+import type { PlannedRow } from "../../app/accounts/payments/importPlan.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { inPercent } from "./jobs.ts";

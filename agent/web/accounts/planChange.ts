@@ -1,17 +1,17 @@
 /** Parses each kind of change that the accounts screens can make, and turns its plan into a review. */
 
-import type { Accounting, Days, NamedFile } from "../../app/billing/accounting.ts";
-import type { MovesPreview, SepaPreview } from "../../app/billing/accountingViews.ts";
-import type { OpenAccounts } from "../../app/billing/accounts/openAccounts.ts";
-import { centsOf } from "../../app/billing/bills/figures.ts";
-import { planLateCredit } from "../../app/billing/books/lateCredits.ts";
-import { type AdjustmentRequest, planAdjustment } from "../../app/billing/books/planAdjustment.ts";
-import { EntryError, entered } from "../../app/billing/entryError.ts";
-import { parseMoveList } from "../../app/billing/moves/moveList.ts";
-import { planTenancies } from "../../app/billing/moves/planMoves.ts";
-import { typedMove } from "../../app/billing/moves/typedMove.ts";
-import { planPayment, type TypedPayment } from "../../app/billing/payments/planPayment.ts";
-import { planSepaFile } from "../../app/billing/sepa/sepaFile.ts";
+import type { Accounting, Days, NamedFile } from "../../app/accounts/accounting.ts";
+import type { MovesPreview, SepaPreview } from "../../app/accounts/accountingViews.ts";
+import { centsOf } from "../../app/accounts/bills/figures.ts";
+import { planLateCredit } from "../../app/accounts/books/lateCredits.ts";
+import { type AdjustmentRequest, planAdjustment } from "../../app/accounts/books/planAdjustment.ts";
+import { EntryError, entered } from "../../app/accounts/entryError.ts";
+import { parseMoveList } from "../../app/accounts/moves/moveList.ts";
+import { planTenancies } from "../../app/accounts/moves/planMoves.ts";
+import { typedMove } from "../../app/accounts/moves/typedMove.ts";
+import { planPayment, type TypedPayment } from "../../app/accounts/payments/planPayment.ts";
+import { planSepaFile } from "../../app/accounts/sepa/sepaFile.ts";
+import type { OpenAccounts } from "../../app/accounts/site/openAccounts.ts";
 import type { LocalPlan, Plan } from "../../app/plan.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
 import { hashOf } from "../../core/hash.ts";
@@ -56,7 +56,7 @@ export async function planChange(
         : notOffered();
     case "move-out": {
       const account = existingAccount(accounting, change.account);
-      const { planMoveOut } = await import("../../app/billing/moves/planMoveOut.ts");
+      const { planMoveOut } = await import("../../app/accounts/moves/planMoveOut.ts");
       return accounting.kind === "street"
         ? reviewed(await planMoveOut(accounting.street, account))
         : notOffered();

@@ -6,10 +6,10 @@
  */
 
 import * as z from "zod";
-import { type Accounting, firstUnbilledDay, todayOf } from "../../app/billing/accounting.ts";
-import { parseTenantText } from "../../app/billing/accounts/typedValues.ts";
-import { EntryError, entered } from "../../app/billing/entryError.ts";
-import { planRecipients } from "../../app/billing/recipients.ts";
+import { type Accounting, firstUnbilledDay, todayOf } from "../../app/accounts/accounting.ts";
+import { EntryError, entered } from "../../app/accounts/entryError.ts";
+import { planRecipients } from "../../app/accounts/recipients.ts";
+import { parseTenantText } from "../../app/accounts/site/typedValues.ts";
 import type { LocalPlan } from "../../app/plan.ts";
 import {
   type BillingDetails,

@@ -1,6 +1,6 @@
 /** What planning a change needs, and what it returns. */
 
-import type { NamedFile } from "../../app/billing/accounting.ts";
+import type { NamedFile } from "../../app/accounts/accounting.ts";
 import type { Outbound } from "../../ports/outbound.ts";
 import type { Identity } from "../../ports/signer.ts";
 import type { Review } from "./accountsViews.ts";

@@ -1,10 +1,10 @@
 /** The data that the administration area receives. Amounts are micro-units, written as decimal integers. */
 
 import type { RegionConnectionView } from "../../api/printed/regionConnection.ts";
+import type { MoveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import type { GapToClose } from "../../app/admin/closeGap.ts";
 import type { Home } from "../../app/admin/homes.ts";
 import type { LowerTolerance } from "../../app/admin/lowerTolerance.ts";
-import type { MoveProgress } from "../../app/billing/moves/moveProgress.ts";
 import type { DisplayNames } from "../../core/membership/displayName.ts";
 
 /** What every screen of the area knows about the street. */

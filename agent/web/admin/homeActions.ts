@@ -1,15 +1,15 @@
 /** Reads the street for the administration area, and reviews and signs changes of its homes. Loaded on demand. */
 
 import { passphraseFor } from "../../api/boundPassphrase.ts";
+import { moveProgress } from "../../app/accounts/moves/moveProgress.ts";
+import { planMoveOut } from "../../app/accounts/moves/planMoveOut.ts";
+import { readHouseholds } from "../../app/accounts/street/households.ts";
+import { isStreet, readStreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
 import { chargeOfClosing, closingOf, gapsToClose } from "../../app/admin/closeGap.ts";
 import { HomeError } from "../../app/admin/homeError.ts";
 import { type HomeFacts, listHomes } from "../../app/admin/homes.ts";
 import { queueAfter, readQueue } from "../../app/admin/readQueue.ts";
 import { submitChanges } from "../../app/admin/submitChanges.ts";
-import { moveProgress } from "../../app/billing/moves/moveProgress.ts";
-import { planMoveOut } from "../../app/billing/moves/planMoveOut.ts";
-import { readHouseholds } from "../../app/billing/street/households.ts";
-import { isStreet, readStreetAccounts } from "../../app/billing/street/streetAccounts.ts";
 import { readInvitedNames } from "../../app/founding/invitations/invitedNames.ts";
 import { nullForOlderAgent } from "../../app/ledger/reader/failures.ts";
 import { headState } from "../../app/ledger/reader/states.ts";

@@ -1,8 +1,8 @@
 /** Reads a household's bills for the web UI. This file is loaded when Money is first opened. */
 
 import { billView } from "../../api/printed/bills.ts";
-import type { NamedFile } from "../../app/billing/accounting.ts";
-import { type OwnBillsView, ownBillDocument, ownBillsView } from "../../app/billing/delivery/ownBills.ts";
+import type { NamedFile } from "../../app/accounts/accounting.ts";
+import { type OwnBillsView, ownBillDocument, ownBillsView } from "../../app/accounts/delivery/ownBills.ts";
 import type { PageModules } from "../pageModules.ts";
 
 export async function readOwnBills(modules: PageModules): Promise<OwnBillsView | null> {
@@ -12,7 +12,7 @@ export async function readOwnBills(modules: PageModules): Promise<OwnBillsView |
 export async function ownBillPdf(modules: PageModules, hash: string): Promise<NamedFile | null> {
   const bill = ownBillDocument(await placeOf(modules), hash);
   if (bill === null) return null;
-  const { billPdf } = await import("../../app/billing/document/billPdf.ts");
+  const { billPdf } = await import("../../app/accounts/document/billPdf.ts");
   return { name: `${bill.account}-bill-${bill.number}.pdf`, bytes: (await billPdf([bill])).bytes };
 }
 

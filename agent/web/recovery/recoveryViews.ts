@@ -1,8 +1,8 @@
 /** The responses of the routes for backups, restores and the spare admin key. */
 
+import type { Numbers } from "../../app/accounts/treasury/storedAccounts.ts";
 import type { SpareKeyState } from "../../app/admin/succession.ts";
 import type { RecoveryFacts } from "../../app/backup/recoveryFacts.ts";
-import type { Numbers } from "../../app/billing/treasury/storedAccounts.ts";
 
 /** The response of `GET /page/v1/recovery`. */
 export type RecoveryView = RecoveryFacts & {

@@ -1,7 +1,7 @@
 /** The server side of the page at `#/backup/accounts`, which makes this gateway the treasurer's. */
 
-import { readStreetAccounts, type StreetAccounts } from "../../app/billing/street/streetAccounts.ts";
-import { markReconciled, type TakeOverPlan, takeOver } from "../../app/billing/treasury/takeOver.ts";
+import { readStreetAccounts, type StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
+import { markReconciled, type TakeOverPlan, takeOver } from "../../app/accounts/treasury/takeOver.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";

@@ -1,5 +1,5 @@
 /** Collects what a tenant's page needs for "Best time today". It names no flat and no device. */
-import { ALL_TIME, staysIn } from "../../app/billing/accounts/siteAccounts.ts";
+import { ALL_TIME, staysIn } from "../../app/accounts/site/siteAccounts.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { coarseSpareW } from "../../core/surplus/coarsePower.ts";
 import type { HouseholdModules } from "../householdModules.ts";

@@ -3,10 +3,10 @@
  * about a previous or later tenant.
  */
 
-import { holdersAt, type LateShare, lateShares } from "../../app/billing/accounts/balances.ts";
-import type { Bookkeeper } from "../../app/billing/accounts/bookkeeper.ts";
-import { isIn } from "../../app/billing/accounts/dailySummary.ts";
-import { ALL_TIME, daysIn, pointName, type SiteAccounts } from "../../app/billing/accounts/siteAccounts.ts";
+import { holdersAt, type LateShare, lateShares } from "../../app/accounts/site/balances.ts";
+import type { Bookkeeper } from "../../app/accounts/site/bookkeeper.ts";
+import { isIn } from "../../app/accounts/site/dailySummary.ts";
+import { ALL_TIME, daysIn, pointName, type SiteAccounts } from "../../app/accounts/site/siteAccounts.ts";
 import { rosterHistoryOf } from "../../app/ledger/reader/history.ts";
 import type { StateSource } from "../../app/ledger/source.ts";
 import { type IntervalRow, intervalRowOf, lateRowOf } from "../../app/statements/intervalRow.ts";

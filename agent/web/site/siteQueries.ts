@@ -4,7 +4,11 @@
  */
 
 import type { DisconnectionView } from "../../api/disconnections.ts";
-import { Bookkeeper, siteTariff } from "../../app/billing/accounts/bookkeeper.ts";
+import { energyByPeriod, figuresOf } from "../../app/accounts/bills/figures.ts";
+import { crossCheck } from "../../app/accounts/bills/invoice.ts";
+import { overviewOf } from "../../app/accounts/bills/overview.ts";
+import { currentBills, styleOf } from "../../app/accounts/bills/planBills.ts";
+import { Bookkeeper, siteTariff } from "../../app/accounts/site/bookkeeper.ts";
 import {
   ALL_TIME,
   accountsOf,
@@ -12,12 +16,8 @@ import {
   type SiteAccounts,
   settledPart,
   staysIn,
-} from "../../app/billing/accounts/siteAccounts.ts";
-import { type PeriodUsage, usageOf } from "../../app/billing/accounts/usage.ts";
-import { energyByPeriod, figuresOf } from "../../app/billing/bills/figures.ts";
-import { crossCheck } from "../../app/billing/bills/invoice.ts";
-import { overviewOf } from "../../app/billing/bills/overview.ts";
-import { currentBills, styleOf } from "../../app/billing/bills/planBills.ts";
+} from "../../app/accounts/site/siteAccounts.ts";
+import { type PeriodUsage, usageOf } from "../../app/accounts/site/usage.ts";
 import type { StateSource } from "../../app/ledger/source.ts";
 import { Turns } from "../../base/turns.ts";
 import { type BillSettings, readBillSettings } from "../../config/policy/billSettings.ts";

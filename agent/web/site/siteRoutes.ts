@@ -5,13 +5,13 @@
 
 import { type Context, Hono } from "hono";
 import * as z from "zod";
-import { eventsOf } from "../../app/billing/accounts/siteAccounts.ts";
-import { billLostError, loadBill } from "../../app/billing/bills/billFiles.ts";
-import { BILL_STYLE } from "../../app/billing/bills/billStyle.ts";
-import { documentOf } from "../../app/billing/bills/documentOf.ts";
-import { loadBillDocument } from "../../app/billing/bills/siteDocuments.ts";
-import { billFileName } from "../../app/billing/document/billExports.ts";
-import { billHtml } from "../../app/billing/document/billHtml.ts";
+import { billLostError, loadBill } from "../../app/accounts/bills/billFiles.ts";
+import { BILL_STYLE } from "../../app/accounts/bills/billStyle.ts";
+import { documentOf } from "../../app/accounts/bills/documentOf.ts";
+import { loadBillDocument } from "../../app/accounts/bills/siteDocuments.ts";
+import { billFileName } from "../../app/accounts/document/billExports.ts";
+import { billHtml } from "../../app/accounts/document/billHtml.ts";
+import { eventsOf } from "../../app/accounts/site/siteAccounts.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
 import { toHex } from "../../core/bytes.ts";
 import { isAgentError } from "../../core/errors.ts";
@@ -168,7 +168,7 @@ async function issuedPdf(
   );
   if (entry === undefined) return null;
   const bill = await loadBillDocument(keeper.place.dataDirectory, siteAccounts, entry);
-  const { bytes } = await (await import("../../app/billing/document/billPdf.ts")).billPdf([bill]);
+  const { bytes } = await (await import("../../app/accounts/document/billPdf.ts")).billPdf([bill]);
   const disposition = `attachment; filename="${billFileName(bill)}.pdf"`;
   return new Response(Uint8Array.from(bytes), {
     headers: { "content-type": "application/pdf", "content-disposition": disposition },

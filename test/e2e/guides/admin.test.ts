@@ -84,7 +84,7 @@ test("a street from `edso street create` gets prices, payments and grid instruct
     });
     await shell.follow("docs/guides/accounts-commands.md#issue-a-streets-bills", {
       adapt: (text) =>
-        // This street has no settled month, so test/integration/billing/street.test.ts runs these commands.
+        // This street has no settled month, so test/integration/accounts/street.test.ts runs these commands.
         onGateway(/edso (bill|pay) /.test(text) ? "true" : text)
           .replace("2027-01", `${dayIn(0).slice(0, 7)} --time-zone UTC`)
           .replace("--reverses 4", `--reverses ${shell.printed.match(/\d+(?= of the GridAdmin)/g)?.at(-1)}`),

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { StatementView, SummaryView } from "../../../agent/api/printed/statement.ts";
-import { isStreet } from "../../../agent/app/billing/street/streetAccounts.ts";
+import { isStreet } from "../../../agent/app/accounts/street/streetAccounts.ts";
 import type { LedgerReader } from "../../../agent/app/dependencies.ts";
 import { adminTransactionsBetween } from "../../../agent/app/ledger/adminTransactions.ts";
 import { withLaterHouseholds } from "../../../agent/app/ledger/laterHouseholds.ts";

@@ -5,7 +5,7 @@ import { appendFile, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { planPayment } from "../../../agent/app/billing/payments/planPayment.ts";
+import { planPayment } from "../../../agent/app/accounts/payments/planPayment.ts";
 import { openCommunity } from "../../../agent/app/community/community.ts";
 import { communityAccounting } from "../../../agent/app/community/communityAccounting.ts";
 import { planOperatorImport } from "../../../agent/app/community/planOperatorImport.ts";

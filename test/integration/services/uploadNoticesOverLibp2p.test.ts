@@ -10,7 +10,7 @@ import {
   readUploadNotices,
   recipientOf,
 } from "../../../agent/core/wire/uploadNotices.ts";
-import { UploadNotices } from "../../../agent/services/exchange/uploadNotices.ts";
+import { UploadNotices } from "../../../agent/services/network/uploadNotices.ts";
 import { eventually } from "../../support/base/until.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
 import { FakeClock } from "../../support/fakes/fakeClock.ts";

@@ -1,7 +1,7 @@
 /** The table of what administrators and households do. A new kind of transaction also needs a label in labels.ts. */
 
 import { dirname } from "node:path";
-import { paymentReference } from "../../../agent/app/billing/paymentReference.ts";
+import { paymentReference } from "../../../agent/app/accounts/paymentReference.ts";
 import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import { SINCE } from "../../../agent/core/membership/contracts.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";

@@ -1,7 +1,7 @@
 /** Runs a gateway's web UI, and sends the requests that the owner's browser sends. */
 
 import { readFile } from "node:fs/promises";
-import type { BillsPreview } from "../../../agent/app/billing/accountingViews.ts";
+import type { BillsPreview } from "../../../agent/app/accounts/accountingViews.ts";
 import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import type { LinkChange } from "../../../agent/app/region/planLink.ts";
 import type { Outbound } from "../../../agent/ports/outbound.ts";

@@ -1,9 +1,9 @@
 /** The parts of a simulated gateway during one life, which lasts from a start to the next power cut. */
 
 import type { RoundTrips } from "../../../agent/services/consensus/roundTrips.ts";
-import type { inbox } from "../../../agent/services/exchange/inbox.ts";
 import type { Releases } from "../../../agent/services/ledger/releases.ts";
 import type { LostReadings } from "../../../agent/services/metering/lostReadings.ts";
+import type { inbox } from "../../../agent/services/network/inbox.ts";
 import type { ReadingPool } from "../../../agent/services/pools/readingPool.ts";
 import type { TransactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import type { SimConsensus } from "./simConsensus.ts";

@@ -1,6 +1,6 @@
 /** Issues the month's bills and imports a bank file through the web UI, as the owner's browser does. */
 import { setTimeout as sleep } from "node:timers/promises";
-import type { BillsPreview, ImportPreview } from "../../../agent/app/billing/accountingViews.ts";
+import type { BillsPreview, ImportPreview } from "../../../agent/app/accounts/accountingViews.ts";
 import { laterDate } from "../../../agent/input/calendar.ts";
 import type { AccountsState } from "../../../agent/web/accounts/accountsViews.ts";
 import { API, managerOf } from "../../support/accounts/accountsManager.ts";

@@ -2,10 +2,10 @@
 import { join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { existingStore } from "../../../agent/adapters/store/existingStore.ts";
+import type { BillsPreview } from "../../../agent/app/accounts/accountingViews.ts";
 import { LEDGER_EXPORT, readPiece } from "../../../agent/app/backup/fullContents.ts";
 import { openBackup } from "../../../agent/app/backup/openBackup.ts";
 import { checkFile } from "../../../agent/app/backup/sealedStream.ts";
-import type { BillsPreview } from "../../../agent/app/billing/accountingViews.ts";
 import { encodeExportItem } from "../../../agent/app/ledger/exportFormat.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../../agent/core/units.ts";

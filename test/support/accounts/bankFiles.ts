@@ -2,15 +2,15 @@
 
 import { readFileSync } from "node:fs";
 import { constants, crc32, deflateRawSync } from "node:zlib";
-import { readStatement } from "../../../agent/app/billing/bank/readStatement.ts";
-import type { Statement, StatementOptions } from "../../../agent/app/billing/bank/statement.ts";
-import { paymentReference } from "../../../agent/app/billing/paymentReference.ts";
+import { readStatement } from "../../../agent/app/accounts/bank/readStatement.ts";
+import type { Statement, StatementOptions } from "../../../agent/app/accounts/bank/statement.ts";
+import { paymentReference } from "../../../agent/app/accounts/paymentReference.ts";
 import type {
   EarlierPayment,
   ImportPlan,
   ImportTerms,
-} from "../../../agent/app/billing/payments/importPlan.ts";
-import { planImport } from "../../../agent/app/billing/payments/planImport.ts";
+} from "../../../agent/app/accounts/payments/importPlan.ts";
+import { planImport } from "../../../agent/app/accounts/payments/planImport.ts";
 import { withoutPauses } from "../../../agent/base/pausable.ts";
 import { isAgentError } from "../../../agent/core/errors.ts";
 import { shortCoins } from "../../../agent/core/market/coins.ts";

@@ -1,9 +1,9 @@
 /** Gives agents in one process their real accounts on disk, with the copies and their channel in memory. */
 import { PACKING } from "../../../agent/adapters/records/packing.ts";
 import { recordFiles } from "../../../agent/adapters/records/recordFiles.ts";
-import { billStoresOf } from "../../../agent/app/billing/delivery/billStores.ts";
-import { revisionsOf } from "../../../agent/app/billing/treasury/revisions.ts";
-import { StoredAccounts } from "../../../agent/app/billing/treasury/storedAccounts.ts";
+import { billStoresOf } from "../../../agent/app/accounts/delivery/billStores.ts";
+import { revisionsOf } from "../../../agent/app/accounts/treasury/revisions.ts";
+import { StoredAccounts } from "../../../agent/app/accounts/treasury/storedAccounts.ts";
 import { hasKnownRevisions } from "../../../agent/config/stored/accountsFiles.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
 import type { RecordFiles } from "../../../agent/ports/records.ts";
@@ -44,7 +44,7 @@ export class MemoryTreasuries {
       hasWritten: () => this.directories.has(name) && hasKnownRevisions(this.directories.get(name)!),
       open: async () => {
         // Loading the code takes real time, which the fake clock does not see.
-        await this.#street().clock.hold(import("../../../agent/services/records/accountsExchange.ts"));
+        await this.#street().clock.hold(import("../../../agent/services/records/accountsSharing.ts"));
         return this.#io(name, peerId);
       },
     };

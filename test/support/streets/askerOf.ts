@@ -6,9 +6,9 @@ import { readSnapshotRequest } from "../../../agent/core/wire/snapshotRequest.ts
 import { encodeSyncAnswer } from "../../../agent/core/wire/syncAnswer.ts";
 import { readSyncRequest } from "../../../agent/core/wire/syncRequest.ts";
 import type { LedgerStore, StoredBlock } from "../../../agent/ports/ledgerStore.ts";
-import type { BackfillModules } from "../../../agent/services/exchange/backfill.ts";
-import { answerRosterHistory } from "../../../agent/services/exchange/rosterHistoryAnswerer.ts";
-import { answerSnapshot } from "../../../agent/services/exchange/snapshotAnswerer.ts";
+import type { BackfillModules } from "../../../agent/services/network/backfill.ts";
+import { answerRosterHistory } from "../../../agent/services/network/rosterHistoryAnswerer.ts";
+import { answerSnapshot } from "../../../agent/services/network/snapshotAnswerer.ts";
 
 const MAX_ANSWER_BYTES = 262_144;
 const BLOCKS_AN_ANSWER = 10;

@@ -1,5 +1,5 @@
 /** The stylesheet of the reports. It extends that of a bill, so that all documents look alike. */
-import { BILL_STYLE } from "../../billing/bills/billStyle.ts";
+import { BILL_STYLE } from "../../accounts/bills/billStyle.ts";
 
 export const REPORT_STYLE = `${BILL_STYLE}
 article { max-width: 60em; overflow-wrap: anywhere; }

@@ -1,10 +1,10 @@
-/** Sums what a household exchanged with each other account while its statement lines are read. */
+/** Sums what a household traded with each other account while its statement lines are read. */
 import type { AccountId } from "../../market/accounts.ts";
 import type { Provenance } from "../../market/provenance.ts";
 import { changeOf, type StatementLine } from "./statementLine.ts";
 
 /** Energy in Wh and money in micro-coins, from the household's point of view. */
-export type Exchange = {
+export type NeighbourSum = {
   /** The fuels of the energy that the household bought. */
   readonly fuels: readonly Provenance[];
   readonly received: bigint;
@@ -17,13 +17,13 @@ export type Exchange = {
 };
 
 /** The sums by account. Names are known only after the last statement archive is read. */
-export type NeighbourSums = Map<AccountId, Exchange>;
+export type NeighbourSums = Map<AccountId, NeighbourSum>;
 
 /** Adds the lines of one block. Blocks may come in any order. */
 export function addToNeighbours(sums: NeighbourSums, lines: readonly StatementLine[]): void {
   for (const [place, line] of lines.entries()) {
     if (line.counterparty === null) continue;
-    addExchange(sums, line.counterparty, {
+    addNeighbourSum(sums, line.counterparty, {
       fuels: line.kind === "bought" ? line.fuels.map(([fuel]) => fuel) : [],
       received: line.received,
       given: line.given,
@@ -34,19 +34,19 @@ export function addToNeighbours(sums: NeighbourSums, lines: readonly StatementLi
 }
 
 /** Adds a line, or the sums of other blocks. */
-export function addExchange(sums: NeighbourSums, account: AccountId, added: Exchange): void {
+export function addNeighbourSum(sums: NeighbourSums, account: AccountId, added: NeighbourSum): void {
   const before = sums.get(account);
   sums.set(account, before === undefined ? added : joined(before, added));
 }
 
 /** Returns the accounts sorted by their newest line, oldest first. */
-export function oldestFirst(sums: NeighbourSums): readonly (readonly [AccountId, Exchange])[] {
+export function oldestFirst(sums: NeighbourSums): readonly (readonly [AccountId, NeighbourSum])[] {
   return [...sums].sort(
     ([, { newest: one }], [, { newest: other }]) => one[0] - other[0] || one[1] - other[1],
   );
 }
 
-function joined(before: Exchange, added: Exchange): Exchange {
+function joined(before: NeighbourSum, added: NeighbourSum): NeighbourSum {
   return {
     fuels: [...before.fuels, ...added.fuels.filter((fuel) => !before.fuels.includes(fuel))],
     received: before.received + added.received,

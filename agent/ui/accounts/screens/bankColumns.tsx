@@ -1,7 +1,7 @@
 /** Shows how the columns of a bank's table were understood, and lets the user change that. */
 
 import type { VNode } from "preact";
-import type { StatementColumn } from "../../../app/billing/bank/statement.ts";
+import type { StatementColumn } from "../../../app/accounts/bank/statement.ts";
 import type { ColumnMapping } from "../../../config/stored/bankImportsFile.ts";
 import { Options, Select } from "../../shared/fields.tsx";
 import { type Column, Table } from "../../shared/table.tsx";

@@ -3,8 +3,8 @@
 import { type Signal, useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useContext, useRef } from "preact/hooks";
-import { type ImportRow, ROWS_PER_PAGE, type RowGroup } from "../../../app/billing/accountingViews.ts";
-import type { StatementColumn } from "../../../app/billing/bank/statement.ts";
+import { type ImportRow, ROWS_PER_PAGE, type RowGroup } from "../../../app/accounts/accountingViews.ts";
+import type { StatementColumn } from "../../../app/accounts/bank/statement.ts";
 import type { ColumnMapping } from "../../../config/stored/bankImportsFile.ts";
 import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
 import { FileField, Options } from "../../shared/fields.tsx";

@@ -1,6 +1,6 @@
 /** The periods that the Bills screen offers. */
 
-import type { Days } from "../../../app/billing/accounting.ts";
+import type { Days } from "../../../app/accounts/accounting.ts";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
 
 /** Returns every month that the ledger has settled to its end, newest first. */

@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
 import type { Doubt } from "../../../api/printed/community.ts";
-import type { Days } from "../../../app/billing/accounting.ts";
-import type { BillsPreview } from "../../../app/billing/accountingViews.ts";
+import type { Days } from "../../../app/accounts/accounting.ts";
+import type { BillsPreview } from "../../../app/accounts/accountingViews.ts";
 import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
 import { Field, type Option, Select } from "../../shared/fields.tsx";

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
 import type { MailRow } from "../../../api/printed/mail.ts";
-import type { Days } from "../../../app/billing/accounting.ts";
+import type { Days } from "../../../app/accounts/accounting.ts";
 import { Checkbox } from "../../shared/fields.tsx";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, type OpenReview } from "../actions.ts";

@@ -1,6 +1,6 @@
 /** The English texts of the Payments screens. */
 
-import type { ImportRow } from "../../../app/billing/accountingViews.ts";
+import type { ImportRow } from "../../../app/accounts/accountingViews.ts";
 import type { ColumnField } from "../../../config/stored/bankImportsFile.ts";
 
 const payments = (count: number) => (count === 1 ? "1 payment" : `${count} payments`);

@@ -1,6 +1,6 @@
 /** The English texts for invalid fields and for error codes. */
 
-import type { SepaObstacle } from "../../../app/billing/sepa/sepaIssuer.ts";
+import type { SepaObstacle } from "../../../app/accounts/sepa/sepaIssuer.ts";
 
 type ByKey = Readonly<Partial<Record<string, string>>>;
 

@@ -2,8 +2,8 @@
 import { PACKING } from "../../../../agent/adapters/records/packing.ts";
 import type { LocalApi } from "../../../../agent/api/endpoints.ts";
 import type { TreasurerView } from "../../../../agent/api/treasurer.ts";
-import { revisionsOf } from "../../../../agent/app/billing/treasury/revisions.ts";
-import { StoredAccounts } from "../../../../agent/app/billing/treasury/storedAccounts.ts";
+import { revisionsOf } from "../../../../agent/app/accounts/treasury/revisions.ts";
+import { StoredAccounts } from "../../../../agent/app/accounts/treasury/storedAccounts.ts";
 import { hasKnownRevisions } from "../../../../agent/config/stored/accountsFiles.ts";
 import { decode } from "../../../../agent/core/codec.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";

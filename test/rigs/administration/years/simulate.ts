@@ -1,5 +1,5 @@
 /** Lives through the years of one street, site or community, day by day, and returns what went wrong. */
-import { PdfWriter } from "../../../../agent/app/billing/document/pdf/pdfWriter.ts";
+import { PdfWriter } from "../../../../agent/app/accounts/document/pdf/pdfWriter.ts";
 import { adjust, billedEnd, billUpTo, correct, reprint, sendOrders } from "./billing.ts";
 import { checkBooks, checkOpenItems } from "./books.ts";
 import { addDays, FIRST_DAY, INTERVAL_MS } from "./calendar.ts";

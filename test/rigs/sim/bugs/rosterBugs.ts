@@ -211,7 +211,7 @@ export const ROSTER_BUGS: readonly PlantedBug[] = [
     name: "a vote that was read with another height's voters is its sender's fault",
     patches: [
       {
-        file: "agent/services/exchange/inbox.ts",
+        file: "agent/services/network/inbox.ts",
         from: "return votedAt === undefined ? read : unreadableVote(modules, read, votedAt);",
         to: "return read;",
       },

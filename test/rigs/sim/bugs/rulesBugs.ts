@@ -147,14 +147,14 @@ const TABLE = [
   ],
   [
     "what a successor signs is sent to the first release",
-    "agent/services/exchange/gossipProtocolVersion.ts",
+    "agent/services/network/gossipProtocolVersion.ts",
     "FIRST_RELEASE : SINCE.successors",
     "FIRST_RELEASE : FIRST_RELEASE",
     5,
   ],
   [
     "what a liar puts on the wrong topic is passed on",
-    "agent/services/exchange/inbox.ts",
+    "agent/services/network/inbox.ts",
     "if (reachesOlder &&",
     "if (false &&",
     1,

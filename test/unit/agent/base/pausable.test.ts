@@ -1,7 +1,7 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { readStatement } from "../../../../agent/app/billing/bank/readStatement.ts";
-import { planImport } from "../../../../agent/app/billing/payments/planImport.ts";
+import { readStatement } from "../../../../agent/app/accounts/bank/readStatement.ts";
+import { planImport } from "../../../../agent/app/accounts/payments/planImport.ts";
 import { readOperatorFile } from "../../../../agent/app/operator/read/readOperatorFile.ts";
 import { mapPausably, type Pausable, withoutPauses, withPauses } from "../../../../agent/base/pausable.ts";
 import { readRows } from "../../../../agent/input/tableFile.ts";

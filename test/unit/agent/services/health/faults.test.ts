@@ -4,12 +4,12 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { gatewaysOf } from "../../../../../agent/core/membership/roster.ts";
 import type { UnixMs } from "../../../../../agent/core/units.ts";
-import { heardMembers } from "../../../../../agent/services/exchange/heardMembers.ts";
-import { PeerPresence } from "../../../../../agent/services/exchange/peerPresence.ts";
 import { isNightLong } from "../../../../../agent/services/health/inverterSleep.ts";
 import { meterFaults } from "../../../../../agent/services/health/meterFaults.ts";
 import { peerFaults } from "../../../../../agent/services/health/peerFaults.ts";
 import { liveSample, watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
+import { heardMembers } from "../../../../../agent/services/network/heardMembers.ts";
+import { PeerPresence } from "../../../../../agent/services/network/peerPresence.ts";
 import { DriverError } from "../../../../../drivers/driverError.ts";
 import { isReadFromInverter } from "../../../../../drivers/inverters.ts";
 import { telegramFailure } from "../../../../../drivers/telegram/telegramAdvice.ts";
@@ -164,7 +164,7 @@ async function streetScene() {
       isResponding: () => hub.isResponding,
     },
   });
-  const report = (...names: string[]) => presence.noteExchange(hubId, presence.ownList(), names.map(id));
+  const report = (...names: string[]) => presence.noteLists(hubId, presence.ownList(), names.map(id));
   const faults = (hasNetwork = true) => {
     const peers = presence.peers();
     const voters = {
@@ -178,7 +178,7 @@ async function streetScene() {
   await clock.advance(60_000);
   const codes = (hasNetwork = true) =>
     faults(hasNetwork).map(({ code, subject }) => `${code} ${subject ?? ""}`.trim());
-  assert.equal([codes(), presence.exchangesDue()], [[], []]);
+  assert.equal([codes(), presence.listsDue()], [[], []]);
   return { clock, hub, report, faults, codes };
 }
 

@@ -1,0 +1,100 @@
+/**
+ * The operations in which the accounts of a site, a street and a community differ. Everything else, such as reading a bank
+ * file or writing a PDF, is the same for all and builds on them. Commands and routes call the same operations.
+ */
+
+import type { Bill } from "../../api/printed/bills.ts";
+import type { BillSettings } from "../../config/policy/billSettings.ts";
+import type { Tenants } from "../../config/stored/tenantsFile.ts";
+import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { SiteAccount } from "../../core/market/siteAccount.ts";
+import type { PolicyTariff } from "../../core/membership/tariff.ts";
+import { DAY_MS } from "../../core/units.ts";
+import { dateAt } from "../../input/calendar.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import type { Community } from "../community/community.ts";
+import type { OpenLedger, StateSource } from "../ledger/source.ts";
+import type { LedgerPlan } from "../plan.ts";
+import type { AccountsOverview } from "./accountingViews.ts";
+import type { BillOrder, BillsPlan } from "./bills/billsPlan.ts";
+import type { IssuedSeries } from "./bills/issuedSeries.ts";
+import type { Movement, Valuation } from "./books/movement.ts";
+import { timeOf } from "./books/movement.ts";
+import type { BillDocument } from "./document/billDocument.ts";
+import type { ImportPlan, ImportTerms } from "./payments/importPlan.ts";
+import type { OpenAccounts } from "./site/openAccounts.ts";
+import type { StreetAccounts } from "./street/streetAccounts.ts";
+
+/** A file that the user has uploaded, or will download. */
+export type NamedFile = { readonly name: string; readonly bytes: Uint8Array };
+
+/** The days from `from` up to, but not including, `to`. Both have the form `2027-01-31`. */
+export type Days = { readonly from: string; readonly to: string };
+
+/** What an operation is doing, and how much of that is done. `waiting` means waiting for a block. */
+export type Progress = {
+  readonly stage: "reading" | "signing" | "writing" | "sending";
+  readonly percent: number | null;
+};
+
+/** The accounts at the ledger's head, including the transactions that are waiting for a block. */
+export type Accounting = (
+  | { readonly kind: "site"; readonly site: OpenAccounts }
+  | { readonly kind: "street"; readonly street: StreetAccounts }
+  | {
+      readonly kind: "community";
+      readonly community: Community;
+      /** The ledger with the members' signed readings. */
+      readonly ledger?: OpenLedger<StateSource>;
+    }
+) & {
+  readonly dataDirectory: string;
+  readonly settings: BillSettings;
+  readonly tenants: Tenants;
+  /** Every account that has a recipient, so not a site's own account. */
+  readonly recipients: readonly SiteAccount[];
+  /** The length of the intervals in which periods are counted. */
+  readonly intervalMs: number;
+  overview(): Promise<AccountsOverview>;
+  /** Returns the prices on the ledger that name the currency and the time zone, if there are any. */
+  tariff(): Promise<PolicyTariff | null>;
+  /** Runs `write`, which changes the stored accounts, unless another gateway keeps them. */
+  change<Result>(write: () => Promise<Result>): Promise<Result>;
+  readonly issued: IssuedSeries;
+  /** Returns the movements of all accounts, also those that wait for a block. Some before `knownFromMs` may be missing. */
+  movements(): Promise<{ readonly movements: readonly Movement[]; readonly knownFromMs: number }>;
+  readonly round: Valuation["round"];
+  periodOf(days: Days): Period;
+  planBills(order: BillOrder): Promise<BillsPlan>;
+  /** Returns a period's bills that are issued and not replaced, or none while one is waiting for its block. */
+  issuedBills(period: Period): Promise<readonly BillDocument[]>;
+  /** Returns an issued bill, also one that was replaced, or null if there is none with that number. */
+  bill(number: number, options?: { readonly mayBeWaiting: boolean }): Promise<BillDocument | null>;
+  document(bill: Bill): Promise<BillDocument>;
+  importTerms(): Promise<ImportTerms>;
+  /**
+   * Plans to post payments in their order.
+   *
+   * @param store saves what must be on disk before they reach the ledger
+   */
+  planPayments(
+    bookings: ImportPlan["bookings"],
+    terms: ImportTerms,
+    store?: () => Promise<void>,
+  ): LedgerPlan<null>;
+};
+
+export type CommunityAccounting = Extract<Accounting, { kind: "community" }>;
+
+export function todayOf({ settings }: Pick<Accounting, "settings">): string {
+  return dateAt(new LocalTime(settings.timeZone), Date.now());
+}
+
+/** Returns the first day whose noon is after all issued bills, or an empty string if there are none. */
+export async function firstUnbilledDay({ issued }: Accounting): Promise<string> {
+  for (const entry of issued.entries.toSorted((one, other) => other.to - one.to)) {
+    const bill = await issued.load(entry);
+    if (bill !== null) return dateAt(timeOf(bill), bill.figures.toMs + DAY_MS / 2 - 1);
+  }
+  return "";
+}

@@ -1,0 +1,47 @@
+/**
+ * Finds what bills have charged beyond the ledger: fees, adjustments and the conversion of a currency. Posting it
+ * keeps the balances on the ledger, which dashboards and credit limits use, equal to those of the bills.
+ *
+ * @source docs/reference/accounts.md, "The ledger's balances"
+ */
+
+import type { Bill } from "../../../api/printed/bills.ts";
+import { converted } from "../../../config/policy/datedSettings.ts";
+import type { IssuedSeries } from "../bills/issuedSeries.ts";
+import { totalOf } from "../site/tally.ts";
+import { dayOf, isOffLedger, type Movement, type Valuation } from "./movement.ts";
+
+/** The micro-coins that the ledger has yet to charge to an account. */
+export type Unposted = { readonly account: string; readonly amount: bigint };
+
+/** Returns what is not posted for the account of a newest bill, or nothing if the ledger is in line with it. */
+export function unpostedAfter(
+  bill: Bill,
+  movements: readonly Movement[],
+  settings: Valuation["settings"],
+): readonly Unposted[] {
+  const { account, offLedgerMicroCoins = "0", figures } = bill;
+  const [since, day] = [movements.filter(({ atMs }) => atMs >= figures.toMs), dayOf(bill, { settings })];
+  // The ledger has a payment in a former currency at its face value.
+  const former = since.filter((one) => !isOffLedger(one) && one.date < day);
+  const amount =
+    BigInt(offLedgerMicroCoins) +
+    totalOf(former, (one) => converted(settings, one.amount, one.date, day) - one.amount) -
+    totalOf(since.filter(isOffLedger), (one) => one.amount);
+  return amount === 0n ? [] : [{ account, amount }];
+}
+
+/** Like {@link unpostedAfter}, for the newest issued bills of some accounts. */
+export async function unpostedAmounts(
+  issued: IssuedSeries,
+  accounts: readonly string[],
+  movementsOf: (account: string) => readonly Movement[],
+  settings: Valuation["settings"],
+): Promise<readonly Unposted[]> {
+  const unposted: Unposted[] = [];
+  for (const entry of accounts.flatMap((account) => issued.current(account).at(-1) ?? [])) {
+    const bill = await issued.load(entry);
+    if (bill !== null) unposted.push(...unpostedAfter(bill, movementsOf(entry.account), settings));
+  }
+  return unposted;
+}

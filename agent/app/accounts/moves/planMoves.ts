@@ -1,0 +1,76 @@
+/**
+ * Plans the ledger steps for tenants who move in or out.
+ *
+ * @source docs/guides/moves.md, "Record a move in a building"
+ */
+
+import { randomBytes } from "node:crypto";
+import { changeTenants } from "../../../config/stored/tenantsFile.ts";
+import type { AccountStep } from "../../../core/site/accountSteps.ts";
+import type { Tenancy } from "../../../core/site/tenancy.ts";
+import type { Parsed } from "../../../input/valueParsers.ts";
+import { BillingError } from "../billingError.ts";
+import { moveBookings } from "../site/balances.ts";
+import type { Bookkeeper } from "../site/bookkeeper.ts";
+import { type OpenAccounts, planSteps, type StepsPlan } from "../site/openAccounts.ts";
+import { eventsOf, pointName, type SiteAccounts, withSteps } from "../site/siteAccounts.ts";
+import { type MovesDescription, previewMoves } from "./movePreview.ts";
+import type { Move } from "./typedMove.ts";
+
+/** Plans moves, and to store their tenants' details. It refuses moves that give one account to two people. */
+export async function planTenancies(
+  site: OpenAccounts,
+  moves: readonly Move[],
+): Promise<Parsed<StepsPlan<MovesDescription>>> {
+  const { keeper, siteAccounts, tenants } = site;
+  const steps = await planMoves(keeper, siteAccounts, moves);
+  const preview = previewMoves(siteAccounts, steps, moves, tenants);
+  if (!("value" in preview)) return preview;
+  const store = () => changeTenants(keeper.place.dataDirectory, preview.value.named, randomBytes);
+  return { value: planSteps(site, steps, preview.value, store) };
+}
+
+/**
+ * Returns a tenancy step for each new move, followed by the postings that correct what the ledger charged to
+ * the wrong account for moves that are reported late. Moves that were already reported are skipped.
+ *
+ * @throws BillingError `MOVE_REGISTER`, `BOOKS_GONE`
+ */
+export async function planMoves(
+  keeper: Bookkeeper,
+  read: SiteAccounts,
+  moves: readonly Tenancy[],
+): Promise<readonly AccountStep[]> {
+  let siteAccounts = await keeper.splitAt(
+    read,
+    moves.map(({ from }) => from),
+  );
+  const steps: AccountStep[] = [];
+  for (const { point, account, from, register } of moves.toSorted((one, other) => one.from - other.from)) {
+    const reported = siteAccounts.tenancies.find((one) => one.point === point && one.from === from);
+    if (reported?.account === account && (register === null || register === reported.register)) continue;
+    const step = { kind: "tenancy", point, account, from, register } as const;
+    validateRegister(siteAccounts, step);
+    steps.push(step);
+    siteAccounts = withSteps(siteAccounts, [step]);
+  }
+  return [...steps, ...moveBookings(siteAccounts)];
+}
+
+/**
+ * Rejects a meter reading that cannot divide the outage. The ledger would silently ignore it and charge the
+ * house, so the manager needs to know.
+ */
+function validateRegister(siteAccounts: SiteAccounts, { point, from, register }: Tenancy): void {
+  const outage = eventsOf(siteAccounts, "late").find(
+    (late) => late.point === point && late.from < from && from < late.to,
+  );
+  if (register === null || outage === undefined) return;
+  const [[start = 0n, other], [end = 0n]] = [outage.start, outage.end];
+  if (other === undefined && start <= register && register <= end) return;
+  const fault =
+    other === undefined
+      ? `went from ${start} to ${end} Wh during that outage, which does not include ${register} Wh`
+      : "has more than one register";
+  throw new BillingError("MOVE_REGISTER", { why: `${pointName(siteAccounts, point)} ${fault}` });
+}

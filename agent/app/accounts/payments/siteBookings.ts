@@ -1,0 +1,98 @@
+/** Plans the changes to money that only a site has: transfers, the supplier's invoice and the cashier. */
+
+import { settingsOn } from "../../../config/policy/datedSettings.ts";
+import { changeBillTexts } from "../../../config/stored/billTextsFile.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { shortCoins } from "../../../core/market/coins.ts";
+import { isTenant } from "../../../core/market/siteAccount.ts";
+import { type AccountStep, type Booking, CASH } from "../../../core/site/accountSteps.ts";
+import { microCoins } from "../../../core/units.ts";
+import { dateAt } from "../../../input/calendar.ts";
+import type { Parsed } from "../../../input/valueParsers.ts";
+import { policyOfInterval } from "../../ledger/reader/policies.ts";
+import { bookingKey } from "../bills/accountPayments.ts";
+import { invoiceBookings, supplierReceived } from "../bills/invoice.ts";
+import { issuedSeries } from "../bills/issuedSeries.ts";
+import { siteCalendar } from "../bills/planBills.ts";
+import { alignedPeriod } from "../bills/runParts.ts";
+import { siteLateExcess } from "../lateExcess.ts";
+import { balancesBefore, moveBookings } from "../site/balances.ts";
+import { type OpenAccounts, planSteps, type StepsPlan } from "../site/openAccounts.ts";
+import { ALL_TIME, eventsOf, type SiteAccounts } from "../site/siteAccounts.ts";
+import { settledWhole } from "../site/typedValues.ts";
+import { usageOf } from "../site/usage.ts";
+import { checkPayment, type PaymentCheck } from "./planPayment.ts";
+import { noonOf, sitePaymentTerms } from "./sitePayments.ts";
+
+export type Transfer = Pick<Booking, "from" | "to"> & {
+  /** In micro-coins. `rest` is the amount that brings the tenant's balance to 0. */
+  readonly amount: bigint | "rest";
+  readonly date: string;
+  /** The text for the bill. It is not stored on the ledger. */
+  readonly text: string;
+};
+
+/** Plans a transfer between any two accounts. The preview is null unless money enters or leaves the site. */
+export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<StepsPlan<PaymentCheck | null>> {
+  const [{ siteAccounts, keeper, settings }, { from, to, date, text }] = [site, transfer];
+  const amount = transfer.amount === "rest" ? restOf(siteAccounts, transfer) : transfer.amount;
+  if (amount <= 0n || from === to)
+    return {
+      message: `cannot transfer ${shortCoins(amount)} from ${from} to ${to}`,
+      fix: "use an amount above 0 and two different accounts; swap the accounts for the opposite direction",
+    };
+  const payment = from === CASH ? { account: to, date, amount } : { account: from, date, amount: -amount };
+  const checked = checkPayment(sitePaymentTerms(site), settings, payment);
+  if (!("value" in checked)) return checked;
+  const reason = from === CASH ? "payment" : to === CASH ? "refund" : "other";
+  const booking: Booking = { reason, from, to, amount: microCoins(amount), at: noonOf(siteAccounts, date) };
+  const steps: readonly AccountStep[] = [
+    ...(transfer.amount === "rest" && !site.byCashier ? moveBookings(siteAccounts) : []),
+    { kind: "book", ...booking },
+  ];
+  const store = () =>
+    changeBillTexts(keeper.place.dataDirectory, { bookings: { [bookingKey(siteAccounts, booking)]: text } });
+  return { value: planSteps(site, steps, reason === "other" ? null : checked.value, store) };
+}
+
+/**
+ * Plans to allocate the difference between the supplier's invoice and what the ledger has charged for it.
+ *
+ * @throws BillingError `BILL_NOT_SETTLED`, `BOOKS_GONE`
+ */
+export async function planInvoice(
+  site: OpenAccounts,
+  typed: Period,
+  invoice: bigint,
+): Promise<StepsPlan<{ readonly charged: bigint }>> {
+  const { time, genesis } = site.siteAccounts;
+  const bills = issuedSeries(
+    site.keeper.place.dataDirectory,
+    eventsOf(site.siteAccounts, "bill"),
+    genesis.intervalMs,
+  );
+  const period = await alignedPeriod(await siteCalendar(site, bills), typed);
+  const { from, to } = settledWhole(site.siteAccounts, period);
+  const usage = usageOf(await site.keeper.splitAt(site.siteAccounts, [from, to]), period);
+  const settings = settingsOn(site.settings, dateAt(time, (to - 1) * genesis.intervalMs));
+  // With `basis: registers` the tenants pay a fixed price. Otherwise the period's rule for the metering difference applies.
+  const policy = await policyOfInterval(await site.keeper.states(), to - 1);
+  const rule = settings.basis === "registers" ? "house" : (policy?.gap ?? "consumption");
+  return planSteps(site, invoiceBookings(usage, invoice, rule, await siteLateExcess(site, period)), {
+    charged: supplierReceived(usage),
+  });
+}
+
+/** Plans to appoint a cashier, or with null to remove the present one. */
+export function planCashier(
+  site: OpenAccounts,
+  cashier: Extract<AccountStep, { kind: "cashier" }>["cashier"],
+): StepsPlan<null> {
+  return planSteps(site, [{ kind: "cashier", cashier }], null);
+}
+
+function restOf(siteAccounts: SiteAccounts, { from, to }: Transfer): bigint {
+  const balances: ReadonlyMap<string, bigint> = balancesBefore(siteAccounts, ALL_TIME.to);
+  if (isTenant(from)) return balances.get(from) ?? 0n;
+  return isTenant(to) ? -(balances.get(to) ?? 0n) : 0n;
+}

@@ -1,0 +1,60 @@
+/**
+ * Decides whether a street's ledger may be billed, by how its shared energy left the supplier's bill.
+ *
+ * @source docs/reference/street-bills.md, "Which periods can be billed"
+ */
+
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
+import { BillingError } from "../billingError.ts";
+import type { RunBill } from "../bills/planRun.ts";
+import { localText } from "../site/siteAccounts.ts";
+import type { StreetAccounts } from "./streetAccounts.ts";
+
+/** What the issuer of a street's bills must know. The command and the web UI have a text for each. */
+export type SharingWarning = "unanswered" | "unregistered" | "followsCommunity";
+
+/** Returns the first time with an answer that overlaps a period, or undefined. */
+export function firstWith(
+  answers: readonly SharingPeriod[],
+  sharing: SharingPeriod["sharing"],
+  { from, to }: Period,
+): SharingPeriod | undefined {
+  return answers.find((one) => one.sharing === sharing && one.from < to && from < one.to);
+}
+
+/**
+ * Refuses a period in which the ledger does not say what the homes owe.
+ *
+ * @throws BillingError `BILL_REGISTERED`, `BILL_UNREGISTERED`
+ */
+export function assertBillable(
+  street: StreetAccounts,
+  answers: readonly SharingPeriod[],
+  period: Period,
+  mayBeUnregistered: boolean,
+): void {
+  const registered = firstWith(answers, "registered", period);
+  const found = registered ?? (mayBeUnregistered ? undefined : firstWith(answers, "unregistered", period));
+  if (found === undefined) return;
+  const was = registered ? "a registered community" : "not registered";
+  const until = found.to < period.to ? ` to ${localText(street, found.to)}` : "";
+  throw new BillingError(registered ? "BILL_REGISTERED" : "BILL_UNREGISTERED", {
+    why: `the street was ${was} from ${localText(street, found.from)}${until}`,
+  });
+}
+
+/** Returns the warnings about the new bills of a run. */
+export function sharingWarnings(
+  answers: readonly SharingPeriod[],
+  planned: readonly RunBill[],
+): readonly SharingWarning[] {
+  const warnings = planned
+    .filter(({ standing }) => standing === "new")
+    .flatMap(({ part, bill }): readonly (SharingWarning | undefined)[] => [
+      firstWith(answers, null, part) && "unanswered",
+      firstWith(answers, "unregistered", part) && "unregistered",
+      bill.followsCommunity && "followsCommunity",
+    ]);
+  return [...new Set(warnings)].flatMap((warning) => warning ?? []);
+}

@@ -1,0 +1,193 @@
+/**
+ * Gives a run of bills the figures of a street's ledger.
+ *
+ * @source docs/reference/street-bills.md
+ */
+
+import { join } from "node:path";
+import type { Bill } from "../../../api/printed/bills.ts";
+import { COMMUNITY_DIRECTORY } from "../../../config/stored/communityFile.ts";
+import type { Dues } from "../../../core/ledger/reports/dues.ts";
+import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { isNamedAccount } from "../../../core/market/accounts.ts";
+import { isCommunity } from "../../../core/membership/sharing.ts";
+import { intervalIndex } from "../../../core/units.ts";
+import { type SharingPeriod, sharingPeriods } from "../../prices/sharingPeriods.ts";
+import { BillingError } from "../billingError.ts";
+import { currenciesOf } from "../bills/currencies.ts";
+import type { IssuedSeries } from "../bills/issuedSeries.ts";
+import { assertNotBilledIn, billedTimes, readOtherBills } from "../bills/otherSource.ts";
+import { type Drafts, planRun, type Run, type RunRequest } from "../bills/planRun.ts";
+import { groupsOf } from "../bills/priceLines.ts";
+import type { Part } from "../bills/runParts.ts";
+import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
+import { taxedAdjustments } from "../books/adjustmentTax.ts";
+import { byAccount } from "../books/readBooks.ts";
+import { localText } from "../site/siteAccounts.ts";
+import { totalOf } from "../site/tally.ts";
+import { assertBillable, type SharingWarning, sharingWarnings } from "./billedSharing.ts";
+import { streetDrafter } from "./draftStreetBill.ts";
+import type { Household } from "./households.ts";
+import { lateEnergyWarnings } from "./lateAcrossAnswers.ts";
+import { allPayments } from "./paymentsArchive.ts";
+import { type BillPart, isHeld, type PartSums, sumParts } from "./periodCharges.ts";
+import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
+import { movementOf, owedCents, roundOwed, type StreetPayment } from "./streetPayments.ts";
+import { type StreetPeriod, streetRoundingShares } from "./streetRounding.ts";
+
+export type StreetDrafts = Drafts & {
+  /**
+   * What the ledger credited to the street's own accounts in the period, which all bills together must match. It is
+   * null if the period's blocks are pruned.
+   */
+  readonly ledgerCents: number | null;
+};
+
+/**
+ * Plans the bills of a settled period without saving them.
+ *
+ * @throws BillingError `BILL_NOT_SETTLED`, and as {@link assertBillable} and {@link planRun}
+ */
+export async function planStreetBills(
+  street: StreetAccounts,
+  issued: IssuedSeries,
+  request: RunRequest & { readonly mayBeUnregistered?: boolean },
+): Promise<
+  Run<StreetDrafts> & {
+    readonly sharingWarnings: readonly SharingWarning[];
+    readonly lateWarnings: readonly string[];
+  }
+> {
+  const { ledger, modules, settings } = street;
+  assertSettled(street, request.period);
+  const { payments } = await allPayments(street);
+  const answers = await sharingPeriods(street, {
+    from: street.genesis.firstInterval,
+    to: street.state.nextInterval,
+  });
+  const { mayBeUnregistered = false } = request;
+  const community = await readOtherBills(join(modules.dataDirectory, COMMUNITY_DIRECTORY), "community");
+  const intervalAt = (atMs: number) => intervalIndex(Math.ceil(atMs / street.genesis.intervalMs));
+  const excluded = [
+    ...answers.filter(({ sharing }) => isCommunity(sharing)),
+    ...billedTimes(community).map(({ fromMs, toMs }) => ({ from: intervalAt(fromMs), to: intervalAt(toMs) })),
+  ];
+  const source = {
+    ...{ ...street, issued, round: roundOwed, lastNumber: issued.entries.length },
+    adjustments: await taxedAdjustments(modules.dataDirectory, settings),
+    currencies: await currenciesOf(ledger),
+    since: ledger.base.height === 0 ? 0 : ledger.base.nextInterval,
+    excludedBefore: (interval: number) => excluded.filter(({ to }) => to <= interval),
+    movementsOf: byAccount(payments.map((payment) => movementOf(street, payment))),
+    draft: (parts: readonly Part[], period: Period) =>
+      drafts(street, issued, parts, { ...request, period }, payments, answers),
+  };
+  // The period is checked even if it has no charges, so that the refusal names the source to bill from.
+  assertBillable(street, answers, request.period, true);
+  const run = await planRun(source, request);
+  for (const { standing, part } of run.bills)
+    if (standing === "new") assertBillable(street, answers, part, mayBeUnregistered);
+  assertNotBilledIn(community, run.bills);
+  return {
+    ...run,
+    sharingWarnings: sharingWarnings(answers, run.bills),
+    lateWarnings: await lateEnergyWarnings(street, answers, run.bills),
+  };
+}
+
+/** Throws `BILL_NOT_SETTLED` unless the ledger has settled the period to its end. */
+export function assertSettled(street: StreetAccounts, { to }: Period): void {
+  const [first, end] = [street.genesis.firstInterval, street.state.nextInterval];
+  if (to > end || to <= first)
+    throw new BillingError("BILL_NOT_SETTLED", {
+      why: `the ledger is settled only from ${localText(street, first)} to ${localText(street, end)}`,
+    });
+}
+
+/** Returns the homes whose readings for the period are incomplete. */
+export function unreadIn(
+  { state }: StreetAccounts,
+  households: readonly Household[],
+  period: Period,
+): readonly string[] {
+  const hasGap = ({ member }: Household) =>
+    state.members
+      .get(member)
+      ?.coverage.gaps.some(
+        ({ from, to, before }) => before !== null && from < period.to && to >= period.from,
+      );
+  return households.filter(hasGap).map(({ name }) => name);
+}
+
+async function drafts(
+  street: StreetAccounts,
+  issued: IssuedSeries,
+  parts: readonly Part[],
+  { period, nowMs }: RunRequest,
+  posted: readonly StreetPayment[],
+  answers: readonly SharingPeriod[],
+): Promise<StreetDrafts> {
+  // Where a pruned period has bills, the accounts without one had nothing to be billed.
+  const isBilled = ({ from, to }: Period) =>
+    parts.some((one) => one.issued !== null && one.from <= from && to <= one.to);
+  const wanted = parts
+    .filter((part) => isHeld(street, part.from) || !isBilled(part))
+    .map((part) => ({ ...part, of: part, household: householdOf(street, part.account) }));
+  const isInside = ({ from, to }: Period) =>
+    isHeld(street, period.from) && from >= period.from && to <= period.to;
+  const inside = isHeld(street, period.from)
+    ? await sumPeriod(street, period, wanted.filter(isInside), posted)
+    : null;
+  const sums = [...(inside?.sums ?? [])];
+  for (const group of groupsOf(
+    wanted.filter((part) => !isInside(part)),
+    ({ from, to }) => `${from} ${to}`,
+  ))
+    sums.push(...(await sumParts(street, group[0], group)).sums);
+  const shares = new Map(inside && (await streetRoundingShares(street, issued, inside.whole)));
+  const draftOf = await streetDrafter(street, nowMs, posted, answers);
+  const bills = parts.map((part) => {
+    const own = sums.find((one) => one.part === wanted.find(({ of }) => of === part));
+    return own
+      ? withShare(draftOf(own, part.settings), part.kept, isInside(part) ? shares : new Map())
+      : null;
+  });
+  return { bills, ledgerCents: inside?.whole.ledgerCents ?? null };
+}
+
+/** Adds up the parts, and the whole period of every household, in one pass over the blocks. */
+async function sumPeriod(
+  street: StreetAccounts,
+  period: Period,
+  parts: readonly BillPart[],
+  posted: readonly StreetPayment[],
+): Promise<{ readonly sums: readonly PartSums[]; readonly whole: StreetPeriod }> {
+  const isWhole = ({ from, to }: Period) => from === period.from && to === period.to;
+  const others = street.households
+    .filter((household) => !parts.some((part) => part.household === household && isWhole(part)))
+    .map((household) => ({ ...period, household }));
+  const { sums, dues } = await sumParts(street, period, [...parts, ...others]);
+  const wholeSums = street.households.flatMap((household) =>
+    sums.filter(({ part }) => part.household === household && isWhole(part)),
+  );
+  return {
+    sums: sums.slice(0, parts.length),
+    whole: { ...period, sums: wholeSums, posted, ledgerCents: ledgerCentsOf(street, dues) },
+  };
+}
+
+/** A correction keeps the share of the bill that it replaces. Otherwise the first bill with charges takes it. */
+function withShare(draft: Bill, kept: Bill | null, shares: Map<string, number>): Bill {
+  const { account, figures } = draft;
+  // A home can be renamed with a new key, which does not make its earlier bills wrong.
+  const named = { ...figures, stays: kept?.figures.stays ?? figures.stays };
+  if (figures.lines.length === 0) return { ...draft, figures: named };
+  const cents = kept === null ? (shares.get(account) ?? 0) : roundingShareOf(kept.figures);
+  if (kept === null) shares.delete(account);
+  return { ...draft, figures: cents === 0 ? named : withRoundingShare(named, cents) };
+}
+
+function ledgerCentsOf({ settings }: StreetAccounts, { accounts }: Dues): number {
+  const own = [...accounts].filter(([account]) => isNamedAccount(account));
+  return owedCents(-totalOf(own, ([, { energy }]) => energy), settings);
+}

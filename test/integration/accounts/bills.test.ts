@@ -1,0 +1,267 @@
+/** Checks bills against the meters' displays, the statements and the ledger, and checks their numbering. */
+
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import type { LocalApi } from "../../../agent/api/endpoints.ts";
+import type { BillsView } from "../../../agent/api/printed/bills.ts";
+import { billHash, billJson } from "../../../agent/app/accounts/bills/billFiles.ts";
+import { Bookkeeper } from "../../../agent/app/accounts/site/bookkeeper.ts";
+import { loadDailySummaries, saveDailySummary } from "../../../agent/app/accounts/site/dailySummaryFiles.ts";
+import { ALL_TIME, daysIn } from "../../../agent/app/accounts/site/siteAccounts.ts";
+import type { StateSource } from "../../../agent/app/ledger/source.ts";
+import { encodeState } from "../../../agent/core/ledger/state/state.ts";
+import { policySignBytes } from "../../../agent/core/membership/policy.ts";
+import { laterInterval } from "../../../agent/core/metering/interval.ts";
+import type { HistoryMeter } from "../../../agent/demo/site/historyMeter.ts";
+import { meterOf } from "../../../agent/demo/site/scenario.ts";
+import {
+  agentOver,
+  type BilledHouse,
+  HOUSE_TIME,
+  houseInterval,
+  withBilledHouse,
+} from "../../support/accounts/billedHouse.ts";
+import { failsWith } from "../../support/base/failure.ts";
+import { euroPolicy } from "../../support/ledger/testTariff.ts";
+
+const test = suite("bills");
+const DAY = "--from 2025-03-29 --to 2025-03-30";
+const MORNING = "--from 2025-03-29 --to 2025-03-29T10:00";
+
+async function billsOf({ ok, directory }: BilledHouse, words: string): Promise<BillsView> {
+  return JSON.parse(await ok(`bill ${words} --yes --json --out ${join(directory, "out")}`));
+}
+
+test("with outages, a swap and a move, bills show the meters' registers and add up to the main meter and invoice", () =>
+  withBilledHouse(async (house) => {
+    const { ok, code, until, past, balance } = house;
+    const [first, second, main] = [
+      meterOf(house, "flat-1"),
+      meterOf(house, "flat-2"),
+      meterOf(house, "main"),
+    ];
+    const shown = (meter: HistoryMeter, local: string) =>
+      Number(meter.shownAt(houseInterval(local)).importWh);
+    const old = [shown(second, "2025-03-29"), shown(second, "2025-03-29 08:00")];
+    await until("2025-03-29 08:00");
+    await past.submit({ kind: "meter-swap", ...second.replace(past.state.nextInterval) }, second.id);
+    first.silentUntil = houseInterval("2025-03-29 16:00");
+    main.silentUntil = houseInterval("2025-03-29 12:00");
+    await until("2025-03-30 06:00");
+    const [move, byEye] = [
+      "site move flat-1 --to 3 --on 2025-03-29T13:00 --register",
+      shown(first, "2025-03-29 13:00"),
+    ];
+    assert.is(await code(`${move} 12`), "MOVE_REGISTER");
+    await ok(`${move} ${(byEye / 1_000).toFixed(4)}`);
+    await ok(`site invoice 12,34 ${DAY}`);
+    assert.match(await ok(`site invoice 12.34 ${DAY}`), "no changes, so nothing was signed");
+    const { bills, check } = await billsOf(house, `--all ${DAY}`);
+    const figures = bills.map(({ bill }) => bill.figures);
+    assert.equal(
+      figures.slice(0, 3).map(({ meters }) => meters.map(({ startWh, endWh }) => [startWh, endWh])),
+      [
+        [[shown(first, "2025-03-29"), byEye]],
+        [old, [400, shown(second, "2025-03-30")]],
+        [[byEye, shown(first, "2025-03-30")]],
+      ],
+    );
+    const { importedWh, unbilledWh, supplierCents, elsewhereCents } = check!;
+    assert.equal(
+      [importedWh, unbilledWh, supplierCents, elsewhereCents],
+      [shown(main, "2025-03-30") - shown(main, "2025-03-29"), 0, 1_234, 0],
+    );
+    await ok(`${move} ${(byEye / 1_000).toFixed(4)}`);
+    await past.settle(1);
+    assert.is(figures[0]?.dueMicroCoins, `${-balance(1)}`);
+
+    const statement = JSON.parse(
+      await ok(`statement --member flat-2 ${DAY} --time-zone Europe/Berlin --json`),
+    );
+    const lines = new Map(figures[1]?.lines.map((line) => [line.kind, line]));
+    const { fromNeighbours, fromSupplier, lateConsumed } = statement.energyWh;
+    assert.equal(
+      [
+        lines.get("local")?.wh,
+        lines.get("supplier")?.wh,
+        lines.get("late")?.wh,
+        lines.get("standing")?.cents,
+      ],
+      [fromNeighbours, fromSupplier, lateConsumed, 20],
+    );
+    const ofAccount = JSON.parse(await ok("statement --member 0002 --json"));
+    assert.is(ofAccount.closingMicroCoins, `${balance(2)}`);
+    assert.match(
+      await ok(`explain ${ofAccount.lines[0].reference}`),
+      /0002: passed-on, flat-2.*reading from flat-2/s,
+    );
+    assert.match(await ok("ledger verify"), "ledger is valid");
+  }));
+
+test("numbers have no gap, an issued bill never changes, and a correction names it", () =>
+  withBilledHouse(async (house) => {
+    const { ok, code, until, directory } = house;
+    const told = async (words: string) =>
+      (await billsOf(house, words)).bills.map(
+        ({ standing, bill }) => `${bill.account} ${bill.number} ${standing} ${bill.corrects}`,
+      );
+    const written = (name: string) => readFile(join(directory, "out", name), "utf8");
+    await until("2025-03-29 12:00");
+    assert.is(await code(`bill 1 --draft ${DAY}`), "BILL_NOT_SETTLED");
+    assert.equal(await told(`1 --draft ${MORNING}`), ["0001 null new null"]);
+    assert.equal(await told(`1 2 ${MORNING}`), ["0001 1 new null", "0002 2 new null"]);
+    const page = await written("0001-bill-1.html");
+    assert.match(page, "Jörg &#60;b&#62;");
+    assert.match(await written("all.csv"), ",'=Two,");
+    assert.is(await code("bill 1 --draft --from 2025-03-29T09:00 --to 2025-03-29T11:00"), "BILL_OVERLAPS");
+    await ok("site move flat-1 --to vacant --on 2025-03-29T06:00");
+    assert.equal(await told(`1 2 ${MORNING}`), ["0001 1 outdated null", "0002 2 issued null"]);
+    assert.is(await written("0001-bill-1.html"), page);
+    assert.equal(await told(`1 2 ${MORNING} --correct`), ["0001 3 new 1", "0002 2 issued null"]);
+    const [before, next] = (await billsOf(house, "2 --from 2025-03-29 --to 2025-03-29T12:00")).bills.map(
+      ({ bill }) => bill,
+    );
+    assert.equal(
+      [next?.number, next?.figures.fromMs, next?.figures.openingCents],
+      [4, before?.figures.toMs, before?.figures.dueCents],
+    );
+    await writeFile(
+      join(directory, "accounts/bills", `${billHash(before!)}.json`),
+      billJson({ ...before!, site: "other" }),
+    );
+    assert.is(await code(`bill 2 --draft ${MORNING}`), "BILL_FILE_LOST");
+  }));
+
+test("a bill that is based on registers has one price, which the ledger follows, and tax depends on the kind of line", () =>
+  withBilledHouse(async (house) => {
+    const settings = (yaml: string) =>
+      writeFile(join(house.directory, "bill.yaml"), `timeZone: Europe/Berlin\n${yaml}`);
+    await house.ok("site move flat-1 --to vacant --on 2025-03-29T06:00");
+    await house.until("2025-03-29 10:00");
+    for (const yaml of ["basis: registers", "currency: €", "taxPercent: { usual: 7,7 }"]) {
+      await settings(yaml);
+      assert.is(await house.code(`bill 1 --draft ${MORNING}`), "CONFIG_INVALID", yaml);
+    }
+    // The gross price is 1.19 for each Wh, so the net price is 1.
+    await settings("basis: registers\nprice: 1190\ntaxPercent: { usual: 19, standing: 25 }");
+    const { meteredWh, taxes, dueCents } = (await billsOf(house, `1 ${MORNING}`)).bills[0]!.bill.figures;
+    assert.equal(taxes, [
+      { percent: 19, netCents: 100 * meteredWh, taxCents: 19 * meteredWh },
+      { percent: 25, netCents: 4, taxCents: 1 },
+    ]);
+    assert.equal([dueCents, house.balance(1)], [119 * meteredWh + 5, -10_000n * BigInt(dueCents)]);
+  }));
+
+test("the policy's currency and time zone are the defaults, and a conflict with bill.yaml is named", () =>
+  withBilledHouse(async ({ past, directory, until, run }) => {
+    const { context, admin } = past.modules;
+    const policy = euroPolicy(
+      { currency: "CHF", timeZone: "Europe/Zurich" },
+      {
+        ...context.genesis,
+        isSite: true,
+        earliest: laterInterval(past.state.nextInterval, 200),
+        deployed: past.state.policies.map((signed) => signed.policy),
+      },
+    );
+    await past.submit({
+      kind: "policy",
+      signed: { policy, signature: await admin.sign(policySignBytes(policy)) },
+    });
+    await until("2025-03-29 10:00");
+    const drafted = async (yaml: string) => {
+      await writeFile(join(directory, "bill.yaml"), yaml);
+      return run(`bill 1 --draft ${MORNING} --json --out ${join(directory, "out")}`);
+    };
+    const plain = await drafted("language: en");
+    assert.match(plain.out, '"currency":"CHF"');
+    assert.match(plain.out, '"timeZone":"Europe/Zurich"');
+    assert.is(plain.error, "");
+    assert.match((await drafted("currency: EUR")).error, "is EUR, but the site's prices are in CHF");
+    assert.match((await drafted("timeZone: Europe/Berlin")).error, "but the prices follow Europe/Zurich");
+  }));
+
+test("daily summaries are rebuilt when damaged, refused when false, and outlive their blocks", () =>
+  withBilledHouse(async (house) => {
+    const { until, code, past, directory } = house;
+    const { store, context } = past.modules;
+    const drafted = async (period = DAY) =>
+      (await billsOf(house, `--all --draft ${period}`)).bills.map(({ bill }) => bill.figures);
+    await until("2025-03-30 01:00");
+    const base = past.state;
+    await until("2025-03-31 02:00");
+    const [figures, night] = [await drafted(), "--from 2025-03-31 --to 2025-03-31T02:00"];
+    const ofNight = await drafted(night);
+    const [, sheet] = daysIn({ summaries: await loadDailySummaries(directory, 0) }, ALL_TIME);
+    await saveDailySummary(directory, { ...sheet!, posted: {} });
+    assert.is(await code("site accounts"), "BOOKS_DIFFER");
+    assert.is(await code("pay statement.csv"), "BOOKS_DIFFER");
+    assert.is(await code("street households"), "BOOKS_NO_STREET");
+    await writeFile(join(directory, `accounts/sheets/${sheet?.from}.1.gz`), "torn");
+    assert.equal(await drafted(), figures);
+    await house.ok("site move flat-3 --to vacant --on 2025-03-29");
+    await past.settle(1);
+    await store.dropBelow(base.height, encodeState(base));
+    assert.equal(await drafted(), figures);
+    assert.is(await code(`bill 1 --draft ${MORNING}`), "BOOKS_GONE");
+    await rm(join(directory, "accounts/sheets"), { recursive: true });
+    assert.is(await code("bill 1 --draft --from 2025-03-29 --to 2025-03-31"), "BOOKS_GONE");
+    assert.equal(
+      (await drafted(night)).map(({ meters, lines }) => [meters, lines]),
+      ofNight.map(({ meters, lines }) => [meters, lines]),
+    );
+    const read = (broken: Partial<StateSource>) =>
+      new Bookkeeper(
+        { ...past.ledger, ...broken },
+        { context, dataDirectory: directory, time: HOUSE_TIME },
+      ).read();
+    await failsWith(() => read({ block: async () => null }), "BOOKS_UNREADABLE");
+    await failsWith(() => read({ head: async () => null }), "BOOKS_NO_SITE");
+  }));
+
+test("new bills name the wait that the queue expects, and issued ones do not wait for other changes", () =>
+  withBilledHouse(async ({ run, ok, until, past, directory }) => {
+    await until("2025-03-30 06:00");
+    const [agent, bill] = [agentOver(past), `bill --all ${DAY} --yes --out ${join(directory, "out")}`];
+    const expectedAt = new Date(Date.now() + 40 * 60_000).toISOString();
+    const changes = async () => ({
+      changes: past.waiting.map(({ transaction }) => ({ ...transaction, state: "waiting", expectedAt })),
+    });
+    const first = await run(bill, { agentClient: () => ({ ...agent, changes }) as unknown as LocalApi });
+    assert.match(first.out + first.error, /waiting up to (40|39|38) min/);
+    await ok("site book 5 --from cash --to 0001");
+    const { height } = past.state;
+    await ok(bill);
+    assert.equal([past.state.height, past.waiting.length], [height, 1]);
+  }));
+
+test("summaries that end before the blocks begin are used again once the blocks between are fetched", () =>
+  withBilledHouse(async ({ until, past, directory }) => {
+    const place = { context: past.modules.context, dataDirectory: directory, time: HOUSE_TIME };
+    const states = new Map<number, Uint8Array>();
+    const keptUntil = async (local: string) => {
+      await until(local);
+      states.set(past.state.height, encodeState(past.state));
+      return past.state.height;
+    };
+    const refilled = await keptUntil("2025-03-30 12:00");
+    await until("2025-03-31 01:00");
+    await new Bookkeeper(past.ledger, place).read();
+    let base = await keptUntil("2025-04-02 01:00");
+    const { history } = past.ledger;
+    const ledger: StateSource = {
+      ...past.ledger,
+      head: async () => ({ height: past.state.height, base }),
+      history: { ...history, stateAfter: async (at) => states.get(at) ?? history.stateAfter(at) },
+    };
+    const keeper = new Bookkeeper(ledger, place);
+    await until("2025-04-03 01:00");
+    assert.is((await keeper.read()).since, houseInterval("2025-04-02 01:00"));
+    base = refilled;
+    await past.settle(1);
+    assert.is((await keeper.read()).since, 0);
+  }));
+
+test.run();
