@@ -70,12 +70,12 @@ async function startServer(run: PageRun, dependencies: LineTools & GatewayTools)
   const own = { dataDirectory, configFile: run.configFile, isService: place.kind === "passed" };
   const modules = {
     ...ownerPages(own),
-    dataDirectory,
-    household: openHousehold(dataDirectory, run.configFile),
-    site: openSite(dataDirectory, run.configFile),
-    prices: openPrices(dataDirectory, run.configFile),
-    accounts: openAccountsScreens(dataDirectory, run.configFile),
-    ...{ hostname: hostname(), proxy, openPort, clock, addresses: lanAddresses },
+    ...openScreens(run),
+    hostname: hostname(),
+    proxy,
+    openPort,
+    clock,
+    addresses: lanAddresses,
     bench: benchTools(run, dependencies),
     gateway: dependencies,
     definitions: { definitions: dependencies.meterDefinitions().map(({ id }) => id) },
@@ -236,5 +236,19 @@ async function agentState(socketPath: string): Promise<AgentState | null> {
     })),
     connected: Math.max(0, status.voters.connected - ownVotes),
     others: Math.max(0, status.voters.total - ownVotes),
+  };
+}
+
+/** Opens what the screens read from the data directory. */
+function openScreens({
+  dataDirectory,
+  configFile,
+}: PageRun): Pick<PageModules, "dataDirectory" | "household" | "site" | "prices" | "accounts"> {
+  return {
+    dataDirectory,
+    household: openHousehold(dataDirectory, configFile),
+    site: openSite(dataDirectory, configFile),
+    prices: openPrices(dataDirectory, configFile),
+    accounts: openAccountsScreens(dataDirectory, configFile),
   };
 }

@@ -41,6 +41,7 @@ import { type RefusalCounter, type RefusalCounts, refusalCounter, refusalRegiste
 import { Libp2pRequestChannel } from "./requests/libp2pRequestChannel.ts";
 import { MAX_REQUEST_BYTES, RequestStreams } from "./requests/requestStreams.ts";
 import { serveStreams } from "./requests/serveStreams.ts";
+import { SHARING_PROTOCOLS } from "./requests/sharingProtocols.ts";
 import { parseAddress, rosterMembers, usableRoster } from "./roster.ts";
 import { TransportError } from "./transportError.ts";
 
@@ -49,11 +50,6 @@ import { TransportError } from "./transportError.ts";
  */
 const FIRST_CHANNELS: readonly Channel[] = ["readings", "transactions", "votes"];
 const CHANNELS: readonly Channel[] = [...FIRST_CHANNELS, "newer"];
-/** @source docs/reference/protocol/display-names.md */
-const DISPLAY_NAME_PROTOCOL = "/edso/names/1";
-const STREET_NAME_PROTOCOL = "/edso/street-name/1";
-/** @source docs/reference/protocol/mismatch-reports.md, docs/reference/protocol/upload-notices.md */
-const [MISMATCH_PROTOCOL, UPLOAD_NOTICE_PROTOCOL] = ["/edso/mismatches/1", "/edso/upload-notices/1"];
 
 /** Options of {@link createTransport}. */
 export type TransportOptions = Pick<NodeSetup, "visitorAccess"> & {
@@ -134,7 +130,8 @@ class GossipTransport implements Libp2pTransport {
     this.#options = { ...options, logger: namingLogger(options.logger, (id) => this.#members.nameOf(id)) };
     this.#selfPeerId = peerIdOf(options.secretKey);
     this.surplusTopic = new GossipSurplusTopic(options);
-    const [selfPeerId, lossyTopic] = [this.#selfPeerId, this.surplusTopic.name];
+    const selfPeerId = this.#selfPeerId;
+    const lossyTopic = this.surplusTopic.name;
     this.#directDelivery = new DirectDelivery({ selfPeerId, lossyTopic, isOnLan: this.#links.isOnLan });
     const firstTopics = FIRST_CHANNELS.map((channel) => this.#topic(channel));
     this.#table = peerTable({
@@ -152,10 +149,10 @@ class GossipTransport implements Libp2pTransport {
     const serving = { clock, refusals: this.#refusals, maxAnswerBytes, onFault };
     this.#requests = new RequestStreams(serving);
     const channelFor = (protocol: string) => new Libp2pRequestChannel({ ...serving, protocol }, this.#links);
-    this.displayNameChannel = channelFor(DISPLAY_NAME_PROTOCOL);
-    this.streetNameChannel = channelFor(STREET_NAME_PROTOCOL);
-    this.mismatchChannel = channelFor(MISMATCH_PROTOCOL);
-    this.uploadNoticeChannel = channelFor(UPLOAD_NOTICE_PROTOCOL);
+    this.displayNameChannel = channelFor(SHARING_PROTOCOLS.displayNames);
+    this.streetNameChannel = channelFor(SHARING_PROTOCOLS.streetName);
+    this.mismatchChannel = channelFor(SHARING_PROTOCOLS.mismatches);
+    this.uploadNoticeChannel = channelFor(SHARING_PROTOCOLS.uploadNotices);
     this.#clones = new CloneWatch({ clock, refusals: this.#refusals, onFault, links: this.#links });
     const listen = options.listen.map(parseAddress);
     this.publicPeerChannel = new Libp2pPublicPeerChannel({

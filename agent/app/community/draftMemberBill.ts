@@ -43,7 +43,8 @@ export function daysOfPart(
 /** Prices a member's purchases and sales. As on a ledger, a charge is negative. A price that is not set is null. */
 export function pricedSupplies(points: readonly PointEnergy[], settings: BillSettings) {
   return SUPPLIES.flatMap(({ direction, kind, setting, sign }) => {
-    const [wh, typed] = [BigInt(whIn(points, direction)), settings[setting]];
+    const wh = BigInt(whIn(points, direction));
+    const typed = settings[setting];
     const price = typed === undefined ? null : microCoinsOf(typed);
     const amount = (sign * wh * (price ?? 0n)) / 1_000n;
     return wh === 0n
@@ -58,7 +59,8 @@ export function pricedSupplies(points: readonly PointEnergy[], settings: BillSet
  * @throws CommunityError `COMMUNITY_NO_PRICE`
  */
 export function draftMemberBill(community: Community, part: Part, facts: MemberFacts): Bill {
-  const [{ account, settings }, { points, bankDetails, nowMs }] = [part, facts];
+  const { account, settings } = part;
+  const { points, bankDetails, nowMs } = facts;
   const { issuer, notes, footer, language, currency, digits, timeZone } = settings;
   const { name = "", address = "" } = community.tenants[account] ?? {};
   const supplies = pricedSupplies(points, settings);
@@ -70,29 +72,30 @@ export function draftMemberBill(community: Community, part: Part, facts: MemberF
   const supplied = suppliedTime(community, part);
   const taxDetails = taxDetailsOf(settings, bankDetails, supplied);
   const lines = taxedLines(supplies, settings, taxDetails.status);
-  const prices = supplies.map(
-    ({ kind, isSale, price, wh, amount }): PriceLine => ({
-      ...{ kind, ...(isSale && { isSale }), priceMicroCoins: Number(price) },
-      ...{ wh: Number(wh), microCoins: `${-amount}` },
-    }),
-  );
   return {
-    ...{
-      schema: "edso.bill/2",
-      number: null,
-      corrects: null,
-      issuedMs: nowMs,
-      site: community.name,
-      account,
-    },
+    schema: "edso.bill/2",
+    number: null,
+    corrects: null,
+    issuedMs: nowMs,
+    site: community.name,
+    account,
     letter: { issuer, name, address, notes, footer },
     style: { language, currency, digits, timeZone },
     figures: {
-      ...{ ...supplied, meters: [], meteredWh: lines.reduce((sum, { wh }) => sum + wh, 0), gapWh: 0, lines },
-      ...{ roundingCents: 0, totalCents: 0, taxes: taxesOf(lines, settings), payments: [], months: [] },
+      ...supplied,
+      meters: [],
+      meteredWh: lines.reduce((sum, { wh }) => sum + wh, 0),
+      gapWh: 0,
+      lines,
+      roundingCents: 0,
+      totalCents: 0,
+      taxes: taxesOf(lines, settings),
+      payments: [],
+      months: [],
       ...balances(community, part, facts.movements, amountOf(lines)),
     },
-    ...{ prices, taxDetails },
+    prices: priceLinesOf(supplies),
+    taxDetails,
     terms: paymentTermsOf(settings, bankDetails, paymentReference(community.id, account), nowMs),
     operator: originOf(community, facts),
     salt: "",
@@ -114,11 +117,12 @@ function suppliedTime(community: Community, part: Part): Pick<Bill["figures"], "
 
 /** Only a member's first bill uses these balances. It opens with what the member has paid in advance. */
 function balances(community: Community, part: Part, movements: readonly Movement[], charged: bigint) {
-  const [day, { settings }] = [dateOfDay(daysOfPart(community, part).from), part];
-  const [earlier, within] = [
-    movements.filter(({ atMs }) => atMs < part.from * INTERVAL_MS),
-    movements.filter(({ atMs }) => atMs >= part.from * INTERVAL_MS && atMs < part.to * INTERVAL_MS),
-  ];
+  const day = dateOfDay(daysOfPart(community, part).from);
+  const { settings } = part;
+  const earlier = movements.filter(({ atMs }) => atMs < part.from * INTERVAL_MS);
+  const within = movements.filter(
+    ({ atMs }) => atMs >= part.from * INTERVAL_MS && atMs < part.to * INTERVAL_MS,
+  );
   const opening = totalOf(earlier, ({ amount, date }) => converted(settings, amount, date, day));
   const due = opening + charged + totalOf(within, ({ amount }) => amount);
   return {
@@ -143,4 +147,14 @@ function originOf(
     files: imports.filter(({ number }) => sources.has(number)).map(({ name, hash }) => ({ name, hash })),
     doubts: doubts.filter((doubt) => doubt !== false),
   };
+}
+
+function priceLinesOf(supplies: ReturnType<typeof pricedSupplies>): PriceLine[] {
+  return supplies.map(({ kind, isSale, price, wh, amount }) => ({
+    kind,
+    ...(isSale && { isSale }),
+    priceMicroCoins: Number(price),
+    wh: Number(wh),
+    microCoins: `${-amount}`,
+  }));
 }

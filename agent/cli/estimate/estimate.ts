@@ -83,9 +83,7 @@ async function estimate(
   const scheme = flags.scheme === undefined ? null : SCHEMES[flags.scheme];
   const prices = pricesOf(flags, scheme);
   const intervalMs = prices.file.intervalSeconds * 1_000;
-  const [from, to] = [dayOption("--from", flags.from), dayOption("--to", flags.to)];
-  if (from !== undefined && to !== undefined && to < from)
-    throw usageError("--to is before --from", "swap the two days");
+  const { from, to } = chosenDays(flags);
   const usualZone = prices.policyPath === null ? scheme?.timeZone : prices.file.timeZone;
   const givenZone = flags.timeZone === undefined ? usualZone : timeZoneOption("--time-zone", flags.timeZone);
   const named = await readFiles(
@@ -174,4 +172,12 @@ function settleWithProgress(street: Street, terminal: Display): Promise<Tallies>
       await nextTurn();
     }
   });
+}
+
+function chosenDays(flags: Flags): Readonly<Record<"from" | "to", string | undefined>> {
+  const from = dayOption("--from", flags.from);
+  const to = dayOption("--to", flags.to);
+  if (from !== undefined && to !== undefined && to < from)
+    throw usageError("--to is before --from", "swap the two days");
+  return { from, to };
 }

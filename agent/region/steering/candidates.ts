@@ -72,19 +72,16 @@ export async function candidatesOf(
   login: Login,
   request: Request<"candidates">,
 ): Promise<Answer<"candidates">> {
-  const [{ database }, { terms }, nowMs] = [region, request, region.now()];
+  const { database } = region;
+  const { terms } = request;
+  const nowMs = region.now();
   requireSigningRole(login, terms.kind);
   const { streets, next } = await selectedStreets(database, login, request, false);
   const ids = streets.map(({ street_id }) => street_id);
   const deployment = await continuedDeployment(database, login, request);
-  const entries = byStreet(
-    await database.query<EntryRow>(
-      `select * from deployment_street
-       where street_id = any($1::bigint[]) and (is_open or (state = 'taken' and ends_at > $2)) order by place`,
-      [ids, new Date(nowMs)],
-    ),
-  );
-  const [policies, published] = [await newestPolicies(region, ids), await publishedKeys(database)];
+  const entries = byStreet(await currentEntries(region, ids, nowMs));
+  const policies = await newestPolicies(region, ids);
+  const published = await publishedKeys(database);
   const histories = "from" in terms ? await feedInHistories(region, ids, terms) : null;
   const candidates: Candidate[] = [];
   for (const row of streets) {
@@ -101,7 +98,11 @@ export async function candidatesOf(
     ];
     const signed = standing.flatMap(({ content }) => ("policy" in content ? [content] : []));
     const known = {
-      ...{ row, queue, standing, published, history: histories?.get(row.street_id) ?? NO_HISTORY },
+      row,
+      queue,
+      standing,
+      published,
+      history: histories?.get(row.street_id) ?? NO_HISTORY,
       context: await newestContext(region, row),
       policies: fromPolicyInForce(
         [...(policies.get(row.street_id) ?? []), ...signed],
@@ -129,7 +130,10 @@ function candidateOf(
   if (ability !== null && "reason" in ability) return { kind: "left-out", ...named, ...ability };
   const position = positionOf(row);
   return {
-    ...{ kind: "ready", ...named, ability, genesis: toBase64(row.genesis) },
+    kind: "ready",
+    ...named,
+    ability,
+    genesis: toBase64(row.genesis),
     ...signingFacts(position, known.published),
     signerKey: toHex((terms.kind === "deficit" && queue.supplierKey) || position.regulatorKey),
     number: queue.numbers[COUNTER_OF[terms.kind]] + 1,
@@ -246,4 +250,17 @@ function fromPolicyInForce(all: readonly SignedPolicy[], interval: number): read
       version === inForce || policies[place - 1]?.policy.version !== version - 1,
   );
   return policies.slice(first);
+}
+
+/** Returns the streets' entries that are open, or that were taken and have not ended. */
+function currentEntries(
+  { database }: Region,
+  ids: readonly number[],
+  nowMs: number,
+): Promise<readonly EntryRow[]> {
+  return database.query<EntryRow>(
+    `select * from deployment_street
+     where street_id = any($1::bigint[]) and (is_open or (state = 'taken' and ends_at > $2)) order by place`,
+    [ids, new Date(nowMs)],
+  );
 }

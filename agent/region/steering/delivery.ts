@@ -69,6 +69,13 @@ const NOTHING: Sums = {
   replacedWh: 0,
 };
 
+/** The sums of each quarter hour, with the street's id if only one street is in them. */
+const QUARTERS = `select extract(epoch from at)::bigint / 900 * 900 as quarter, ${PROVEN_SUMS},
+    case when min(street_id) = max(street_id) then min(street_id) end as only_street
+  from ${INTERVALS} where is_own group by 1 order by 1`;
+
+type QuarterRow = Omit<DeliveryPoint, "at"> & { quarter: number; only_street: number | null };
+
 /**
  * Returns the report with one page of its streets, or with all of them. The sums always cover all. It first logs
  * the streets of the page, and those whose figures are the whole of a sum.
@@ -82,7 +89,8 @@ export async function deliveryReport(
   page?: Paging,
 ): Promise<DeliveryReport> {
   const deployment = await deploymentOf(region, login, id);
-  const [{ terms }, { database }] = [deployment, region];
+  const { terms } = deployment;
+  const { database } = region;
   if (terms.kind !== "feed-in")
     throw new RegionError("DEPLOYMENT_UNKNOWN", { why: `deployment ${id} is not a feed-in request` });
   const visible = [new Date(region.now()), [id], login.areas];
@@ -101,14 +109,7 @@ export async function deliveryReport(
      from ${INTERVALS} group by street_id`,
     values,
   );
-  const series = await database.query<
-    Omit<DeliveryPoint, "at"> & { quarter: number; only_street: number | null }
-  >(
-    `select extract(epoch from at)::bigint / 900 * 900 as quarter, ${PROVEN_SUMS},
-       case when min(street_id) = max(street_id) then min(street_id) end as only_street
-     from ${INTERVALS} where is_own group by 1 order by 1`,
-    values,
-  );
+  const series = await database.query<QuarterRow>(QUARTERS, values);
   const sumsOf = new Map(sums.map(({ street_id, ...own }) => [street_id, own]));
   const streets = rows.map((row) => streetDelivery(row, sumsOf.get(row.street_id) ?? NOTHING));
   const areas = [...new Set(streets.map(({ area }) => area))]
@@ -120,7 +121,10 @@ export async function deliveryReport(
     ...series.flatMap(({ only_street }) => only_street ?? []),
   ]);
   return {
-    ...{ deployment, currency: region.settings.currency, sum: sumOf(streets), total: streets.length },
+    deployment,
+    currency: region.settings.currency,
+    sum: sumOf(streets),
+    total: streets.length,
     areas: areas.map(([area, own]) => ({ area, ...sumOf(own) })),
     series: series.map(({ quarter, only_street: _, ...point }) => ({
       at: new Date(quarter * 1_000).toISOString(),

@@ -46,15 +46,21 @@ export async function serveCommunity(
   port: number,
   { logger, outbound }: Pick<AccountsHost, "logger" | "outbound">,
 ): Promise<CommunityServer> {
-  const [code, turns] = [randomBytes(CODE_BYTES).toString("hex"), new Turns()];
+  const code = randomBytes(CODE_BYTES).toString("hex");
+  const turns = new Turns();
   const sessions = new Sessions(randomBytes(32), null);
   const isOwner = async (context: Context) => (await sessionOf(context, sessions, "owner")) !== null;
   const host: AccountsHost = {
-    ...{ logger, outbound, work: new Set(), maxUploadBytes: MAX_OPERATOR_FILE_BYTES, proofs: null },
+    logger,
+    outbound,
+    work: new Set(),
+    maxUploadBytes: MAX_OPERATOR_FILE_BYTES,
+    proofs: null,
     isOwner,
     take: (_, act) => turns.take(async () => act(communityAccounting(await openCommunity(dataDirectory)))),
   };
-  const [app, accounts] = [new Hono(), accountsRoutes(host, `${API}/accounts`)];
+  const app = new Hono();
+  const accounts = accountsRoutes(host, `${API}/accounts`);
   app.use(safeHeaders(), recogniseProxy(null), rateLimit(), ownHostOnly("localhost", null));
   for (const asset of pageAssets()) app.get(asset.path, (context) => serveAsset(context, asset));
   serveManual(app);
@@ -79,17 +85,26 @@ export async function serveCommunity(
   app.onError(answerError(logger));
   const server = createAdaptorServer({ fetch: app.fetch, overrideGlobalObjects: false }) as Server;
   await listen(server, { kind: "own", port, address: ADDRESS });
-  const stop = () =>
-    new Promise<void>((resolve) => {
-      server.close(() => resolve());
-      server.closeAllConnections();
-    });
-  return { url: `http://${ADDRESS}:${port}/#${code}`, stop };
+  return { url: `http://${ADDRESS}:${port}/#${code}`, stop: () => close(server) };
 }
 
 function stateOf(isSignedIn: boolean): OwnerState {
   return {
-    ...{ isCommunity: true, isInStreet: false, isInstaller: false, hasPassword: false },
-    ...{ right: isSignedIn ? "change" : null, wordKey: "", choices: null, keys: [], visits: [] },
+    isCommunity: true,
+    isInStreet: false,
+    isInstaller: false,
+    hasPassword: false,
+    right: isSignedIn ? "change" : null,
+    wordKey: "",
+    choices: null,
+    keys: [],
+    visits: [],
   };
+}
+
+function close(server: Server): Promise<void> {
+  return new Promise((resolve) => {
+    server.close(() => resolve());
+    server.closeAllConnections();
+  });
 }

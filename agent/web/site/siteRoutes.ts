@@ -64,7 +64,8 @@ export function siteRoutes(parts: PageParts, queries: SiteQueries, base: string)
     look: (open: OpenAccounts, account: SiteAccount, asked: Asked) => Promise<object | string | null>,
   ) =>
     app.get(path, async (context) => {
-      const [visitor, asked] = [await siteVisitorOf(context, parts), schema.safeParse(context.req.query())];
+      const visitor = await siteVisitorOf(context, parts);
+      const asked = schema.safeParse(context.req.query());
       const account = readSiteAccount(context.req.param("account") ?? HOUSE);
       if (visitor === null) return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
       if (account === null || !asked.success) return refuse(context, 400, "PAGE_BAD_REQUEST");
@@ -95,10 +96,12 @@ export function siteRoutes(parts: PageParts, queries: SiteQueries, base: string)
     return proven && { ...proven, genesis: toHex(await site.genesisFile()) };
   });
   app.notFound((context) => refuse(context, 404, "PAGE_NO_SUCH_ROUTE"));
-  // Error details can contain paths and other accounts' balances, so only the error code is sent.
-  return app.onError((error, context) =>
-    isAgentError(error) ? refuse(context, 409, error.code) : Promise.reject(error),
-  );
+  return app.onError(refuseWithCode);
+}
+
+/** Error details can contain paths and other accounts' balances, so only the error code is sent. */
+function refuseWithCode(error: Error, context: Context): Response | Promise<Response> {
+  return isAgentError(error) ? refuse(context, 409, error.code) : Promise.reject(error);
 }
 
 /** Registers the only route that the owner can open to visitors without a password. */

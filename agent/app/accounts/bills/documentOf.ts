@@ -19,13 +19,15 @@ import { streetMessages } from "./streetMessages.ts";
  */
 export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocument {
   const { figures, style, account, labels = {} } = bill;
-  const { fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents } = figures;
   const w = messagesOf(bill);
   const lines = billLinesOf(figures, w, bill.prices, (amount) => centsOf(amount, style));
   const nameOf = (point: string) => (Object.hasOwn(labels, point) && labels[point]) || point;
   const old = replacedOf(bill) ?? corrected;
   return {
-    ...{ fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents, style, account, lines },
+    ...copiedFigures(figures),
+    style,
+    account,
+    lines,
     number: bill.number === null ? null : `${bill.number}`,
     replaces:
       bill.corrects === null ? null : { number: `${bill.corrects}`, document: old && documentOf(old) },
@@ -43,7 +45,7 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
     billedWh: figures.lines.filter(isLedgerLine).reduce((sum, { wh }) => sum + wh, 0),
     comparison: comparisonOf(bill),
     months: figures.lines[0]?.kind === "energy" ? [] : figures.months,
-    roundingCents: totalCents - centsIn(lines),
+    roundingCents: figures.totalCents - centsIn(lines),
     balanceRoundingCents: figures.balanceRoundingCents ?? 0,
     paymentsSince: bill.paymentsSince ?? [],
     terms: bill.terms ?? null,
@@ -93,4 +95,10 @@ function marksOf(
     ...(operator ? operatorMarks(operator, style) : []),
     ...(bill.number === null ? [] : [[labels.bill, billHash(bill)] as const]),
   ];
+}
+
+/** Returns the figures that a document shows as they are stored. */
+function copiedFigures(figures: Bill["figures"]) {
+  const { fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents } = figures;
+  return { fromMs, toMs, gapWh, totalCents, taxes, openingCents, payments, dueCents };
 }

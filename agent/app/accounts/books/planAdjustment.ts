@@ -42,13 +42,12 @@ export async function planAdjustment(
   accounting: Accounting,
   request: AdjustmentRequest,
 ): Promise<LocalPlan<AdjustmentPreview>> {
-  const [{ dataDirectory, issued, settings }, date] = [accounting, todayOf(accounting)];
+  const { dataDirectory, issued, settings } = accounting;
+  const date = todayOf(accounting);
   const { account, amount, isSale, forBill, days, outages, kind = isSale ? "sold" : "adjustment" } = request;
-  const text = request.text.trim().normalize();
   if (amount === 0n || amount % microCoinsPerCent(settings) !== 0n)
     throw invalid("amount", `the amount must be above 0, with at most ${settings.digits} decimal places`);
-  if (text === "" || !TENANT_TEXT.test(text))
-    throw invalid("text", "the text must be one line of at most 160 characters");
+  const text = checkedText(request.text);
   const entry = issued.entries.find(({ number }) => number === forBill);
   if (forBill !== undefined && entry?.account !== account)
     throw invalid("bill", `account ${account} has no bill ${forBill}`);
@@ -63,8 +62,15 @@ export async function planAdjustment(
     };
   };
   const adjustment = {
-    ...{ account, date, afterBill: issued.entries.at(-1)?.number ?? 0, microCoins: `${amount}` },
-    ...{ isSale, text, forBill, days, outages },
+    account,
+    date,
+    afterBill: issued.entries.at(-1)?.number ?? 0,
+    microCoins: `${amount}`,
+    isSale,
+    text,
+    forBill,
+    days,
+    outages,
     tax: await taxOf(days?.from ?? (bill ? firstSuppliedDay(bill) : date), bill),
   };
   const recipient = (await readBankDetails(dataDirectory))[account];
@@ -88,7 +94,8 @@ async function assertCorrectable(
   days: Days,
   entry: BillEntry | undefined,
 ): Promise<void> {
-  const [today, { settled }] = [todayOf(accounting), await accounting.overview()];
+  const today = todayOf(accounting);
+  const { settled } = await accounting.overview();
   const last = laterDate(days.to, -1);
   if (last < days.from) throw invalid("lastDay", "the period must have at least one day");
   if (last > today && last > settled.to) throw invalid("lastDay", "the period must not end in the future");
@@ -105,11 +112,19 @@ async function billOn({ issued, periodOf }: Accounting, account: string, day: st
 }
 
 function firstSuppliedDay(bill: Bill): string {
-  const [first, { stays, fromMs }] = [firstDayOf(bill), bill.figures];
+  const first = firstDayOf(bill);
+  const { stays, fromMs } = bill.figures;
   const movedIn = dateAt(timeOf(bill), stays[0]?.fromMs ?? fromMs);
   return first.localeCompare(movedIn) < 0 ? movedIn : first;
 }
 
 function invalid(field: string, why: string): EntryError {
   return new EntryError("ENTRY_INVALID", { field, why });
+}
+
+function checkedText(typed: string): string {
+  const text = typed.trim().normalize();
+  if (text === "" || !TENANT_TEXT.test(text))
+    throw invalid("text", "the text must be one line of at most 160 characters");
+  return text;
 }

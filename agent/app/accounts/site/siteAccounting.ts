@@ -43,28 +43,30 @@ import { knownAccount, settledWhole } from "./typedValues.ts";
 
 export function siteAccounting(site: OpenAccounts): Accounting {
   const { keeper, siteAccounts, settings, tenants } = site;
-  const [{ dataDirectory }, { time, genesis, since }] = [keeper.place, siteAccounts];
+  const { dataDirectory } = keeper.place;
+  const { time, genesis, since } = siteAccounts;
   const document = (bill: Bill) => siteDocumentOf(dataDirectory, siteAccounts, bill);
-  const [recipients, entries] = [accountsOf(siteAccounts).filter(isTenant), eventsOf(siteAccounts, "bill")];
+  const recipients = accountsOf(siteAccounts).filter(isTenant);
+  const entries = eventsOf(siteAccounts, "bill");
   const signed = issuedSeries(dataDirectory, entries, genesis.intervalMs);
   // A bill that is still waiting for its block has not been handed out.
-  const issued = issuedSeries(
-    dataDirectory,
-    entries.filter(({ number }) => number <= lastIssued(site)),
-    genesis.intervalMs,
-  );
+  const handedOut = entries.filter(({ number }) => number <= lastIssued(site));
+  const issued = issuedSeries(dataDirectory, handedOut, genesis.intervalMs);
   return {
     kind: "site",
-    ...{ site, dataDirectory, settings, tenants, document, recipients, issued, round: centsOf },
+    site,
+    dataDirectory,
+    settings,
+    tenants,
+    document,
+    recipients,
+    issued,
+    round: centsOf,
     intervalMs: genesis.intervalMs,
     overview: async () => overview(site),
     tariff: () => siteTariff(keeper.ledger, keeper.place.context),
     change: (write) => write(),
-    movements: async () => {
-      const texts = await readBillTexts(dataDirectory);
-      const movements = recipients.flatMap((account) => accountMovements(siteAccounts, account, texts));
-      return { movements, knownFromMs: since * genesis.intervalMs };
-    },
+    movements: () => siteMovements(site, recipients),
     periodOf: ({ from, to }) => ({
       from: intervalIndex(Math.max(since, firstOfDate(time, from, genesis.intervalMs))),
       to: firstOfDate(time, to, genesis.intervalMs),
@@ -83,12 +85,28 @@ export function siteAccounting(site: OpenAccounts): Accounting {
         : null;
     },
     importTerms: () => siteImportTerms(site, signed),
-    planPayments: (bookings, _, store) =>
-      planSteps(site, paymentSteps(siteAccounts, bookings), null, async () => {
-        if (site.byCashier) assertOnlyPayments(bookings);
-        await store?.();
-      }),
+    planPayments: (bookings, _, store) => paymentsPlan(site, bookings, store),
   };
+}
+
+async function siteMovements(
+  { keeper, siteAccounts }: OpenAccounts,
+  recipients: Accounting["recipients"],
+): ReturnType<Accounting["movements"]> {
+  const texts = await readBillTexts(keeper.place.dataDirectory);
+  const movements = recipients.flatMap((account) => accountMovements(siteAccounts, account, texts));
+  return { movements, knownFromMs: siteAccounts.since * siteAccounts.genesis.intervalMs };
+}
+
+function paymentsPlan(
+  site: OpenAccounts,
+  bookings: ImportPlan["bookings"],
+  store?: () => Promise<void>,
+): ReturnType<Accounting["planPayments"]> {
+  return planSteps(site, paymentSteps(site.siteAccounts, bookings), null, async () => {
+    if (site.byCashier) assertOnlyPayments(bookings);
+    await store?.();
+  });
 }
 
 function overview({
@@ -127,10 +145,8 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
     corrects: order.corrects,
     nowMs: Date.now(),
   });
-  const [{ steps, texts, drafted }, bills] = [
-    run,
-    run.bills.map(({ standing, bill }) => ({ standing, bill })),
-  ];
+  const { steps, texts, drafted } = run;
+  const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
   const check = crossCheck(drafted.usageIn(run.period), ledgerFigures(run), settings);
   const preview: BillsPreview = {
     ...summariseBills(run, lastIssued(site)),

@@ -34,18 +34,19 @@ export function streetAccounting(street: StreetAccounts): Accounting {
   const documentAt = async (entry: BillEntry) => documentOf(await issued.read(entry));
   return {
     kind: "street",
-    ...{ street, dataDirectory: modules.dataDirectory, settings, tenants, issued, round: roundOwed },
+    street,
+    dataDirectory: modules.dataDirectory,
+    settings,
+    tenants,
+    issued,
+    round: roundOwed,
     recipients: street.households.map(({ account }) => account),
     intervalMs: genesis.intervalMs,
     overview: async () => streetOverview(street, issued),
     tariff: async () => tariffInForce(street.state),
     change: (write) => asTreasurer(street, write),
     movements: async () => {
-      const why = street.modules.warn && (await whyNotCurrent(street))?.detail.why;
-      if (why)
-        street.modules.warn?.(
-          `this gateway does not have the current accounts, so the figures may be wrong: ${why}`,
-        );
+      await warnUnlessCurrent(street);
       return streetMovements(street);
     },
     periodOf: (days) => periodOf(street, days),
@@ -121,7 +122,8 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
   const households = [...new Set(order.named?.map((text) => householdOf(street, text)) ?? street.households)];
   const accounts = households.map(({ account }) => account);
   const run = await planStreetBills(street, issued, { ...order, accounts, nowMs: Date.now() });
-  const [{ period }, bills] = [run, run.bills.map(({ standing, bill }) => ({ standing, bill }))];
+  const { period } = run;
+  const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
   const advice = await billAdvice(streetAccounting(street), run);
   const lacksEarlierBills = bills.some(
     ({ standing, bill: { follows, account, figures } }) =>
@@ -138,7 +140,8 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
       unread: unreadIn(street, households, period),
       lacksEarlierBills,
       sharingWarnings: run.sharingWarnings,
-      ...{ ...advice, warnings: [...run.lateWarnings, ...advice.warnings] },
+      ...advice,
+      warnings: [...run.lateWarnings, ...advice.warnings],
     },
     commit: async () => {
       if (bills.some(({ standing }) => standing === "new"))
@@ -173,4 +176,11 @@ function paymentsPlan(
 
 function periodOf({ time, genesis }: StreetAccounts, { from, to }: Days): Period {
   return { from: firstOfDate(time, from, genesis.intervalMs), to: firstOfDate(time, to, genesis.intervalMs) };
+}
+
+async function warnUnlessCurrent(street: StreetAccounts): Promise<void> {
+  const { warn } = street.modules;
+  if (warn === undefined) return;
+  const why = (await whyNotCurrent(street))?.detail.why;
+  if (why) warn(`this gateway does not have the current accounts, so the figures may be wrong: ${why}`);
 }

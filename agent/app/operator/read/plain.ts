@@ -43,8 +43,10 @@ async function readPlain(
   rows: AsyncIterable<SheetRow>,
   reading: Reading,
 ): Promise<readonly PointSeries[]> {
-  const [columns, timeOf] = [columnsOf(header, reading), timeReader(reading.timeZone, reading)];
-  const [points, separators] = [new Map<string, SeriesRows>(), separatorCheck(reading)];
+  const columns = columnsOf(header, reading);
+  const timeOf = timeReader(reading.timeZone, reading);
+  const points = new Map<string, SeriesRows>();
+  const separators = separatorCheck(reading);
   const add = ({ line, point, from, to, values }: Row) => {
     const names = DIRECTIONS.map(({ direction }) => ({ point, direction, holder: null }));
     const series = points.get(point) ?? new SeriesRows(names, reading);
@@ -67,7 +69,8 @@ async function readPlain(
         "put quotes around a decimal comma",
       );
     const quality = qualityOf(cell("quality"), line, reading);
-    const [from, to] = [timeOf(cell("from"), line), timeOf(cell("to"), line)];
+    const from = timeOf(cell("from"), line);
+    const to = timeOf(cell("to"), line);
     const isDated = to.form === "day" || to.form === "month";
     const values = DIRECTIONS.map((names) => {
       const [metered = 0, shared = 0] = [cell(names.metered), cell(names.shared)].map((text) => {
@@ -82,10 +85,7 @@ async function readPlain(
       throw reading.refuse(`has more than ${MAX_DATED_ROWS} rows of days or months`, "size");
   }
   separators.finish();
-  const isInclusive = endsOnLastDay(dated);
-  if (isInclusive) reading.warn('A date in the column "to" was read as the last day of its row');
-  for (const row of dated)
-    add(isInclusive ? { ...row, to: timeOf(laterDate(row.to.date, 1), row.line) } : row);
+  for (const row of withExclusiveEnds(dated, timeOf, reading)) add(row);
   return [...points.values()].flatMap((series) => usedDirections(series.finish(), columns));
 }
 
@@ -162,7 +162,8 @@ function usedDirections(
  * thousands, so other numbers must not suggest that.
  */
 function separatorCheck(reading: Reading) {
-  const [doubtful, marks] = [new Map<string, { text: string; line: number }>(), new Set<string>()];
+  const doubtful = new Map<string, { text: string; line: number }>();
+  const marks = new Set<string>();
   return {
     see(text: string, line: number, isLong: boolean): void {
       const mark = DOUBTFUL.exec(text)?.[1];
@@ -185,4 +186,15 @@ function separatorCheck(reading: Reading) {
       }
     },
   };
+}
+
+/** Returns rows of days or months that each end on the day after their last day. */
+function withExclusiveEnds(
+  dated: readonly Row[],
+  timeOf: ReturnType<typeof timeReader>,
+  reading: Reading,
+): readonly Row[] {
+  if (!endsOnLastDay(dated)) return dated;
+  reading.warn('A date in the column "to" was read as the last day of its row');
+  return dated.map((row) => ({ ...row, to: timeOf(laterDate(row.to.date, 1), row.line) }));
 }
