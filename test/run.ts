@@ -63,7 +63,8 @@ async function main(args: readonly string[]): Promise<boolean> {
   process.env[SEED_VARIABLE] = `${propertySeed("all files")}`;
   const hasGroup = values.waiting || values.computing || values.alone;
   const totals = await runSelected(words, (file) => {
-    const [path, source] = [relative(TEST_DIR, file), readFileSync(file, "utf8")];
+    const path = relative(TEST_DIR, file);
+    const source = readFileSync(file, "utf8");
     const isOtherGroup = hasGroup && !values[groupOf(path, source)];
     if (isOtherGroup || values.without?.some((word) => file.includes(word))) return false;
     if (values.all || (words.length > 0 && !values.rest)) return true;

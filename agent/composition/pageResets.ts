@@ -23,7 +23,8 @@ export async function withResets(run: PageRun, start: () => Promise<RunningPage>
   const { dataDirectory, configFile } = run;
   await finishReset(dataDirectory);
   const first = await start();
-  let [isStopped, interrupt] = [false, () => {}];
+  let isStopped = false;
+  let interrupt = () => {};
   const stopWatching = watchResetRequest(dataDirectory, () => interrupt());
   const follow = async () => {
     for (let page = first; ; page = await start()) {
@@ -49,7 +50,8 @@ async function finishReset(dataDirectory: string): Promise<void> {
   if (!isResetRequested(dataDirectory)) return;
   const { deleteGateway } = await import("../app/reset/deleteGateway.ts");
   const { openLedger } = await import("./disk.ts");
-  const [config, agent] = [join(dataDirectory, CONFIG_FILE_NAME), agentClient(socketOf(dataDirectory))];
+  const config = join(dataDirectory, CONFIG_FILE_NAME);
+  const agent = agentClient(socketOf(dataDirectory));
   for (let retries = 0; ; retries += 1)
     try {
       return await deleteGateway({

@@ -205,7 +205,8 @@ function prefixOf({ type, chainId }: SignDomain): Uint8Array {
  * the first differing byte decides.
  */
 function isFromOneTo(most: Uint8Array, bytes: Uint8Array, offset: number): boolean {
-  let [firstDifference, allBits] = [0, 0];
+  let firstDifference = 0;
+  let allBits = 0;
   for (let at = 0; at < most.length; at += 1) {
     const byte = bytes[offset + at] ?? 0;
     firstDifference ||= byte - (most[at] ?? 0);

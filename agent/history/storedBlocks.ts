@@ -78,7 +78,8 @@ export async function firstBlockReaching(
   heights: { readonly low: number; readonly high: number; readonly near?: number },
   rangeAt: (height: number) => Promise<SettledRange>,
 ): Promise<number> {
-  let [low, high] = [heights.low, heights.high + 1];
+  let low = heights.low;
+  let high = heights.high + 1;
   let at = Math.min(Math.max(low, heights.near ?? high), heights.high);
   for (let step = 1; low < high; step++) {
     const { from, to } = await rangeAt(at);

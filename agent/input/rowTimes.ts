@@ -193,12 +193,14 @@ function wholeDays(time: RowTime, { refuse }: TimeContext): RowTime {
 }
 
 function numberedTimes(all: readonly RowTime[], { columns, usual, zone, midnightOf, refuse }: TimeContext) {
-  const [lastOfDay, numbers] = [new Map<string, number>(), new Set<number>()];
+  const lastOfDay = new Map<string, number>();
+  const numbers = new Set<number>();
   for (const { date, number = 0 } of all) {
     lastOfDay.set(date, Math.max(number, lastOfDay.get(date) ?? 0));
     numbers.add(number);
   }
-  const [first, last] = [Math.min(...numbers), Math.max(...numbers)];
+  const first = Math.min(...numbers);
+  const last = Math.max(...numbers);
   const minutes = NUMBERED_MINUTES.find(
     (one) => Math.abs((last + Number(first === 0)) * one - DAY_MINUTES) <= 60,
   );

@@ -57,7 +57,8 @@ export type PlacedTypo = FaultAdvice & { readonly offset: number };
 
 /** Checks the nesting depth of unparsed text, and returns a fault if it is too deep to parse. */
 export function nestingFault(text: string): PlacedTypo | undefined {
-  let [brackets, entries] = [0, 0];
+  let brackets = 0;
+  let entries = 0;
   for (const token of new Lexer().lex(text)) {
     brackets = Math.max(0, brackets + (DEPTH_CHANGE.get(token) ?? 0));
     entries = token.endsWith("\n") ? 0 : entries + Number(token === "-" || token === "?");

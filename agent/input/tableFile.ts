@@ -211,9 +211,11 @@ export function* readRows(
   text: string,
   { separator, line }: { readonly separator: string; readonly line: number },
 ): Pausable<readonly Row[]> {
-  const [all, rows] = [text.split("\n"), [] as Row[]];
-  for (let [from, count] = [line - 1, ROWS_PER_PAUSE]; from < all.length; yield) {
-    const [before, isLast] = [rows.length, from + count >= all.length];
+  const all = text.split("\n");
+  const rows = [] as Row[];
+  for (let from = line - 1, count = ROWS_PER_PAUSE; from < all.length; yield) {
+    const before = rows.length;
+    const isLast = from + count >= all.length;
     const onRecord = (values: string[], { lines }: { readonly lines: number }) => {
       rows.push({ line: from + lines, values: values.map((value) => value.replace(INVISIBLE, "").trim()) });
       return null;

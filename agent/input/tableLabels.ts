@@ -105,7 +105,8 @@ export function marksIn(heading: string): Marks | null {
     .toLowerCase()
     .replace(/[([].*?[)\]]|\b(utc|gmt|ces?t|local)\b/g, (part) => (/start|\bend/.test(part) ? part : ""))
     .trim();
-  const [isStart, isEnd] = [MARK_WORDS.start.test(words), MARK_WORDS.end.test(words)];
+  const isStart = MARK_WORDS.start.test(words);
+  const isEnd = MARK_WORDS.end.test(words);
   return isStart === isEnd ? null : isStart ? "start" : "end";
 }
 

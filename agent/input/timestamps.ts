@@ -53,7 +53,8 @@ export function zoneNamed(name: string): Zone {
   };
   const instantsOf: Zone["instantsOf"] = (wallMs) => {
     const day = Math.floor(wallMs / DAY_MS);
-    const [before, after] = [offsetOnDay(day - 1), offsetOnDay(day + 2)];
+    const before = offsetOnDay(day - 1);
+    const after = offsetOnDay(day + 2);
     if (before === after) return { first: wallMs - before };
     const [first, second] = [before, after]
       .filter((offset) => offsetAt(wallMs - offset) === offset)

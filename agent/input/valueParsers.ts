@@ -91,7 +91,8 @@ export function dateReader(column: readonly string[], order?: DateOrder): (text:
     const [first = "", second = "", third = "", ...more] = day.normalize().split(/[\s./,\p{Pd}]+/u);
     if (more.some((part) => part !== "")) return [];
     if (/^\d{4}$/.test(first)) return [dayOf(first, second, third)];
-    const [dmy, mdy] = [dayOf(third, second, first), dayOf(third, first, second)];
+    const dmy = dayOf(third, second, first);
+    const mdy = dayOf(third, first, second);
     if (/\p{L}/u.test(day)) return [dmy ?? mdy];
     return order === "mdy" ? [mdy] : order === "dmy" || day.includes(".") ? [dmy] : [dmy, mdy];
   };

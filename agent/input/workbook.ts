@@ -86,7 +86,8 @@ export function* readWorkbook(
   const refuse: Refusal = (message) =>
     new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, "save it again as xlsx or CSV")]);
   const { sheets, formats, read } = yield* openWorkbook(bytes, maxBytes, refuse);
-  let [cells, characters] = [0, 0];
+  let cells = 0;
+  let characters = 0;
   const filled: Sheet[] = [];
   for (const { name, part } of sheets) {
     const rows: SheetRow[] = [];
@@ -175,7 +176,9 @@ async function* streamedRows(
   refuse: Refusal,
 ): AsyncGenerator<SheetRow, void> {
   const rows: SheetRow[] = [];
-  let [line, parsedCharacters, isBetweenRows] = [0, 0, false];
+  let line = 0;
+  let parsedCharacters = 0;
+  let isBetweenRows = false;
   const onRow = (row: SheetRow) => {
     if (row.values.length > MAX_STREAMED.columns)
       throw refuse(`has more than ${MAX_STREAMED.columns} columns`, "size");
@@ -206,7 +209,8 @@ async function* rowTexts(
   chunks: AsyncIterable<Uint8Array> | readonly Uint8Array[],
 ): AsyncGenerator<string, void> {
   const decoder = new TextDecoder();
-  let [begun, text] = ["", ""];
+  let begun = "";
+  let text = "";
   for await (const chunk of chunks) {
     text += decoder.decode(chunk, { stream: true });
     for (let end = ROW_END.exec(text); end !== null; end = ROW_END.exec(text)) {
@@ -310,7 +314,8 @@ function put(values: string[], column: number, text: string): void {
 function storedText(stored: string, type = "n", style = "0", { strings, styles, epochMs }: Formats): string {
   if (stored === "") return "";
   if (type === "s") return strings[Number(stored)] ?? "";
-  const [number, format = ""] = [Number(stored), styles[Number(style)]];
+  const number = Number(stored);
+  const format = styles[Number(style)] ?? "";
   if (type !== "n" || !Number.isFinite(number)) return stored;
   if (format === "date" && number >= 0 && number <= MAX_SERIAL) {
     const instant = new Date(epochMs + Math.round((number * DAY_MS) / 1000) * 1000).toISOString();

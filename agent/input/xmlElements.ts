@@ -73,7 +73,9 @@ export function xmlParser(
     if (element?.children.length === 0) element.text += text;
   };
   parser.onclosetag = () => {
-    const [element, before = 0, parent] = [open.pop(), heldBefore.pop(), open.at(-1)];
+    const element = open.pop();
+    const before = heldBefore.pop() ?? 0;
+    const parent = open.at(-1);
     if (element === undefined) return;
     const handle = handlerOf.get(`${parent?.name}/${element.name}`) ?? handlerOf.get(element.name);
     if (handle === undefined) parent?.children.push(element);

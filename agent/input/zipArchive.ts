@@ -13,7 +13,8 @@ const MAX_FILES = 2_000;
 
 const END_SIGNATURE = Buffer.from("504b0506", "hex");
 const ENTRY_SIGNATURE = 0x02014b50;
-const [STORED, DEFLATED] = [0, 8];
+const STORED = 0;
+const DEFLATED = 8;
 const ENCRYPTED_FLAG = 1;
 const ENTRY_HEADER_BYTES = 46;
 const LOCAL_HEADER_BYTES = 30;
@@ -81,7 +82,8 @@ function directoryOf(bytes: Uint8Array, refuse: Refusal): readonly (readonly [st
   if (count > MAX_FILES) throw refuse(`holds more than ${MAX_FILES} files`, "size");
   let at = zip.readUInt32LE(end + 16);
   return Array.from({ length: count }, () => {
-    const [entry, name] = [at, at + ENTRY_HEADER_BYTES];
+    const entry = at;
+    const name = at + ENTRY_HEADER_BYTES;
     if (name > zip.length || zip.readUInt32LE(entry) !== ENTRY_SIGNATURE) throw refuse(DAMAGED);
     const nameEnd = name + zip.readUInt16LE(entry + 28);
     at = nameEnd + zip.readUInt16LE(entry + 30) + zip.readUInt16LE(entry + 32);
@@ -91,7 +93,8 @@ function directoryOf(bytes: Uint8Array, refuse: Refusal): readonly (readonly [st
 
 function packedFile(zip: Buffer, entry: number, refuse: Refusal): PackedFile {
   if (zip.readUInt16LE(entry + 8) & ENCRYPTED_FLAG) throw refuse("is protected by a password");
-  const [method, local] = [zip.readUInt16LE(entry + 10), zip.readUInt32LE(entry + 42)];
+  const method = zip.readUInt16LE(entry + 10);
+  const local = zip.readUInt32LE(entry + 42);
   if (local + LOCAL_HEADER_BYTES > zip.length || (method !== STORED && method !== DEFLATED))
     throw refuse(DAMAGED);
   const start = local + LOCAL_HEADER_BYTES + zip.readUInt16LE(local + 26) + zip.readUInt16LE(local + 28);

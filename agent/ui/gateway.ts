@@ -78,7 +78,8 @@ export async function act<State = PageState>(
   action: string,
   asked: object | null = {},
 ): Promise<Answer<State>> {
-  const [path, fields] = [`${API}/${action}`, Object.entries(asked ?? {})];
+  const path = `${API}/${action}`;
+  const fields = Object.entries(asked ?? {});
   const secrets = fields.filter(([, value]) => value instanceof Secret);
   if (secrets.length === 0) return post(path, asked);
   // The key changes whenever the web server restarts.

@@ -17,7 +17,9 @@ export function billingRoutes(parts: PageParts, base: string): Readonly<Record<"
   const turns = new AccountingTurns(parts.modules, newReader());
   const host: AccountsHost = {
     outbound: parts.modules.outbound,
-    ...{ logger: parts.modules.logger, work: parts.work, maxUploadBytes: MAX_UPLOAD_BYTES },
+    logger: parts.modules.logger,
+    work: parts.work,
+    maxUploadBytes: MAX_UPLOAD_BYTES,
     proofs: new Proofs(parts),
     isOwner: (context) => isOwner(context, parts),
     take: (report, act) => turns.take(report, act),

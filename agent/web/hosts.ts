@@ -43,7 +43,8 @@ export function isOwnHost(
   const [, address, dotted] = HOST.exec(host.toLowerCase()) ?? [];
   if (address !== undefined) return isIP(address) === 6;
   if (dotted === undefined) return false;
-  const [name, own] = [dotted.replace(/\.$/, ""), hostname.toLowerCase()];
+  const name = dotted.replace(/\.$/, "");
+  const own = hostname.toLowerCase();
   const [label] = own.split(".");
   if ([own, label, "localhost"].includes(name) || isIP(name) === 4) return true;
   if (OWN_ENDINGS.some((ending) => name.endsWith(ending))) return true;

@@ -54,10 +54,8 @@ export class NetworkDevices {
     const ids = new Set([...announced.map(({ port }) => port), ...this.#contacts.keys()]);
     return [...ids].flatMap((id) => {
       const contact = this.#contacts.get(id);
-      const [device, identity] = [
-        announced.find(({ port }) => port === id) ?? contact?.announced,
-        contact?.identity,
-      ];
+      const device = announced.find(({ port }) => port === id) ?? contact?.announced;
+      const identity = contact?.identity;
       if (
         [id, identity?.port, device && namedPortOf(device)].some((port) =>
           portsWithMeters.includes(port ?? ""),

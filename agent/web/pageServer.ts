@@ -76,11 +76,16 @@ export class PageServer {
       modules.logger.error("page.restore.failed", error),
     );
     const { files } = modules.household;
-    const [secrets, sessions] = [new Secrets(), new Sessions(memory.sessionKey, files)];
+    const secrets = new Secrets();
+    const sessions = new Sessions(memory.sessionKey, files);
     // The turns keep two first visitors from creating two certificates.
-    const [accessLog, turns] = [await AccessLog.open(files), new Turns()];
+    const accessLog = await AccessLog.open(files);
+    const turns = new Turns();
     const parts = {
-      ...{ modules, memory, secrets, sessions },
+      modules,
+      memory,
+      secrets,
+      sessions,
       installer: new SetupActions(modules, memory, secrets),
       owner: new Owner(files, sessions, (address) => clientAudit(modules, address)),
       certificate: () => turns.take(() => currentCertificate(files, modules.hostname)),

@@ -305,7 +305,8 @@ export class SetupActions {
   /** @throws AppError `RESTORE_NOT_EMPTY` unless a backup may replace what this gateway has */
   async expectReplaceable(): Promise<void> {
     const { founding, recovery, dataDirectory } = this.#modules;
-    const [{ kind }, file] = [await founding.own(), recovery.configFile()];
+    const { kind } = await founding.own();
+    const file = recovery.configFile();
     const isElsewhere = file !== null && resolve(file) !== resolve(dataDirectory, CONFIG_FILE_NAME);
     // A member without its enrolment file or without its genesis does not count as one above.
     const hasJoined = ["genesis.cbor", "ledger"].some((name) => existsSync(resolve(dataDirectory, name)));

@@ -96,7 +96,8 @@ function serveJoining(serve: Serve, parts: PageParts): void {
     installer.join(await secrets.field(context, "code"), addresses),
   );
   serve("street/admit", admitRequest, async ({ name, sealedKey }, context) => {
-    const [code, passphrase] = [await secrets.code(context), await secrets.field(context, "passphrase")];
+    const code = await secrets.code(context);
+    const passphrase = await secrets.field(context, "passphrase");
     await installer.admit(name, code, bytesOf(sealedKey), passphrase);
     await auditOf(context, parts)({ action: "admitted", subject: name });
   });
@@ -105,7 +106,8 @@ function serveJoining(serve: Serve, parts: PageParts): void {
 function sessionRoute(parts: PageParts): (context: Context) => Promise<Response> {
   const lockout = new Lockout(() => performance.now());
   return withValidBody(sessionRequest, async (context) => {
-    const [typed, code] = [await parts.secrets.code(context), await parts.modules.claimCode()];
+    const typed = await parts.secrets.code(context);
+    const code = await parts.modules.claimCode();
     const refusal = await signInByCode(context, parts, { role: "setup", typed, code, lockout });
     return refusal ?? context.json(await parts.installer.state());
   });

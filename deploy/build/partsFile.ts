@@ -23,7 +23,8 @@ export async function partsFile(
   pageFiles: string,
 ): Promise<string> {
   const pieces: Record<string, readonly number[]> = {};
-  let [whole, lines] = ["", 1];
+  let whole = "";
+  let lines = 1;
   const deferrable = deferrableParts(metafile);
   const scripts = await Promise.all(
     modules.map(({ path, text }) => asScript(path, withDeferredImports(text, deferrable))),

@@ -154,7 +154,8 @@ function withTlsOnDemand(source: string): string | null {
 }
 
 function withSharedTraits(source: string): string | null {
-  const [create, add] = ["this.traits = new Set();", "inst._zod.traits.add(name);"];
+  const create = "this.traits = new Set();";
+  const add = "inst._zod.traits.add(name);";
   if (!source.includes(create) || !source.includes(add)) return null;
   const changed = source
     .replace(create, "this.traits = NO_TRAITS;")

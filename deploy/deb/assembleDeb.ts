@@ -95,7 +95,8 @@ async function stageFiles(
   release: Release,
   scratch: string,
 ): Promise<string> {
-  const [node, documents] = [join(scratch, "node"), `usr/share/doc/${name}`];
+  const node = join(scratch, "node");
+  const documents = `usr/share/doc/${name}`;
   await unpackNpmPackage(PLATFORMS[release.architecture].runtime, ["bin/node", "LICENSE"], node);
   await tree.put(`usr/lib/${name}/bin/node`, withoutSymbols(await readFile(join(node, "bin/node"))), PROGRAM);
   const nodeLicence = await readFile(join(node, "LICENSE"), "utf8");

@@ -43,7 +43,8 @@ export function readEntries(text: string): Entries {
   const lines = text.split(LINE_END);
   const entries: Entry[] = [];
   const refusals: Refusal[] = [];
-  let [table, heading] = ["", 0];
+  let table = "";
+  let heading = 0;
   for (let index = 0; index < lines.length; index++) {
     const line = lines[index] ?? "";
     if (NOTHING.test(line)) continue;

@@ -53,7 +53,8 @@ export function withoutHeaderPorts(bus: BusSettings): {
     const next = `use a USB RS-485 adapter and write ${key} = "", or ${USE_RASPBERRY_PI_OS}`;
     return [{ line: setting.line, code: "CARD_NOT_APPLIED", what, why: NO_OVERLAYS, next }];
   });
-  const [board, port] = [isOnHeader.board ? null : bus.board, isOnHeader.port ? null : bus.port];
+  const board = isOnHeader.board ? null : bus.board;
+  const port = isOnHeader.port ? null : bus.port;
   return { rs485: { ...bus, board, port }, refusals };
 }
 

@@ -52,7 +52,8 @@ async function build(request: ImageRequest, folder: (name: string) => string): P
   await runTool("depmod", ["--basedir", join(kernel, "usr"), version]);
   await bundlePrograms();
   const deb = await buildDeb({ architecture, out: folder("deb"), compression: "zstd", epochSeconds, trust });
-  const [root, boot] = [folder("root"), folder("boot")];
+  const root = folder("root");
+  const boot = folder("boot");
   await buildSystemTree({ system, kernel, firmware, deb: deb.path }, root);
   await writeInitrd({ kernel, version, work: folder("initrd") }, join(boot, "initrd"));
   fillBootFolder({ kernel, firmware, version }, boot);

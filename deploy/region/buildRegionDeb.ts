@@ -15,7 +15,8 @@ import { sourceText } from "../deb/sourceText.ts";
 const ROOT = resolve(import.meta.dirname, "../..");
 const BUILT = join(ROOT, "dist/region");
 const FILES = join(import.meta.dirname, "files");
-const [HOME, MAIN] = ["usr/lib/edso-region", "edso-region.mjs"];
+const HOME = "usr/lib/edso-region";
+const MAIN = "edso-region.mjs";
 const PROGRAM = 0o755;
 const SCRIPTS = ["preinst", "postinst", "prerm", "postrm"];
 /** The destinations of the other files in {@link FILES}. */

@@ -50,12 +50,10 @@ export async function withArchiveKey<Result>(
 }
 
 async function unlock({ path, passphrase = "" }: ArchiveKeySource, home: string): Promise<ArchiveKey> {
-  const [secret, keyring, plain, signed] = [
-    join(home, "passphrase"),
-    join(home, "keyring.gpg"),
-    join(home, "plain"),
-    join(home, "signed"),
-  ];
+  const secret = join(home, "passphrase");
+  const keyring = join(home, "keyring.gpg");
+  const plain = join(home, "plain");
+  const signed = join(home, "signed");
   writeFileSync(secret, `${passphrase}\n`, { mode: 0o600 });
   const options = [
     "--homedir",

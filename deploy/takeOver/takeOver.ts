@@ -113,7 +113,8 @@ function gatewayIn(folder: string): Config {
  * that a power cut interrupted may have written it.
  */
 function refuseTaken(root: string, { text }: MovedConfig): void {
-  const [state, file] = [join(root, STATE), join(root, SETTINGS, CONFIG_FILE)];
+  const state = join(root, STATE);
+  const file = join(root, SETTINGS, CONFIG_FILE);
   const hasState =
     existsSync(state) && readdirSync(state).some((name) => !UNCONFIGURED_ENTRIES.includes(name));
   if (!hasState && (!existsSync(file) || readFileSync(file, "utf8") === text)) return;

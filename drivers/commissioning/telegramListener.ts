@@ -73,7 +73,8 @@ export async function listen(
 function listeningLimits(kind: TelegramDefinition, firstByteMs: number, end: () => void) {
   // An adapter or an optical read head may echo the request.
   let byteCount = kind.isAsked ? -REQUEST.length : 0;
-  let [lastAtMs, unbrokenSinceMs] = [Number.NEGATIVE_INFINITY, 0];
+  let lastAtMs = Number.NEGATIVE_INFINITY;
+  let unbrokenSinceMs = 0;
   let timers: NodeJS.Timeout[] = [];
   let pause: NodeJS.Timeout | undefined;
   return {

@@ -58,7 +58,8 @@ export async function identifyHttpDevice(
 
 async function identifyAt(url: URL, { login = null, timeoutMs }: IdentifyOptions): Promise<HttpIdentity> {
   const signal = AbortSignal.timeout(timeoutMs ?? DEFAULT_TIMEOUT_MS);
-  const [host, authorization] = [new HostAddress(url), new Authorization(login, Date.now)];
+  const host = new HostAddress(url);
+  const authorization = new Authorization(login, Date.now);
   const responses = new Map<string, Promise<HttpResponse>>();
   let certificate: string | null = null;
   const get = async (path: string, { documents: [first], login: how }: HttpDefinition) => {

@@ -68,7 +68,8 @@ export function probeSecondary(search: Search, leadingDigits: string, medium?: n
 
 /** Finds every device that supports secondary addressing, in the order of their numbers. */
 export async function searchSecondary(search: Search, listener: SearchListener): Promise<void> {
-  let [selections, collisions] = [0, 0];
+  let selections = 0;
+  let collisions = 0;
   const isOver = () => search.signal.aborted || selections >= MAX_SELECTIONS || collisions > MAX_COLLISIONS;
   /** Returns the number of devices found. A number that several devices share counts as two. */
   const below = async (digits: string): Promise<number> => {

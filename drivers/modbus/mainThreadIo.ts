@@ -21,7 +21,8 @@ export type OpenPort = {
  * library, which classifies the errors.
  */
 export function useMainThread(port: OpenPort): void {
-  const [readInPool, writeInPool] = [port.read.bind(port), port.write.bind(port)];
+  const readInPool = port.read.bind(port);
+  const writeInPool = port.write.bind(port);
   port.read = async (buffer, offset, length) => {
     if (port.fd !== null)
       await new Promise<void>((resolve, reject) =>

@@ -128,6 +128,7 @@ function isException([, functionCode = 0]: Uint8Array): boolean {
 
 /** Returns -1 for a word that has not arrived. */
 function wordAt(bytes: Uint8Array, at: number): number {
-  const [high, low] = [bytes[at], bytes[at + 1]];
+  const high = bytes[at];
+  const low = bytes[at + 1];
   return high === undefined || low === undefined ? -1 : (high << 8) | low;
 }

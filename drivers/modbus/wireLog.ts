@@ -97,7 +97,8 @@ function isCoilAnswer([, functionCode, byteCount, , countHigh = 0, countLow = 0]
 
 function requestText(request: Uint8Array): string {
   const view = new DataView(request.buffer);
-  const [address, count] = [view.getUint16(2), view.getUint16(4)];
+  const address = view.getUint16(2);
+  const count = view.getUint16(4);
   if (request[1] === COIL_FUNCTION_CODE)
     return `request to unit ${request[0]}: read ${count} coils from ${address}`;
   const table = request[1] === INPUT_FUNCTION_CODE ? "input" : "holding";
@@ -111,7 +112,8 @@ function answerText(frame: Uint8Array): string {
   if (!WRITE_FUNCTION_CODES.includes(functionCode))
     return `response from unit ${unitId}: ${code / 2} registers`;
   const view = new DataView(frame.buffer, frame.byteOffset);
-  const [address, value] = [view.getUint16(2), view.getUint16(4)];
+  const address = view.getUint16(2);
+  const value = view.getUint16(4);
   const what = functionCode === 5 ? "coil" : functionCode === 6 ? "register" : "registers from";
   return `unit ${unitId}: write of ${what} ${address}, ${functionCode === 16 ? "count" : "value"} ${value}`;
 }

@@ -80,7 +80,8 @@ export function decodeRegister(
   const terms = sumOfTerms(register, words, wordOrder);
   if (typeof terms === "string") return { kind: "absent", reason: terms };
   const scale = scaleOf(register.toUnit ?? 1);
-  const [times, per] = [scale[0] * ratio[0], scale[1] * ratio[1]];
+  const times = scale[0] * ratio[0];
+  const per = scale[1] * ratio[1];
   if (quantityFacts(register.quantity).kind !== "cumulative") {
     const scaled = scaledNumber((terms.number * Number(times)) / Number(per), terms.exponent);
     return { kind: "number", value: signOf(register) === -1 ? 0 - scaled : scaled };

@@ -53,7 +53,8 @@ export function ratioOf(
   quantity: Quantity,
   answers: readonly AnsweredRead[],
 ): Fraction {
-  let [times, per] = [1n, 1n];
+  let times = 1n;
+  let per = 1n;
   for (const ratio of definition.ratios) {
     if (UNTRANSFORMED[ratio.of].includes(quantityFacts(quantity).unit)) continue;
     times *= decodeWhole(ratio, wordsOf(answers, ratio) ?? [], definition.wordOrder) ?? 0n;

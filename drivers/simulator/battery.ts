@@ -32,10 +32,8 @@ export function simulatedBattery(
   const wattsInMinute = (minute: number): number => {
     while (minutes.length <= minute - time.startMinute) {
       const atMs = time.startedAtMs + (minutes.length * MS_PER_MINUTE) / time.timeLapse;
-      const [leastW, mostW] = [
-        Math.min(0, command.reserveWh - storedWh) * MINUTES_PER_HOUR,
-        (capacityWh - storedWh) * MINUTES_PER_HOUR,
-      ];
+      const leastW = Math.min(0, command.reserveWh - storedWh) * MINUTES_PER_HOUR;
+      const mostW = (capacityWh - storedWh) * MINUTES_PER_HOUR;
       const watts = atMs < command.untilMs ? Math.trunc(Math.max(leastW, Math.min(mostW, command.watts))) : 0;
       storedWh += watts / MINUTES_PER_HOUR;
       minutes.push(watts);

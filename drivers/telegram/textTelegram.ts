@@ -115,7 +115,8 @@ function serialOf(texts: ReadonlyMap<string, string>): string | null {
 function hasCrc(telegram: Buffer, text: string): boolean {
   const crcAt = text.indexOf("!") + 1;
   if (telegram.subarray(crcAt).some((byte) => byte >= PARITY_BIT)) return false;
-  const [body, stated] = [telegram.subarray(0, crcAt), Number.parseInt(text.slice(crcAt), 16)];
+  const body = telegram.subarray(0, crcAt);
+  const stated = Number.parseInt(text.slice(crcAt), 16);
   if (crc16(body, 0) === stated) return true;
   return text.startsWith("/HLY") && (crc16(body, 0xffff, CCITT_REVERSED) ^ 0xffff) === stated;
 }

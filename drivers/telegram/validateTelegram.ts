@@ -49,7 +49,8 @@ export function isTrustedTelegram(telegram: ReceivedTelegram, before: ReceivedTe
   if (before === null || before.meterSerial !== telegram.meterSerial) return false;
   const mostWh = Math.ceil((MOST_POWER_W * (telegram.atMs - before.atMs)) / MS_PER_HOUR);
   return COUNTERS.every((counter) => {
-    const [was, is] = [before.quantities.get(counter), telegram.quantities.get(counter)];
+    const was = before.quantities.get(counter);
+    const is = telegram.quantities.get(counter);
     if (was === undefined || is === undefined) return was === is;
     return is.value >= was.value && is.value - was.value <= mostWh + was.stepMilli / 1000;
   });

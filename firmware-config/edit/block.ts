@@ -48,7 +48,8 @@ export function splitConfig(text: string): ({ readonly kind: "split" } & SplitCo
       first + 1 + foreign,
       `has \`${inner[foreign]}\`, which edso did not write, inside edso's block`,
     );
-  const [before, after] = [lines.slice(0, first).join(""), lines.slice(last + 1).join("")];
+  const before = lines.slice(0, first).join("");
+  const after = lines.slice(last + 1).join("");
   return {
     kind: "split",
     before: inner.includes(ADDED_BREAK) && after === "" ? before.replace(/\r?\n$/, "") : before,

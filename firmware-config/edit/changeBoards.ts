@@ -71,7 +71,8 @@ function otherBoard(enabled: readonly HeaderBoard[], board: HeaderBoard): Confli
 
 function otherSetting(config: string, split: SplitConfig, { resource }: HeaderBoard): Conflict | null {
   const lines = config.split(/\r?\n/).map((text, index) => ({ number: index + 1, text }));
-  const [lastBefore, firstAfter] = [lineCount(split.before), lineCount(config) - lineCount(split.after) + 1];
+  const lastBefore = lineCount(split.before);
+  const firstAfter = lineCount(config) - lineCount(split.after) + 1;
   const found = readSettings(lines).settings.find(
     ({ line, key, value, filters }) =>
       (line <= lastBefore || line >= firstAfter) &&

@@ -132,7 +132,8 @@ function definitionsOf({ hasOwnGap }: Arrangement): Definitions {
 }
 
 async function poll(meters: readonly Meter[], minutes: number) {
-  let [cycles, failures] = [0, 0];
+  let cycles = 0;
+  let failures = 0;
   const startMs = performance.now();
   while (performance.now() - startMs < minutes * MS_PER_MINUTE) {
     const outcomes = await Promise.allSettled(meters.map((meter) => meter.sample()));
@@ -149,7 +150,9 @@ async function poll(meters: readonly Meter[], minutes: number) {
 /** Computes the time that a cycle's requests need: transmission, the meter's response time and the preceding pause. */
 function computed(requests: readonly Uint8Array[], definitions: Definitions, unitChangeGapMs: number) {
   const silentMs = silentIntervalMs(SETTINGS);
-  let [plannedMs, wireMs, lastUnitId] = [0, 0, 0];
+  let plannedMs = 0;
+  let wireMs = 0;
+  let lastUnitId = 0;
   for (const request of requests) {
     const [unitId = 0, , , , high = 0, low = 0] = request;
     const onWireMs = requestMs(SETTINGS) + answerMs(SETTINGS, (high << 8) | low) + silentMs;

@@ -29,7 +29,8 @@ const FUELS = ["solar", "wind", "biogas"] as const;
 const MOST_GENERATED_WH = 2_500;
 const MOST_CONSUMED_WH = 2_000;
 /** The range of bids in micro-coins per kWh. It exceeds the policy's bounds on both sides, and two bids rarely tie. */
-const [LEAST_LIMIT, MOST_LIMIT] = [20_000, 450_000];
+const LEAST_LIMIT = 20_000;
+const MOST_LIMIT = 450_000;
 const BID_SHARE = 0.8;
 const WISH_SHARE = 0.3;
 const SEED = 1;

@@ -100,7 +100,8 @@ async function measure(what: string, act: () => Promise<void>): Promise<void> {
     relay.send("use");
     return (await once(relay, "message"))[0];
   };
-  const [before, fromMs] = [await used(), performance.now()];
+  const before = await used();
+  const fromMs = performance.now();
   await act();
   const { cpuSeconds, peakMib, connected, bytes } = await used();
   const figures = [

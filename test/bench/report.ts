@@ -8,7 +8,8 @@ export type Marks = { readonly begin: string; readonly end: string };
  * @throws RangeError if a mark is missing, because it is then unclear what may be replaced.
  */
 export function withPart(page: string, part: string, marks: Marks): string {
-  const [begin, end] = [page.indexOf(marks.begin), page.indexOf(marks.end)];
+  const begin = page.indexOf(marks.begin);
+  const end = page.indexOf(marks.end);
   if (begin < 0 || end < begin)
     throw new RangeError(`${marks.begin} and ${marks.end} must stand in the page`);
   return `${page.slice(0, begin + marks.begin.length)}\n\n${part}\n\n${page.slice(end)}`;

@@ -52,7 +52,8 @@ export function median(values: readonly number[]): number {
 export function growthExponent(points: readonly { readonly size: number; readonly cost: number }[]): number {
   const logs = points.map(({ size, cost }) => [Math.log(size), Math.log(cost)] as const);
   const mean = (values: readonly number[]) => values.reduce((sum, value) => sum + value, 0) / values.length;
-  const [middleX, middleY] = [mean(logs.map(([x]) => x)), mean(logs.map(([, y]) => y))];
+  const middleX = mean(logs.map(([x]) => x));
+  const middleY = mean(logs.map(([, y]) => y));
   const spread = logs.reduce((sum, [x]) => sum + (x - middleX) ** 2, 0);
   if (!(spread > 0)) throw new RangeError("growth needs two sizes");
   return logs.reduce((sum, [x, y]) => sum + (x - middleX) * (y - middleY), 0) / spread;

@@ -4,7 +4,8 @@ import { WH_PER_KWH } from "./demand.ts";
 /** Formats Wh as kWh, with three decimals unless the number is whole, and with a Unicode minus sign. */
 export function kwhText(energy: bigint): string {
   const size = energy < 0n ? -energy : energy;
-  const [whole, rest] = [size / WH_PER_KWH, size % WH_PER_KWH];
+  const whole = size / WH_PER_KWH;
+  const rest = size % WH_PER_KWH;
   const text = rest === 0n ? `${whole}` : `${whole}.${rest.toString().padStart(3, "0")}`;
   return energy < 0n ? `−${text}` : text;
 }

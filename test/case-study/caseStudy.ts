@@ -112,7 +112,9 @@ function hourOf(
     const need = wh(BigInt(demand[dep].needKwh) * WH_PER_KWH);
     return { need, ...settledOf(outcome, binding, memberNamed(context, dep).id) };
   };
-  const [dep1, dep2, dep3] = [depHour(DEPS[0]), depHour(DEPS[1]), depHour(DEPS[2])];
+  const dep1 = depHour(DEPS[0]);
+  const dep2 = depHour(DEPS[1]);
+  const dep3 = depHour(DEPS[2]);
   return { t: outcome.interval, height, dso, outcome, settlement, deps: { dep1, dep2, dep3 } };
 }
 

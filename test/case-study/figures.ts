@@ -101,7 +101,8 @@ function unserved(scale: Scale, t: number, { need, consumed }: DepHour): readonl
   if (need <= consumed) return [];
   const left = scale.x(t) + scale.bandWidth * MARGIN.wide;
   const right = scale.x(t + 1) - scale.bandWidth * MARGIN.wide;
-  const [top, bottom] = [scale.y(kwhOf(need)), scale.y(kwhOf(consumed))];
+  const top = scale.y(kwhOf(need));
+  const bottom = scale.y(kwhOf(consumed));
   return [
     polyline("unserved", [
       [left, bottom],

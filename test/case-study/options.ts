@@ -57,7 +57,8 @@ export function readCaseStudyOptions(argv: readonly string[]): CaseStudyOptions 
 
 function labelOf(text: string): readonly [string, string] {
   const at = text.indexOf("=");
-  const [name, label] = [text.slice(0, at), text.slice(at + 1)];
+  const name = text.slice(0, at);
+  const label = text.slice(at + 1);
   if (NAMES.some((known) => known === name) && LABEL.test(label)) return [name, label];
   throw new UsageError(
     `--label is ${JSON.stringify(text)}: give NAME=TEXT with up to 64 letters, digits and .:_-, NAME one of ${NAMES.join(", ")}`,

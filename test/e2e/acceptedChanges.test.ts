@@ -54,7 +54,8 @@ test("a payment and prices survive a restart and a power cut, and expired prices
       edso tariff set --trade 0.22 --from $(date -d '3 days' +%F) --yes ${ADMIN}`);
     await shell.stop(first);
     await kill(await start(shell, "h1"));
-    const [one, two] = [await start(shell, "h1"), await start(shell, "h2")];
+    const one = await start(shell, "h1");
+    const two = await start(shell, "h2");
     assert.equal(await decided(shell), ["payment applied", "policy applied"]);
     await shell.until("edso accounts --data h2", /h2.*31\.20/);
 

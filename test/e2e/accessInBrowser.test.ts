@@ -9,7 +9,8 @@ import { hasPrograms } from "../support/runner/hasPrograms.ts";
 import { ownerCommand, PASSWORD } from "../support/web/accessWorld.ts";
 import { householdIn, withPage } from "../support/web/pageWorld.ts";
 
-const [SECOND, THIRD] = ["lantern meadow cobalt", "quince saddle orbit"];
+const SECOND = "lantern meadow cobalt";
+const THIRD = "quince saddle orbit";
 
 /** Reads the recovery code from its screen, and leaves that screen. */
 async function keptCode(tab: Tab): Promise<string> {

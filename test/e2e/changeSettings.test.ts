@@ -65,7 +65,9 @@ test("the agent takes changes over, undoes one that it cannot start with, and se
 /** Adds up the ledger's generated energy until every interval from `from` to beyond `to` is settled. */
 async function energyOnceClosed(data: string, from: number, to: number) {
   const registers = new Map<number, bigint>();
-  let [settledWh, intervals, catchUps] = [0n, 0, 0];
+  let settledWh = 0n;
+  let intervals = 0;
+  let catchUps = 0;
   const span = () => [from, Math.max(...registers.keys())] as const;
   await blockWith(data, 1, ({ body }) => {
     const late = body.late.map(({ signed }) => signed);

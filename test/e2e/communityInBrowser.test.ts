@@ -26,7 +26,8 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
   test("a treasurer gets from a list of members to paid bills, and corrects them after a restart", () =>
     withTemporaryDirectory(async (directory) => {
       await buildProgram();
-      const [[port], browser] = [await freePorts(1), await Chromium.start()];
+      const [port] = await freePorts(1);
+      const browser = await Chromium.start();
       const file = async (name: string, content: string | Uint8Array) => {
         await writeFile(join(directory, name), content);
         return { file: join(directory, name) };

@@ -18,7 +18,9 @@ test.before(buildProgram);
 
 test("restores a site with one gateway, and settles the time since the backup from the meters' counters", () =>
   withTemporaryDirectory((root) => {
-    const [data, restored, file] = [join(root, "site"), join(root, "new-card"), join(root, "site.backup")];
+    const data = join(root, "site");
+    const restored = join(root, "new-card");
+    const file = join(root, "site.backup");
     const passphrase = ["--passphrase-file", join(root, "passphrase")];
     return withLoneSite(data, root, async (site) => {
       await writeFile(join(root, "passphrase"), "correct horse battery staple\n");

@@ -81,7 +81,8 @@ if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
       withTemporaryDirectory((directory) =>
         withBroker(directory, async (broker) => {
           const older = await onlyOlderVersion(join(directory, "plain.sock"), Uint8Array.from(refusal));
-          const [heard, passwordFile] = [broker.subscribe(), join(directory, "password")];
+          const heard = broker.subscribe();
+          const passwordFile = join(directory, "password");
           await writeFile(passwordFile, LOGIN.password);
           const login = { url: older.url, username: LOGIN.user, passwordFile };
           const line = await firstLine(login, () => next(heard, "edso/one/height"));

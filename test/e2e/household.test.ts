@@ -49,7 +49,8 @@ async function askApi({ url, data, demo, name }: DemoWithPage): Promise<void> {
   const { interval, height, trades } = demo.lines.find((line) =>
     line.trades.some(({ from }) => from === name),
   )!;
-  const [from, to] = [String(interval), String(interval + 1)];
+  const from = String(interval);
+  const to = String(interval + 1);
   const { reference } = (await ask(`lines?from=${from}&to=${to}`)).lines[0];
   const { readings } = JSON.parse((await edso("explain", reference, "--json", "--data", data)).stdout);
   const hash = readings.find(({ member }: { member: string }) => member === name).framesHash;

@@ -69,15 +69,17 @@ const BILLS: OwnBillsView = {
   ...EUROS,
   bills: [
     {
-      ...{ number: 1, hash: hashAt(1), state: "overdue", date: "2026-02-15", dueDate: "2026-02-15" },
-      ...{
-        ...EUROS,
-        firstDay: "2026-01-01",
-        lastDay: "2026-01-31",
-        totalCents: 1_234,
-        openCents: 1_234,
-        rest: null,
-      },
+      number: 1,
+      hash: hashAt(1),
+      state: "overdue",
+      date: "2026-02-15",
+      dueDate: "2026-02-15",
+      ...EUROS,
+      firstDay: "2026-01-01",
+      lastDay: "2026-01-31",
+      totalCents: 1_234,
+      openCents: 1_234,
+      rest: null,
     },
   ],
   transfer: {
@@ -88,7 +90,11 @@ const BILLS: OwnBillsView = {
     reference: "RF18",
     code: null,
   },
-  ...{ missing: 0, sender: null, receivedMs: 0, isBehind: false, isUnconfirmed: false },
+  missing: 0,
+  sender: null,
+  receivedMs: 0,
+  isBehind: false,
+  isUnconfirmed: false,
 };
 
 const test = suite("the dashboard in difficult states");

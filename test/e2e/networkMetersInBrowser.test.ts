@@ -66,7 +66,8 @@ else if (hasPrograms(WHAT, "chromium"))
   });
 
 async function openHome(root: string, ends: (() => Promise<unknown>)[]) {
-  const [data, hosts] = [join(root, "data"), join(root, "hosts")];
+  const data = join(root, "data");
+  const hosts = join(root, "hosts");
   const solar = { importWh: 12, exportWh: 3_400_000, powerW: -1_300 };
   const grid = { importWh: 5_000_000, exportWh: 2_000_000, powerW: 430 };
   const unused = { importWh: 0, exportWh: 0, powerW: 0 };
@@ -170,7 +171,8 @@ async function settle({ data, solar, grid, shelly, place, start }: Home): Promis
   const signed = await edso("admin", "genesis", join(data, "enrolment.cbor"), ...files, ...STREET);
   assert.is(signed.code, 0, signed.stderr);
   solar.powerW = grid.powerW = 0;
-  const [agent, client] = [start("start", "--no-page"), agentClient(join(data, "agent.sock"))];
+  const agent = start("start", "--no-page");
+  const client = agentClient(join(data, "agent.sock"));
   const nextBlock = () => agent.logged("block.committed", agent.named("block.committed").length + 1);
   const untilMeasured = () =>
     eventually("a measured interval", async () => {

@@ -23,7 +23,8 @@ test("is refused by `edso start`, and leaves the ledger alone", () =>
     const meter = "consumption:eastron-sdm630:1:77";
     const data = await setUpSolo({ directory, line, meter, intervalSeconds: 2 });
     const own = join(data, "genesis.cbor");
-    const [first, second] = [join(directory, "first"), join(directory, "second")];
+    const first = join(directory, "first");
+    const second = join(directory, "second");
     await copyFile(own, first);
     const rules = ["--microgrid", "lab", "--interval-seconds", "2", "--mode", "islanded"];
     const files = ["--out", second, "--admin-keys", join(directory, "admin"), join(data, "enrolment.cbor")];

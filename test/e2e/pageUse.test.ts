@@ -195,7 +195,8 @@ test("an invitation is read from its file, its refusal is explained, and no port
 });
 
 test("a gateway without a time server takes the phone's time, a name in any script, and prints one sheet", () => {
-  let [behindMs, isSet] = [400 * 86_400_000, false];
+  let behindMs = 400 * 86_400_000;
+  let isSet = false;
   const clock: PageModules["clock"] = {
     nowMs: () => Date.now() - behindMs,
     isSet: async () => isSet,

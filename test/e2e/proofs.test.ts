@@ -65,17 +65,16 @@ async function followsNewBlocks(url: string, cwd: string): Promise<void> {
   assert.is((await fetch(new URL("/api/v1/pointers/1", url), { headers })).status, 200);
   const args = ["light", url, "--genesis", "genesis.cbor", "--dir", "light", "--key-file", "key"];
   const node = spawn(process.execPath, [PROGRAM, ...args], { cwd, stdio: ["ignore", "pipe", "inherit"] });
-  const [heads, ended] = [[] as Buffer[], once(node, "exit")];
+  const heads = [] as Buffer[];
+  const ended = once(node, "exit");
   node.stdout.on("data", (head) => heads.push(head));
   await until("a second head", () => heads.length >= 2, 120_000).finally(() => node.kill("SIGINT"));
   assert.equal(await ended, [0, null]);
 }
 
 async function checksInBrowser(url: string, directory: string): Promise<void> {
-  const [proof, genesis] = [
-    await readFile(join(directory, "proof")),
-    await readFile(join(directory, "genesis.cbor")),
-  ];
+  const proof = await readFile(join(directory, "proof"));
+  const genesis = await readFile(join(directory, "genesis.cbor"));
   await writeFile(
     join(directory, "changed"),
     proof.map((byte, at) => (at === proof.length >> 1 ? byte ^ 1 : byte)),

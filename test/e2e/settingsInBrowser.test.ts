@@ -38,17 +38,17 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
     withMeteredSolo(({ directory, data, start }) =>
       withServer(accepting, async (host) => {
         const [port = 0, closed] = await freePorts(2);
-        const [agent, broker, browser] = [start(), new Mosquitto(directory, port), await Chromium.start()];
+        const agent = start();
+        const broker = new Mosquitto(directory, port);
+        const browser = await Chromium.start();
         try {
           await broker.start();
           const heard = broker.subscribe();
           const url = String((await agent.logged("page.offered")).url);
           const code = /\w{4}-\w{4}/.exec((await edso("owner", "code", "--data", data)).stdout)?.[0] ?? "";
           await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
-          const [tab, other] = [
-            await browser.open(`${url}/#/settings`, PHONE),
-            await browser.open(`${url}/#/settings/evcc`, PHONE),
-          ];
+          const tab = await browser.open(`${url}/#/settings`, PHONE);
+          const other = await browser.open(`${url}/#/settings/evcc`, PHONE);
           for (const one of [tab, other]) await one.does(["Dashboard password", PASSWORD], "Sign in");
           await other.fill("Address of evcc", "127.0.0.1:1");
 

@@ -19,12 +19,14 @@ test("its gateway opens the generated ledger, accepts a payment from the command
     await buildProgram();
     const words = ["site", "demo", "--points", "2", "--days", "2", "--hourly", "--data", data];
     const demo = spawn(process.execPath, [PROGRAM, ...words], { stdio: ["ignore", "ignore", "inherit"] });
-    const [ended, agent] = [once(demo, "exit"), agentClient(join(data, "agent.sock"))];
+    const ended = once(demo, "exit");
+    const agent = agentClient(join(data, "agent.sock"));
     try {
       while (demo.exitCode === null && !(await agent.status().catch(() => null))) await sleep(250);
       assert.not.match(JSON.stringify(await agent.status()), "AMNESIA");
       const pay = () => edso("site", "book", "5", "--from", "cash", "--to", "1", "--yes", "--data", data);
-      const [first, second] = [await pay(), await pay()];
+      const first = await pay();
+      const second = await pay();
       assert.equal([first.code, first.stderr, second.code], [0, "", 0]);
       assert.match(second.stderr, /^edso: warning: .* already /);
     } finally {

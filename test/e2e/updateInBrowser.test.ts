@@ -70,7 +70,8 @@ function declare(world: UpdateWorld): void {
     test("the owner installs a file and the newest release, but nothing that another key has signed", () =>
       withTemporaryDirectory(async (directory) => {
         const deb = await world.build("0.2.0", "sound");
-        const [signed, foreign] = [join(directory, "signed"), join(directory, "foreign")];
+        const signed = join(directory, "signed");
+        const foreign = join(directory, "foreign");
         await writeFile(signed, await bundleOf(deb, world.keys[0]));
         // The updater refuses this file at its first piece, while the browser has several more to send.
         await writeFile(foreign, Buffer.concat([await bundleOf(deb, privateKey()), Buffer.alloc(2_000_000)]));

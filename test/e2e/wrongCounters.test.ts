@@ -43,10 +43,8 @@ test("the treasurer's restarted gateway warns of another home's meter while that
       await Promise.all(HOMES.map((name) => street.start(name)));
       const kept = mismatchReportsFile(street.path("oak-1"));
       const last = await street.until("oak-1", async (agent) => {
-        const [from, { lastInterval }] = [
-          kept.read()?.reports[0]?.periods[0]?.from,
-          (await agent.status()).ledger,
-        ];
+        const from = kept.read()?.reports[0]?.periods[0]?.from;
+        const { lastInterval } = (await agent.status()).ledger;
         return from !== undefined && (lastInterval ?? 0) > from && lastInterval;
       });
       await Promise.all(HOMES.map((name) => street.end(name, "SIGKILL")));

@@ -37,7 +37,8 @@ export async function withContinuedLedger(
   use: (ledger: ContinuedLedger) => Promise<void>,
 ): Promise<void> {
   const genesis = accepted(readGenesis(new Uint8Array(readFileSync(join(data, "genesis.cbor"))), verify));
-  const [context, store] = [ledgerContext(genesis, verify), await openStore(join(data, "ledger"))];
+  const context = ledgerContext(genesis, verify);
+  const store = await openStore(join(data, "ledger"));
   const admin = identityOf(keys("grid-admin"));
   const voters = existsSync(join(data, "keys"))
     ? [await REAL_DISK.loadIdentity(join(data, "keys"))]
@@ -47,7 +48,9 @@ export async function withContinuedLedger(
   const agent = agentOver(past);
   const status = async () => ({ ...(await agent.status()), sync: { behindBy: 0 } });
   const overrides = {
-    ...{ verify, answers: "y", agentClient: () => ({ ...agent, status }) as LocalApi },
+    verify,
+    answers: "y",
+    agentClient: () => ({ ...agent, status }) as LocalApi,
     loadIdentity: async (path: string) =>
       path === keys("grid-admin") ? admin : REAL_DISK.loadIdentity(path),
   };
@@ -80,10 +83,8 @@ class AllVoters extends HistoryGateway {
       intervals: Array.from({ length: count }, () => []),
       transactions: this.waiting.splice(0),
     });
-    const [place, { voters, chainId, epoch }] = [
-      { height: state.height, blockHash: state.head },
-      next.voters,
-    ];
+    const place = { height: state.height, blockHash: state.head };
+    const { voters, chainId, epoch } = next.voters;
     const common = { ...place, kind: "commit", round: round(0), held: NO_ITEMS } as const;
     const signers = [];
     for (const { id: voter } of voters) {
@@ -94,10 +95,8 @@ class AllVoters extends HistoryGateway {
         signature: await key.sign(signBytesOf({ ...common, voter }, chainId, epoch)),
       });
     }
-    const [encoded, certificate] = [
-      encodeBlock(block),
-      encodeCommitCertificate({ ...common, signers }, voters),
-    ];
+    const encoded = encodeBlock(block);
+    const certificate = encodeCommitCertificate({ ...common, signers }, voters);
     await store.commit(
       { ...place, block: encoded, certificate },
       encodeState(state),

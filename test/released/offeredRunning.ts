@@ -17,7 +17,8 @@ import type { Surface } from "./surface.ts";
 
 const STREET = "a8c1630";
 /** The gateway that runs, and the member that queries it as a neighbour. */
-const [RUNNING, NEIGHBOUR] = ["dep1", "dep2"] as const;
+const RUNNING = "dep1";
+const NEIGHBOUR = "dep2";
 /** The frames hash of a stored reading whose frames the gateway keeps. */
 const FRAMES = "61dd12a6e2e2e73c5fd663bf0f43e2d5a48e6ed99e008a47d502f0e52eed9800";
 

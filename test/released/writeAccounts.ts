@@ -40,7 +40,8 @@ const [version, street] = process.argv.slice(2);
 if (version === undefined || street === undefined) throw new Error("usage: writeAccounts.ts VERSION STREET");
 await buildProgram();
 await withTemporaryDirectory(async (directory) => {
-  const [community, site] = [join(directory, "community/data"), join(directory, "site/data")];
+  const community = join(directory, "community/data");
+  const site = join(directory, "site/data");
   await writeCommunity(community);
   await writeSite(site);
   pack(`${version}/accounts.tar.br`, directory, ["community", "site"]);

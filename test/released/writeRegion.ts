@@ -19,7 +19,8 @@ import { PARTIES } from "../support/region/testRegion.ts";
 import { migrationDigests } from "./migrationDigests.ts";
 import { record, recordedPath } from "./recordedFiles.ts";
 
-const [FIRST_DAY, AT] = ["2026-11-28", "2026-12-03T00:00:00.000Z"];
+const FIRST_DAY = "2026-11-28";
+const AT = "2026-12-03T00:00:00.000Z";
 const DAYS = "--from 2026-11-30 --to 2026-12-02";
 const LINES: Readonly<Record<Role, readonly string[]>> = {
   "grid-admin": ["street list", "street show ferry-road", "deployments"],

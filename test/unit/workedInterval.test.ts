@@ -12,7 +12,8 @@ const PAGE = readFileSync(new URL("../../docs/concepts/how-it-works.md", import.
 
 test("the trades and amounts of the worked interval follow from its readings", () => {
   const rows = [...PAGE.matchAll(/^\| oak-\d \|(.*)\|$/gm)].map(([, cells]) => cells!.split("|").map(Number));
-  const [readings, results] = [rows.slice(0, 4), rows.slice(4)];
+  const readings = rows.slice(0, 4);
+  const results = rows.slice(4);
   const members = readings.map((_, place) => testMember(place));
   const outcome = balance({
     interval: intervalIndex(7),

@@ -60,10 +60,8 @@ function followsSurplus(loadpoint: Loadpoint): boolean {
 }
 
 function hasLimits(loadpoint: Loadpoint): boolean {
-  const [least, most] = [
-    numberIn(loadpoint, "effectiveMinCurrent"),
-    numberIn(loadpoint, "effectiveMaxCurrent"),
-  ];
+  const least = numberIn(loadpoint, "effectiveMinCurrent");
+  const most = numberIn(loadpoint, "effectiveMaxCurrent");
   const hasPhases = [1, 2, 3].includes(numberIn(loadpoint, "phasesActive"));
   return (
     least > 0 && least <= most && most <= MAX_AMPERES && hasPhases && Number.isFinite(loadpoint.chargePower)

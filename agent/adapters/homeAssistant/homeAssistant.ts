@@ -118,7 +118,8 @@ export class HomeAssistant {
 
   /** Publishes the sensors of the surplus signal when they are due. Call it with every new advice. */
   noteAdvice(advice: SurplusView): void {
-    const [client, known] = [this.#client, this.#known];
+    const client = this.#client;
+    const known = this.#known;
     if (!client?.connected || known === null || !this.#surplus.takeTurn(advice, performance.now())) return;
     const entities = this.#surplus.entities(advice, known.isSite);
     if (this.#announced !== null && entities.every(({ id }) => known.ids.has(id)))

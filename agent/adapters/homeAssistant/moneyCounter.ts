@@ -118,7 +118,8 @@ export class MoneyCounter {
    * blocks that must be counted again are gone.
    */
   #totalsFor({ microgrid, clock, now, ledger }: StatusView, currency: string): MoneyTotals | null {
-    const [totals, street] = [this.#totals, microgrid.chainId];
+    const totals = this.#totals;
+    const street = microgrid.chainId;
     const isLost = this.#isRecounting && totals !== null && ledger.base > totals.height + 1;
     const isOwn = totals?.street === street && totals.currency === currency && !isLost;
     if (clock === "unsynchronised") return isOwn ? totals : null;

@@ -293,7 +293,8 @@ function payloadsOf(
   held: readonly OutboxRecord[],
   records: readonly OutboxRecord[],
 ): readonly [payload: Uint8Array, earlier: Uint8Array | null] {
-  const [[earlier], [only]] = [held, records];
+  const [earlier] = held;
+  const [only] = records;
   if (only === undefined || held.length > 1 || records.length > 1)
     return [encodeOutboxRecord({ kind: "group", records: [...held, ...records] }), null];
   return [encodeOutboxRecord(only), earlier === undefined ? null : encodeOutboxRecord(earlier)];

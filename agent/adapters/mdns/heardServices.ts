@@ -38,7 +38,8 @@ export class HeardServices {
       if (ttl === 0) this.#heard.delete(keyOf(heard));
       else if (kind === "TXT") heard.facts = factsOf(data);
       else if (kind === "SRV") {
-        const [port, hostName] = [portOf(data), (data as { target?: unknown } | null)?.target];
+        const port = portOf(data);
+        const hostName = (data as { target?: unknown } | null)?.target;
         if (port === null || typeof hostName !== "string") continue;
         // A repeater passes on the announcements of another network under its own address.
         const stated = records.filter((one) => one.type === "A" && isNamed(one.name, hostName));

@@ -123,7 +123,8 @@ export class MemberSearch {
    * network.
    */
   #noteMove(): void {
-    const [before, now] = [this.#ownHosts, this.#search.ownHosts()];
+    const before = this.#ownHosts;
+    const now = this.#search.ownHosts();
     if (before.join() === now.join()) return;
     this.#ownHosts = now;
     this.#wanted = new Set();
@@ -143,7 +144,8 @@ export class MemberSearch {
    */
   #onResponse({ answers = [] }: Packet, host: string): void {
     for (const { name, data } of answers) {
-      const [peerId, port] = [this.#open.get(name), portOf(data)];
+      const peerId = this.#open.get(name);
+      const port = portOf(data);
       if (peerId === undefined || port === null) continue;
       this.#open.delete(name);
       this.#search.onFound(peerId, addressAt(host, port));

@@ -35,7 +35,8 @@ export function readEnergyCharts(body: string, query: PriceQuery): PriceAnswer {
   if (times.length === 0) return { kind: "prices", prices: [] };
   const stepS = stepOf(times);
   if (stepS === null) return invalidAnswer("times that are not ascending quarter hours or hours");
-  const [firstS, endS] = [Date.parse(query.first) / 1_000, Date.parse(query.last) / 1_000 + DAY_S];
+  const firstS = Date.parse(query.first) / 1_000;
+  const endS = Date.parse(query.last) / 1_000 + DAY_S;
   if (times[0] < firstS - ZONE_AHEAD_S || times.at(-1) > endS) return invalidAnswer("prices for other days");
   if (!values.every(isPlausible))
     return invalidAnswer(`a price that is not between ${PLAUSIBLE.lowest} and ${PLAUSIBLE.highest} EUR/MWh`);
@@ -75,7 +76,8 @@ function isPlausible(value: unknown): boolean {
 }
 
 function patternFault(prices: readonly TimedPrice[]): string | null {
-  let [gaps, sameSinceMs] = [0, 0];
+  let gaps = 0;
+  let sameSinceMs = 0;
   for (const [index, { startMs, endMs, price }] of prices.entries()) {
     const before = prices[index - 1];
     if (before !== undefined && before.endMs < startMs) gaps += 1;

@@ -11,8 +11,12 @@ const MAX_ANSWER_BYTES = 4_096;
 /** @throws AgentError with a `LinkFailure` as its code */
 export async function askIdentity({ url, caPem }: RegionAddress): Promise<RegionIdentity> {
   const response = await askService({
-    ...{ url, path: REGION_IDENTITY_PATH, caPem, mediaType: "application/json" },
-    ...{ maxAnswerBytes: MAX_ANSWER_BYTES, timeoutMs: TIMEOUT_MS },
+    url,
+    path: REGION_IDENTITY_PATH,
+    caPem,
+    mediaType: "application/json",
+    maxAnswerBytes: MAX_ANSWER_BYTES,
+    timeoutMs: TIMEOUT_MS,
   });
   const identity = response.kind === "failed" ? undefined : identityIn(response);
   if (identity !== undefined) return identity;

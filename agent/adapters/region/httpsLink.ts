@@ -35,7 +35,12 @@ export function httpsLink({
     if (caFile !== undefined && trusted === null)
       return failed("SENDER_CA_FILE", "The file region.caFile cannot be read, or has no PEM certificate.");
     const response = await askService({
-      ...{ url, path: UPLOAD_PATH, caPem: trusted, mediaType: UPLOAD_MEDIA_TYPE, body, stopped },
+      url,
+      path: UPLOAD_PATH,
+      caPem: trusted,
+      mediaType: UPLOAD_MEDIA_TYPE,
+      body,
+      stopped,
       maxAnswerBytes: MAX_ANSWER_BYTES,
       timeoutMs: timeoutMs + body.length / SLOWEST_BYTES_PER_MS,
     });

@@ -12,7 +12,8 @@ import { constants } from "node:fs";
 import { type FileHandle, open } from "node:fs/promises";
 
 const FILE_MODE = 0o600;
-const [BLANK, NEWLINE] = [0x20, 0x0a];
+const BLANK = 0x20;
+const NEWLINE = 0x0a;
 const MAX_PADDING_BYTES = 65_536;
 /** Maximum padding as a fraction of the file's maximum size. */
 const MAX_PADDING_FRACTION = 1 / 64;

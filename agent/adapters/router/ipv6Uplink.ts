@@ -32,7 +32,8 @@ export async function ipv6Uplink(): Promise<Ipv6Uplink | null> {
  */
 export function ipv6UplinkIn(addresses: string, routes: string): Ipv6Uplink | null {
   const route = rowsOf(routes).find(([to, bits, , , via]) => to === ANY && bits === "00" && via !== ANY);
-  const [via, device] = [route?.[4], route?.[9]];
+  const via = route?.[4];
+  const device = route?.[9];
   const [hex] =
     rowsOf(addresses).find(
       ([own = "", , , , flags = "", on]) =>

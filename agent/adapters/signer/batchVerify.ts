@@ -49,7 +49,8 @@ export function batchVerify(openssl: NodeVerifier = nodeVerifier()): BatchVerify
 }
 
 function recentlyGood() {
-  let [newer, older] = [new Set<string>(), new Set<string>()];
+  let newer = new Set<string>();
+  let older = new Set<string>();
   return {
     has: (id: string) => newer.has(id) || older.has(id),
     note(id: string, holds: boolean): boolean {

@@ -34,7 +34,8 @@ export async function readMarks(
     const bytes = value.subarray(0, HEIGHT_BYTES);
     return Buffer.compare(bytes, encodeHeight(head)) > 0 ? null : { value, at: decodeHeight(bytes) };
   };
-  const [verifiedMark, audit] = [await read(VERIFIED_KEY), await read(AUDITED_KEY)];
+  const verifiedMark = await read(VERIFIED_KEY);
+  const audit = await read(AUDITED_KEY);
   const audited = audit?.at ?? height(0);
   // A mark below the base says nothing about the chain's blocks, so its hash does not matter.
   if (verifiedMark === null || verifiedMark.at < base)

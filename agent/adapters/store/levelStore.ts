@@ -290,7 +290,8 @@ class LevelStore implements LedgerStore {
     this.#database.refuseAfterFailure();
     this.#watch.refuseIfDamaged();
     if (this.#isCommitting || !isNext) {
-      const [headHeight, isCommitting] = [this.#headHeight, this.#isCommitting];
+      const headHeight = this.#headHeight;
+      const isCommitting = this.#isCommitting;
       throw new StoreError("STORE_NOT_NEXT", { height: block.height, headHeight, isCommitting });
     }
     this.#isCommitting = true;

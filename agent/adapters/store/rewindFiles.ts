@@ -106,7 +106,8 @@ async function readManifest(path: string): Promise<RewindManifest> {
  * the path, whatever is in the data directory is the replacement.
  */
 async function replace(dataDirectory: string, committed: string, path: string): Promise<void> {
-  const [inUse, kept] = [join(dataDirectory, path), join(committed, path)];
+  const inUse = join(dataDirectory, path);
+  const kept = join(committed, path);
   if (!(await exists(kept))) await ((await exists(inUse)) ? move(inUse, kept) : makeDirectoryDurably(kept));
   const replacement = join(committed, REPLACEMENTS, path);
   if (await exists(replacement)) await move(replacement, inUse);

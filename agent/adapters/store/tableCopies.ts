@@ -77,7 +77,8 @@ export async function withScanCopy<T>(directory: string, read: (copy: string) =>
  */
 export function removeAbandonedCopies(folder: string, nowMs: number): void {
   for (const name of readdirSync(folder)) {
-    const [copy, pid] = [join(folder, name), SCAN_NAME.exec(name)?.[1]];
+    const copy = join(folder, name);
+    const pid = SCAN_NAME.exec(name)?.[1];
     if (pid === undefined || mayBeInUse(copy, Number(pid))) continue;
     try {
       const found = lstatSync(copy);

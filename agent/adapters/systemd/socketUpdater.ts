@@ -57,6 +57,7 @@ function open(path: string, source: string): UpdateConnection {
 }
 
 function withoutResult(): UpdateOutcome {
-  const [at, what] = [new Date().toISOString(), "the updater reported no result"];
+  const at = new Date().toISOString();
+  const what = "the updater reported no result";
   return { state: "refused", from: null, to: null, at, code: "UPDATE_ENDED", what, why: null, next: null };
 }

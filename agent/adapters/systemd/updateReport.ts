@@ -50,7 +50,9 @@ export function resultIn<State extends string>(
     return null;
   }
   const field = (key: string) => (typeof report?.[key] === "string" ? report[key] : null);
-  const [state, at, what] = [states.find((one) => one === field("state")), field("at"), field("what")];
+  const state = states.find((one) => one === field("state"));
+  const at = field("at");
+  const what = field("what");
   if (state === undefined || at === null || what === null) return null;
   return {
     state,

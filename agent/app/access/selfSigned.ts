@@ -28,7 +28,8 @@ const extension = (id: string, content: asn1.AsnType) =>
 /** Returns a new key and its certificate for a host's name in mDNS, both as PEM in one text. */
 export function selfSigned(hostname: string): string {
   const { publicKey, privateKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
-  const [host, algorithm] = [`${hostname.split(".")[0]}.local`, sequence(oid(OIDS.ecdsaWithSha256))];
+  const host = `${hostname.split(".")[0]}.local`;
+  const algorithm = sequence(oid(OIDS.ecdsaWithSha256));
   const name = sequence(
     new asn1.Set({ value: [sequence(oid(OIDS.commonName), new asn1.Utf8String({ value: host }))] }),
   );

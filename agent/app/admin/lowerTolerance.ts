@@ -29,6 +29,7 @@ export function toleranceWithout(
     ({ address, isVoter }) => isVoter && (address === member || !leaving.includes(address)),
   ).length;
   if (voters < 2 || members.some(({ address, isVoter }) => address === member && !isVoter)) return null;
-  const [before, after] = [maxFaulty(voters), maxFaulty(voters - 1)];
+  const before = maxFaulty(voters);
+  const after = maxFaulty(voters - 1);
   return after < before ? { voters, before, after } : null;
 }

@@ -103,7 +103,8 @@ async function submitSteps(
   admin: Identity,
   steps: readonly Step[],
 ): Promise<void> {
-  const [sequence, contents]: [number, TransactionContent[]] = [freeSequenceOf(info), []];
+  const sequence: number = freeSequenceOf(info);
+  const contents: TransactionContent[] = [];
   for (const [purpose, successor] of steps) {
     const signing = { ...street, sequence: sequence + contents.length };
     contents.push({ kind: "succession", ...(await signSuccession(admin, signing, purpose, successor)) });

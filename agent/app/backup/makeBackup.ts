@@ -55,7 +55,8 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   const { name, dataDirectory } = config;
   await source.loadIdentity(join(dataDirectory, KEYS_DIRECTORY));
   // The state is read before the files, so that a change during the backup counts as missing from it.
-  const [madeAtMs, state] = [Date.now(), await stateOfGateway(config)];
+  const madeAtMs = Date.now();
+  const state = await stateOfGateway(config);
   const files = await gatherFiles(configFile, config);
   const first = encodeContents({ name, version, madeAtMs, files });
   readContents(first, configFile);
@@ -93,7 +94,8 @@ async function* fullFile(
   { source, context, watch }: BackupLedger,
 ): AsyncGenerator<Uint8Array, number> {
   const head = await source.head();
-  const [newest, base] = [head?.height ?? 0, height(head?.base ?? 0)];
+  const newest = head?.height ?? 0;
+  const base = height(head?.base ?? 0);
   const items = exportBytes(source, context, { from: 1, to: newest, base });
   const ledger = watch?.(items, newest - base) ?? items;
   yield* sealStream(encodeFullContents(first, dataDirectory, ledger, onFile), passphrase);

@@ -59,7 +59,8 @@ async function gapsOf(
   agent: FactsAgent,
   nowMs: number,
 ): Promise<readonly BackupGap[]> {
-  const [state, isSite] = [await stateOfGateway(config), keepsSiteAccounts(config.dataDirectory)];
+  const state = await stateOfGateway(config);
+  const isSite = keepsSiteAccounts(config.dataDirectory);
   const gaps: BackupGap[] = (["keys", "meters", "epoch"] as const).filter(
     (part) => saved[part] !== state[part],
   );

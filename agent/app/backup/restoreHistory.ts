@@ -48,7 +48,8 @@ export async function restoreHistory(
 ): Promise<RestoredLedger> {
   const context = await readGenesisFile(join(directory, GENESIS_FILE_NAME), tools.verify);
   await tools.createVoteJournal(directory, "new");
-  const [store, path] = [await tools.openStore(directory), join(directory, LEDGER_EXPORT)];
+  const store = await tools.openStore(directory);
+  const path = join(directory, LEDGER_EXPORT);
   const file = { path, items: tools.readExport(path), failure: "BACKUP_DAMAGED" } as const;
   const state = await fillLedger(store, context, file, interrupted).finally(() => store.close());
   await rm(path);

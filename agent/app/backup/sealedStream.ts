@@ -48,7 +48,9 @@ export async function* sealStream(
  */
 export async function checkFile(path: string): Promise<CheckedFile> {
   const hash = createHash("sha256");
-  let [header, end, length] = [Buffer.alloc(0), Buffer.alloc(0), 0];
+  let header = Buffer.alloc(0);
+  let end = Buffer.alloc(0);
+  let length = 0;
   for await (const piece of streamInputFile(path)) {
     if (length < HEADER_BYTES) header = Buffer.concat([header, piece]).subarray(0, HEADER_BYTES);
     checkMagic(header, path);

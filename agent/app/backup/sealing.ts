@@ -65,7 +65,8 @@ export async function beginSealing(
   format: number,
   passphrase: string,
 ): Promise<{ readonly header: Buffer; readonly cipher: CipherGCM }> {
-  const [salt, nonce] = [randomBytes(SALT_BYTES), randomBytes(NONCE_BYTES)];
+  const salt = randomBytes(SALT_BYTES);
+  const nonce = randomBytes(NONCE_BYTES);
   const header = Buffer.concat([MAGIC, Buffer.of(format, COST.log2N, COST.r, COST.p), salt, nonce]);
   const cipher = createCipheriv(CIPHER, await keyOf(header, passphrase), nonce).setAAD(header);
   return { header, cipher };

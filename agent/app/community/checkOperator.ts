@@ -45,7 +45,8 @@ export async function checkOperator(
   ledger?: OpenLedger<StateSource>,
   onProgress?: Progress,
 ): Promise<OperatorCheck> {
-  const [{ settings, time, tenants }, series] = [community, joined(read)];
+  const { settings, time, tenants } = community;
+  const series = joined(read);
   const members = Object.entries(community.members).flatMap(([account, { holdings, gateway }]) => {
     const points = holdings.filter((one) => overlaps(heldDays(one), span)).map(({ point }) => point);
     const name = `${account} ${tenants[account as SiteAccount]?.name ?? ""}`.trim();
@@ -68,7 +69,12 @@ export async function checkOperator(
   const period = { fromMs: time.instantOf(dateOfDay(span.from)), toMs: time.instantOf(dateOfDay(span.to)) };
   const signed = ledger && (await readSignedReadings(ledger, gateways, period));
   const checking = reconcile({
-    ...{ series, scheme, shares, members, timeZone: time.zone, currency: settings.currency },
+    series,
+    scheme,
+    shares,
+    members,
+    timeZone: time.zone,
+    currency: settings.currency,
     ...(signed && { readings: signed.readings }),
     priceAt: buyerPrices(community, span),
   });
@@ -125,10 +131,8 @@ function buyerPrices({ settings, time }: Community, span: DaySpan): (atMs: numbe
 
 /** Joins the series of each point and direction. Of two that overlap, the later one counts. */
 function joined(all: readonly PointSeries[]): readonly PointSeries[] {
-  const [startOf, endOf] = [
-    (one: PointSeries) => one.edgesMs[0] ?? 0,
-    (one: PointSeries) => one.edgesMs.at(-1) ?? 0,
-  ];
+  const startOf = (one: PointSeries) => one.edgesMs[0] ?? 0;
+  const endOf = (one: PointSeries) => one.edgesMs.at(-1) ?? 0;
   return groupsOf(all, ({ point, direction }) => `${point} ${direction}`).map((same) => {
     const parts = same
       .filter(

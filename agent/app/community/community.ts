@@ -86,14 +86,19 @@ export async function openCommunity(dataDirectory: string): Promise<Community> {
   if (!isCommunity(dataDirectory)) throw new CommunityError("COMMUNITY_MISSING", { path: dataDirectory });
   const version = await versionOf(dataDirectory);
   const file = await readCommunityFile(dataDirectory);
-  const [id, payments] = [file.id as Hash, await readPayments(dataDirectory)];
-  const [time, settings] = [
-    new LocalTime(file.timeZone),
-    readBillSettings(dataDirectory, { TZ: file.timeZone }),
-  ];
+  const id = file.id as Hash;
+  const payments = await readPayments(dataDirectory);
+  const time = new LocalTime(file.timeZone);
+  const settings = readBillSettings(dataDirectory, { TZ: file.timeZone });
   return {
-    ...{ ...file, id, dataDirectory, version, payments, movements: movementsOf(payments) },
-    ...{ time, settings: inCurrency(settings, formerCurrencyOn(settings, dateAt(time, Date.now()))) },
+    ...file,
+    id,
+    dataDirectory,
+    version,
+    payments,
+    movements: movementsOf(payments),
+    time,
+    settings: inCurrency(settings, formerCurrencyOn(settings, dateAt(time, Date.now()))),
     tenants: await readTenants(dataDirectory),
     issued: issuedSeries(dataDirectory, await readIssuedBills(dataDirectory, id), INTERVAL_MS),
     imports: await readImports(dataDirectory),

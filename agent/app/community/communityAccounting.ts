@@ -43,8 +43,15 @@ export function communityAccounting(community: Community): CommunityAccounting {
   const { dataDirectory, settings, tenants, issued, time, movements } = community;
   const documentAt = async (entry: BillEntry) => documentOf(await issued.read(entry));
   const accounting: CommunityAccounting = {
-    ...{ kind: "community", community, dataDirectory, settings, tenants, issued, round: centsOf },
-    ...{ intervalMs: INTERVAL_MS, recipients: accountsOf(community) },
+    kind: "community",
+    community,
+    dataDirectory,
+    settings,
+    tenants,
+    issued,
+    round: centsOf,
+    intervalMs: INTERVAL_MS,
+    recipients: accountsOf(community),
     overview: () => overview(community),
     tariff: async () => null,
     change: changeGuard(dataDirectory, community.version),
@@ -80,7 +87,8 @@ function importedDays({ imports, time }: Community): DaySpan {
 }
 
 async function overview(community: Community): Promise<AccountsOverview> {
-  const [{ issued, settings, time, members }, days] = [community, importedDays(community)];
+  const { issued, settings, time, members } = community;
+  const days = importedDays(community);
   const billedTo = (account: string) => {
     const last = issued.current(account).at(-1);
     return last && dayAt(time, last.to * INTERVAL_MS);
@@ -88,10 +96,13 @@ async function overview(community: Community): Promise<AccountsOverview> {
   const unbilledOf = (account: string) => ({ from: billedTo(account) ?? days.from, to: days.to });
   const from = accountsOf(community).reduce((first, one) => Math.min(first, unbilledOf(one).from), days.to);
   const energyOf = energyReader(community, await readValues(community, { from, to: days.to }));
-  const [today, movementsOf] = [todayOf(community), byAccount(community.movements)];
+  const today = todayOf(community);
+  const movementsOf = byAccount(community.movements);
   const accounts: AccountsOverview["accounts"][number][] = [];
   for (const account of accountsOf(community)) {
-    const [entry, end, unbilled] = [issued.current(account).at(-1), billedTo(account), unbilledOf(account)];
+    const entry = issued.current(account).at(-1);
+    const end = billedTo(account);
+    const unbilled = unbilledOf(account);
     const bill = entry && (await issued.load(entry));
     const owed = [
       ...(bill ? [{ amount: BigInt(bill.figures.dueMicroCoins), date: dayOf(bill, community) }] : []),
@@ -137,7 +148,8 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
     order.accepted ?? [],
   );
   const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
-  const [figures, { boughtWh, soldWh }] = [ledgerFigures(run), run.drafted.allIn(run.period)];
+  const figures = ledgerFigures(run);
+  const { boughtWh, soldWh } = run.drafted.allIn(run.period);
   const billedCents = figures.reduce((sum, { totalCents }) => sum + totalCents, 0);
   const billedWh = (isSale: boolean) =>
     figures
@@ -146,7 +158,10 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
   const advice = await billAdvice(accounting, run);
   return {
     preview: {
-      ...{ ...summariseBills(run), ...advice, unread: [], lacksEarlierBills: false },
+      ...summariseBills(run),
+      ...advice,
+      unread: [],
+      lacksEarlierBills: false,
       warnings: [...run.drafted.warnings, ...lossWarnings(run.bills), ...advice.warnings],
       check: { billedCents, ledgerCents: billedCents, billRoundingCents: 0, unbilledWh: 0 },
       allocation: { boughtWh, soldWh, billedBoughtWh: billedWh(false), billedSoldWh: billedWh(true) },
@@ -197,7 +212,9 @@ function paymentsPlan(
     ({ kind, account, amount, date }): CommunityPayment => ({
       // A payout that came back is a refund with the opposite sign, so that the member's credit is open again.
       kind: kind === "bounced" && amount > 0n ? "refund" : kind,
-      ...{ account, microCoins: `${amount}`, date },
+      account,
+      microCoins: `${amount}`,
+      date,
       atMs: Math.max(time.instantOf(date), (issued.current(account).at(-1)?.to ?? 0) * INTERVAL_MS),
     }),
   );

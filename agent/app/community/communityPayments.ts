@@ -34,8 +34,11 @@ export async function addPayments(
 export function movementsOf(lists: PaymentLists): readonly Movement[] {
   return lists.flatMap((list, number) =>
     list.map(({ microCoins, ...one }, at) => ({
-      ...{ ...one, id: `${number + 1}.${at + 1}`, amount: -BigInt(microCoins) },
-      ...{ text: one.date, height: 0 },
+      ...one,
+      id: `${number + 1}.${at + 1}`,
+      amount: -BigInt(microCoins),
+      text: one.date,
+      height: 0,
     })),
   );
 }

@@ -28,10 +28,15 @@ export function dailyAdder(time: LocalTime, ofFileMs: number | null): (series: P
   const startOf = (day: number) =>
     midnights.get(day) ?? (midnights.set(day, time.instantOf(dateOfDay(day))).get(day) as number);
   return ({ edgesMs, shared, quality: qualities, createdMs: stated }) => {
-    const [amounts, incomplete] = [[] as DailyAmount[], [] as DaySpan[]];
+    const amounts = [] as DailyAmount[];
+    const incomplete = [] as DaySpan[];
     const first = dayAt(time, edgesMs[0] ?? 0);
-    let [from, to, newestMs] = [first, first, 0];
-    let [milliWh, quality, hasValue] = [edgesMs[0] === startOf(first) ? 0 : Number.NaN, 0, false];
+    let from = first;
+    let to = first;
+    let newestMs = 0;
+    let milliWh = edgesMs[0] === startOf(first) ? 0 : Number.NaN;
+    let quality = 0;
+    let hasValue = false;
     for (const [at, value] of shared.entries()) {
       const endMs = edgesMs[at + 1] ?? 0;
       milliWh += value;

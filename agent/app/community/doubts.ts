@@ -28,7 +28,8 @@ export async function withAcceptedDoubts(
   accepted: readonly Doubt[],
   corrects: boolean,
 ): Promise<readonly RunBill[]> {
-  const [stated, open] = [[] as RunBill[], new Map<string, Doubt>()];
+  const stated = [] as RunBill[];
+  const open = new Map<string, Doubt>();
   for (const one of bills) {
     const sources = one.standing === "new" ? await sourcesOf(community, one, drafted) : [];
     for (const { part, origin } of sources)

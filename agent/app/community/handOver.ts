@@ -33,7 +33,8 @@ export async function handOver({ dataDirectory }: Community): Promise<void> {
  */
 export async function takeOver({ dataDirectory }: Community): Promise<boolean> {
   if (!isHandedOver(dataDirectory)) return false;
-  const [path, paths] = [join(dataDirectory, HANDED_OVER_FILE), await pathsOf(dataDirectory)];
+  const path = join(dataDirectory, HANDED_OVER_FILE);
+  const paths = await pathsOf(dataDirectory);
   const stated = await readFile(path, "utf8").catch(failed("CLI_FILE_UNREADABLE", path));
   const hasSettings = Boolean(statSync(join(dataDirectory, BILL_FILE_NAME), { throwIfNoEntry: false })?.size);
   if (!hasSettings || stated !== (await digestOf(dataDirectory, paths)))

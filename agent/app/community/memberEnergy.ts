@@ -73,9 +73,11 @@ export function energyReader(
 ): (account: string, span: DaySpan) => MemberEnergy {
   const holdersOf = holderFinder(members);
   return (account, span) => {
-    const [found, faults] = [[] as PointEnergy[], [] as string[]];
+    const found = [] as PointEnergy[];
+    const faults = [] as string[];
     for (const holding of members[account]?.holdings.filter((one) => overlaps(heldDays(one), span)) ?? []) {
-      const [days, { point }] = [overlapOf(heldDays(holding), span), holding];
+      const days = overlapOf(heldDays(holding), span);
+      const { point } = holding;
       const named = `metering point ${point} of account ${account}`;
       // A direction that had a value on the day before must continue.
       const known = overlapOf(heldDays(holding), { ...days, from: days.from - 1 });
@@ -122,7 +124,8 @@ export function allEnergy(
       ? []
       : `metering point ${series.point} shared ${kwhText(whOf(unheld))} kWh ${spanText(days)}, but no member held it then (add it to the list, or import 0 for those days from a plain CSV)`;
   });
-  const [boughtWh, soldWh] = [whIn(points, "consumption"), whIn(points, "generation")];
+  const boughtWh = whIn(points, "consumption");
+  const soldWh = whIn(points, "generation");
   const provisional = points.filter((one) => one.values.some(isProvisional)).length;
   const doubts: (readonly [Doubt, string])[] = [];
   if (provisional > 0)

@@ -93,8 +93,10 @@ export async function parseMemberList(
     "point",
   ]);
   const days = rows.flatMap(({ cells }) => [cells.from, cells.until, cells.mandateDate, cells.taxFrom]);
-  const [readDate, accountFor] = [dateReader(days.filter(Boolean), dates), accountFinder(tenants, rows)];
-  const [listed, faults] = [new Map<SiteAccount, ListedMember>(), [] as ConfigFault[]];
+  const readDate = dateReader(days.filter(Boolean), dates);
+  const accountFor = accountFinder(tenants, rows);
+  const listed = new Map<SiteAccount, ListedMember>();
+  const faults = [] as ConfigFault[];
   for (const row of rows) {
     const { line } = row;
     const take: Take = (column, read) => {
@@ -139,11 +141,9 @@ function readRow(
     ...Object.entries({ iban, bic, mandateId, email, taxStatus, taxNumber }),
     ...(["mandateDate", "taxFrom"] as const).map((column) => [column, dayIn(column)]),
   ];
-  const [from, until, direction] = [
-    dayIn("from"),
-    dayIn("until"),
-    take("direction", directionIn(cells.direction)),
-  ];
+  const from = dayIn("from");
+  const until = dayIn("until");
+  const direction = take("direction", directionIn(cells.direction));
   if (texts.name === "")
     take("name", { message: "is empty", fix: "enter the member's name in each of its rows" });
   if (from && until && until < from)

@@ -28,8 +28,11 @@ export function merged(
   values: OperatorValues,
   isForced: boolean,
 ): Merge {
-  const [{ point, direction }, kept] = [series, [] as DaySpan[]];
-  const [added, replacing, replaced] = [[] as DailyAmount[], [] as DailyAmount[], new Set<Value>()];
+  const { point, direction } = series;
+  const kept = [] as DaySpan[];
+  const added = [] as DailyAmount[];
+  const replacing = [] as DailyAmount[];
+  const replaced = new Set<Value>();
   for (const amount of series.amounts) {
     const stored = values.distinct(series, amount);
     const [only] = stored;
@@ -68,7 +71,8 @@ export function cancelled(
   values: OperatorValues,
   isForced: boolean,
 ): Merge {
-  const [{ point, direction, span }, stored] = [series, values.distinct(series, series.span)];
+  const { point, direction, span } = series;
+  const stored = values.distinct(series, series.span);
   const kept = stored.filter((value) => !isForced && isLater(value.createdMs, file));
   const replaced = stored.filter((value) => !kept.includes(value));
   const empty = values

@@ -126,7 +126,8 @@ export async function addImport(
   original: Uint8Array,
   changes: readonly SeriesChanges[],
 ): Promise<void> {
-  const [directory, changed] = [join(dataDirectory, DIRECTORY), Buffer.from(JSON.stringify(changes))];
+  const directory = join(dataDirectory, DIRECTORY);
+  const changed = Buffer.from(JSON.stringify(changes));
   const changesHash = hashOf(changed);
   if (changed.length > MAX_ARCHIVE_BYTES)
     throw new FileError("CLI_FILE_UNWRITABLE", {

@@ -54,8 +54,10 @@ export async function planMemberBills(
   accepted: readonly Doubt[],
 ): Promise<Run<CommunityDrafts>> {
   const { dataDirectory, settings, issued, members, time } = community;
-  const [days, periodOf] = [wholeDaysOf(community, request), periodFinder(community)];
-  const [early, isFirstRun] = [await daysBeforeBills(community, days.from), issued.entries.length === 0];
+  const days = wholeDaysOf(community, request);
+  const periodOf = periodFinder(community);
+  const early = await daysBeforeBills(community, days.from);
+  const isFirstRun = issued.entries.length === 0;
   const gateway = gatewayOf(dataDirectory);
   const street = gateway === null ? null : await readOtherBills(gateway, "street");
   const excluded = (street ? billedTimes(street) : []).map(({ fromMs, toMs }) =>
@@ -65,7 +67,11 @@ export async function planMemberBills(
     ...(early &&
       isFirstRun && { earlier: byMonth(early).flatMap((month) => without(periodOf(month), excluded)) }),
     excludedBefore: () => excluded,
-    ...{ ...community, genesis: { intervalMs: INTERVAL_MS }, currencies: [], round: centsOf, since: 0 },
+    ...community,
+    genesis: { intervalMs: INTERVAL_MS },
+    currencies: [],
+    round: centsOf,
+    since: 0,
     lastNumber: issued.entries.length,
     adjustments: await taxedAdjustments(dataDirectory, settings),
     movementsOf: byAccount(community.movements),
@@ -107,23 +113,23 @@ async function drafts(
   request: RunRequest,
 ): Promise<CommunityDrafts> {
   const values = await readValues(community, neededDays(community, [request.period, ...parts]));
-  const [energyOf, totals] = [energyReader(community, values), new Map<string, AllEnergy>()];
+  const energyOf = energyReader(community, values);
+  const totals = new Map<string, AllEnergy>();
   const allIn = (period: Period) => {
     const key = `${period.from} ${period.to}`;
     if (!totals.has(key)) totals.set(key, allEnergy(community, values, daysOfPart(community, period)));
     return totals.get(key) as AllEnergy;
   };
-  const [details, movementsOf] = [
-    await readBankDetails(community.dataDirectory),
-    byAccount(community.movements),
-  ];
+  const details = await readBankDetails(community.dataDirectory);
+  const movementsOf = byAccount(community.movements);
   const faultsOf = (part: Part) => [
     ...allIn(part).faults,
     ...energyOf(part.account, daysOfPart(community, part)).faults,
   ];
   const warnings = new Set<string>();
   const redraft = (part: Part) => {
-    const [{ account }, [fault]] = [part, faultsOf(part)];
+    const { account } = part;
+    const [fault] = faultsOf(part);
     if (fault !== undefined) {
       warnings.add(
         `the bills ${spanText(daysOfPart(community, part))} are not compared with the values, because ${fault}`,

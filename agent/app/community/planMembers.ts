@@ -75,10 +75,8 @@ export async function planMembers(
 export async function storedMembers(community: Community): Promise<MembersPreview> {
   const banks = await readBankDetails(community.dataDirectory);
   const members = accountsOf(community).map((account): Shown => {
-    const [{ name = "", address = "" } = {}, member] = [
-      community.tenants[account],
-      community.members[account] as Member,
-    ];
+    const { name = "", address = "" } = community.tenants[account] ?? {};
+    const member = community.members[account] as Member;
     return {
       account,
       name,
@@ -98,10 +96,8 @@ function changeOf(
   listed: ListedMember,
   before = NO_BANK_DETAILS,
 ) {
-  const [stored, { name: oldName, address: oldAddress = "" } = {}] = [
-    community.members[account],
-    community.tenants[account],
-  ];
+  const stored = community.members[account];
+  const { name: oldName, address: oldAddress = "" } = community.tenants[account] ?? {};
   const { name = "", address = oldAddress, gateway = stored?.gateway ?? null, ...typed } = listed.details;
   const member: Member = { holdings: listed.holdings.map(({ line: _, ...holding }) => holding), gateway };
   const checked = checkBankDetails(before, typed, todayOf(community));
@@ -133,7 +129,8 @@ function doubleHoldings(
   members: Readonly<Record<string, Member>>,
   listed: ReadonlyMap<string, ListedMember>,
 ): readonly ConfigFault[] {
-  const [seen, faults] = [new Map<string, (Holding & { readonly account: string })[]>(), [] as ConfigFault[]];
+  const seen = new Map<string, (Holding & { readonly account: string })[]>();
+  const faults = [] as ConfigFault[];
   const stored = Object.entries(members).filter(([account]) => !listed.has(account));
   for (const [account, { holdings }] of [...stored, ...listed])
     for (const one of holdings) {

@@ -67,10 +67,8 @@ export async function planOperatorImport(
   const steps = stepsOf(community, files, values, isForced);
   await pause();
   const writes = steps.filter(({ changes }) => changes.length > 0);
-  const [{ faults, doubts }, energyOf] = [
-    allEnergy(community, values, span),
-    energyReader(community, values),
-  ];
+  const { faults, doubts } = allEnergy(community, values, span);
+  const energyOf = energyReader(community, values);
   await pause();
   const series = files.flatMap(({ read, isCancellation }) => (isCancellation ? [] : read));
   const changed = new Set(steps.flatMap(({ merges }) => changedBills(community, merges)));
@@ -138,7 +136,8 @@ function* dailyFile(
 /** Returns the new and the replaced values, without the pairs that have the same days and energy. */
 function differing({ added, replacing, replaced }: Merge): readonly DailyAmount[] {
   const keyOf = ({ from, to, milliWh }: DailyAmount) => `${from} ${to} ${milliWh}`;
-  const [before, after] = [new Set(replaced.map(keyOf)), new Set(replacing.map(keyOf))];
+  const before = new Set(replaced.map(keyOf));
+  const after = new Set(replacing.map(keyOf));
   return [
     ...added,
     ...replacing.filter((one) => !before.has(keyOf(one))),
@@ -167,18 +166,23 @@ function fileView(
   merges: readonly Merge[],
   repeats: number | null,
 ): ImportedFile {
-  const [{ name, layout, hash, series, isCancellation }, holdersOf] = [file, holderFinder(community.members)];
+  const { name, layout, hash, series, isCancellation } = file;
+  const holdersOf = holderFinder(community.members);
   const countOf = (spans: readonly DaySpan[]) => new Set(spans.flatMap(daysIn)).size;
   const total = (wanted: Series["direction"]) =>
     whOf(series.flatMap(({ direction, amounts }) => (direction === wanted ? amounts : [])));
   const incomplete = series.filter((one) => one.incomplete.length > 0 && !isCancellation);
   return {
-    ...{ name, layout, hash, repeats, isCancellation, from: dateOfDay(file.from), to: dateOfDay(file.to) },
-    ...{
-      points: new Set(series.map(({ point }) => point)).size,
-      boughtWh: total("consumption"),
-      soldWh: total("generation"),
-    },
+    name,
+    layout,
+    hash,
+    repeats,
+    isCancellation,
+    from: dateOfDay(file.from),
+    to: dateOfDay(file.to),
+    points: new Set(series.map(({ point }) => point)).size,
+    boughtWh: total("consumption"),
+    soldWh: total("generation"),
     newDays: countOf(merges.flatMap(({ added }) => added)),
     keptDays: countOf(merges.flatMap(({ kept }) => kept)),
     replaced: merges.flatMap((merge) => {

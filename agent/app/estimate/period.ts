@@ -26,7 +26,8 @@ export function periodOf(
         `what ${name} used covers ${spanText(used)}, but what it made covers ${spanText(made)}`,
         "download the same period in both directions",
       );
-  const [common, all] = [overlap(homes), hull(homes)];
+  const common = overlap(homes);
+  const all = hull(homes);
   const period = overlap([all, { from: chosen.from ?? common.from, to: chosen.to ?? common.to }]);
   const [latest = "", earliest = ""] = [
     homes.find(({ from }) => from === common.from),

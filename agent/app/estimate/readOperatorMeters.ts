@@ -86,7 +86,8 @@ function meterFileOf(path: string, file: OperatorFile, intervalMs: number): Omit
 /** Returns the intervals that have a reading. The totals of a day or a month say nothing about sharing. */
 function slotsOf({ edgesMs, metered }: PointSeries) {
   return [...(metered ?? [])].flatMap((value, at) => {
-    const [startMs = 0, endMs = 0] = [edgesMs[at], edgesMs[at + 1]];
+    const startMs = edgesMs[at] ?? 0;
+    const endMs = edgesMs[at + 1] ?? 0;
     const lengthMs = endMs - startMs;
     return value >= 0 && lengthMs <= HOUR_MS ? [{ startMs, lengthMs, milliWh: Math.round(value) }] : [];
   });

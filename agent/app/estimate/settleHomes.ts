@@ -105,7 +105,8 @@ export function* settleHomes(street: Street): Generator<number, Tallies> {
 }
 
 function addHour({ days, hours, homes }: Tallies, { date, hour, own }: Hour): void {
-  const [all, month] = [sumOf(own), date.slice(0, 7)];
+  const all = sumOf(own);
+  const month = date.slice(0, 7);
   addTo(days, date, all);
   addTo(hours, hour, all);
   homes.forEach(({ months }, at) => {
@@ -162,7 +163,8 @@ function inputOf(
   interval: IntervalIndex,
   onPosition: (at: number, position: MemberPosition) => void,
 ): BalanceInput {
-  const [positions, missing] = [[] as MemberPosition[], [] as { member: MemberId; reason: string }[]];
+  const positions = [] as MemberPosition[];
+  const missing = [] as { member: MemberId; reason: string }[];
   for (const { member, at, used, made } of members) {
     const energy = energies[at] ?? null;
     if (energy === null) missing.push({ member, reason: "no data" });

@@ -74,7 +74,8 @@ export function schemeSettler(
       const own = { ...flow, bought: bought[at] ?? 0, sold: sold[at] ?? 0 };
       const atSupplier = (imported: number, exported: number) =>
         priced(imported, step.supplierSells) - priced(exported, step.supplierBuys);
-      const [fees, networkCharges] = [priced(own.bought, policy.fee), priced(own.bought, networkCharge)];
+      const fees = priced(own.bought, policy.fee);
+      const networkCharges = priced(own.bought, networkCharge);
       const traded = priced(own.bought, trade) - priced(own.sold, trade);
       const { used, made, deficit, excess, bought: boughtWh, sold: soldWh } = wholeWh(sums[at] ?? own, own);
       add(tallies[at] ?? emptyTally(), {

@@ -47,7 +47,8 @@ export async function requireConsentToAdmit(
   home: Home,
   offer: RecordOffer,
 ): Promise<void> {
-  const [{ name }, isAccepted] = [home.enrolment.body, await sendTerms(home, offer, gateway)];
+  const { name } = home.enrolment.body;
+  const isAccepted = await sendTerms(home, offer, gateway);
   if (isAccepted === true) return;
   if (isAccepted === false) throw termsOpen(name);
   if (!isFoundedWithOffers(contracts)) return logger.warn("founding.terms-not-shown", { name });

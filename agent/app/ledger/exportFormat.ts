@@ -98,7 +98,8 @@ function itemDecoder(value: unknown): ExportItem {
  * integers and byte strings, and leaves anything else for the decoder to reject.
  */
 function itemEnd(content: Uint8Array): number | null {
-  let [at, left] = [0, 1];
+  let at = 0;
+  let left = 1;
   while (left > 0 && at < content.length) {
     const { major, argument, headBytes } = headAt(content, at);
     at += headBytes + (major === 2 ? argument : 0);

@@ -45,7 +45,9 @@ async function extendFromHistory(
   const known = knownVoters(ledger.context, after);
   const mayHaveGapAfter = (rosterChanges: number) =>
     isRosterHistoryTruncated({ ...known, rosterChanges }, "TRAIL_GAP");
-  let [book, at, changes] = [before, after.height, after.rosterChanges];
+  let book = before;
+  let at = after.height;
+  let changes = after.rosterChanges;
   for await (const stored of rosterHistoryOf(ledger.source, after.height, height(until))) {
     const read = readRosterHistoryEntry(stored.entry);
     if (read.kind !== "accept") return null;

@@ -119,7 +119,8 @@ function closingReading(
   place: number,
   typed: readonly number[] | null,
 ): readonly number[] | null {
-  const [last, beforeReset] = [lastReadingOf(home, place), readingBeforeReset(home, place)];
+  const last = lastReadingOf(home, place);
+  const beforeReset = readingBeforeReset(home, place);
   const checked = (typedWh: number, at: number) => {
     const leastWh = Math.min(last?.[at] ?? 0, beforeReset?.[at] ?? Number.POSITIVE_INFINITY);
     if (leastWh - typedWh >= DISPLAY_STEP_WH)

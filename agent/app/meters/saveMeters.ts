@@ -49,11 +49,9 @@ const WAIT_MS = 40_000;
  * @throws SettingsError; ConfigError; MeterChangeError `METER_CHANGE_BUS`
  */
 export function planMeters(access: MeterGateway, home: Home, change: MetersChange): () => Promise<void> {
-  const [file, { gateway, settings }, { revision, meters, connected }] = [
-    access.configFile(),
-    access,
-    change,
-  ];
+  const file = access.configFile();
+  const { gateway, settings } = access;
+  const { revision, meters, connected } = change;
   if (!home.stored.isWritable) throw new SettingsError("SETTINGS_READ_ONLY", { path: file });
   if (home.stored.revision !== revision) throw new SettingsError("SETTINGS_OUTDATED", { path: file });
   let text: string | null = readBounded(file, "CONFIG");
@@ -61,7 +59,8 @@ export function planMeters(access: MeterGateway, home: Home, change: MetersChang
   if (text === null) throw new SettingsError("SETTINGS_UNEDITABLE", { setting: "lines" });
   validConfig(text, file, settings);
   return async () => {
-    const [key, keys] = [connected?.meter.key, join(gateway.dataDirectory, "keys")];
+    const key = connected?.meter.key;
+    const keys = join(gateway.dataDirectory, "keys");
     const keyFile = key && relative(dirname(file), await addMeterKey(keys, key));
     const identity = await gateway.identity();
     const state = (list: readonly EnrolledMeter[]) => keepEnrolment(gateway, identity, bodyWith(home, list));
@@ -93,7 +92,8 @@ export function bodyWith({ stated, next }: Home, meters: readonly EnrolledMeter[
 
 /** If a device on the network is found at another address, all of its meters move there together. */
 function editsOf(home: Home, change: MetersChange, keyFile: string | undefined): readonly YamlEdit[] {
-  const [{ connected }, { lines }] = [change, home.stored.config];
+  const { connected } = change;
+  const { lines } = home.stored.config;
   const line = connected && formerLine(lines, connected.meter);
   if (!connected || !line) return meterEdits(home, change, keyFile);
   const inPlace = { ...connected, meter: { ...connected.meter, port: line.port } };

@@ -104,7 +104,8 @@ function isSamePrice(one: TariffEntry, other: TariffEntry): boolean {
 }
 
 function stepsThatFit(terms: Policy, steps: readonly PriceStep[]): number {
-  let [fits, tooMany] = [1, Math.min(steps.length, MAX_PRICE_STEPS) + 1];
+  let fits = 1;
+  let tooMany = Math.min(steps.length, MAX_PRICE_STEPS) + 1;
   while (tooMany - fits > 1) {
     const middle = Math.floor((fits + tooMany) / 2);
     if (

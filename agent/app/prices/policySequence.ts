@@ -53,7 +53,8 @@ export async function replacementLines(
   signing: Signing,
 ): Promise<readonly string[]> {
   const street = await replaceable(signing);
-  const [first, last] = [compiled[0], compiled.at(-1)];
+  const first = compiled[0];
+  const last = compiled.at(-1);
   if (street === null || first === undefined || last === undefined) return [];
   const overlapped = sortedByStart(street.deployed.map((policy) => ({ policy }))).filter(
     ({ from, to }) => from < last.to && first.from < to,

@@ -193,7 +193,8 @@ function changeWarnings({
   const scheduled = sortedByStart(street.deployed.map((one) => ({ policy: one })))
     .filter(({ from }) => from > policy.from && from < policy.to)
     .map(({ version }) => version);
-  const [constant, constantNow] = [constantPrices(weekBefore), constantPrices(policy.tariff.week)];
+  const constant = constantPrices(weekBefore);
+  const constantNow = constantPrices(policy.tariff.week);
   return [
     ...moneyWarnings(policy, street),
     scheduled.length > 0 && {

@@ -35,7 +35,8 @@ type Run = {
   end: Sample;
 };
 
-const [IMPORT, EXPORT] = ["1-b:1.8.0", "1-b:2.8.0"];
+const IMPORT = "1-b:1.8.0";
+const EXPORT = "1-b:2.8.0";
 
 /**
  * OCMF's codes for the clock status. Time from the neighbours counts as informative. OCMF's own code for

@@ -33,7 +33,9 @@ export async function readLink(agent: LocalApi, context: LedgerContext): Promise
   const last = waiting.flatMap(({ content }) => (content.kind === "region" ? content : [])).at(-1);
   const inForce = regionLinkOf(state);
   return {
-    ...{ inForce, sequence, newest: last === undefined ? inForce : last.link },
+    inForce,
+    sequence,
+    newest: last === undefined ? inForce : last.link,
     isSupported: isInForce("regionLink", context.genesis, state),
     isWaiting: last !== undefined,
     currency: currencyOf(state),
@@ -56,7 +58,9 @@ export function linkView(link: RegionLink | null): LinkView {
   if (link?.kind !== "connected") return { kind: link?.kind ?? "none" };
   const { url, caPem, delegates } = link;
   return {
-    ...{ kind: "connected", url, hasOwnCa: caPem !== null },
+    kind: "connected",
+    url,
+    hasOwnCa: caPem !== null,
     delegates: delegates && {
       gridAdmin: shortKey(delegates.gridAdminKey),
       regulator: shortKey(delegates.regulatorKey),

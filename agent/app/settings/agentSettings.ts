@@ -115,7 +115,8 @@ export class AgentSettings {
   }
 
   async #try<Result>(trial: Trial, begin: Begin<Result>, modules: TrialModules): Promise<Result> {
-    const [{ change, text }, { logger, isUnrelated }] = [trial, modules];
+    const { change, text } = trial;
+    const { logger, isUnrelated } = modules;
     let failure: unknown = new SettingsError("SETTINGS_START_INTERRUPTED");
     try {
       if (change.starts < MAX_STARTS) {
@@ -168,7 +169,8 @@ export class AgentSettings {
 
   /** Updates the record unless a later change has replaced it. A failed write must not stop the metering. */
   async #update(trial: Trial, fields: Partial<SettingsChange>, logger: Logger): Promise<void> {
-    const [file, { dataDirectory }] = [this.#file, this.#config];
+    const file = this.#file;
+    const { dataDirectory } = this.#config;
     await withSettingsLock(file, async () => {
       const { change } = trial;
       if (readBounded(file, "CONFIG") !== trial.text || readSettingsChange(dataDirectory)?.id !== change.id)

@@ -111,7 +111,11 @@ async function save(request: SettingsRequest, dataDirectory: string, access: Con
   const kept = untried && previousText(file, untried);
   const earlier = kept === null ? null : untried;
   const change: SettingsChange = {
-    ...{ id: randomUUID(), state: "waiting", starts: 0, variables: [], failure: null },
+    id: randomUUID(),
+    state: "waiting",
+    starts: 0,
+    variables: [],
+    failure: null,
     paths: [...(earlier?.paths ?? []), ...edits.map(({ path }) => [...path])].slice(-MAX_RECORDED),
     revisions: [...(earlier?.revisions ?? []), revision].slice(-MAX_RECORDED),
     previous: revisionOf(kept ?? old),

@@ -63,7 +63,9 @@ export function readConnections({ file, ports }: ConnectionPlace, access: Config
   const { notify, mqtt, surplus, relays, openPort, lines } = config;
   const variables = Object.keys(SECTIONS).map((kind) => [kind, variablesOf(kind as ConnectionKind, access)]);
   return {
-    ...{ ...stored, file, variables: Object.fromEntries(variables) },
+    ...stored,
+    file,
+    variables: Object.fromEntries(variables),
     lastChange: lastChange && {
       state: lastChange.state,
       failure: lastChange.failure,
@@ -82,7 +84,9 @@ export function readConnections({ file, ports }: ConnectionPlace, access: Config
       mqtt === undefined
         ? null
         : {
-            ...{ url: mqtt.url, username: mqtt.username ?? "", discoveryPrefix: mqtt.discoveryPrefix },
+            url: mqtt.url,
+            username: mqtt.username ?? "",
+            discoveryPrefix: mqtt.discoveryPrefix,
             password: storedFile(config, mqtt.passwordFile),
             certificate: storedFile(config, mqtt.caFile),
           },

@@ -23,7 +23,8 @@ export type StoredSettings = {
 /** @throws ConfigError */
 export function readSettings(file: string, access: ConfigAccess): StoredSettings {
   const text = readBounded(file, "CONFIG");
-  const [config, revision] = [validConfig(text, file, access), revisionOf(text)];
+  const config = validConfig(text, file, access);
+  const revision = revisionOf(text);
   const change = readSettingsChange(config.dataDirectory);
   const isCurrent =
     change?.revisions.includes(revision) || (change?.state === "undone" && change.previous === revision);

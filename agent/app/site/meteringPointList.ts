@@ -142,7 +142,8 @@ export async function readMeteringPointList(path: string, known: Known): Promise
  * @param hasRole whether the row names a role. Only then is a repeated name taken as intentional.
  */
 function conflictingColumn(one: ListedMeter, other: ListedMeter, hasRole: boolean): Column | null {
-  const [mine, theirs] = [one.meter, other.meter];
+  const mine = one.meter;
+  const theirs = other.meter;
   if (mine.serial !== "" && isSameSerial(mine.serial, theirs.serial)) return "serial";
   if (
     one.line === other.line &&

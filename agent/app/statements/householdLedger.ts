@@ -132,7 +132,8 @@ export async function householdLedger(
   const isInBlocks = begin.height === 0 || period.to > begin.nextInterval;
   const blocks = isInBlocks ? { opening: begin, end, blocks: ownBlocks(ledger, begin, plan) } : null;
   const availableIntervals = Math.min(period.to, end) - Math.max(period.from, firstInterval);
-  let [oldest, newest]: (IntervalIndex | undefined)[] = [];
+  let oldest: IntervalIndex | undefined;
+  let newest: IntervalIndex | undefined;
   for await (const series of newestFirst(ledger, household, plan, blocks)) {
     [oldest, newest] = [series.opening.nextInterval, newest ?? series.end];
     await reader.onRun({ ...runOf(series, period, household.keys), availableIntervals });

@@ -31,7 +31,8 @@ export function lineFacts(
     (one) => formatLineRef(one.ref) === formatLineRef(within),
   );
   const settled = filtered.block.body.intervals.find(({ interval }) => interval === ref.interval);
-  const [adjustment, meterDifferenceShare] = [settled?.adjustments?.[0], settled?.main?.shares[0]?.wh ?? 0n];
+  const adjustment = settled?.adjustments?.[0];
+  const meterDifferenceShare = settled?.main?.shares[0]?.wh ?? 0n;
   return line === undefined
     ? null
     : {

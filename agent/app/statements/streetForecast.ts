@@ -76,7 +76,8 @@ export function forecastOf(
   const intervals = { startMs: simulatedMs(from * intervalMs), lengthMs: intervalMs * timeLapse };
   const hours = { startMs: (current - NEEDED_HOURS) * HOUR_MS, lengthMs: HOUR_MS };
   const past = meanPowers(wh, intervals, hours, NEEDED_HOURS);
-  const [lastWh, error] = [wh.at(-1) ?? null, measureForecastError(past, HOURS_PER_DAY)];
+  const lastWh = wh.at(-1) ?? null;
+  const error = measureForecastError(past, HOURS_PER_DAY);
   return {
     last:
       lastWh === null

@@ -76,7 +76,8 @@ export function addStreetTrades(
     for (const { member } of outcome.missing)
       if (!heard.has(ledger.nameOf(member))) heard.set(ledger.nameOf(member), false);
     for (const trade of outcome.trades) {
-      const [from, to] = [ledger.nameOf(trade.from), ledger.nameOf(trade.to)];
+      const from = ledger.nameOf(trade.from);
+      const to = ledger.nameOf(trade.to);
       const takers = given.get(from) ?? new Map<string, number>();
       given.set(from, takers.set(to, (takers.get(to) ?? 0) + Number(trade.wh)));
     }

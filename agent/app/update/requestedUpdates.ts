@@ -47,7 +47,8 @@ export class RequestedUpdates {
   async view(): Promise<UpdatesView> {
     const isWaiting = this.#isWaiting;
     const step = (await this.#updater.step()) ?? (isWaiting ? "preparing" : null);
-    const [stored, own] = [await this.#updater.last(), this.#outcome];
+    const stored = await this.#updater.last();
+    const own = this.#outcome;
     const last = own === null || (stored !== null && stored.at > own.at) ? stored : own;
     return { version: this.#version, setup: await this.#updater.setup(), step, last };
   }

@@ -86,7 +86,8 @@ async function details(
   { terminal }: CliDependencies,
 ): Promise<void> {
   const { dataDirectory, recipients: accounts } = accounting;
-  const [before, today] = [await readBankDetails(dataDirectory), todayOf(accounting)];
+  const before = await readBankDetails(dataDirectory);
+  const today = todayOf(accounting);
   const changes = new Map<string, RecipientChange>();
   if (flags.file !== undefined) {
     const known = { accounts: new Set(accounts), before, today, order: flags.dates };

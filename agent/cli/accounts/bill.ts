@@ -49,7 +49,8 @@ export function billCommand(dependencies: CliDependencies): Command {
 }
 
 async function bill(session: Session, named: readonly string[], flags: Flags): Promise<void> {
-  const [{ accounting, dependencies }, { out, all = false }] = [session, flags];
+  const { accounting, dependencies } = session;
+  const { out, all = false } = flags;
   if (accounting.kind === "street") warn(session, ignoredKeyWarnings(flags));
   if (accounting.kind !== "community" && flags.accept !== undefined)
     throw usageError("--accept applies only to a community", "leave it out");

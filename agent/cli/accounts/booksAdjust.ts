@@ -43,12 +43,15 @@ export function adjustCommand(dependencies: CliDependencies): Command {
 }
 
 async function adjust(session: Session, named: string, flags: Flags): Promise<void> {
-  const [{ accounting }, account] = [session, namedAccount(session, named)];
+  const { accounting } = session;
+  const account = namedAccount(session, named);
   const forBill =
     flags.bill === undefined ? undefined : wholeNumber("--bill", flags.bill, 1, Number.MAX_SAFE_INTEGER);
   if (flags.lateEnergy && forBill === undefined)
     throw usageError("--late-energy needs a bill", "add --bill NUMBER");
-  const [text, isSale, days] = [flags.text ?? "", flags.sale === true, daysOf(session, flags)];
+  const text = flags.text ?? "";
+  const isSale = flags.sale === true;
+  const days = daysOf(session, flags);
   const { preview, commit } = flags.lateEnergy
     ? await planLateCredit(accounting, account, forBill ?? 0)
     : await planAdjustment(accounting, {

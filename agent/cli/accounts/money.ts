@@ -55,7 +55,8 @@ export function invoiceCommand(dependencies: CliDependencies): Command {
     .argument("<amount>", "invoice total for the period, including tax, minus feed-in earnings")
     .action((sum: string, flags: Between) =>
       withAccountsSession(flags, dependencies, async (session) => {
-        const [period, invoice] = [periodOptions(session, flags), amountOption(session, "amount", sum)];
+        const period = periodOptions(session, flags);
+        const invoice = amountOption(session, "amount", sum);
         const plan = await planInvoice(session, period, invoice);
         const { charged } = plan.preview;
         const title = `invoice ${amountText(session, invoice)} - already charged ${amountText(session, charged)} = ${amountText(session, invoice - charged)} to allocate`;
@@ -92,7 +93,8 @@ export function cashierCommand(dependencies: CliDependencies): Command {
 async function book(session: AccountsSession, sum: string, { on, ...flags }: BookFlags): Promise<void> {
   const party = (text: string) =>
     text === CASH || isNamedAccount(text) ? text : knownAccount(session, text);
-  const [from, to] = [party(flags.from), party(flags.to)] as const;
+  const from = party(flags.from);
+  const to = party(flags.to);
   const amount = sum === "rest" ? sum : amountOption(session, "amount", sum);
   const date = dayOption(session, "--on", on ?? "today");
   const text = optionOf("--text", parseTenantText(flags.text ?? ""));

@@ -57,10 +57,8 @@ export function periodOptions(
   flags: Readonly<Record<"from" | "to", string>>,
 ): Period {
   const accounts = calendarOf(accounting);
-  const [from, to] = [
-    optionOf("--from", intervalOf(accounts, flags.from)),
-    optionOf("--to", intervalOf(accounts, flags.to)),
-  ];
+  const from = optionOf("--from", intervalOf(accounts, flags.from));
+  const to = optionOf("--to", intervalOf(accounts, flags.to));
   if (to <= from)
     throw usageError(
       "--to must be later than --from",

@@ -48,7 +48,8 @@ async function pay(session: Session, path: string, flags: Flags): Promise<void> 
     throw usageError("--wait applies only to a street", "leave it out");
   if (accounting.kind === "street" && flags.cashierKeys !== undefined)
     throw usageError("a street has no cashier", "use --admin-key FILE");
-  const [{ terminal }, accountText] = [dependencies, (account: string) => partyText(session, account)];
+  const { terminal } = dependencies;
+  const accountText = (account: string) => partyText(session, account);
   const { plan, view } = await reviewImport({ path, accounting, flags, terminal, accountText });
   if (flags.preview === true)
     return print(flags, dependencies, { ...stepsView([], []), import: view }, () => "");

@@ -117,7 +117,8 @@ function cancelCommand(dependencies: CliDependencies): Command {
     .argument("[accounts...]", "account numbers (default: all in the file)")
     .option("--yes", "do not ask for confirmation")
     .action(async (name: string, named: readonly string[], flags: Flags) => {
-      const [{ terminal }, dataDirectory] = [dependencies, accountsDirectory(flags, dependencies)];
+      const { terminal } = dependencies;
+      const dataDirectory = accountsDirectory(flags, dependencies);
       const batch = batchNamed(await readBatches(dataDirectory), name);
       const accounts = named.map((text) => readSiteAccount(text) ?? text);
       const orders = batch.orders.filter(

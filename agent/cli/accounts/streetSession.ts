@@ -35,7 +35,8 @@ export async function withStreetSession(
   await withLedger(flags, "agent-first", dependencies, async (ledger, context) => {
     isSite = !(await isStreet(ledger, context));
     if (isSite) return;
-    const [agent, { dataDirectory }] = [agentOf(flags, dependencies), placesOf(flags, dependencies)];
+    const agent = agentOf(flags, dependencies);
+    const { dataDirectory } = placesOf(flags, dependencies);
     const modules = { ledger, agent, context, dataDirectory, env };
     const street = await readStreetAccounts({
       ...modules,

@@ -21,11 +21,13 @@ export async function runSummaryJob(flags: GatewayFlags, dependencies: CliDepend
   const context = await readOwnStreet(places, dependencies.verify);
   const source = agentSource(agentOf(flags, dependencies));
   const { timeZone } = readBillSettings(dataDirectory, dependencies.env, await siteTariff(source, context));
-  const [time, { intervalMs }] = [new LocalTime(timeZone), context.genesis];
+  const time = new LocalTime(timeZone);
+  const { intervalMs } = context.genesis;
   const onWriteError = (error: unknown) => {
     throw error;
   };
-  let [days, cpu] = [0, process.cpuUsage()];
+  let days = 0;
+  let cpu = process.cpuUsage();
   const { state } = await new Bookkeeper(source, { context, dataDirectory, time, onWriteError }).read(() => {
     const { user, system } = process.cpuUsage(cpu);
     [days, cpu] = [days + 1, process.cpuUsage()];

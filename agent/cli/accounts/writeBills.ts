@@ -34,7 +34,8 @@ export async function writeBills(
   isAll: boolean,
   terminal: Display,
 ): Promise<readonly string[]> {
-  const [documents, ownFiles]: [BillDocument[], ExportFile[]] = [[], []];
+  const documents: BillDocument[] = [];
+  const ownFiles: ExportFile[] = [];
   for (const [index, { standing, bill }] of bills.entries()) {
     const document = await accounting.document(bill);
     const name = billFileName(document);
@@ -43,10 +44,8 @@ export async function writeBills(
       ownFiles.push({ name: `${name}.csv`, content: onLedger.itemsOf(index) });
     if (bill.number !== null) ownFiles.push({ name: `${name}.json`, content: billJson(bill) });
   }
-  const [bankDetails, separator] = [
-    await readBankDetails(accounting.dataDirectory),
-    separatorOf(accounting.settings),
-  ];
+  const bankDetails = await readBankDetails(accounting.dataDirectory);
+  const separator = separatorOf(accounting.settings);
   const replaced = isAll ? await replacedBills(documents, accounting) : [];
   const task = { label: "Writing", total: documents.length, unit: "bills" };
   const { files, warnings } = await withProgress(terminal, task, (report) =>

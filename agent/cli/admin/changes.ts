@@ -130,10 +130,8 @@ async function chosenIds(
 
 function listText({ changes }: ChangesView, flags: Flags, dependencies: CliDependencies): string {
   if (changes.length === 0) return "This gateway has accepted no changes yet.\n";
-  const [refused, waiting] = [
-    changes.filter(needsAttention),
-    changes.filter(({ state }) => state === "waiting"),
-  ];
+  const refused = changes.filter(needsAttention);
+  const waiting = changes.filter(({ state }) => state === "waiting");
   const finished = changes.filter((change) => change.state !== "waiting" && !needsAttention(change));
   const shown = flags.all === true ? finished : finished.slice(-FINISHED_SHOWN);
   return [

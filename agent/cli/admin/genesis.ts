@@ -188,7 +188,8 @@ export function encodeValidatedGenesis(genesis: Genesis, dependencies: CliDepend
 export function timingOf(
   flags: Pick<GenesisFlags, "intervalSeconds" | "firstInterval" | "termMax" | "timeLapse">,
 ): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse"> {
-  const [minSeconds, maxSeconds] = [INTERVAL_RANGE_MS.min / 1000, INTERVAL_RANGE_MS.max / 1000];
+  const minSeconds = INTERVAL_RANGE_MS.min / 1000;
+  const maxSeconds = INTERVAL_RANGE_MS.max / 1000;
   const seconds = wholeNumber("--interval-seconds", flags.intervalSeconds, minSeconds, maxSeconds);
   const intervalMs = seconds * 1000;
   return {

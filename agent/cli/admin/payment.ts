@@ -49,7 +49,8 @@ export function paymentCommand(dependencies: CliDependencies): Command {
 }
 
 async function pay(flags: Flags, dependencies: CliDependencies): Promise<void> {
-  const [amount, reason] = [amountOf(flags), reasonOf(flags)];
+  const amount = amountOf(flags);
+  const reason = reasonOf(flags);
   const booksBack =
     flags.booksBack === undefined
       ? null

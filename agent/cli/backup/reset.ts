@@ -21,7 +21,8 @@ export function resetCommand(dependencies: BaseDependencies): Command {
 async function reset(flags: Flags, dependencies: BaseDependencies): Promise<void> {
   const { terminal, openLedger, env } = dependencies;
   const { dataDirectory } = placesOf(flags, dependencies);
-  const [name, config] = [nameOf(flags, dependencies), resolve(configPath(flags, env))];
+  const name = nameOf(flags, dependencies);
+  const config = resolve(configPath(flags, env));
   const print = (...lines: readonly string[]) =>
     terminal.out(wrapped([...lines, ""].join("\n"), terminal.columns));
   const confirm = async (doomed: readonly string[], kept: readonly string[]) => {

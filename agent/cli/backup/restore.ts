@@ -69,7 +69,8 @@ function printSummary(
   config: Config,
   { terminal }: CliDependencies,
 ): void {
-  const [directory, lacking] = [config.dataDirectory, serviceFiles(config)];
+  const directory = config.dataDirectory;
+  const lacking = serviceFiles(config);
   const hasGenesis = files.some(([file]) => file === GENESIS_FILE_NAME);
   const hasAccounts = files.some(([file]) => SETTINGS_FILES.includes(file)) && !ledger?.isOnlyGateway;
   const steps = [

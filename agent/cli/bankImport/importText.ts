@@ -62,7 +62,8 @@ export function bookingTable({ rows }: ImportPlan, style: ImportStyle): readonly
 export function remainderLines({ rows }: ImportPlan, style: ImportStyle): readonly string[] {
   const fees = rows.flatMap((row) => {
     if (row.kind !== "book" || row.booking.fee === 0n) return [];
-    const [fee, { account }] = [amountText(row.booking.fee, style), row.booking];
+    const fee = amountText(row.booking.fee, style);
+    const { account } = row.booking;
     return `fee: line ${row.line} includes the bank's fee of ${fee}, which is not charged to ${account}`;
   });
   const skipped = rows.flatMap((row) =>

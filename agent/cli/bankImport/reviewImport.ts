@@ -48,7 +48,8 @@ type Asking = { readonly terminal: Terminal; readonly terms: ImportTerms };
  */
 export async function reviewImport(request: ImportRequest): Promise<ReviewedImport> {
   const { path, accounting, flags, terminal, accountText } = request;
-  const [mapping, given] = [mappingOf(flags), answersOf(flags)];
+  const mapping = mappingOf(flags);
+  const given = answersOf(flags);
   const file = { name: path, bytes: await readInputFile(path, MAX_STATEMENT_BYTES) };
   const { openBankImport } = await import("../../app/accounts/payments/bankImport.ts");
   const options = { dateOrder: flags.dates, mapping };

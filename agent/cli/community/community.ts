@@ -121,7 +121,8 @@ async function planImport(
   { force, gateway }: Flags,
   onProgress?: Progress,
 ) {
-  const [isForced, { dataDirectory, members }] = [force === true, accounting.community];
+  const isForced = force === true;
+  const { dataDirectory, members } = accounting.community;
   const hasReadings = Object.values(members).some((member) => member.gateway !== null);
   const data = gateway ?? (hasReadings ? gatewayOf(dataDirectory) : null);
   if (data === null) return planOperatorImport(accounting, files, { isForced, onProgress });
@@ -147,7 +148,8 @@ async function payment(
   named: string,
   { paidIn, paidOut, on }: Flags,
 ): Promise<void> {
-  const [{ accounting }, account] = [session, namedAccount(session, named)];
+  const { accounting } = session;
+  const account = namedAccount(session, named);
   const [option, typed] = paidIn === undefined ? ["--paid-out", paidOut] : ["--paid-in", paidIn];
   const size = typed === undefined ? 0n : amountOption(session, option, typed);
   if (size <= 0n)

@@ -27,7 +27,8 @@ export function takeOverCommand(dependencies: CliDependencies): Command {
   return withDirectory(new Command("take-over"))
     .description("check a copy of accounts that were handed over, and open it")
     .action(async ({ data }: Flags) => {
-      const [dialogue, gateway] = [{ flags: {}, dependencies }, gatewayOf(resolve(data))];
+      const dialogue = { flags: {}, dependencies };
+      const gateway = gatewayOf(resolve(data));
       if (!(await takeOver(await openOwnCommunity(resolve(data)))))
         warn(dialogue, [
           "these accounts were not closed, so edso has not checked them; if they are a copy, it may be incomplete: run `edso community hand-over` on the original, and copy it again",

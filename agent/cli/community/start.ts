@@ -58,7 +58,8 @@ function withScheme(command: Command): Command {
 }
 
 async function serve(flags: Flags, dependencies: CliDependencies): Promise<void> {
-  const [dataDirectory, dialogue] = [resolve(flags.data), { flags: {}, dependencies }];
+  const dataDirectory = resolve(flags.data);
+  const dialogue = { flags: {}, dependencies };
   const port = wholeNumber("--port", flags.port, 1, PORT.most);
   const isNew = flags.scheme !== undefined && !isCommunity(dataDirectory);
   if (isNew) await createCommunity(dataDirectory, newCommunity(flags));
@@ -102,6 +103,8 @@ function newCommunity(flags: Flags): NewCommunity {
     throw usageError("--currency is not a currency", "use an ISO 4217 code, such as EUR");
   return {
     name: optionOf("--name", parseTenantText(flags.name ?? basename(resolve(flags.data)))),
-    ...{ scheme: flags.scheme, timeZone: canonicalTimeZone(timeZone), currency: currency.toUpperCase() },
+    scheme: flags.scheme,
+    timeZone: canonicalTimeZone(timeZone),
+    currency: currency.toUpperCase(),
   };
 }

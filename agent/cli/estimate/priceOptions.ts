@@ -88,7 +88,8 @@ function policyFromFlags(flags: PriceFlags, currency: string | null): PolicyFile
       "give --policy FILE, or three prices per kWh, such as --trade 0.18 --supplier-sells 0.30 --supplier-buys 0.08",
     );
   const price = (name: PriceName) => priceOption(PRICE_FLAGS[name], flags[name] ?? "", currency);
-  const [sells, buys] = [price("supplierSells"), price("supplierBuys")];
+  const sells = price("supplierSells");
+  const buys = price("supplierBuys");
   const trade = coinsText(flags.trade === "halfway" ? floorDivided(sells + buys, 2n) : price("trade"));
   return policyFileSchema.parse({
     microgrid: "estimate",

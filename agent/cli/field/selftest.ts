@@ -76,7 +76,8 @@ async function selftest(flags: SelftestFlags, dependencies: MeterDependencies) {
   const { machine } = dependencies;
   const test = await testInAgent(flags, dependencies);
   const probe = test.kind === "ran" ? test.probe : null;
-  const [model, supervision] = [await machine.model(), await machine.supervision()];
+  const model = await machine.model();
+  const supervision = await machine.supervision();
   const findings = [
     checkBoard(model, release()),
     // The supply is checked after the other tests, because their load may be what makes it dip.

@@ -51,7 +51,9 @@ async function watch(
 ): Promise<void> {
   const quit = new AbortController();
   const signal = AbortSignal.any([interrupted, quit.signal]);
-  let [lines, isHelp, note] = [first, false, ""];
+  let lines = first;
+  let isHelp = false;
+  let note = "";
   const draw = () => screen.draw(isHelp ? HELP_LINES : lines, `${KEYS}   ${note}`);
   screen.onKey(async (key) => {
     if (QUIT.includes(key)) quit.abort();

@@ -67,7 +67,8 @@ async function writeUploads(
       const { cbor, blocks, following, ...built } = await agent.buildUpload({ wanted });
       // The names sort in the order in which the files must be posted.
       const name = `${microgrid.id}-${digits(ledger.height, 7)}-${digits(files.length + 1, 3)}.upload`;
-      const [path, bytes] = [join(folder, name), Buffer.from(cbor, "base64")];
+      const path = join(folder, name);
+      const bytes = Buffer.from(cbor, "base64");
       await writeNewFile(path, bytes);
       files.push({ path, bytes: bytes.length, blocks });
       withheld = together(withheld, built.withheld);

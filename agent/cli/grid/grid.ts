@@ -21,7 +21,8 @@ export function gridCommand(dependencies: BaseDependencies): Command {
     .action(async (flags: AgentFlags & PeriodFlags) => {
       const time = timeOf(flags, dependencies, "local");
       const agent = agentOf(flags, dependencies);
-      const [view, currency] = [await agent.grid(), await agentCurrency(agent)];
+      const view = await agent.grid();
+      const currency = await agentCurrency(agent);
       print(flags, dependencies, view, () => gridText(view, { time, intervalMs: view.intervalMs }, currency));
     });
 }

@@ -98,7 +98,8 @@ async function place(
   request: OfferRequest,
 ): Promise<void> {
   const agent = agentOf(flags, dependencies);
-  const [view, currency] = [await agent.placeOffer(request), await agentCurrency(agent)];
+  const view = await agent.placeOffer(request);
+  const currency = await agentCurrency(agent);
   print(
     flags,
     dependencies,

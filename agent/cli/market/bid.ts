@@ -42,7 +42,8 @@ export function bidCommand(dependencies: BaseDependencies): Command {
     withAgentOptions(new Command("list"), "list the active bids and the allowed price range").action(
       async (flags: AgentFlags) => {
         const agent = agentOf(flags, dependencies);
-        const [view, currency] = [await agent.bids(), await agentCurrency(agent)];
+        const view = await agent.bids();
+        const currency = await agentCurrency(agent);
         print(flags, dependencies, view, () => bidsText(view, unitName(currency)));
       },
     ),

@@ -160,7 +160,9 @@ function duesText(view: DuesView): string {
 /** Formats an account. The energy column takes the rounding differences, so that the row adds up. */
 function accountRow(account: DuesView["accounts"][number], currency: Currency): readonly string[] {
   const rounded = (name: "before" | "booked" | "closing") => payable(account[name], currency);
-  const [before, booked, closing] = [rounded("before"), rounded("booked"), rounded("closing")];
+  const before = rounded("before");
+  const booked = rounded("booked");
+  const closing = rounded("closing");
   return [
     `  ${account.name}`,
     ...[before, closing - before - booked, booked].map((amount) => signedSumText(amount, currency)),

@@ -82,7 +82,8 @@ async function signStatement(
             as: "successor",
           })
         : await signerOf(signing, named, flags, dependencies);
-  const [purpose, successor] = [purposeOf(named), named ?? signer.publicKey];
+  const purpose = purposeOf(named);
+  const successor = named ?? signer.publicKey;
   await signDecision(
     forwarder,
     successionDecision(purpose, successor, () => signSuccession(signer, signing, purpose, successor)),

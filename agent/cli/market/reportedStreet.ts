@@ -164,7 +164,8 @@ async function fromExport(
   const wanted = periodIn(genesis);
   let book = openStreetHistory(genesis, genesisState(context), epochs);
   const intervals: SettledInterval[] = [];
-  let [oldest, newest]: (BlockHeader | undefined)[] = [];
+  let oldest: BlockHeader | undefined;
+  let newest: BlockHeader | undefined;
   for await (const { state, block } of exportedChain(context, blocks, "LEDGER_DAMAGED", terminal)) {
     book = block === null ? withState(book, state) : withBlock(book, block);
     [oldest, newest] = [oldest ?? block?.header, block?.header ?? newest];

@@ -58,7 +58,8 @@ export function ocmfCommand(dependencies: MeterDependencies): Command {
 }
 
 async function print(ledger: OpenLedger, flags: Flags, dependencies: MeterDependencies): Promise<void> {
-  const [{ genesis }, config] = [ledger.context, configOf(flags, dependencies)];
+  const { genesis } = ledger.context;
+  const config = configOf(flags, dependencies);
   const name = flags.member ?? config.name;
   const wanted = wantedPeriod(flags, timeOf(flags, dependencies, "UTC"), genesis);
   const { keys, book, period } = await householdLedger(ledger, name, wanted);

@@ -83,10 +83,8 @@ async function live(data: string, dependencies: CliDependencies): Promise<void> 
   const configFile = join(data, CONFIG_FILE_NAME);
   const ended = Promise.withResolvers<GatewayExit | null>();
   const gateways = new DemoGateways({ onDeath: ended.resolve, onLine: () => {} });
-  const [code, [tenant]] = [
-    await new OwnerFiles(data, randomBytes).newCode(),
-    Object.entries(await readTenants(data)),
-  ];
+  const code = await new OwnerFiles(data, randomBytes).newCode();
+  const [tenant] = Object.entries(await readTenants(data));
   const page = await dependencies.offerPage({
     configFile,
     port: DEFAULT_PAGE_PORT,

@@ -38,7 +38,8 @@ export function disconnectionsCommand(dependencies: CliDependencies): Command {
     "list low-credit, warned, disconnected and protected flats",
   ).action(async (flags: AgentFlags) => {
     const agent = agentOf(flags, dependencies);
-    const [{ cuts = [] }, currency] = [await agent.status(), await agentCurrency(agent)];
+    const { cuts = [] } = await agent.status();
+    const currency = await agentCurrency(agent);
     const time = new LocalTime(machineTimeZone(dependencies.env));
     const lines =
       cuts.length === 0

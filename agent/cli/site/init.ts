@@ -170,7 +170,8 @@ async function finish(
  * command left them.
  */
 function leftoversOf({ directory, config }: GatewayPlan): "replace" | "finish" {
-  const [genesis, path] = [join(directory, GENESIS_FILE_NAME), join(directory, CONFIG_FILE_NAME)];
+  const genesis = join(directory, GENESIS_FILE_NAME);
+  const path = join(directory, CONFIG_FILE_NAME);
   const taken = [genesis, join(directory, "ledger")].find((one) => existsSync(one));
   if (taken !== undefined) throw new AppError("CLI_FILE_EXISTS", { path: taken });
   return existsSync(path) && readBounded(path, "CONFIG") === config ? "replace" : "finish";

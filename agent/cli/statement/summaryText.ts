@@ -130,7 +130,8 @@ function moneyTable(view: SummaryView): readonly string[] {
  */
 function partTable({ by, parts, offLedger, currency }: SummaryView): readonly string[] {
   if (parts.length < 2) return [];
-  const [unit, hasSaved] = [currency ?? null, offLedger?.saved !== undefined];
+  const unit = currency ?? null;
+  const hasSaved = offLedger?.saved !== undefined;
   const rows = parts.map(({ date, energyWh, changeMicroCoins, closingMicroCoins, offLedger: own }) => [
     `  ${date}`,
     String(energyWh.consumed),

@@ -180,7 +180,9 @@ function offLedgerColumns({ offLedger = {} }: StreamedStatement) {
  * the last.
  */
 function* lineTable(view: StreamedStatement, time: LocalTime, columns?: number) {
-  const [{ batches }, unit, more] = [view, unitName(view.currency), offLedgerColumns(view)];
+  const { batches } = view;
+  const unit = unitName(view.currency);
+  const more = offLedgerColumns(view);
   const rowOf = (line: StatementLineView) => [
     ...tableRow(line, time),
     ...more.map(([, key]) => (line[key] === undefined ? "" : coinsText(line[key]))),

@@ -43,7 +43,8 @@ async function check(session: StreetSession, path: string): Promise<void> {
   const bill = billIn(await readInputFile(path, MAX_BILL_BYTES), own);
   if (bill === null) throw new TreasuryError("BILL_DIFFERS", { why: `${path} is not a bill of this street` });
   const street = { ...own, settings: { ...own.settings, digits: bill.style.digits } };
-  const [household, { intervalMs }] = [householdOf(street, bill.account), street.genesis];
+  const household = householdOf(street, bill.account);
+  const { intervalMs } = street.genesis;
   const period = {
     from: intervalIndex(bill.figures.fromMs / intervalMs),
     to: intervalIndex(bill.figures.toMs / intervalMs),

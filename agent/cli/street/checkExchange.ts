@@ -100,7 +100,12 @@ async function ownMonth(
 function viewOf({ statement }: StatementFile, check: StatementCheck): ExchangeCheckView {
   const { area, month, state, currency } = statement;
   return {
-    ...{ schema: "edso.exchange-check/1", ok: check.differences.length === 0, area, month, state, currency },
+    schema: "edso.exchange-check/1",
+    ok: check.differences.length === 0,
+    area,
+    month,
+    state,
+    currency,
     amountMicroCoins: check.amountMicroCoins,
     confirmedQuarterHours: check.confirmed,
     unconfirmedQuarterHours: check.unconfirmed,

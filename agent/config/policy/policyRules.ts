@@ -88,7 +88,8 @@ function periodFaults(file: PolicyFile): Faults {
 /** Checks that a tariff starts at midnight and that its times are strictly increasing. */
 function tariffFaults(key: string, entries: readonly { readonly from: string }[]): Faults {
   return entries.flatMap(({ from }, index) => {
-    const [path, previous] = [[key, index, "from"], entries[index - 1]?.from];
+    const path = [key, index, "from"];
+    const previous = entries[index - 1]?.from;
     if (previous === undefined)
       return from === "00:00"
         ? []

@@ -54,7 +54,8 @@ export function priceBounds(
 
 function defaultBounds({ week, dated }: PolicyTariff): Bounds {
   const prices = week.flatMap((entry) => PRICE_NAMES.map((name) => entry[name]));
-  const [lowest, highest] = [least(...prices), greatest(...prices)];
+  const lowest = least(...prices);
+  const highest = greatest(...prices);
   if (dated === null) return { floor: pricePerKwh(lowest), cap: pricePerKwh(highest) };
   return {
     floor: pricePerKwh(greatest(-MAX_PRICE, least(lowest, DATED_BOUNDS.floor * highest))),

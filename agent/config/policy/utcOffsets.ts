@@ -27,7 +27,8 @@ export function utcOffsets(time: LocalTime, { from, to }: Period, intervalMs: nu
   const step = Math.ceil(SEARCH_STEP_MS / intervalMs);
   const offsets = [{ from, minutes: minutesAt(from) }];
   for (let at: number = from; at < to - 1 && offsets.length < MAX_UTC_OFFSETS; at += step) {
-    let [before, after] = [at, Math.min(at + step, to - 1)];
+    let before = at;
+    let after = Math.min(at + step, to - 1);
     const minutes = minutesAt(after);
     if (minutes === offsets.at(-1)?.minutes) continue;
     while (after - before > 1) {

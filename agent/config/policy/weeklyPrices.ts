@@ -192,7 +192,8 @@ function dayOf(request: TariffRequest, field: PeriodsField, terms: Terms): reado
 
 function knownWindow(name: PriceName, typed: TypedWindow, at: number, terms: Terms): KnownWindow {
   const { days, price } = typed;
-  const [from, to] = [minutesOf(typed.from), minutesOf(typed.to)];
+  const from = minutesOf(typed.from);
+  const to = minutesOf(typed.to);
   if (days.length === 0) throw new TariffRefused(name, "no-days", "a window has no days", at);
   if (![typed.from, typed.to].every((time) => TIME_OF_DAY.test(time)) || (from === to && from !== 0))
     throw new TariffRefused(name, "no-hours", `${typed.from} to ${typed.to} is not a part of a day`, at);

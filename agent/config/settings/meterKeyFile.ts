@@ -45,7 +45,8 @@ export function readDeviceLogin(path: string | undefined): DeviceLogin | null {
   const lines = textOf(path).split("\n");
   const entries = lines.flatMap((line) => (line.trim() === "" ? [] : [LOGIN_LINE.exec(line.trim()) ?? []]));
   const named = new Map(entries.map(([, name, value = ""]) => [name === "token" ? "password" : name, value]));
-  const [user = null, secret = null] = [named.get("user"), named.get("password")];
+  const user = named.get("user") ?? null;
+  const secret = named.get("password") ?? null;
   const certificate = named.get("certificate")?.replaceAll(":", "").toLowerCase() ?? null;
   const isValid =
     named.size > 0 &&

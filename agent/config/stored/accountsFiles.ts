@@ -47,10 +47,8 @@ export async function listAccountsFiles(dataDirectory: string): Promise<readonly
     if (cause.code === "ENOENT") return null;
     throw new FileError("CLI_FILE_UNREADABLE", { path, errno: cause.code ?? "" }, cause);
   };
-  const [paths, files] = [[BILL_FILE_NAME, ACCOUNTS_DIRECTORY], []] as [
-    string[],
-    (AccountsFile & { at: number })[],
-  ];
+  const paths: string[] = [BILL_FILE_NAME, ACCOUNTS_DIRECTORY];
+  const files: (AccountsFile & { at: number })[] = [];
   for (const path of paths) {
     const place = join(dataDirectory, path);
     const found = await stat(place).catch(unlessGone(place));

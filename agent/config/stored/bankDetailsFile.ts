@@ -60,8 +60,10 @@ export function checkBankDetails(
   const iban = compactIdentifier(typed.iban);
   // The BIC of the previous bank account would send the payment to the wrong bank.
   const bic = change.bic === undefined && iban !== before?.iban ? "" : compactIdentifier(typed.bic);
-  const [holder, mandateId] = [typed.holder.trim(), typed.mandateId.trim()];
-  const [mandateDate, email] = [typed.mandateDate.trim(), typed.email.trim()];
+  const holder = typed.holder.trim();
+  const mandateId = typed.mandateId.trim();
+  const mandateDate = typed.mandateDate.trim();
+  const email = typed.email.trim();
   const tax = changedTaxFields(before, change);
   const isDate = z.iso.date().safeParse(mandateDate).success;
   const checks: readonly (readonly [keyof BankDetails, isValid: boolean, why: string])[] = [
@@ -108,7 +110,8 @@ export async function changeBankDetails(
   dataDirectory: string,
   changes: ReadonlyMap<string, BankDetails | null>,
 ): Promise<BankDetailsByAccount> {
-  const [path, before] = [join(dataDirectory, BANK_DETAILS_FILE), await readBankDetails(dataDirectory)];
+  const path = join(dataDirectory, BANK_DETAILS_FILE);
+  const before = await readBankDetails(dataDirectory);
   const all = Object.fromEntries(
     [...new Map([...Object.entries(before), ...changes])].flatMap(([account, changed]) => {
       const one = changed ?? { ...NO_BANK_DETAILS, ...withoutTaxNumbers(before[account] ?? NO_BANK_DETAILS) };

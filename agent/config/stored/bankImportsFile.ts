@@ -91,7 +91,8 @@ export async function keepBankImport(
 ): Promise<void> {
   const mappings = layout === null || mapping === null ? {} : { [layout]: mapping };
   if (Object.keys({ ...mappings, ...answers }).length === 0) return;
-  const [path, kept] = [join(dataDirectory, BANK_IMPORTS_FILE), await readBankImports(dataDirectory)];
+  const path = join(dataDirectory, BANK_IMPORTS_FILE);
+  const kept = await readBankImports(dataDirectory);
   const changed: BankImports = {
     mappings: newest({ ...kept.mappings, ...mappings }, MAX_KEPT.mappings),
     answers: newest({ ...kept.answers, ...answers }, MAX_KEPT.answers),

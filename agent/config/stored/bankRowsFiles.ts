@@ -62,7 +62,8 @@ async function readYear(path: string): Promise<readonly BankRow[]> {
 
 /** Each new row completes a stored one of its day and amount that does not contradict it, and is otherwise added. */
 function merged(before: readonly BankRow[], added: readonly BankRow[]): readonly BankRow[] {
-  const [all, unused] = [[...before], new Map<string, number[]>()];
+  const all = [...before];
+  const unused = new Map<string, number[]>();
   const keyOf = ({ date, cents }: BankRow) => `${date} ${cents}`;
   for (const [at, row] of before.entries()) unused.set(keyOf(row), [...(unused.get(keyOf(row)) ?? []), at]);
   const fits = (one: string | null, other: string | null) => one === null || other === null || one === other;

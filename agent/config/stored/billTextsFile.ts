@@ -31,7 +31,8 @@ export function readBillTexts(dataDirectory: string): Promise<BillTexts> {
  * @throws FileError `CLI_FILE_UNWRITABLE` if the file would become too large to read back
  */
 export async function changeBillTexts(dataDirectory: string, changes: Partial<BillTexts>): Promise<void> {
-  const [path, before] = [join(dataDirectory, BILL_TEXTS_FILE), await readBillTexts(dataDirectory)];
+  const path = join(dataDirectory, BILL_TEXTS_FILE);
+  const before = await readBillTexts(dataDirectory);
   const merged = (part: keyof BillTexts) =>
     Object.fromEntries(
       Object.entries({ ...before[part], ...changes[part] }).filter(([, text]) => text !== ""),

@@ -101,7 +101,15 @@ function changeDecoder(value: unknown): Change {
     tuple(FLAG, FLAG, FLAG),
   )(value);
   return {
-    ...{ id, batch, origin, signed, enclosure, epoch, acceptedAtMs, afterHeight, comparedUpTo },
+    id,
+    batch,
+    origin,
+    signed,
+    enclosure,
+    epoch,
+    acceptedAtMs,
+    afterHeight,
+    comparedUpTo,
     outcome: ended && { height: ended[0], code: ended[1] },
     isSent: flags[0] === 1,
     isSeen: flags[1] === 1,

@@ -61,7 +61,8 @@ export function isHandedOver(dataDirectory: string): boolean {
 
 /** Returns the data directory of the gateway that keeps a community, or null. */
 export function gatewayOf(dataDirectory: string): string | null {
-  const [parent, name] = [dirname(dataDirectory), basename(dataDirectory)];
+  const parent = dirname(dataDirectory);
+  const name = basename(dataDirectory);
   // The configuration may be elsewhere.
   const isGateway = [CONFIG_FILE_NAME, "keys", "genesis.cbor"].some((entry) =>
     existsSync(join(parent, entry)),

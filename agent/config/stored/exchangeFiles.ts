@@ -48,24 +48,38 @@ export const monthText = z.string().regex(MONTH, "must be a month such as 2027-0
 const money = z.string().regex(/^-?\d{1,30}$/);
 const byFuel = (amount: z.ZodInt) => z.partialRecord(z.enum(PROVENANCES), amount);
 const figures = z.object({
-  ...{ includedQuarterHours: z.int(), withheldQuarterHours: z.int(), missingQuarterHours: z.int() },
-  ...{ fedInWh: z.int(), drawnWh: z.int(), givenWh: z.int(), takenWh: z.int() },
-  ...{ givenByFuelWh: byFuel(z.int()), takenByFuelWh: byFuel(z.int()) },
-  ...{ atExchangePriceMicroCoins: money, atSupplierPricesMicroCoins: money, amountMicroCoins: money },
-  ...{ unsignedQuarterHours: z.int().default(0), networkChargeMicroCoins: money.default("0") },
-  ...{ rewardedWh: z.int().default(0), outsidePricesWh: z.int().default(0) },
+  includedQuarterHours: z.int(),
+  withheldQuarterHours: z.int(),
+  missingQuarterHours: z.int(),
+  fedInWh: z.int(),
+  drawnWh: z.int(),
+  givenWh: z.int(),
+  takenWh: z.int(),
+  givenByFuelWh: byFuel(z.int()),
+  takenByFuelWh: byFuel(z.int()),
+  atExchangePriceMicroCoins: money,
+  atSupplierPricesMicroCoins: money,
+  amountMicroCoins: money,
+  unsignedQuarterHours: z.int().default(0),
+  networkChargeMicroCoins: money.default("0"),
+  rewardedWh: z.int().default(0),
+  outsidePricesWh: z.int().default(0),
 });
 const index = z.int().min(0);
 const line = figures.extend({
-  ...{ month: monthText, kind: z.enum(["month", "correction"]) },
+  month: monthText,
+  kind: z.enum(["month", "correction"]),
   supplierPaidBy: z.enum(SUPPLIER_PAYERS).optional(),
   deficits: z.array(z.object({ height: index, from: index, to: index, ...supplierPrices })).optional(),
 });
 const lines = z.array(line).max(MAX_MONTHS);
 const terms = z.object({
   ...PRICE_FIELDS,
-  ...{ fromMonth: monthText, fromQuarterHour: z.int().min(0).max(MAX_QUARTER_HOUR).optional() },
-  ...{ closingDay: z.int(), statedBy: z.string(), statedAt: z.iso.datetime() },
+  fromMonth: monthText,
+  fromQuarterHour: z.int().min(0).max(MAX_QUARTER_HOUR).optional(),
+  closingDay: z.int(),
+  statedBy: z.string(),
+  statedAt: z.iso.datetime(),
 });
 const termsOfMonth = z.array(terms).max(MAX_QUARTER_HOURS).optional();
 const heading = z.object({
@@ -90,7 +104,10 @@ const energy = z.int().min(0).max(MAX_QUARTER_HOUR_WH);
 const quarterHour = z.discriminatedUnion("kind", [
   z.object({ kind: z.enum(["withheld", "missing", "before-start"]) }),
   z.object({
-    ...{ kind: z.literal("included"), fedInWh: byFuel(energy), drawnWh: energy, exchangedWh: byFuel(energy) },
+    kind: z.literal("included"),
+    fedInWh: byFuel(energy),
+    drawnWh: energy,
+    exchangedWh: byFuel(energy),
     rewardedWh: energy.optional(),
     signedPrices: z
       .object({
@@ -115,7 +132,10 @@ const statementFile = z.object({
   months: z.array(fileMonth).max(MAX_MONTHS),
 });
 const areaStatement = heading.extend({
-  ...{ streetCount: z.int(), lines, streetsMicroCoins: money, supplierMicroCoins: money },
+  streetCount: z.int(),
+  lines,
+  streetsMicroCoins: money,
+  supplierMicroCoins: money,
   gridOperatorMicroCoins: money.default("0"),
   streets: z.array(z.object(street)),
 });

@@ -91,7 +91,8 @@ export async function writeMailServer(
   server: MailServer | null,
   password: string | null,
 ): Promise<void> {
-  const [serverPath, passwordPath] = [join(dataDirectory, SERVER_FILE), join(dataDirectory, PASSWORD_FILE)];
+  const serverPath = join(dataDirectory, SERVER_FILE);
+  const passwordPath = join(dataDirectory, PASSWORD_FILE);
   if (server === null || password === null) await removeDurably(passwordPath);
   else await writeAccountsJson(passwordPath, { server: loginOf(server), password }, "");
   if (server !== null) await writeAccountsJson(serverPath, server, "");

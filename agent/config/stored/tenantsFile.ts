@@ -63,7 +63,8 @@ export async function changeTenants(
   changes: ReadonlyMap<SiteAccount, Partial<Tenant> | null>,
   draw: (count: number) => Uint8Array,
 ): Promise<Tenants> {
-  const [path, tenants] = [join(dataDirectory, TENANTS_FILE), { ...(await readTenants(dataDirectory)) }];
+  const path = join(dataDirectory, TENANTS_FILE);
+  const tenants = { ...(await readTenants(dataDirectory)) };
   for (const [account, change] of changes) {
     if (change === null) delete tenants[account];
     else

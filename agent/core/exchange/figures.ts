@@ -37,11 +37,22 @@ export type Tally = Readonly<Record<"atExchangePrice" | "atSupplierPrices" | "ne
 
 /** The figures of no quarter hour at all. A line of release 0.2.0 lacks some of them, which count as these. */
 export const NO_FIGURES: Figures = {
-  ...{ includedQuarterHours: 0, withheldQuarterHours: 0, missingQuarterHours: 0, unsignedQuarterHours: 0 },
-  ...{ fedInWh: 0, drawnWh: 0, rewardedWh: 0, outsidePricesWh: 0 },
-  ...{ givenWh: 0, takenWh: 0, givenByFuelWh: {}, takenByFuelWh: {} },
-  ...{ atExchangePriceMicroCoins: "0", atSupplierPricesMicroCoins: "0" },
-  ...{ networkChargeMicroCoins: "0", amountMicroCoins: "0" },
+  includedQuarterHours: 0,
+  withheldQuarterHours: 0,
+  missingQuarterHours: 0,
+  unsignedQuarterHours: 0,
+  fedInWh: 0,
+  drawnWh: 0,
+  rewardedWh: 0,
+  outsidePricesWh: 0,
+  givenWh: 0,
+  takenWh: 0,
+  givenByFuelWh: {},
+  takenByFuelWh: {},
+  atExchangePriceMicroCoins: "0",
+  atSupplierPricesMicroCoins: "0",
+  networkChargeMicroCoins: "0",
+  amountMicroCoins: "0",
 };
 
 /** The tally of no quarter hour at all. */
@@ -57,7 +68,9 @@ export function settledQuarterHour(flow: Flow, exchanged: FuelAmounts): SettledQ
   if (flow.kind !== "included") return flow;
   const { fedIn, drawn, rewarded, signed } = flow;
   return {
-    ...{ kind: "included", fedInWh: toWhByFuel(fedIn), drawnWh: Number(drawn) },
+    kind: "included",
+    fedInWh: toWhByFuel(fedIn),
+    drawnWh: Number(drawn),
     ...(rewarded !== undefined && { rewardedWh: Number(rewarded) }),
     ...(signed !== undefined && { signedPrices: signed }),
     exchangedWh: toWhByFuel(exchanged),
@@ -69,7 +82,9 @@ export function flowOf(settled: SettledQuarterHour): Flow {
   if (settled.kind !== "included") return { kind: settled.kind === "withheld" ? "withheld" : "missing" };
   const { fedInWh, drawnWh, rewardedWh, signedPrices } = settled;
   return {
-    ...{ kind: "included", fedIn: fromWhByFuel(fedInWh), drawn: wh(BigInt(drawnWh)) },
+    kind: "included",
+    fedIn: fromWhByFuel(fedInWh),
+    drawn: wh(BigInt(drawnWh)),
     ...(rewardedWh !== undefined && { rewarded: wh(BigInt(rewardedWh)) }),
     ...(signedPrices !== undefined && { signed: signedPrices }),
   };
@@ -86,7 +101,8 @@ export function tallyOf(
   terms: MonthTerms,
 ): Tally {
   const counts = { included: 0, withheld: 0, missing: 0, "before-start": 0, unsigned: 0 };
-  const [given, taken]: [Record<string, number>, Record<string, number>] = [{}, {}];
+  const given: Record<string, number> = {};
+  const taken: Record<string, number> = {};
   const sums = { fedInWh: 0, drawnWh: 0, rewardedWh: 0, outsidePricesWh: 0 };
   const money = { atExchangePrice: 0n, atSupplierPrices: 0n, networkCharge: 0n };
   for (const [place, one] of quarterHours.entries()) {
@@ -111,9 +127,13 @@ export function tallyOf(
     money.networkCharge += isGiving ? 0n : share * rates.networkCharge;
   }
   const energy: EnergyFigures = {
-    ...{ includedQuarterHours: counts.included, withheldQuarterHours: counts.withheld },
-    ...{ missingQuarterHours: counts.missing, unsignedQuarterHours: counts.unsigned },
-    ...{ ...sums, givenWh: totalWhOf(given), takenWh: totalWhOf(taken) },
+    includedQuarterHours: counts.included,
+    withheldQuarterHours: counts.withheld,
+    missingQuarterHours: counts.missing,
+    unsignedQuarterHours: counts.unsigned,
+    ...sums,
+    givenWh: totalWhOf(given),
+    takenWh: totalWhOf(taken),
     givenByFuelWh: whByFuelOf((fuel) => given[fuel] ?? 0),
     takenByFuelWh: whByFuelOf((fuel) => taken[fuel] ?? 0),
   };
@@ -171,7 +191,8 @@ export function differenceOf(total: Figures, settled: Figures): Figures {
 /** Returns the names of the figures that differ. */
 export function differingFigures(one: Figures, other: Figures): readonly (keyof Figures)[] {
   return (Object.keys(NO_FIGURES) as (keyof Figures)[]).filter((name) => {
-    const [left, right] = [one[name], other[name]];
+    const left = one[name];
+    const right = other[name];
     return typeof left === "object" && typeof right === "object"
       ? !hasSameFuels(left, right)
       : left !== right;

@@ -52,7 +52,8 @@ type Sums = {
   prices: { coveredMs: number; sells: bigint; buys: bigint; paidBy: SupplierPayer };
 };
 
-const [MISSING, WITHHELD]: readonly [Flow, Flow] = [{ kind: "missing" }, { kind: "withheld" }];
+const MISSING: Flow = { kind: "missing" };
+const WITHHELD: Flow = { kind: "withheld" };
 const NO_FUELS: FuelAmounts = [];
 
 /** Returns what the exchange takes from the uploaded figures of an interval, or null if they are withheld. */
@@ -107,7 +108,9 @@ export function closeFlows({ first, count, sums }: OpenFlows): readonly Flow[] {
     const { fedIn, drawn, rewarded, prices } = sum;
     const fuels = fedIn === null ? NO_FUELS : fuelAmountsOf((fuel) => fedIn.get(fuel) ?? 0n);
     return {
-      ...{ kind: "included", fedIn: fuels, drawn: wh(drawn) },
+      kind: "included",
+      fedIn: fuels,
+      drawn: wh(drawn),
       ...(rewarded > 0n && { rewarded: wh(rewarded) }),
       ...(prices.coveredMs === QUARTER_HOUR_MS && { signed: meanPrices(prices) }),
     };

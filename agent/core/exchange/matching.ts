@@ -44,7 +44,8 @@ export function matchQuarterHour(
   const positions = flows.map((flow) => bidOf(flow, terms));
   const offers = positions.map((position) => (position > 0n ? position : 0n));
   const wants = positions.map((position) => (position < 0n ? -position : 0n));
-  const [offered, wanted] = [sumOf(offers), sumOf(wants)];
+  const offered = sumOf(offers);
+  const wanted = sumOf(wants);
   const matched = least(offered, wanted);
   if (matched === 0n) return { offered, wanted, fuels: NO_FUELS, exchanged: flows.map(() => NO_FUELS) };
   const lot = lotOf(quarterHour);

@@ -148,14 +148,17 @@ function ownFiguresFault(stated: FileQuarterHour, own: Flow): string | null {
   if (stated.kind !== "included" || own.kind !== "included") return null;
   if (stated.drawnWh !== Number(own.drawn))
     return `the street drew ${own.drawn} Wh, but the file says ${stated.drawnWh} Wh`;
-  const [fedIn, statedFedIn] = [Number(totalOf(own.fedIn)), totalWhOf(stated.fedInWh)];
+  const fedIn = Number(totalOf(own.fedIn));
+  const statedFedIn = totalWhOf(stated.fedInWh);
   if (fedIn !== statedFedIn) return `the street fed in ${fedIn} Wh, but the file says ${statedFedIn} Wh`;
-  const [rewarded, statedRewarded] = [Number(own.rewarded ?? 0n), stated.rewardedWh ?? 0];
+  const rewarded = Number(own.rewarded ?? 0n);
+  const statedRewarded = stated.rewardedWh ?? 0;
   if (rewarded !== statedRewarded)
     return `${rewarded} Wh earned a reward, but the file says ${statedRewarded} Wh`;
   if (!hasSameFuels(stated.fedInWh, toWhByFuel(own.fedIn))) return "the street fed in other fuels";
   if (own.signed === undefined || stated.signedPrices === undefined) return null;
-  const [prices, statedPrices] = [supplierPricesText(own.signed), supplierPricesText(stated.signedPrices)];
+  const prices = supplierPricesText(own.signed);
+  const statedPrices = supplierPricesText(stated.signedPrices);
   return prices === statedPrices
     ? null
     : `the supplier's prices were ${prices}, but the file says ${statedPrices}`;
@@ -168,7 +171,8 @@ function supplierPricesText(prices: SignedPrices): string {
 function shareFault(stated: FileQuarterHour, terms: ExchangePrices | null): string | null {
   if (stated.kind !== "included") return null;
   const { fedInWh, exchangedWh, area } = stated;
-  const [position, share] = [Number(bidOf(flowOf(stated), terms)), totalWhOf(exchangedWh)];
+  const position = Number(bidOf(flowOf(stated), terms));
+  const share = totalWhOf(exchangedWh);
   const isShare =
     area === undefined ? share === 0 : isQuota(share, area.matchedWh, Math.abs(position), area.sideWh);
   if (!isShare) return `${share} Wh are not the street's share of the matched energy`;
@@ -181,9 +185,11 @@ function shareFault(stated: FileQuarterHour, terms: ExchangePrices | null): stri
 }
 
 function hasShareOfEachFuel(taken: WhByFuel, { matchedWh, matchedByFuelWh }: DisclosedSums): boolean {
-  let [ownOpen, allOpen] = [totalWhOf(taken), matchedWh];
+  let ownOpen = totalWhOf(taken);
+  let allOpen = matchedWh;
   for (const fuel of PROVENANCES) {
-    const [part, matched] = [taken[fuel] ?? 0, matchedByFuelWh[fuel] ?? 0];
+    const part = taken[fuel] ?? 0;
+    const matched = matchedByFuelWh[fuel] ?? 0;
     if (!isQuota(part, matched, ownOpen, allOpen)) return false;
     [ownOpen, allOpen] = [ownOpen - part, allOpen - matched];
   }

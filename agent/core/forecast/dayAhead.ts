@@ -55,7 +55,9 @@ export function forecastDayAhead(past: Series, stepsPerDay: number): Series {
  * each from what was known then. Returns null if less than half a day can be compared.
  */
 export function measureForecastError(past: Series, stepsPerDay: number): ForecastError | null {
-  let [steps, missed, missedByYesterday] = [0, 0, 0];
+  let steps = 0;
+  let missed = 0;
+  let missedByYesterday = 0;
   for (let days = 1; days <= MEASURED_DAYS && days * stepsPerDay < past.length; days++) {
     const start = past.length - days * stepsPerDay;
     for (const [ahead, expected] of forecastDayAhead(past.slice(0, start), stepsPerDay).entries()) {

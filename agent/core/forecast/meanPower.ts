@@ -15,7 +15,8 @@ export function meanPowers(energiesWh: Series, intervals: TimeGrid, steps: TimeG
   return Array.from({ length: count }, (_, step) => {
     const fromMs = steps.startMs + step * steps.lengthMs - intervals.startMs;
     const toMs = fromMs + steps.lengthMs;
-    let [measuredMs, sumWh] = [0, 0];
+    let measuredMs = 0;
+    let sumWh = 0;
     for (let at = Math.floor(fromMs / intervals.lengthMs); at * intervals.lengthMs < toMs; at++) {
       const wh = energiesWh[at] ?? null;
       if (wh === null) continue;

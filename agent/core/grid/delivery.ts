@@ -71,7 +71,8 @@ export function missesAfter(
 ): readonly Misses[] {
   const who = (wanted: Delivery["result"]) =>
     new Set(deliveries.filter(({ result }) => result === wanted).map(({ member }) => member));
-  const [short, kept] = [who("short"), who("kept")];
+  const short = who("short");
+  const kept = who("kept");
   const countOf = (member: MemberId) => before.find((misses) => misses.member === member)?.count ?? 0;
   return [
     ...before.filter(

@@ -119,7 +119,8 @@ export function openOffers(
  * supplier has stated applies only if it is better for households than the policy's.
  */
 export function tariffAt(policy: Policy, { supply }: GridState, at: IntervalIndex): Tariff | null {
-  const [step, stated] = [stepAt(policy, at), gridPeriodAt(supply, at)];
+  const step = stepAt(policy, at);
+  const stated = gridPeriodAt(supply, at);
   const supplierSells = pricePerKwh(least(step.supplierSells, stated?.sells ?? step.supplierSells));
   const supplierBuys = pricePerKwh(greatest(step.supplierBuys, stated?.buys ?? step.supplierBuys));
   return supplierSells === step.supplierSells && supplierBuys === step.supplierBuys

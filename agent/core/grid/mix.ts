@@ -69,7 +69,8 @@ export function tallied(policy: Policy | null, tally: MixTally | null, fuels: Fu
   if (policy?.reachMix !== true) return null;
   const before = deliveredUnder(policy, tally);
   const sum = fuelAmountsOf((fuel) => least(amountOf(before, fuel) + amountOf(fuels, fuel), MAX_WH));
-  const [kept, current] = [talliesOf(policy, tally), entryOf(policy)];
+  const kept = talliesOf(policy, tally);
+  const current = entryOf(policy);
   const [first = sum, ...later] = (policy.tariff?.mix ?? []).map((_, entry) =>
     entry === current ? sum : (kept[entry] ?? []),
   );

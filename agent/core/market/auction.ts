@@ -88,9 +88,12 @@ function rangesOf({ floor, cap }: PriceBounds, supply: Side, demand: Side): read
   for (const { limit } of demand) if (limit < cap) starts.add(limit + 1n);
   const ascending = [...starts].sort(compare);
   // Sweep the price upwards once. Sellers join, best first, and buyers leave, worst first.
-  const [joining, leaving] = [supply.values(), demand.toReversed().values()];
-  let [seller, buyer] = [joining.next().value, leaving.next().value];
-  let [offered, wanted] = [0n, BigInt(sumOf(demand))];
+  const joining = supply.values();
+  const leaving = demand.toReversed().values();
+  let seller = joining.next().value;
+  let buyer = leaving.next().value;
+  let offered = 0n;
+  let wanted = BigInt(sumOf(demand));
   return ascending.map((lo, index): PriceRange => {
     for (; seller !== undefined && seller.limit <= lo; seller = joining.next().value) offered += seller.wh;
     for (; buyer !== undefined && buyer.limit < lo; buyer = leaving.next().value) wanted -= buyer.wh;

@@ -122,7 +122,9 @@ export function unboughtWh({ positions, trades }: Pick<IntervalOutcome, "positio
  * @source docs/reference/protocol/market.md, "Position" and "Ties"; docs/reference/protocol/settlement.md, "Eligibility"
  */
 export function sidesOf(input: BalanceInput): Sides {
-  const [excesses, deficits, unserved]: [MemberAmount[], MemberAmount[], MemberAmount[]] = [[], [], []];
+  const excesses: MemberAmount[] = [];
+  const deficits: MemberAmount[] = [];
+  const unserved: MemberAmount[] = [];
   for (const entry of rotated(checkedPositions(input), input.interval)) {
     if (entry === null) continue;
     const { member, position, generated, consumed } = entry;
@@ -213,7 +215,9 @@ function sortedByMemberId<Entry extends { readonly member: MemberId }>(
 }
 
 function signalOf({ excesses, deficits }: Sides, { trades }: Allocation): Signal {
-  const [excess, deficit, traded] = [sumOf(excesses), sumOf(deficits), sumOf(trades)];
+  const excess = sumOf(excesses);
+  const deficit = sumOf(deficits);
+  const traded = sumOf(trades);
   return { excess, deficit, unmet: wh(deficit - traded), unsold: wh(excess - traded) };
 }
 

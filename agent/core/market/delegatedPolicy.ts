@@ -27,8 +27,16 @@ type Terms<Whole> = { readonly [Field in keyof Required<Whole>]: Term<Whole> | n
 
 /** A new field of a policy or a tariff does not compile until it has a row here. */
 const POLICY_TERMS: Terms<Policy> = {
-  ...{ microgridId: null, version: null, from: null, to: null, afterEnd: null },
-  ...{ prices: null, floor: null, cap: null, supplierFuel: null, mixTarget: null },
+  microgridId: null,
+  version: null,
+  from: null,
+  to: null,
+  afterEnd: null,
+  prices: null,
+  floor: null,
+  cap: null,
+  supplierFuel: null,
+  mixTarget: null,
   tariff: ["the currency", ({ tariff }) => tariff?.currency ?? null],
   pricing: ["the kind of pricing", ({ pricing }) => pricing],
   split: ["the split of a shortage", ({ split }) => split ?? null],
@@ -48,7 +56,10 @@ const POLICY_TERMS: Terms<Policy> = {
 
 /** {@link keepsPublisher} checks `dated`. */
 const TARIFF_TERMS: Terms<PolicyTariff> = {
-  ...{ offsets: null, week: null, mix: null, dated: null },
+  offsets: null,
+  week: null,
+  mix: null,
+  dated: null,
   currency: ["the currency", ({ currency }) => currency],
   supplierPaidBy: ["who pays the supplier", ({ supplierPaidBy }) => supplierPaidBy],
   timeZone: ["the time zone", ({ timeZone }) => timeZone],
@@ -80,7 +91,8 @@ export function overriddenVote(
   const inForce = history.findLastIndex(({ from }) => from <= policy.from);
   for (const { bylaws } of history.slice(Math.max(0, inForce)))
     for (const other of affectedBy(policy, deployed)) {
-      const [after, before] = [votedUnder(policy, bylaws), votedUnder(other, bylaws)];
+      const after = votedUnder(policy, bylaws);
+      const before = votedUnder(other, bylaws);
       const name = (["price", "fee"] as const).find(
         (one) => bylaws[one] !== null && after[one] !== bylaws[one] && after[one] !== before[one],
       );
@@ -118,7 +130,8 @@ function firstChanged<Whole>(terms: Terms<Whole>, one: Whole, other: Whole): str
 
 /** A delegate may change the formulas of dated prices or end them, but may not give a member a task. */
 function keepsPublisher({ tariff }: Policy, other: Policy): boolean {
-  const [dated, before] = [tariff?.dated, other.tariff?.dated];
+  const dated = tariff?.dated;
+  const before = other.tariff?.dated;
   return !dated || (dated.publisher === before?.publisher && dated.zone === before.zone);
 }
 

@@ -90,7 +90,8 @@ export function seriesOfSpans(spans: readonly PriceSpan[], intervalMs: number): 
 
 /** Returns the parts of the spans that lie in a range. */
 export function spansWithin<One extends Span>(spans: readonly One[], { from, to }: Span): One[] {
-  let [low, high] = [0, spans.length];
+  let low = 0;
+  let high = spans.length;
   while (low < high) {
     const middle = (low + high) >>> 1;
     if ((spans[middle]?.to ?? 0) > from) high = middle;

@@ -32,7 +32,8 @@ export function policiesOver(
 ): readonly Policy[] {
   const inOrder = sortedByStart(deployed);
   return inOrder.flatMap((policy, index) => {
-    const [first, end] = [Math.max(from, policy.to), Math.min(to + 1, inOrder[index + 1]?.from ?? to + 1)];
+    const first = Math.max(from, policy.to);
+    const end = Math.min(to + 1, inOrder[index + 1]?.from ?? to + 1);
     const runsOn = first < end && policy.afterEnd !== "free";
     const held = { from: Math.max(from, policy.from), to: Math.min(to + 1, policy.to), intervalMs };
     const later = { from: first, to: end, intervalMs };

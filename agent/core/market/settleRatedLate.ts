@@ -51,9 +51,11 @@ export function settleRatedLate(
     priceRuns(policiesOver, first, to, priceOf).toSorted((one, other) =>
       one.price < other.price ? -sign : sign,
     );
-  const [costs, earnings] = [sorted(from, worst.consumed, -1), sorted(since, worst.generated, 1)];
+  const costs = sorted(from, worst.consumed, -1);
+  const earnings = sorted(since, worst.generated, 1);
   const netted = worstOwnUse(costs, earnings, late, rated);
-  const [consumed, generated] = [late.consumed - netted, late.generated - netted];
+  const consumed = late.consumed - netted;
+  const generated = late.generated - netted;
   const prices = {
     consumed:
       consumed < 0n
@@ -96,8 +98,10 @@ function worstOwnUse(
   // The most favourable portions are the last ones. They are paired until buying costs at least as much.
   const bought = portionsOf(costs, consumed - forced, rated);
   const sold = portionsOf(earnings, generated - forced, rated);
-  let [boughtWh, soldWh, gainingWh] = [0n, 0n, 0n];
-  for (let [buy, sell] = [bought.pop(), sold.pop()]; buy && sell && buy.price < sell.price; ) {
+  let boughtWh = 0n;
+  let soldWh = 0n;
+  let gainingWh = 0n;
+  for (let buy = bought.pop(), sell = sold.pop(); buy && sell && buy.price < sell.price; ) {
     gainingWh = least(boughtWh + buy.wh, soldWh + sell.wh);
     if (boughtWh + buy.wh === gainingWh) [boughtWh, buy] = [gainingWh, bought.pop()];
     if (soldWh + sell.wh === gainingWh) [soldWh, sell] = [gainingWh, sold.pop()];

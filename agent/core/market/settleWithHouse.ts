@@ -55,9 +55,11 @@ export function settleAtHousePrice(
   const meanFrom = (first: IntervalIndex, direction: Direction) => {
     const priceOf = direction === "generated" ? higherSale : hasOwnSupply ? lowerPurchase : supplierPurchase;
     const policySum = (from: number, to: number) => priceSum(policiesOver, from, to, priceOf);
-    let [sum, next]: [bigint, number] = [0n, first];
+    let sum: bigint = 0n;
+    let next: number = first;
     for (const trade of trades) {
-      const [from, to] = [Math.max(trade.from, first), Math.min(trade.to, late.to)];
+      const from = Math.max(trade.from, first);
+      const to = Math.min(trade.to, late.to);
       const price = housePrice(trade, direction);
       if (price === null || from > to) continue;
       sum += policySum(next, from - 1) + price * BigInt(to - from + 1);
@@ -109,7 +111,8 @@ function moneyAt(held: readonly Policy[], late: LateEnergy, prices: LatePrices):
 function housePrice({ boughtWh, paid, soldWh, earned }: HouseTrade, direction: Direction): bigint | null {
   const perKwh = (amount: bigint, energy: bigint) =>
     energy > 0n ? greatest(-MAX_PRICE, least(floorDivided(amount * WH_PER_KWH, energy), MAX_PRICE)) : null;
-  const [bought, sold] = [perKwh(paid, boughtWh), perKwh(earned, soldWh)];
+  const bought = perKwh(paid, boughtWh);
+  const sold = perKwh(earned, soldWh);
   return direction === "consumed" ? (bought ?? sold) : (sold ?? bought);
 }
 

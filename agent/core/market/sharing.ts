@@ -65,7 +65,8 @@ export function serve<Claim extends { readonly wh: Wh }>(
  * that level.
  */
 function shareEqually(total: Wh, amounts: readonly Wh[]): readonly Wh[] {
-  let [left, wanting] = [BigInt(total), BigInt(amounts.length)];
+  let left = BigInt(total);
+  let wanting = BigInt(amounts.length);
   for (const amount of amounts.toSorted((one, other) => compare([one], [other]))) {
     if (amount * wanting > left) break;
     left -= amount;

@@ -64,7 +64,8 @@ export function disconnectionWindowAt(
   const offset = terms.offsets.findLast(([from]) => from <= at);
   if (offset === undefined) return "none";
   const localMs = at * intervalMs + offset[1] * MINUTE_MS;
-  const [day, ofDayMs] = [Math.floor(localMs / DAY_MS), localMs % DAY_MS];
+  const day = Math.floor(localMs / DAY_MS);
+  const ofDayMs = localMs % DAY_MS;
   const [from, beginsBefore, until] = terms.hours;
   if (!terms.weekdays.includes((day + FIRST_WEEKDAY) % WEEK_DAYS) || terms.dates.includes(day)) return "none";
   if (ofDayMs < from * MINUTE_MS || ofDayMs + intervalMs > until * MINUTE_MS) return "none";

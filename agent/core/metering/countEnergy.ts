@@ -102,11 +102,10 @@ export function rewindsRegisters(
   if (content.kind !== "measured" || gap === undefined || gap.before === null) return false;
   // The registers really fell within this gap, so there is nothing to compare the reading with.
   if (gap.after !== null && !canCatchUp(gap)) return false;
-  const [earlier, later] = [
-    gap.swaps.filter((swap) => swap.interval < interval),
-    gap.swaps.filter((swap) => swap.interval > interval),
-  ];
-  const [starts, ends] = [content.meters.map(({ start }) => start), content.meters.map(({ end }) => end)];
+  const earlier = gap.swaps.filter((swap) => swap.interval < interval);
+  const later = gap.swaps.filter((swap) => swap.interval > interval);
+  const starts = content.meters.map(({ start }) => start);
+  const ends = content.meters.map(({ end }) => end);
   if (gap.after !== null && !hasOnlyRisen(ends, later, gap.after.registers)) return true;
   const isOld = sequence <= settled.sequence;
   const isDoubtful = isOld || gap.before.isClosing === true || unreadGenerators(member, content).length > 0;
@@ -148,7 +147,8 @@ function withinBounds(
   isDerived: boolean,
 ): PieceEnergy {
   const length = lengthOf(piece);
-  let [generated, consumed]: [bigint, bigint] = [stated.generated, stated.consumed];
+  let generated: bigint = stated.generated;
+  let consumed: bigint = stated.consumed;
   if (generated > believed * madeIn) {
     if (isDerived) consumed -= least(generated, consumed);
     generated = 0n;

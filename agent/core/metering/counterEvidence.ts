@@ -277,7 +277,8 @@ function followedBy(earlier: Disagreement, found: Disagreement): Disagreement {
 function isConfirmed(suspected: Disagreement, terms: EvidenceTerms, hasBothCounters: boolean): boolean {
   const { comparisons, countedWh, impliedWh, hours, isAgainstRole } = suspected;
   if (comparisons < COMPARISONS_TO_BEGIN) return false;
-  const [factor, offWh] = [factorOf(suspected), Math.abs(countedWh - impliedWh)];
+  const factor = factorOf(suspected);
+  const offWh = Math.abs(countedWh - impliedWh);
   const mayBeStored = terms.isYield || (isAgainstRole && terms.role === "generation");
   if (mayBeStored) return (factor < 0 ? impliedWh : offWh) > BATTERY_WH;
   const days = terms.isSelfTimed ? SELF_TIMED_DAYS : 1;

@@ -120,10 +120,8 @@ export function compareSpan(span: Span, last: PowerSample, allowed: Allowances):
   const endsWh =
     allowed.lagHours * (highestW - lowestW) + (hours / span.samples) * Math.max(highestW, -lowestW);
   const powerWh = runs * endsWh + STANDARD_DEVIATIONS * Math.sqrt(span.variance) + NOISE_W * hours;
-  const [sizeWh, offWh] = [
-    Math.max(Math.abs(countedWh), Math.abs(impliedWh)),
-    Math.abs(countedWh - impliedWh),
-  ];
+  const sizeWh = Math.max(Math.abs(countedWh), Math.abs(impliedWh));
+  const offWh = Math.abs(countedWh - impliedWh);
   const lossWh = countedWh < impliedWh ? allowed.lossW * hours : 0;
   // A factor needs a power that is clearly not zero.
   const disagrees =

@@ -94,7 +94,8 @@ export function canCompare({ activePowerW, stepWh }: TestSample, watchMs: number
 
 function isSteady(samples: readonly PowerSample[]): boolean {
   const powers = samples.map(({ powerW }) => powerW);
-  const [lowestW, highestW] = [Math.min(...powers), Math.max(...powers)];
+  const lowestW = Math.min(...powers);
+  const highestW = Math.max(...powers);
   const lastedMs = (samples.at(-1)?.atMs ?? 0) - (samples[0]?.atMs ?? 0);
   return (
     samples.length >= LEAST_SAMPLES &&

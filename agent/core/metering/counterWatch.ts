@@ -107,7 +107,9 @@ function countsFromNewBase(
   place: number,
   stepWh: bigint,
 ): boolean {
-  const [was, last, now] = [old[place], doubt?.registers[place], registers[place]];
+  const was = old[place];
+  const last = doubt?.registers[place];
+  const now = registers[place];
   if (was === undefined || last === undefined || now === undefined) return false;
   const isFar = now > was || was - now > stepWh || now < was / 2n;
   return isFar && now > last && now - last <= stepWh;

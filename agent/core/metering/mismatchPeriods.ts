@@ -68,14 +68,12 @@ function periodOf(mismatch: CounterMismatch, intervalMs: number): MismatchPeriod
   const from = Math.floor(sinceMs / intervalMs);
   const factorPpm = cause.kind === "scale" ? Math.round(Number((cause.factor * PPM).toPrecision(2))) : 0;
   return {
-    ...{
-      point,
-      meter,
-      role,
-      cause: cause.kind,
-      factorPpm: factorPpm > 0 ? Math.min(factorPpm, MAX_FACTOR_PPM) : 0,
-      from,
-    },
+    point,
+    meter,
+    role,
+    cause: cause.kind,
+    factorPpm: factorPpm > 0 ? Math.min(factorPpm, MAX_FACTOR_PPM) : 0,
+    from,
     to: untilMs === null ? null : Math.max(Math.ceil(untilMs / intervalMs), from + 1),
   };
 }

@@ -60,7 +60,8 @@ export function statedBoundary(known: Counters, read: BoundarySample, terms: Bou
       ? withheldMeter(known[place] ?? null, meter, terms)
       : statedMeter(known[place] ?? null, meter, read, terms),
   );
-  const [sample, counters] = [each.map(({ meter }) => meter), each.map(({ counter }) => counter)];
+  const sample = each.map(({ meter }) => meter);
+  const counters = each.map(({ counter }) => counter);
   const isNewBase = each.some((one) => one.isNewBase);
   const stated = { sample, counters, isNewBase };
   return isNewBase ? stated : withUnmeteredExport(known, stated, terms);
@@ -85,7 +86,8 @@ export function recalledCounters(
 ): Counters {
   const open = coverage.gaps.find(({ to }) => to === nextInterval - 1);
   const edge = open === undefined ? coverage.edge : open.before;
-  let [registers, until] = [edge?.registers ?? [], open?.from ?? nextInterval];
+  let registers = edge?.registers ?? [];
+  let until = open?.from ?? nextInterval;
   const at = edge?.unreadSince ?? until;
   for (const { content, interval } of pending) {
     if (interval < until) continue;
@@ -107,7 +109,8 @@ function statedMeter(
 ): StatedMeter {
   const isFirst = terms.followsGrid && isNeverRead(known?.registers);
   const seen = meter.kind === "sampled" ? checkCounter(isFirst ? null : known, meter, terms) : null;
-  const [isDoubted, isNewBase] = [seen?.verdict === "doubted", seen?.verdict === "new-base"];
+  const isDoubted = seen?.verdict === "doubted";
+  const isNewBase = seen?.verdict === "new-base";
   if (standsIn(meter, isDoubted, read, terms)) {
     // A stand-in cannot start a baseline. The next sample that is on time starts it.
     const waits = terms.followsGrid && (isFirst || isNewBase);
@@ -206,7 +209,8 @@ function withUnmeteredExport(known: Counters, stated: StatedBoundary, terms: Bou
     return start ? [{ role: meter.role, start, end: meter.registers }] : [];
   });
   const place = sample.findIndex(isStandIn);
-  const [counter, leftWh] = [counters[place], unmeteredExport(periods)];
+  const counter = counters[place];
+  const leftWh = unmeteredExport(periods);
   if (!counter || periods.length < sample.length || leftWh === 0n) return stated;
   if (terms.followsGrid) {
     const exportedWh = wh((counter.exportedWh ?? 0n) + leftWh);

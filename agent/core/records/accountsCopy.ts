@@ -61,7 +61,8 @@ export function encodeCopyIndex(
 ): Uint8Array {
   // With 1 as the first byte, any remaining bytes form a valid private key.
   const secret = drawn.with(0, 1);
-  const [sender, keys] = [publicKeyOf(secret), encode(KEYS.write(blocks.map(({ key }) => key)))];
+  const sender = publicKeyOf(secret);
+  const keys = encode(KEYS.write(blocks.map(({ key }) => key)));
   // Each envelope has a key of its own, so the nonce need not be secret or differ between them.
   const envelopes = readers
     .filter(isPublicKey)

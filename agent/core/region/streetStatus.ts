@@ -133,7 +133,8 @@ export function streetStatusOf({ state, oldest, blocks, heldPolicies, refused }:
     content.kind === "policy" && refusal === null ? [content.signed] : [],
   );
   const policies = new Map([...deployed, ...state.policies].map((one) => [one.policy.version, one]));
-  const [{ words, supplierKey }, lines] = [gridOf(state), successionsOf(state)];
+  const { words, supplierKey } = gridOf(state);
+  const lines = successionsOf(state);
   const lacking = [...policies.values()].filter(({ policy }) => !heldPolicies.includes(policy.version));
   const consents = state.region?.consents ?? [];
   const delegation = { delegates: delegatesOf(state), sequence: lastSequence(state, DELEGATE) };

@@ -39,7 +39,8 @@ export const MAX_UPLOAD_ENTRIES = 1_000;
 /** The maximum size of an upload. The largest number of blocks takes a quarter of it. */
 export const MAX_UPLOAD_BYTES = 4_194_304;
 
-const [MAGIC, VERSION] = ["edso-upload", 1] as const;
+const MAGIC = "edso-upload";
+const VERSION = 1;
 
 /** The content of an upload. One without blocks only asks what the region wants. */
 export type Upload = {

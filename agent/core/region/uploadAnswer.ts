@@ -35,7 +35,8 @@ export const MAX_DETAIL_CHARACTERS = 200;
 /** The maximum size of an answer: the transactions that one block takes, and the other fields. */
 export const MAX_ANSWER_BYTES = MAX_WAITING_PER_SIGNER * MAX_TRANSACTION_BYTES + 2_048;
 
-const [MAGIC, VERSION] = ["edso-upload-answer", 1] as const;
+const MAGIC = "edso-upload-answer";
+const VERSION = 1;
 
 /** What a region holds of a street, and therefore what it wants next. */
 export type Wanted = {

@@ -126,7 +126,8 @@ export function verifyChain(
     const isTooLong = header.to - (proven[0]?.header ?? header).from >= MAX_UPLOAD_INTERVALS;
     if (isTooLong || !follows(proven.at(-1), header))
       return reject("UPLOAD_NOT_CHAINED", `height ${header.height}`);
-    const [hash, end] = [blockHash(header), epochEndAt(context, header.height)];
+    const hash = blockHash(header);
+    const end = epochEndAt(context, header.height);
     if (end !== null && end !== hash) return reject("RECOVERED_OTHERWISE", `height ${header.height}`);
     if (!areTotalsProven(block)) return reject("UPLOAD_UNPROVEN", `the totals at height ${header.height}`);
     proven.push({ ...block, hash });
@@ -142,10 +143,8 @@ export function verifyStatus(
   const chainId = epochs[0]?.chainId ?? own;
   const keyOf = (authority: Authority, firstKey: Uint8Array) =>
     keyAfter({ chainId, authority, firstKey }, successions[authority], verify);
-  const [gridAdmin, regulator] = [
-    keyOf("grid-admin", genesis.gridAdminKey),
-    keyOf("regulator", genesis.regulatorKey),
-  ];
+  const gridAdmin = keyOf("grid-admin", genesis.gridAdminKey);
+  const regulator = keyOf("regulator", genesis.regulatorKey);
   if (gridAdmin === null || regulator === null) return reject("UPLOAD_UNPROVEN", "a key succession");
   // A policy that is still in force may carry the signature of a former Regulator.
   const signers = [

@@ -99,7 +99,8 @@ export function latePeriodShares(
   const shares: LatePeriodShare[] = [];
   let rest: LatePeriodShare = { ...period, account: holderAt(tenancies, point, period.from) };
   for (const { account, from, register } of moves) {
-    const [[start = 0n], [end = 0n]] = [rest.start, rest.end];
+    const [start = 0n] = rest.start;
+    const [end = 0n] = rest.end;
     if (register === null || rest.start.length !== 1 || register < start || register > end) {
       if (account !== rest.account) rest = { ...rest, account: HOUSE };
       continue;

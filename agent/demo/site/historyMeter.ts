@@ -118,7 +118,8 @@ export class HistoryMeter {
    * @param interval the next interval to be read
    */
   replace(interval: IntervalIndex): SwapStatement {
-    const [oldEnd, oldSerial] = [this.#registers(interval), `${this.serial}`];
+    const oldEnd = this.#registers(interval);
+    const oldSerial = `${this.serial}`;
     this.#outage ??= { from: interval, start: oldEnd, initial: this.#initial };
     this.silentUntil = Math.max(this.silentUntil, interval + 1);
     this.#initial = {

@@ -83,7 +83,8 @@ export function scenarioEvents(scenario: Scenario): readonly ScenarioEvent[] {
 
 function moveEvents(scenario: Scenario, index: number, day: number): readonly ScenarioEvent[] {
   const { flats, days } = scenario;
-  const [flat, name] = [index + 1, flatName(index + 1)];
+  const flat = index + 1;
+  const name = flatName(index + 1);
   const later = Math.min(days - 1, day + Math.ceil(days / 20));
   const movesIn = (on: number, remark = "", register: Wh | null = null) => {
     const tenancy = { ...tenancyOf(scenario, flat, flats + flat, on), register };
@@ -127,7 +128,8 @@ function invoiceEvents(scenario: Scenario): readonly ScenarioEvent[] {
   const before = main.shownAt(startOf(0));
   const invoiced = async () => {
     const { importWh, exportWh } = main.shownAt(startOf(days));
-    const [taken, fed] = [importWh - before.importWh, exportWh - before.exportWh];
+    const taken = importWh - before.importWh;
+    const fed = exportWh - before.exportWh;
     const settings = readBillSettings(keeper.place.dataDirectory, {});
     const exact =
       costOf(taken, DEMO_PRICES.supplierSells) -
@@ -180,8 +182,9 @@ async function pay(
   accounts: readonly SiteAccount[],
   amount: bigint,
 ): Promise<void> {
-  const [kind, date] = [amount > 0n ? "payment" : "bounced", scenario.dateOf(day)] as const;
-  const bookings = accounts.map((account) => ({ kind, account, amount, date }));
+  const kind = amount > 0n ? "payment" : "bounced";
+  const date = scenario.dateOf(day);
+  const bookings = accounts.map((account) => ({ kind, account, amount, date }) as const);
   queueSteps(scenario, paymentSteps(await currentAccounts(scenario), bookings));
 }
 

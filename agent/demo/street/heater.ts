@@ -8,7 +8,8 @@ import type { GatewayPlace } from "./setup.ts";
  * choices and not settings, so that a user can change them on both dashboards.
  */
 export async function turnSignalOn(places: readonly GatewayPlace[]): Promise<void> {
-  const [roof, heated] = [places[0], places.find(({ household }) => household.heater !== undefined)];
+  const roof = places[0];
+  const heated = places.find(({ household }) => household.heater !== undefined);
   if (roof === undefined || heated === undefined) return;
   await surplusConsentFile(roof.directory).keep({ claims: false, sharesPower: true });
   await surplusConsentFile(heated.directory).keep({ claims: true, sharesPower: false });

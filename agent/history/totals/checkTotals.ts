@@ -72,7 +72,8 @@ async function addUp(
   const listed: ListedRecord[] = [];
   const first =
     household.includes(file) || records.includes(file) ? file.first : Math.max(file.first, chain.whole.first);
-  let [from, to] = [file.from, file.to];
+  let from = file.from;
+  let to = file.to;
   for (let at = first; at <= file.last; at += 1) {
     const block = await chain.provenBlock(at);
     own.add(block);

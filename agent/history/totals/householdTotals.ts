@@ -104,7 +104,8 @@ export class HouseholdSums {
    * @returns the first interval that was not added, which is `span.from` if no row starts there
    */
   addRows(totals: HouseholdTotals, first: number, range: IntervalRange): number {
-    let [at, upTo] = [first, range.from];
+    let at = first;
+    let upTo = range.from;
     let ofBlock: Row[] = [];
     for (const row of totals.rows) {
       const from = at;
@@ -141,7 +142,9 @@ export class HouseholdSums {
   }
 
   #addRow({ energyNames, coinNames }: HouseholdTotals, row: Row): void {
-    const [energyWh, coins, offLedger = []] = [row[2], row[3], row[5]];
+    const energyWh = row[2];
+    const coins = row[3];
+    const offLedger = row[5] ?? [];
     this.intervals += row[0];
     this.missing += row[1];
     for (let at = 0; at < energyWh.length; at += 2)

@@ -54,7 +54,9 @@ export async function openBackup(path: string): Promise<OpenBackup> {
   const lines = linesOf(path);
   const header = parsed(headerSchema, (await lines.next()).value, "it is not a backup of a region");
   const forEach: OpenBackup["forEach"] = async (take) => {
-    let [streets, rows, isComplete] = [0, 0, false];
+    let streets = 0;
+    let rows = 0;
+    let isComplete = false;
     for await (const line of lines) {
       const next = parsed(z.union([batchSchema, endSchema]), line, "it has an invalid line");
       isComplete = "totalRows" in next && next.totalRows === rows;
@@ -75,7 +77,8 @@ export async function checkBackup(path: string): Promise<BackupSummary> {
 }
 
 async function* linesOf(path: string): AsyncGenerator<unknown, void> {
-  let [parts, length]: [Buffer[], number] = [[], 0];
+  let parts: Buffer[] = [];
+  let length: number = 0;
   try {
     // The loop gets every error of the pipeline, so its callback has nothing to do.
     for await (const chunk of pipeline(streamInputFile(path), createGunzip(), () => {})) {

@@ -79,7 +79,8 @@ async function putTable(
 
 /** Ends a batch with the row that reaches the length of a line. */
 function* batchesOf(rows: readonly { readonly text: string }[]): Generator<string[], void> {
-  let [batch, length]: [string[], number] = [[], 0];
+  let batch: string[] = [];
+  let length: number = 0;
   for (const { text } of rows) {
     batch.push(text);
     length += text.length;

@@ -57,14 +57,12 @@ export class DemoRegion {
         trait === "own-admin" ? randomNonceSigner(randomSecret()) : this.#parties["grid-admin"];
       const simulated = await SimulatedStreet.found(
         {
-          ...{
-            name,
-            assets,
-            streetSeed,
-            weatherSeed: WEATHER_SEED,
-            gateways: GATEWAYS,
-            intervalMs: QUARTER_HOUR_MS,
-          },
+          name,
+          assets,
+          streetSeed,
+          weatherSeed: WEATHER_SEED,
+          gateways: GATEWAYS,
+          intervalMs: QUARTER_HOUR_MS,
           mode: trait === "islanded" ? "islanded" : "grid-tied",
           policy: trait === "feed-in-limit" ? { ...usual, feedInLimit: limit } : usual,
           authorities: { gridAdmin, regulator: this.#parties.regulator },
@@ -114,7 +112,11 @@ export class DemoRegion {
   async #sign(areas: readonly string[], [party, planOf]: Signing): Promise<void> {
     const { settings, verify, now } = this.#region;
     const session: Session = {
-      ...{ settings, verify, nowMs: now(), selection: { areas, streets: [] }, regulatorKeys: [] },
+      settings,
+      verify,
+      nowMs: now(),
+      selection: { areas, streets: [] },
+      regulatorKeys: [],
       service: localSteering(this.#region, demoLogin(party)),
       signers: [this.#parties[party]],
       admins: [this.#parties["grid-admin"]],

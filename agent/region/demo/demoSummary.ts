@@ -43,7 +43,8 @@ export async function summaryOf(region: Region, from: string): Promise<DemoSumma
   const signed = async (kind: "prices" | "feed-in") =>
     (await listDeployments(region, regulator, { ...PAGE, kind })).deployments.toReversed();
   const requests = (await signed("feed-in")).map(async ({ id, areas }) => ({
-    ...{ id, areas },
+    id,
+    areas,
     ...(await deliveryReport(region, regulator, id)).sum,
   }));
   return {
@@ -88,7 +89,10 @@ export function summaryText(summary: DemoSummary): string {
 async function exchangeOf(region: Region, area: string): Promise<readonly ExchangeMonth[]> {
   const { months } = await monthList(region, area);
   return months.toReversed().map(({ month, state, lines, streetsMicroCoins }) => ({
-    ...{ area, month, state, streetsMicroCoins },
+    area,
+    month,
+    state,
+    streetsMicroCoins,
     exchangedWh: lines.reduce((sum, { givenWh }) => sum + givenWh, 0),
   }));
 }

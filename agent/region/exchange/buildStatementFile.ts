@@ -80,7 +80,8 @@ async function quarterHoursOf(
   return period.days.flatMap((day) => {
     const { first, count } = quarterHoursOfDay(timeOf(region), day);
     return Array.from({ length: count }, (_, place): FileQuarterHour => {
-      const [settled, match] = [own.get(day)?.[place], matches.get(day)?.[place]];
+      const settled = own.get(day)?.[place];
+      const match = matches.get(day)?.[place];
       if (first + place < start) return { kind: "before-start" };
       return settled === undefined || match === undefined
         ? { kind: "missing" }

@@ -107,9 +107,12 @@ async function validTerms(
   const isWithinMonth =
     request.fromMonth === undefined && next * QUARTER_HOUR_MS > monthStartMs(time, fromMonth);
   return {
-    ...{ fromMonth, ...(isWithinMonth && { fromQuarterHour: next }) },
-    ...{ ...pricesOf(request), closingDay: request.closingDay },
-    ...{ statedBy: login.name, statedAt: isoOf(region.now()) },
+    fromMonth,
+    ...(isWithinMonth && { fromQuarterHour: next }),
+    ...pricesOf(request),
+    closingDay: request.closingDay,
+    statedBy: login.name,
+    statedAt: isoOf(region.now()),
   };
 }
 

@@ -150,8 +150,10 @@ async function readFlows(
     period,
   );
   const sourcesOf = (id: number): PriceSources => ({
-    ...{ intervalMs, currency },
-    ...{ policies: policies.get(id) ?? new Map(), deficits: deficits.get(id) ?? [] },
+    intervalMs,
+    currency,
+    policies: policies.get(id) ?? new Map(),
+    deficits: deficits.get(id) ?? [],
   });
   const open = new Map(ids.map((id) => [id, { sums: openFlows(range), sources: sourcesOf(id) }]));
   for (const row of rows) {
@@ -175,11 +177,9 @@ function intervalOf(row: Row, sources: PriceSources): FlowInterval | null {
     fuels: fuels === null ? [] : fuelAmountsOf((fuel) => BigInt(fuels[PROVENANCES.indexOf(fuel)] ?? 0)),
     rewarded: wh(BigInt(row.delivered ?? 0)),
     prices: signedPricesAt(sources, {
-      ...{
-        interval: row.start_ms / sources.intervalMs,
-        height: row.height,
-        policyVersion: row.policy_version,
-      },
+      interval: row.start_ms / sources.intervalMs,
+      height: row.height,
+      policyVersion: row.policy_version,
       stated: row.is_public === true ? stated : "unknown",
     }),
   };

@@ -119,7 +119,8 @@ async function setTerms(flags: TermsFlags, dependencies: RegionDependencies): Pr
   const optional = (option: string, text: string | undefined) =>
     text === undefined ? null : priceOption(option, text, region.currency);
   const request: TermsRequest = {
-    ...{ fromMonth, closingDay },
+    fromMonth,
+    closingDay,
     exchangeMicroCoinsPerKwh: priceOption("--price", flags.price, region.currency),
     networkChargeMicroCoinsPerKwh: optional("--network-charge", flags.networkCharge) ?? "0",
     supplierSellsMicroCoinsPerKwh: optional("--supplier-sells", flags.supplierSells),
@@ -160,7 +161,8 @@ async function showStatement(flags: StatementFlags, dependencies: RegionDependen
 
 async function saveFile(flags: FileFlags, dependencies: RegionDependencies): Promise<void> {
   const api = await apiClient(flags, dependencies);
-  const [path, { reason }] = [`${await streetPath(api, flags, flags.street)}/file`, flags];
+  const path = `${await streetPath(api, flags, flags.street)}/file`;
+  const { reason } = flags;
   if (reason === undefined)
     dependencies.terminal.error(
       "warning: the file has the street's every quarter hour, and the access log has no reason for it; add --reason\n",

@@ -54,10 +54,8 @@ export async function filesByStreet(
     const bytes = await readInputFile(path, MAX_FILE_BYTES);
     const genesis = openGenesisFile(bytes, verify);
     if (genesis.kind === "accept") {
-      const [context, files] = [
-        chainContext(genesis.value, verify),
-        filesOf(chainIdOf(genesis.value.genesis.body)),
-      ];
+      const context = chainContext(genesis.value, verify);
+      const files = filesOf(chainIdOf(genesis.value.genesis.body));
       if (context.epochs.length > (files.context?.epochs.length ?? 0)) files.context = context;
     } else {
       const { chainId, blocks, status } = accepted(
@@ -112,7 +110,9 @@ export async function provenFlows(
       for (let at: number = header.from; at <= header.to; at++) {
         const uploaded = proof?.intervals[at - header.from];
         const prices = signedPricesAt(sources, {
-          ...{ interval: at, height: header.height, policyVersion: uploaded?.totals.policyVersion ?? null },
+          interval: at,
+          height: header.height,
+          policyVersion: uploaded?.totals.policyVersion ?? null,
           stated: uploaded?.terms === undefined ? "unknown" : uploaded.terms.tariff,
         });
         addInterval(flows, at * intervalMs, intervalMs, flowIntervalOf(uploaded, prices));

@@ -101,13 +101,16 @@ export async function deficitsOf(
   );
   const deficits = new Map<number, TakenDeficit[]>();
   for (const { street_id, height, content } of rows) {
-    const [read, length] = [readDeployable("deficit", new Uint8Array(content)), lengths.get(street_id) ?? 0];
+    const read = readDeployable("deficit", new Uint8Array(content));
+    const length = lengths.get(street_id) ?? 0;
     const own = deficits.get(street_id) ?? [];
     deficits.set(street_id, own);
     for (const span of (read && spansOf(read)) ?? [])
       if ("deficit" in span && span.from * length < toMs && span.to * length > fromMs)
         own.push({
-          ...{ height, from: span.from, to: span.to },
+          height,
+          from: span.from,
+          to: span.to,
           supplierSellsMicroCoinsPerKwh: span.sells?.toString() ?? null,
           supplierBuysMicroCoinsPerKwh: span.buys?.toString() ?? null,
         });
@@ -127,7 +130,9 @@ function hasDatedSupplierPrices({ tariff }: Policy): boolean {
 function supplyOf(deficit: TakenDeficit) {
   const priceOf = (text: string | null) => (text === null ? null : pricePerKwh(BigInt(text)));
   return {
-    ...{ from: intervalIndex(deficit.from), to: intervalIndex(deficit.to), deficit: wh(0n) },
+    from: intervalIndex(deficit.from),
+    to: intervalIndex(deficit.to),
+    deficit: wh(0n),
     sells: priceOf(deficit.supplierSellsMicroCoinsPerKwh),
     buys: priceOf(deficit.supplierBuysMicroCoinsPerKwh),
   };

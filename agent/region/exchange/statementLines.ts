@@ -143,7 +143,9 @@ async function linesOfMonth(
     const figures = differenceOf(total, settled.get(street_id) ?? NO_FIGURES);
     if (kind === "correction" && differingFigures(figures, NO_FIGURES).length === 0) return [];
     const line: StatementLine = {
-      ...{ month, kind, ...figures },
+      month,
+      kind,
+      ...figures,
       ...(own.paidBy !== null && { supplierPaidBy: own.paidBy }),
       ...(deficits.has(street_id) && { deficits: deficits.get(street_id) }),
     };

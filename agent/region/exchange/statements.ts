@@ -117,12 +117,15 @@ export function totalsOf(rows: readonly LineRow[]): AreaTotals {
   return { streetCount, lines, ...partiesOf(sumOfFigures(lines)) };
 }
 
-/** Adds to a stored summary what release 0.2.0 did not have, which is all zero. */
+/** What release 0.2.0 did not store in a summary, which is all zero. */
+const ABSENT_TERMS = { networkChargeMicroCoinsPerKwh: "0" };
+const ABSENT_TOTALS = { gridOperatorMicroCoins: "0" };
+
 function completeSummary({ heading, totals }: Summary): Summary {
-  const terms = { ...{ networkChargeMicroCoinsPerKwh: "0" }, ...heading.terms };
+  const terms = { ...ABSENT_TERMS, ...heading.terms };
   return {
     heading: { ...heading, terms },
-    totals: { ...{ gridOperatorMicroCoins: "0" }, ...totals, lines: totals.lines.map(completeLine) },
+    totals: { ...ABSENT_TOTALS, ...totals, lines: totals.lines.map(completeLine) },
   };
 }
 

@@ -221,20 +221,18 @@ function sumsOf(row: SumsRow): StoredSums {
   const takenByFuelWh = whByFuelOf((_, place) => Number(row.taken[place]));
   return {
     energy: {
-      ...{ includedQuarterHours: row.included, withheldQuarterHours: row.withheld },
-      ...{ missingQuarterHours: 0, unsignedQuarterHours: row.unsigned },
-      ...{
-        fedInWh: row.fed_in,
-        drawnWh: row.drawn,
-        rewardedWh: row.rewarded,
-        outsidePricesWh: row.outside_prices,
-      },
-      ...{
-        givenWh: totalWhOf(givenByFuelWh),
-        takenWh: totalWhOf(takenByFuelWh),
-        givenByFuelWh,
-        takenByFuelWh,
-      },
+      includedQuarterHours: row.included,
+      withheldQuarterHours: row.withheld,
+      missingQuarterHours: 0,
+      unsignedQuarterHours: row.unsigned,
+      fedInWh: row.fed_in,
+      drawnWh: row.drawn,
+      rewardedWh: row.rewarded,
+      outsidePricesWh: row.outside_prices,
+      givenWh: totalWhOf(givenByFuelWh),
+      takenWh: totalWhOf(takenByFuelWh),
+      givenByFuelWh,
+      takenByFuelWh,
     },
     atExchangePrice: BigInt(row.at_exchange_price),
     atSupplierPrices: BigInt(row.at_supplier_prices),

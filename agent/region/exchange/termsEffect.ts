@@ -56,7 +56,8 @@ export async function termsEffect(
       isDeepStrictEqual(...both) ? [both[0]] : both,
     );
     const streets = members.map(({ street_id, name }, place) => ({
-      ...{ streetId: streetIdText(street_id), name },
+      streetId: streetIdText(street_id),
+      name,
       beforeMicroCoins: former[place]?.amountMicroCoins ?? "0",
       afterMicroCoins: next[place]?.amountMicroCoins ?? "0",
     }));

@@ -48,7 +48,8 @@ export async function checkedToken(context: RequestContext, token: string): Prom
  * @throws RegionError `REGION_FOREIGN_ORIGIN`
  */
 export function requireOwnOrigin(context: RequestContext): void {
-  const [site, origin] = [context.req.header("sec-fetch-site"), context.req.header("origin")];
+  const site = context.req.header("sec-fetch-site");
+  const origin = context.req.header("origin");
   const own = `${context.env.isHttps ? "https" : "http"}://${new URL(context.req.url).host}`;
   const isOwn = site === undefined ? (origin ?? own) === own : site === "same-origin" || site === "none";
   if (!isOwn) throw new RegionError("REGION_FOREIGN_ORIGIN", { why: "the request came from another site" });

@@ -69,7 +69,8 @@ async function verifyContent(
   if (chained.kind !== "accept") return chained;
   const status = verifyStatus(context, upload.status);
   if (status.kind !== "accept") return status;
-  const [blocks, last] = [chained.value, chained.value.at(-1)];
+  const blocks = chained.value;
+  const last = chained.value.at(-1);
   const rows = recovery ? new Map() : await storedRowsOf(queries, street, blocks);
   if (last === undefined) return accept({ blocks, rows });
   // Blocks that come too early are not used, and the region may still lack the roster that certified them.
@@ -113,7 +114,8 @@ async function refuseGap(
 ): Promise<Applied | null> {
   const gap = gapOf(street, blocks, upload.status, nowMs);
   if (gap === null) return null;
-  const [next, offered] = [street.height + 1, blocks[0]?.header.height ?? 0];
+  const next = street.height + 1;
+  const offered = blocks[0]?.header.height ?? 0;
   const missing = { fromHeight: next, toHeight: offered - 1 };
   if (gap === "accept") {
     warn("region.gap.accepted", missing);

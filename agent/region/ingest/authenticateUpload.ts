@@ -39,7 +39,8 @@ export async function authenticateUpload(
   upload: OpenedUpload,
 ): Promise<Verdict<Membership>> {
   if (upload.genesis === null && upload.rosterHistory.length === 0) {
-    const [sender, { chain: context, rosterHeight }] = [memberIdOf(upload.senderKey), newest];
+    const sender = memberIdOf(upload.senderKey);
+    const { chain: context, rosterHeight } = newest;
     return hasGateway(newest, sender)
       ? accept({ sender, recovery: null, context, rosterHeight, added: [], unchanged: newest })
       : reject("UPLOAD_UNKNOWN_SENDER", sender);

@@ -30,7 +30,8 @@ export async function storedRowsOf(
   street: StoredStreet,
   blocks: readonly ProvenBlock[],
 ): Promise<StoredRows> {
-  const [first, last] = [blocks[0], blocks.findLast(({ header }) => header.height <= street.height)];
+  const first = blocks[0];
+  const last = blocks.findLast(({ header }) => header.height <= street.height);
   if (first === undefined || last === undefined) return new Map();
   const times = [first.header.from - 1, last.header.to].map((at) => new Date(intervalStartMs(street, at)));
   const rows = await queries.query<{ at: Date; hash: Hash; hasTotals: boolean }>(

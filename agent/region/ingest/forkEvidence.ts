@@ -60,8 +60,11 @@ export async function forksOf(queries: Queries, streetId: number): Promise<reado
     [streetId],
   );
   return rows.map((row) => ({
-    ...{ foundAt: row.found_at.toISOString(), height: row.height, sender: row.sender },
-    ...{ storedHash: row.stored_hash, otherHash: row.other_hash },
+    foundAt: row.found_at.toISOString(),
+    height: row.height,
+    sender: row.sender,
+    storedHash: row.stored_hash,
+    otherHash: row.other_hash,
     stored: row.stored_proof && viewOf(row.stored_proof),
     other: viewOf(row.other_proof),
   }));
@@ -74,7 +77,9 @@ function viewOf(proof: Uint8Array): CertifiedHeaders {
   const [headers, certificate] = read.value;
   return {
     blocks: headers.map((header) => ({
-      ...{ height: header.height, hash: blockHash(header), parentHash: header.parentHash },
+      height: header.height,
+      hash: blockHash(header),
+      parentHash: header.parentHash,
       header: Buffer.from(encode(cborHeader(header))).toString("base64"),
     })),
     certificate: Buffer.from(certificate).toString("base64"),

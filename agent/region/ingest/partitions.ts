@@ -14,7 +14,9 @@ const LOCK_TIMEOUT = "set local lock_timeout = '2s'";
 const NAME = /^street_interval_(\d{4})_(\d{2})$/;
 
 /** @source PostgreSQL manual, "PostgreSQL Error Codes": check_violation, internal_error and lock_not_available */
-const [NO_PARTITION, INTERNAL, LOCK_NOT_AVAILABLE] = ["23514", "XX000", "55P03"];
+const NO_PARTITION = "23514";
+const INTERNAL = "XX000";
+const LOCK_NOT_AVAILABLE = "55P03";
 
 /** The times from `fromMs` up to, but not including, `untilMs`. */
 export type TimeRange = { readonly fromMs: number; readonly untilMs: number };
@@ -37,7 +39,8 @@ export async function createPartitions(database: Database, { fromMs, untilMs }: 
   for (let month = monthOf(fromMs); startOf(month) < untilMs; month++)
     await database.transaction(async (queries) => {
       if ((await lockedMonths(queries)).includes(month)) return;
-      const [name, [from, to]] = [nameOf(month), [month, month + 1].map(literalOf)];
+      const name = nameOf(month);
+      const [from, to] = [month, month + 1].map(literalOf);
       // Unlike `create table … partition of`, attaching waits neither for uploads nor for reports or a backup.
       await queries.query(`create table ${name} (like street_interval)`);
       await queries.query(

@@ -100,7 +100,8 @@ async function timesOf({ database, now }: Region, { chainId, blocks }: OpenedUpl
     `select interval_ms as "intervalMs" from street where street_id = $1`,
     [streetIdOf(chainId)],
   );
-  const [intervalMs, { fromMs, untilMs }] = [street?.intervalMs ?? 0, retainedRange(now())];
+  const intervalMs = street?.intervalMs ?? 0;
+  const { fromMs, untilMs } = retainedRange(now());
   return {
     fromMs: Math.max(fromMs, (blocks[0]?.header.from ?? 0) * intervalMs),
     untilMs: Math.min(untilMs, ((blocks.at(-1)?.header.to ?? 0) + 1) * intervalMs),

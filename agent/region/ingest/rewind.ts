@@ -39,7 +39,8 @@ export async function rewind(
   const keptVersion = Math.max(rewound.policyVersion ?? 0, genesis.policies.at(-1)?.policy.version ?? 0);
   return {
     ...(await dropPoliciesAfter(region, queries, rewound, keptVersion)),
-    ...{ votersTag: newVotersTag(), gapUntilHeight: null },
+    votersTag: newVotersTag(),
+    gapUntilHeight: null,
     statedHeight: Math.min(street.statedHeight, rewound.height),
     statedBy: null,
   };

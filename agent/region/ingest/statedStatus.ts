@@ -50,13 +50,14 @@ export function withStatus(street: StoredStreet, statement: Statement): StoredSt
   const statedHeight = Math.min(status.height, reachableHeight(street, statement));
   return {
     ...street,
-    ...{ statedBy: sender, statedHeight, statedOldest: Math.min(status.oldest, statedHeight + 1) },
-    ...{
-      adminSequence: status.adminSequence,
-      supplierKey: status.supplierKey,
-      delegation: storedDelegation(status),
-    },
-    ...{ regulatorNumber: status.instructions.regulator, supplierNumber: status.instructions.supplier },
+    statedBy: sender,
+    statedHeight,
+    statedOldest: Math.min(status.oldest, statedHeight + 1),
+    adminSequence: status.adminSequence,
+    supplierKey: status.supplierKey,
+    delegation: storedDelegation(status),
+    regulatorNumber: status.instructions.regulator,
+    supplierNumber: status.instructions.supplier,
   };
 }
 

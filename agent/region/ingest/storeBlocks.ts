@@ -42,7 +42,8 @@ export async function storeBlocks(
     ({ atMs, figures }) => !stored.has(atMs) || (figures !== null && !stored.get(atMs)?.hasTotals),
   );
   const rows = retained(ingestion, street, lacking);
-  const [first, last] = [rows[0], rows.at(-1)];
+  const first = rows[0];
+  const last = rows.at(-1);
   if (first === undefined || last === undefined) return withHead(street, blocks);
   const filled = rows.filter(({ atMs }) => stored.has(atMs));
   if (filled.length > 0) await deleteRows(queries, street.streetId, filled);
@@ -69,7 +70,8 @@ function retained(
   rows: readonly IntervalRow[],
 ): readonly IntervalRow[] {
   const { fromMs, untilMs } = retainedRange(nowMs);
-  const [old, ahead] = [rows.filter(({ atMs }) => atMs < fromMs), rows.filter(({ atMs }) => atMs >= untilMs)];
+  const old = rows.filter(({ atMs }) => atMs < fromMs);
+  const ahead = rows.filter(({ atMs }) => atMs >= untilMs);
   // If the wrong clock is the server's, skipping the rows would lose them.
   if (ahead.length > 0 && nowMs < (street.seenAt ?? street.addedAt).getTime() - CLOCK_SLACK_MS)
     throw new RegionError("REGION_CLOCK_BEHIND", { now: new Date(nowMs).toISOString() });
@@ -79,13 +81,17 @@ function retained(
 }
 
 function withHead(street: StoredStreet, blocks: readonly ProvenBlock[]): StoredStreet {
-  const [first, last] = [blocks[0]?.header, blocks.at(-1)];
+  const first = blocks[0]?.header;
+  const last = blocks.at(-1);
   if (first === undefined || last === undefined || last.header.height <= street.height) return street;
   const newest = blocks.findLast(({ proof }) => proof !== null)?.proof?.intervals.at(-1);
   const policyVersion = newest === undefined ? street.policyVersion : newest.totals.policyVersion;
   return {
     ...street,
-    ...{ height: last.header.height, head: last.hash, gapUntilHeight: null, isGapAllowed: false },
+    height: last.header.height,
+    head: last.hash,
+    gapUntilHeight: null,
+    isGapAllowed: false,
     skippedBlocks: street.skippedBlocks + Math.max(0, first.height - street.height - 1),
     settledUntil: new Date(intervalStartMs(street, last.header.to + 1)),
     protocolVersion: Math.min(last.header.rules, MAX_INTEGER),

@@ -71,7 +71,8 @@ export class UploadLimits {
 
   /** Takes a place for a large body. Call the result with the bytes that were read, to free the place. */
   admitLarge(origin: Origin): (bytes: number) => void {
-    const [id, { address }] = [idOf(origin), origin];
+    const id = idOf(origin);
+    const { address } = origin;
     const street = this.#known.get(id);
     const payer = street === undefined ? address : id;
     refuseFor(this.#largeBytes.waitSeconds(payer), "too many bytes");
@@ -91,7 +92,8 @@ export class UploadLimits {
    * there, it waits in a slow queue. It is not refused, because a gateway may share the address.
    */
   async examine<Result extends Answered>(origin: Origin, work: () => Promise<Result>): Promise<Result> {
-    const [id, { address }] = [idOf(origin), origin];
+    const id = idOf(origin);
+    const { address } = origin;
     refuseFor(this.#gateways.waitSeconds(id), "too many uploads from this gateway");
     if (this.#known.get(id) !== undefined) return work();
     if (this.#strangers.waitSeconds(address) > 0) return this.#queued(address, work);

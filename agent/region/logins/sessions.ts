@@ -9,7 +9,8 @@ export const MAX_SESSIONS = 20;
 
 /** Starts a session for the login that has this token, and returns the session's secret. */
 export async function startSession({ database, now }: Region, token: string): Promise<string> {
-  const [secret, tokenHash] = [newSecret(), hashOfSecret(token)];
+  const secret = newSecret();
+  const tokenHash = hashOfSecret(token);
   await database.query(
     `delete from login_session where expires_at <= $1 or session_hash in (
        select session_hash from login_session where token_hash = $2 order by expires_at desc offset $3)`,

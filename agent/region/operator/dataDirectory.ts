@@ -16,7 +16,9 @@ import { RegionError } from "../regionError.ts";
 import { lockDirectory } from "./directoryLock.ts";
 
 export const DEFAULT_DATA = "/var/lib/edso-region";
-const [EMBEDDED, URL_FILE, URL_VARIABLE] = ["database", "database-url", "EDSO_REGION_DATABASE_URL"];
+const EMBEDDED = "database";
+const URL_FILE = "database-url";
+const URL_VARIABLE = "EDSO_REGION_DATABASE_URL";
 const MAX_URL_BYTES = 4_096;
 /** One file of PostgreSQL's write-ahead log. With less free space, a failed start is attributed to the disk. */
 const MIN_FREE_BYTES = 16 * 2 ** 20;

@@ -40,7 +40,8 @@ export function initCommand(dependencies: RegionDependencies): Command {
 }
 
 function settingsOf(flags: RegionSettings): RegionSettings {
-  const [name, currency] = [flags.name.trim(), flags.currency.toUpperCase()];
+  const name = flags.name.trim();
+  const currency = flags.currency.toUpperCase();
   if (name === "" || name.length > MAX_NAME_CHARACTERS || escapeControls(name) !== name)
     throw usageError("invalid --name", `use 1 to ${MAX_NAME_CHARACTERS} characters on one line`);
   if (!Intl.supportedValuesOf("currency").includes(currency))

@@ -56,10 +56,8 @@ export function serveSettings(flags: ServeFlags, env: Environment): ServeSetting
   const [cert, key, proxyList, metrics] = (
     ["tlsCert", "tlsKey", "behindProxy", "metricsListen"] as const
   ).map(given);
-  const [address, logLevel] = [
-    addressOf("listen", given("listen") ?? DEFAULT_LISTEN),
-    given("logLevel") ?? "info",
-  ];
+  const address = addressOf("listen", given("listen") ?? DEFAULT_LISTEN);
+  const logLevel = given("logLevel") ?? "info";
   if ((cert === undefined) !== (key === undefined))
     throw usageError("a certificate needs its key", "give both --tls-cert and --tls-key");
   const proxies = proxyList === undefined ? null : networksOf(proxyList.split(",").map((one) => one.trim()));

@@ -100,9 +100,11 @@ function mixWh(sums: Sums): bigint {
 }
 
 function mixOf(sums: Sums): readonly FuelShare[] {
-  const [all, targeted] = [mixWh(sums), sums.targeted_wh ?? 0n];
+  const all = mixWh(sums);
+  const targeted = sums.targeted_wh ?? 0n;
   return FUEL_COLUMNS.flatMap(({ fuel, energy, target }) => {
-    const [amount, weighted] = [sums[energy] ?? 0n, target === null ? undefined : sums[target]];
+    const amount = sums[energy] ?? 0n;
+    const weighted = target === null ? undefined : sums[target];
     const targetPermille = weighted === undefined || targeted === 0n ? null : Number(weighted / targeted);
     if (amount === 0n && targetPermille === null) return [];
     return [

@@ -33,12 +33,16 @@ export function measuredError(
   history: LoadHistory,
   windows: readonly ForecastWindow[],
 ): MeasuredError | null {
-  let [count, sum, missed, missedNaively] = [0, 0, 0, 0];
+  let count = 0;
+  let sum = 0;
+  let missed = 0;
+  let missedNaively = 0;
   for (const window of windows) {
     const known = knownAt(history, window.madeAt);
     const repeated = forWindow(history, window, (ahead) => known.at((ahead % PER_DAY) - PER_DAY) ?? null);
     for (const [place, forecast] of forecastOf(history, window).entries()) {
-      const [came, naive] = [history.wh[window.from + place] ?? null, repeated[place] ?? null];
+      const came = history.wh[window.from + place] ?? null;
+      const naive = repeated[place] ?? null;
       if (forecast === null || came === null || naive === null) continue;
       count += 1;
       sum += came;

@@ -80,7 +80,8 @@ export async function summedIntervals(
   marginBetween: MarginBetween,
 ): Promise<readonly StoredInterval[]> {
   const older = intervals.filter((one) => !one.isPublic && one.totals !== null && one.startMs >= fromMs);
-  const [first, last] = [older[0], older.at(-1)];
+  const first = older[0];
+  const last = older.at(-1);
   const isComplete = intervals.some(({ startMs }) => startMs + intervalMs >= untilMs);
   if (!isComplete || first === undefined || last === undefined) return intervals.map(shownInterval);
   const margin = await marginBetween(first.height, last.height);
@@ -115,7 +116,8 @@ export const SHOWN_RESPONSE = `case when is_public or promised in (0, asked) the
 function withoutMembersFuels(interval: StoredInterval): StoredInterval {
   const { totals, policy } = interval;
   if (totals === null) return interval;
-  const [supplierFuel, sold] = [policy?.supplierFuel ?? UNDECLARED, totals.fed_in + (totals.traded ?? 0)];
+  const supplierFuel = policy?.supplierFuel ?? UNDECLARED;
+  const sold = totals.fed_in + (totals.traded ?? 0);
   const fuels = PROVENANCES.flatMap((fuel) => {
     const energy = (fuel === supplierFuel ? totals.base_load : 0) + (fuel === UNDECLARED ? sold : 0);
     return energy === 0 ? [] : [[fuel, wh(BigInt(energy))] as const];

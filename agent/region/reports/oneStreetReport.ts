@@ -47,7 +47,8 @@ export async function oneStreetReport(
   const { database } = region;
   const { street: streetId, reason, by } = wanted;
   const period = periodByDay(region, wanted);
-  const [id, range] = [streetIdText(streetId), rangeOfPeriod(region, period)];
+  const id = streetIdText(streetId);
+  const range = rangeOfPeriod(region, period);
   const [found] = await database.query<Street>(
     "select name, area, interval_ms, started_at from street where street_id = $1",
     [streetId],
@@ -57,7 +58,8 @@ export async function oneStreetReport(
   const rows = await database.query<SumsRow & { day: string }>(DAYS, [streetId, period.from, period.to]);
   const intervals = by === "interval" ? await intervalsOf(region, streetId, street, range) : null;
   await logAccess(region, login, { report: `street-${by}s`, ...period, streetIds: [streetId], reason });
-  const [sums, groups] = [sumsOf(...rows), [{ ...street, streets: 1 }]];
+  const sums = sumsOf(...rows);
+  const groups = [{ ...street, streets: 1 }];
   const counts = { streets: sums.streets ? 1n : 0n, withheld_streets: sums.withheld_streets ? 1n : 0n };
   return {
     ...headOf(

@@ -35,7 +35,8 @@ export async function regulatorReport(
   wanted: Wanted,
 ): Promise<RegulatorReport> {
   const period = periodByDay(region, wanted);
-  const [range, nowMs] = [rangeOfPeriod(region, period), region.now()];
+  const range = rangeOfPeriod(region, period);
+  const nowMs = region.now();
   const { filter, areas, groups } = await selectionOf(region, login, wanted.area, range.fromMs);
   const pendingDays = await pendingDaysOf(region, filter, period);
   const rows = await region.database.query<Row>(SUMS, [period.from, period.to, filter]);

@@ -96,7 +96,8 @@ function quarterHoursOf(
 ): readonly QuarterHourLoad[] {
   const window = windowOf(loads, day, earlier(day, today));
   const forecast = (history: LoadHistory) => (day > laterDate(today, 1) ? [] : forecastOf(history, window));
-  const [residualLoad, feedIn] = [forecast(loads.residualLoad), forecast(loads.feedIn)];
+  const residualLoad = forecast(loads.residualLoad);
+  const feedIn = forecast(loads.feedIn);
   const startMs = startOf(region, day);
   return loads.measured.slice(window.from, window.until).map((load, place) => ({
     start: new Date(startMs + place * QUARTER_HOUR_MS).toISOString(),

@@ -9,7 +9,8 @@ type Counts = Readonly<Record<string, number>>;
 export async function storedFigures(
   region: Region,
 ): Promise<Record<"streets" | "problems" | "backlog", Counts>> {
-  const [counts, { streetDays, areaDays }] = [await countStreets(region), await countPending(region)];
+  const counts = await countStreets(region);
+  const { streetDays, areaDays } = await countPending(region);
   return {
     streets: Object.fromEntries(CONDITIONS.map((condition) => [condition, counts[condition]])),
     problems: Object.fromEntries(PROBLEMS.map((problem) => [problem, counts[problem]])),

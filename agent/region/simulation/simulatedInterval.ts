@@ -45,7 +45,8 @@ export function settleSimulated(
   const policy = policyInForce(genesis, state, at);
   const prices = policy && stepAt(policy, at);
   const { calls } = gridOf(state);
-  const [request, requestAhead] = [gridPeriodAt(calls, at), gridPeriodAt(calls, at + ORDER_LEAD_INTERVALS)];
+  const request = gridPeriodAt(calls, at);
+  const requestAhead = gridPeriodAt(calls, at + ORDER_LEAD_INTERVALS);
   const limit = policy?.feedInLimit ?? null;
   const energies = balanced(flows, {
     isIslanded: plan.mode === "islanded",
@@ -83,7 +84,8 @@ function hiddenOf({ measured, generated, traded, uncovered, unsold }: StreetTota
 }
 
 function planFor(request: FeedInPeriod, flows: Flows, reserveWh: number): FeedInPlan {
-  const [asked, expected] = [Number(request.wh), netOf(flows)];
+  const asked = Number(request.wh);
+  const expected = netOf(flows);
   const battery = Math.floor(Math.min(reserveWh, Math.max(0, asked - expected)));
   const promised = Math.min(asked, Math.max(0, expected + battery));
   return { promised: wh(BigInt(promised)), batteryWh: promised === 0 ? 0 : battery };

@@ -196,21 +196,18 @@ export class SimulatedStreet {
     const other = hashBytes(filler);
     const proof = { intervals: [interval], parentLeaf: other, mandateLeaf: other, householdsRoot: other };
     const header: BlockHeader = {
-      ...{
-        rules: NEWEST_PROTOCOL_VERSION,
-        chainId: this.chainId,
-        epoch: 0,
-        height: state.height,
-        parentHash: before.head,
-      },
-      ...{
-        from: at,
-        to: at,
-        dso: this.#dso().id,
-        term: term(1),
-        mandate: before.height === 0 ? "genesis" : "continued",
-      },
-      ...{ bodyRoot: rootOfTotals(at, proof), stateRoot: filler },
+      rules: NEWEST_PROTOCOL_VERSION,
+      chainId: this.chainId,
+      epoch: 0,
+      height: state.height,
+      parentHash: before.head,
+      from: at,
+      to: at,
+      dso: this.#dso().id,
+      term: term(1),
+      mandate: before.height === 0 ? "genesis" : "continued",
+      bodyRoot: rootOfTotals(at, proof),
+      stateRoot: filler,
     };
     const hash = blockHash(header);
     this.#blocks.push({ header, proof, hash, transactions: settled });

@@ -8,7 +8,8 @@ import type { StreetTotals } from "../../core/ledger/settlement/streetTotals.ts"
 import { type FuelAmounts, PROVENANCES, type Provenance } from "../../core/market/provenance.ts";
 import { HOUR_MS, wh } from "../../core/units.ts";
 
-const [SUNRISE_HOUR, DAYLIGHT_HOURS] = [6, 14];
+const SUNRISE_HOUR = 6;
+const DAYLIGHT_HOURS = 14;
 /** The share of a street's consumption that occurs in the homes with generators, which use their own energy first. */
 const PROSUMER_SHARE = 0.4;
 /** A separate random sequence for each purpose. */
@@ -95,7 +96,8 @@ export function balanced(
   const generated = netOf(flows) + consumed - curtailed;
   const ownUse = Math.min(Math.floor(0.7 * generated), Math.floor(PROSUMER_SHARE * consumed));
   const traded = Math.min(generated, consumed) - ownUse;
-  const [lacking, fedIn] = [Math.max(0, consumed - generated), Math.max(0, generated - consumed)];
+  const lacking = Math.max(0, consumed - generated);
+  const fedIn = Math.max(0, generated - consumed);
   const baseLoad = isIslanded ? 0 : lacking;
   const of = (amount: number) => wh(BigInt(amount));
   return {
@@ -117,7 +119,8 @@ function fuelsOf(
   sold: number,
   [supplierFuel, baseLoad]: readonly [Provenance, number],
 ): FuelAmounts {
-  let [soldLeft, madeLeft] = [sold, netOf({ consumed: 0, made })];
+  let soldLeft = sold;
+  let madeLeft = netOf({ consumed: 0, made });
   return PROVENANCES.flatMap((fuel) => {
     const own = made[fuel] ?? 0;
     const part = own === 0 ? 0 : Math.floor((soldLeft * own) / madeLeft);

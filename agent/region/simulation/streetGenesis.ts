@@ -80,9 +80,18 @@ export function simulatedPolicy(
   ).flat();
   const offsets = utcOffsets(new LocalTime(timeZone), { from, to }, intervalMs);
   return {
-    ...{ version: 1, from, to, pricing: "schedule", prices: [] },
-    ...{ floor: pricePerKwh(70_000n), cap: pricePerKwh(260_000n), fee: pricePerKwh(2_000n) },
-    ...{ feedInLimit: null, creditLimit: microCoins(500_000_000n), creditLimits: [], connectionRatings: [] },
+    version: 1,
+    from,
+    to,
+    pricing: "schedule",
+    prices: [],
+    floor: pricePerKwh(70_000n),
+    cap: pricePerKwh(260_000n),
+    fee: pricePerKwh(2_000n),
+    feedInLimit: null,
+    creditLimit: microCoins(500_000_000n),
+    creditLimits: [],
+    connectionRatings: [],
     supplierFuel: "grid-mix",
     // biome-ignore format: one target
     mixTarget: [["solar", 450], ["wind", 150], ["hydro", 50], ["grid-mix", 350]],

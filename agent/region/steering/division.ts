@@ -42,10 +42,8 @@ export function intervalsWithin(
   terms: Pick<EnergyTerms, "from" | "to">,
   intervalMs: number,
 ): GridPeriod | null {
-  const [from, to] = [
-    Math.ceil(Date.parse(terms.from) / intervalMs),
-    Math.floor(Date.parse(terms.to) / intervalMs),
-  ];
+  const from = Math.ceil(Date.parse(terms.from) / intervalMs);
+  const to = Math.floor(Date.parse(terms.to) / intervalMs);
   return from < to ? { from: intervalIndex(from), to: intervalIndex(to) } : null;
 }
 
@@ -55,7 +53,8 @@ export function estimate(history: History, carriedWh: number, intervals: number)
   const trialWh = Math.ceil((carriedWh * intervals) / TRIAL_DIVISOR);
   if (usualIntervals + askedIntervals === 0) return { expectedWh: trialWh, trialWh: 0 };
   const scaled = (sum: number, count: number) => (count === 0 ? 0 : Math.floor((sum * intervals) / count));
-  const [usual, delivered] = [scaled(usualWh, usualIntervals), scaled(deliveredWh, askedIntervals)];
+  const usual = scaled(usualWh, usualIntervals);
+  const delivered = scaled(deliveredWh, askedIntervals);
   return 10 * deliveredWh < MET_TENTHS * askedWh
     ? { expectedWh: delivered, trialWh: 0 }
     : { expectedWh: Math.max(usual, delivered), trialWh };
@@ -96,7 +95,8 @@ export function spread(
   shareWh: number,
   { from, to }: GridPeriod,
 ): readonly (GridPeriod & { readonly wh: Wh })[] {
-  const [share, intervals] = [BigInt(shareWh), BigInt(to - from)];
+  const share = BigInt(shareWh);
+  const intervals = BigInt(to - from);
   const middle = intervalIndex(from + Number(share % intervals));
   return [
     { from, to: middle, wh: wh(share / intervals + 1n) },

@@ -14,7 +14,8 @@ export async function feedInHistories(
   streetIds: readonly number[],
   terms: EnergyTerms,
 ): Promise<ReadonlyMap<number, History>> {
-  const [fromMs, time] = [Date.parse(terms.from), new LocalTime(settings.timeZone)];
+  const fromMs = Date.parse(terms.from);
+  const time = new LocalTime(settings.timeZone);
   const lengthMs = Math.min(DAY_MS, Date.parse(terms.to) - fromMs);
   const nearest = Math.max(1, Math.ceil((fromMs - now()) / DAY_MS));
   const histories = new Map<number, History>();

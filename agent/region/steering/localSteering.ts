@@ -45,14 +45,17 @@ async function undeployedOf(
     if (undeployed.length === 0) return [];
     const unknown = row.stated_by === null ? ("no-upload" as const) : null;
     return {
-      ...{ street: streetIdText(row.street_id), name: row.name, sequence: nextSequence },
+      street: streetIdText(row.street_id),
+      name: row.name,
+      sequence: nextSequence,
       obstacle: row.forked_at_height === null ? unknown : ("forked" as const),
       genesis: toBase64(row.genesis),
       ...signingFacts(positionOf(row), published),
       regulatorKey: toHex(positionOf(row).regulatorKey),
       supplierKeys: undeployed.flatMap(({ kind, signerKey }) => (kind === "deficit" ? toHex(signerKey) : [])),
       entries: undeployed.map(({ deployment, kind, content }) => ({
-        ...{ deployment, kind },
+        deployment,
+        kind,
         content: toBase64(encodeDeployable(content)),
       })),
     };

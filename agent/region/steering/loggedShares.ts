@@ -25,7 +25,8 @@ export async function loggedDetail(
   login: Login,
   page: DeploymentDetail,
 ): Promise<DeploymentDetail> {
-  const [{ terms }, shown] = [page.deployment, page.streets.filter(({ shareWh }) => shareWh !== null)];
+  const { terms } = page.deployment;
+  const shown = page.streets.filter(({ shareWh }) => shareWh !== null);
   if ("from" in terms) await logDeploymentAccess(region, login, "shares", terms, idsOf(shown));
   return page;
 }

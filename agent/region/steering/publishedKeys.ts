@@ -41,7 +41,8 @@ export async function publishedKeys(queries: Queries): Promise<RegionDelegates |
 async function identityView({ database, settings: { name, currency } }: Region): Promise<RegionIdentity> {
   const keys = await publishedKeys(database);
   return {
-    ...{ name, currency },
+    name,
+    currency,
     gridAdminKey: keys && toHex(keys.gridAdminKey),
     regulatorKey: keys && toHex(keys.regulatorKey),
   };

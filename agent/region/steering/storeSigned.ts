@@ -190,11 +190,18 @@ async function storeAdminSignature(
   { deployment, content }: Pick<Entry, "deployment" | "content">,
   { sequence, signature: text }: GivenSignature,
 ): Promise<void> {
-  const [key, signature] = [positionOf(row).gridAdminKey, fromBase64(text)];
+  const key = positionOf(row).gridAdminKey;
+  const signature = fromBase64(text);
   if (!region.verify(key, adminSignBytes(identity, transactionOf(content, sequence, identity)), signature))
     throw invalid(row, "lacks the signature of its GridAdmin");
   await writeState(queries, row.street_id, {
-    ...{ deployment, content, state: "waiting", isOpen: true, code: null, reason: null, height: null },
+    deployment,
+    content,
+    state: "waiting",
+    isOpen: true,
+    code: null,
+    reason: null,
+    height: null,
     isDelegated: identity.isDelegated,
     admin: { sequence, epoch: identity.epoch.number, key, signature },
   });

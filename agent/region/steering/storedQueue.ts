@@ -106,7 +106,13 @@ export function entryOf(row: EntryRow): Entry {
   const content = readDeployable(kind, row.content);
   if (content === null) throw new RangeError(`deployment ${row.deployment_id} is damaged`);
   return {
-    ...{ kind, state, code, reason, height, place, content },
+    kind,
+    state,
+    code,
+    reason,
+    height,
+    place,
+    content,
     deployment: row.deployment_id,
     signerKey: row.signer_key,
     isDelegated: row.is_delegated,

@@ -25,7 +25,11 @@ export function identityOf(genesisFile: Uint8Array, isDelegated: boolean): Stree
   const { body } = read.value.genesis;
   const { microgridId, intervalMs, mode, regulatorKey } = body;
   return {
-    ...{ microgridId, intervalMs, mode, regulatorKey, isDelegated },
+    microgridId,
+    intervalMs,
+    mode,
+    regulatorKey,
+    isDelegated,
     chainId: chainIdOf(body),
     epoch: { number: epoch.number, chainId: epoch.chainId },
   };

@@ -120,8 +120,11 @@ export function queueOf(open: readonly Entry[], position: LedgerPosition, nowMs:
     } else if (entry.admin === null) change({ ...entry, state: "cancelled", reason, isOpen: false });
   }
   return {
-    ...{ entries: [...entries.values()], offered, expected },
-    ...{ numbers: after.numbers, supplierKey: after.supplierKey },
+    entries: [...entries.values()],
+    offered,
+    expected,
+    numbers: after.numbers,
+    supplierKey: after.supplierKey,
     undeployed: expected.filter(({ admin }) => admin === null),
     unconfirmed: [...entries.values()].filter(
       (entry) => entry.isOpen && entry.admin && !offered.includes(entry),

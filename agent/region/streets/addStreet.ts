@@ -50,7 +50,9 @@ export async function addStreet(region: Region, given: NewStreet, login?: Login)
   const added = { id: streetIdText(street.streetId), name: street.name, area: street.area, result };
   if (result !== "known")
     region.log.info(result === "added" ? "region.street.added" : "region.street.recovered", {
-      ...{ street: added.id, area: added.area, login: login?.name ?? null },
+      street: added.id,
+      area: added.area,
+      login: login?.name ?? null,
     });
   return { ...added, otherCurrency: otherCurrency(region, street.currency) };
 }

@@ -12,7 +12,7 @@ import { MAX_PAGE, type StreetNameList } from "./streetsApi.ts";
 export async function findStreetId(api: ApiClient, street: string): Promise<string> {
   if (parseStreetId(street) !== null) return street;
   const ids: string[] = [];
-  for (let [offset, total] = [0, 1]; offset < total; offset += MAX_PAGE) {
+  for (let offset = 0, total = 1; offset < total; offset += MAX_PAGE) {
     const page = await api.get<StreetNameList>("/street-names", { search: street, offset, limit: MAX_PAGE });
     ids.push(...page.streets.filter(({ name }) => name === street).map(({ id }) => id));
     total = page.streets.length === 0 ? 0 : page.total;

@@ -85,7 +85,8 @@ function packed({ context, rosters }: StreetVoters, tag: string): NewestVoters {
   );
   const { microgridId, firstInterval } = genesis;
   // A decoded key may be a view that keeps the whole genesis in memory.
-  const [gridAdminKey, regulatorKey] = [genesis.gridAdminKey.slice(), genesis.regulatorKey.slice()];
+  const gridAdminKey = genesis.gridAdminKey.slice();
+  const regulatorKey = genesis.regulatorKey.slice();
   const { height: rosterHeight = 0, pendingChange = null } = rosters.at(-1) ?? {};
   return {
     tag,

@@ -16,7 +16,8 @@ import type { TotalsFault } from "./streetsApi.ts";
 const RECENT_INTERVALS = 16;
 /** Fewer intervals neither begin nor end a fault. */
 const LEAST_INTERVALS = 4;
-const [FAULTY, SOUND] = ["x", "."];
+const FAULTY = "x";
+const SOUND = ".";
 
 export const NO_FAULTS: FaultRecord = {
   recentFaults: "",

@@ -307,12 +307,19 @@ export class ChangeQueue {
     const acceptedAtMs = Math.floor(clock.nowMs());
     const ids = batch.map(({ signature }) => hashOf(encode([signature, acceptedAtMs])).slice(-8));
     return batch.map((signed, at) => ({
-      ...{ id: ids[at] ?? "", batch: ids[0] ?? "", signed, origin, acceptedAtMs },
+      id: ids[at] ?? "",
+      batch: ids[0] ?? "",
+      signed,
+      origin,
+      acceptedAtMs,
       enclosure: sealPlainNamesOf(ledger.next.genesis, signed.transaction.content),
       epoch: ledger.next.roster.epoch,
       afterHeight: ledger.state.height,
       comparedUpTo: lastSequence(ledger.state, GRID_ADMIN),
-      ...{ isSent: origin !== "submitted", outcome: null, isSeen: false, isSignedAgain: false },
+      isSent: origin !== "submitted",
+      outcome: null,
+      isSeen: false,
+      isSignedAgain: false,
     }));
   }
 }

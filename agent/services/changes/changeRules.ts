@@ -79,7 +79,8 @@ export function withRepeats(
   const candidates =
     others.length === 0 ? [] : changes.filter((one) => !one.isSignedAgain && isCandidate(one));
   if (candidates.length === 0) return changes;
-  const [unmatched, ids] = [others.flatMap(effectsOf), new Set(others.map(contentId))];
+  const unmatched = others.flatMap(effectsOf);
+  const ids = new Set(others.map(contentId));
   const repeated = new Set(others.some(isPolicy) ? candidates.filter(isRefusedPolicy) : []);
   for (const change of new Set([
     ...candidates.filter(({ signed }) => ids.has(contentId(signed))),

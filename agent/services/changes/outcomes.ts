@@ -121,10 +121,8 @@ function whyInvalid(
 }
 
 function hasCurrentKey(signed: Change["signed"], { next, state }: LedgerHead): boolean {
-  const [key, verified] = [
-    adminKeyFor(next.genesis, state, signed.transaction.content),
-    verifiedKeys.get(signed),
-  ];
+  const key = adminKeyFor(next.genesis, state, signed.transaction.content);
+  const verified = verifiedKeys.get(signed);
   if (key === undefined) return false;
   const isValid = verified === undefined ? isByGridAdmin(next, state, signed) : equalBytes(key, verified);
   if (isValid) verifiedKeys.set(signed, key);

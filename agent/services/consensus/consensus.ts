@@ -155,7 +155,8 @@ export class ConsensusService {
   /** Returns the current height and round, and when each began. */
   progress(): { height: Height; round: Round; sinceMs: UnixMs; heightSinceMs: UnixMs } {
     const { config, round } = this.#instance;
-    const [sinceMs, heightSinceMs] = [this.#roundClock.sinceMs(), this.#roundClock.heightSinceMs()];
+    const sinceMs = this.#roundClock.sinceMs();
+    const heightSinceMs = this.#roundClock.heightSinceMs();
     return { height: config.height, round, sinceMs, heightSinceMs };
   }
 

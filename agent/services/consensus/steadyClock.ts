@@ -27,7 +27,8 @@ export function steadyClock(own: Clock, intervalMs: number, nextInterval: () => 
   let offsetMs: number | null = null;
   let steppedAtMs: number | null = null;
   const nowMs = () => {
-    const [shownMs, atMs] = [own.nowMs(), own.monotonicMs()];
+    const shownMs = own.nowMs();
+    const atMs = own.monotonicMs();
     const isTrusted = own.trust() !== "unsynchronised";
     if (!isTrusted) offsetMs = null;
     const steadyMs = offsetMs === null ? shownMs : Math.round(atMs + offsetMs);

@@ -180,7 +180,8 @@ export class CurtailmentService {
     const isLast = place >= (checks - 1) / checks;
     const orderOf = (interval: number) =>
       this.#own().find((order) => order.kind === limits && order.interval === interval);
-    const [now, next] = [orderOf(present), isLast ? orderOf(present + 1) : undefined];
+    const now = orderOf(present);
+    const next = isLast ? orderOf(present + 1) : undefined;
     if (now === undefined && next === undefined) {
       if (actuator.hold() !== null) await this.#health.try(device, () => actuator.restore());
       return;

@@ -107,7 +107,8 @@ export class RosterLinks {
   }
 
   #logChange(before: LedgerContext, after: LedgerContext): void {
-    const [from, to] = [before.voters.voters.length, after.voters.voters.length];
+    const from = before.voters.voters.length;
+    const to = after.voters.voters.length;
     const { logger } = this.#modules;
     logger.info("roster.changed", { members: after.roster.members.length, voters: to, votersBefore: from });
     if (maxFaulty(to) < maxFaulty(from))

@@ -94,7 +94,8 @@ export class DeviceRun {
 
   /** Returns what the device can offer to the street, as of the last poll. */
   abilities(): readonly Ability[] {
-    const [device, shown] = [this.#device, this.#shown];
+    const device = this.#device;
+    const shown = this.#shown;
     const hours = meteredHours(this.#genesis, this.#genesis.intervalMs);
     const works = this.#failure === null && this.#writes.failure === null;
     return DEVICE_ACTIONS.filter((action) => action in device.prices).map((action) => {
@@ -265,7 +266,8 @@ export class DeviceRun {
         : [];
     });
     const register = action === "charge" ? "activeEnergyImport" : "activeEnergyExport";
-    const [start, now] = [sumOf(atBoundary, register), sumOf(this.#samples, register)];
+    const start = sumOf(atBoundary, register);
+    const now = sumOf(this.#samples, register);
     return start === null || now === null || now < start || atBoundary.length < this.#meterIndexes.length
       ? null
       : now - start;

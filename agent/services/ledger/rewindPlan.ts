@@ -129,7 +129,8 @@ async function transactionsAbove(
   target: LedgerState,
   head: LedgerState,
 ): Promise<Pick<RewindPlan, "repeated" | "undone" | "unreadable">> {
-  const [kept, reached] = [lastSequence(target, GRID_ADMIN), lastSequence(head, GRID_ADMIN)];
+  const kept = lastSequence(target, GRID_ADMIN);
+  const reached = lastSequence(head, GRID_ADMIN);
   const settled = await settledBetween(modules, Math.max(target.height + 1, modules.store.base), head.height);
   const all = [...settled, ...modules.waiting.filter(({ transaction }) => transaction.sequence > reached)];
   const repeated = all

@@ -85,7 +85,8 @@ export class CounterChecks {
     this.#past = stored?.past ?? [];
     const configured = new Map([...this.#positions].map(([meter, position]) => [keyOf(position), meter]));
     for (const checked of stored?.meters ?? []) {
-      const [meter, { confirmed }] = [configured.get(keyOf(checked)), checked.evidence];
+      const meter = configured.get(keyOf(checked));
+      const { confirmed } = checked.evidence;
       if (meter?.definition === checked.definition && meter.role === checked.role)
         this.#checked.set(keyOf(checked), checked);
       else

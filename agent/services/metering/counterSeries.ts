@@ -67,7 +67,8 @@ export class CounterSeries {
   withoutFalls(position: MeterPosition, registers: PublishedRegisters): PublishedRegisters {
     const before = this.#highest.get(keyOf(position));
     const [importWh, exportWh] = (["importWh", "exportWh"] as const).map((name) => {
-      const [now, was] = [registers[name], before?.[name] ?? null];
+      const now = registers[name];
+      const was = before?.[name] ?? null;
       return now === null || was === null ? (now ?? was) : Math.max(now, was);
     }) as [number | null, number | null];
     this.#highest.set(keyOf(position), { importWh, exportWh });

@@ -113,7 +113,8 @@ export class LateReadings {
     const coverage = state.members.get(id)?.coverage;
     const member = ledger.next.roster.byId.get(id);
     if (coverage === undefined || member === undefined) return;
-    const [own, readings] = [this.#offered(id), readingsOf(id)];
+    const own = this.#offered(id);
+    const readings = readingsOf(id);
     const waiting = settleableReadings(context, ledger.state, readingPool, own);
     const terms = catchUpTerms(context.genesis, state, member);
     const catchUps = pendingCatchUps(member, coverage, waiting, terms, this.#modules.countedBoundaryOf?.(id));

@@ -49,7 +49,9 @@ export function watchMeter<Metered extends MeteredMeter>(
     respondedAtMs: null,
     failure: null,
   };
-  let [failures, workedAtMs, askedAtMs] = [0, clock.monotonicMs(), Number.NEGATIVE_INFINITY];
+  let failures = 0;
+  let workedAtMs = clock.monotonicMs();
+  let askedAtMs = Number.NEGATIVE_INFINITY;
   let newest: TimedSample | undefined;
   let waiting: { readonly sinceMs: number; readonly telegrams: number } | null = null;
   const sample: Meter["sample"] = async (purpose, onceWithinMs) => {

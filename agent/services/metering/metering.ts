@@ -115,10 +115,8 @@ export class MeteringService {
 
   /** Returns a meter's serial number. It follows reported swaps, even if the configuration does not. */
   serialOf(meterIndex: number): string {
-    const [configured, current] = [
-      this.#modules.meters[meterIndex]?.serial,
-      this.#serials.current(meterIndex),
-    ];
+    const configured = this.#modules.meters[meterIndex]?.serial;
+    const current = this.#serials.current(meterIndex);
     return current === null || isSameSerial(current, configured ?? "") ? (configured ?? "") : current;
   }
 

@@ -132,14 +132,16 @@ export class OwnCounters {
     return Array.from({ length }, (_, place): Counter | null => {
       const swap = swaps.findLast(({ meter }) => meter === place);
       if (swap !== undefined) return { registers: swap.newStart, at: swap.interval };
-      const [own, earlier] = [this.#known[place] ?? null, recalled[place]];
+      const own = this.#known[place] ?? null;
+      const earlier = recalled[place];
       return earlier && (own === null || own.doubt || own.at < earlier.at) ? { ...own, ...earlier } : own;
     });
   }
 
   #logDoubt(place: number, counter: Counter | null): void {
     if (counter?.doubt === undefined || this.isDoubted(place)) return;
-    const [statedWh, shownWh] = [counter.registers.join("/"), counter.doubt.registers.join("/")];
+    const statedWh = counter.registers.join("/");
+    const shownWh = counter.doubt.registers.join("/");
     this.#logger.warn("meter.doubted", { place, statedWh, shownWh });
   }
 }

@@ -127,7 +127,8 @@ export class MemberRecordSharing<Content> {
 
   /** Asks each connected neighbour that may have other records. It sends nothing if there is none. */
   async askNeighbours(): Promise<void> {
-    const [{ transport }, { channel }] = [this.#modules, this.#kind];
+    const { transport } = this.#modules;
+    const { channel } = this.#kind;
     const connected = transport.peers().flatMap((peer) => (peer.connected ? [peer.peerId] : []));
     for (const peerId of this.#neighbours.keys())
       if (!connected.includes(peerId)) this.#neighbours.delete(peerId);
@@ -144,8 +145,10 @@ export class MemberRecordSharing<Content> {
   }
 
   async #check(): Promise<void> {
-    const [{ clock }, { repeatMs }] = [this.#modules, this.#kind];
-    const [nowMs, before] = [clock.monotonicMs(), this.#digest];
+    const { clock } = this.#modules;
+    const { repeatMs } = this.#kind;
+    const nowMs = clock.monotonicMs();
+    const before = this.#digest;
     if (this.#changesPaidAtMs - nowMs > CHANGES.burst * CHANGES.everyMs) return;
     this.#followRoster();
     if (repeatMs !== undefined && nowMs - this.#repeatedAtMs >= repeatMs) {
@@ -200,7 +203,8 @@ export class MemberRecordSharing<Content> {
 
   async #askIfDue(channel: RequestChannel, peerId: string): Promise<void> {
     const neighbour = this.#neighbour(peerId);
-    const [digest, { announced }] = [this.#digest, neighbour];
+    const digest = this.#digest;
+    const { announced } = neighbour;
     const hasNews = announced !== neighbour.fetched && announced !== digest;
     if (!hasNews && (neighbour.told === digest || digest === NO_DIGEST)) return;
     const limits = { timeoutMs: TIMEOUT_MS, maxAnswerBytes: this.#kind.maxBytes };
@@ -218,7 +222,8 @@ export class MemberRecordSharing<Content> {
   }
 
   #merge(received: Uint8Array, source: string): void {
-    const [{ members, chainId, verify, refusals }, kind] = [this.#modules, this.#kind];
+    const { members, chainId, verify, refusals } = this.#modules;
+    const kind = this.#kind;
     const read = kind.read(received);
     if (read.kind !== "accept") return refusals.note(read.code, kind.origin, source);
     const keys = new Map(members().map(({ id, publicKey }) => [id, publicKey]));

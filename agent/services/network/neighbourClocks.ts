@@ -40,13 +40,11 @@ export function neighbourClocks(clock: Pick<Clock, "nowMs" | "monotonicMs">): Ne
       const known = [...heardOf.keys()].flatMap((peerId) => aheadMs(peerId) ?? []);
       // Of the two middle values, use the nearer one, so that a single neighbour with a wrong clock does not
       // make this one look wrong.
-      const [lower, upper] = [
-        agreedOffset(known, 1),
-        agreedOffset(
-          known.map((ms) => 0 - ms),
-          1,
-        ),
-      ];
+      const lower = agreedOffset(known, 1);
+      const upper = agreedOffset(
+        known.map((ms) => 0 - ms),
+        1,
+      );
       if (lower === null || upper === null) return null;
       return Math.abs(lower) < Math.abs(upper) ? 0 - lower : upper;
     },

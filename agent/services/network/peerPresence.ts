@@ -165,7 +165,8 @@ export class PeerPresence {
     if (isNearby || isListed(one)) one.heardAfterMs = nowMs;
     // Only its signed messages tell of a gateway that is more than two links away.
     const isOnline = isNearby || this.#modules.presence.isHeard(one.member.id, one.heardAfterMs);
-    const [wasOffline, isOffline] = [one.offlineAtMs !== null, !isOnline && one.link === "lost"];
+    const wasOffline = one.offlineAtMs !== null;
+    const isOffline = !isOnline && one.link === "lost";
     one.state = one.link === "open" ? "connected" : isOnline ? "heard" : "away";
     one.wasOnline ||= isOnline;
     one.offlineAtMs = isOffline ? (one.offlineAtMs ?? nowMs) : null;

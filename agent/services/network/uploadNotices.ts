@@ -128,7 +128,8 @@ export class UploadNotices {
   /** The consents never come from `last`, so an old notice that a neighbour sends back cannot restore one. */
   #own(last: NoticeContent): NoticeContent {
     const { ledger, context } = this.#modules;
-    const [host, { consents, filesUntil }] = [this.#ownHost(), this.#choices];
+    const host = this.#ownHost();
+    const { consents, filesUntil } = this.#choices;
     const isEmpty = host === null && consents.length === 0;
     const until = isEmpty ? 0 : renewed(last.until, ledger.state.nextInterval, context.genesis.intervalMs);
     return { host, until, consents, filesUntil: Math.max(filesUntil, last.filesUntil) };

@@ -21,7 +21,8 @@ const TRAVEL = { ms: 60_000, intervals: 2 } as const;
 /** Returns the parts of a range in which dated prices apply, oldest first. */
 export function datedPeriods({ state, next }: PricesLedger, range: Span): readonly DatedPeriod[] {
   if (range.from >= range.to || !state.policies.some(({ policy }) => policy.tariff?.dated)) return [];
-  const [first, last] = [intervalIndex(range.from), intervalIndex(range.to - 1)];
+  const first = intervalIndex(range.from);
+  const last = intervalIndex(range.to - 1);
   return policiesOver(state.policies, first, last, next.genesis.intervalMs).flatMap(({ from, to, tariff }) =>
     tariff?.dated ? { ...tariff.dated, from, to, tariff } : [],
   );

@@ -68,7 +68,8 @@ async function queuePrices(
   const verdict = await publisher.add(spansOfSeries(series));
   if (verdict.kind !== "accept") return verdict;
   const added = verdict.value;
-  const [from, to] = [added[0]?.from ?? 0, added.at(-1)?.to ?? 0];
+  const from = added[0]?.from ?? 0;
+  const to = added.at(-1)?.to ?? 0;
   return accept({ schema: "edso.queued-prices/1", from, to, prices: added.length });
 }
 

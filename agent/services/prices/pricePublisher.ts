@@ -140,7 +140,8 @@ export class PricePublisher {
   ): Promise<Verdict<readonly PriceSpan[], QueueRefusal>> {
     const { ledger, clock, priceQueue, logger } = this.#modules;
     const untilMs = clock.nowMs() + MAX_QUEUED_DAYS * DAY_MS;
-    const [from, to] = [earliestPriced(ledger, clock.nowMs()), spans.at(-1)?.to ?? 0];
+    const from = earliestPriced(ledger, clock.nowMs());
+    const to = spans.at(-1)?.to ?? 0;
     if (to <= from) return reject("PRICES_PAST", "all of the prices start too soon or are in the past");
     if (to * ledger.next.genesis.intervalMs > untilMs)
       return reject("PRICES_QUEUE_FULL", `the prices reach more than ${MAX_QUEUED_DAYS} days ahead`);

@@ -83,7 +83,9 @@ export class Audit {
 
   /** Copies the decisions of the older blocks that the agent fetches after it has started from a snapshot. */
   async #followOlder(): Promise<void> {
-    const [base, searchedFrom, kept] = [this.#modules.store.base, this.#base, this.#kept.value];
+    const base = this.#modules.store.base;
+    const searchedFrom = this.#base;
+    const kept = this.#kept.value;
     this.#base = base;
     const lacking = Math.min(MAX_ENTRIES, kept.decisions) - kept.entries.length;
     const lowest = Math.max(1, base, kept.decidedAt - MAX_BLOCKS + 1);

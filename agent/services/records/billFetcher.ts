@@ -74,7 +74,8 @@ export class BillFetcher {
     const treasurer = this.#modules.treasurer();
     const place = gatewaysOf(ledger.next.roster).findIndex(({ id }) => id === self);
     if (treasurer === null || treasurer.revisions[0].lastBill === 0 || place < 0) return;
-    const [{ gateway }, version] = [treasurer, versionOf(this.#modules, treasurer)];
+    const { gateway } = treasurer;
+    const version = versionOf(this.#modules, treasurer);
     if (gateway !== self && !presentGateways(this.#modules).includes(gateway)) return;
     await this.#due(`${gateway} ${version.revision} ${version.sequence}`, async () => {
       for (const waitMs of RETRIES_MS) {
@@ -140,7 +141,8 @@ export class BillFetcher {
   /** Returns the content of a response that the treasurer's gateway has signed, or null. */
   async #ask(treasurer: MemberId, bill: Hash | null, stored: readonly Hash[]): Promise<Uint8Array | null> {
     const { self, ledger, signer, drawNonce, server, refusals } = this.#modules;
-    const [{ roster, voters }, secret] = [ledger.next, drawNonce()];
+    const { roster, voters } = ledger.next;
+    const secret = drawNonce();
     const request = { member: self, replyKey: wrappingKeyOf(secret), bill, stored };
     const signature = await signer.sign(requestSignBytes(roster.chainId, request));
     const question = { kind: "bills", request, signature } as const;

@@ -80,7 +80,8 @@ export class BillServer {
   /** Returns the list or the bill, or the code of a refusal. */
   async #contentFor(request: BillsRequest): Promise<Uint8Array | string> {
     const { self, ledger, bills, logger } = this.#modules;
-    const [treasurer, { height }] = [this.#modules.treasurer(), ledger.state];
+    const treasurer = this.#modules.treasurer();
+    const { height } = ledger.state;
     if (treasurer?.gateway !== self) return "TREASURER_OTHER";
     if (this.#failure?.height === height) return this.#failure.code;
     try {
@@ -99,7 +100,8 @@ export class BillServer {
 
   async #listOf(member: MemberId, treasurer: Treasurer): Promise<BillList> {
     const { ledger, bills, running } = this.#modules;
-    const [version, [revision]] = [versionOf(this.#modules, treasurer), treasurer.revisions];
+    const version = versionOf(this.#modules, treasurer);
+    const [revision] = treasurer.revisions;
     const members = gatewaysOf(ledger.next.roster).map(({ id }) => id);
     const wanted = encode([revision.digest, version.sequence, members]);
     const isCurrent = equalBytes((await bills.lists.read(VERSION_FILE)) ?? new Uint8Array(), wanted);

@@ -118,7 +118,8 @@ export class Inquiries {
 
   /** Returns true if an inquiry without an answer covers these days, or only an earlier one keeps them readable. */
   #isRepeated({ inquiry }: SignedInquiry, state: LedgerState): boolean {
-    const [register, listed] = [settledRegister(this.#modules, state), state.inquiries ?? []];
+    const register = settledRegister(this.#modules, state);
+    const listed = state.inquiries ?? [];
     const isCovering = ({ owner, span }: SignedInquiry["inquiry"]) =>
       owner === inquiry.owner && covers(span, inquiry.span);
     if (!isWithinTerms(inquiry, register))

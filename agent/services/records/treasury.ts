@@ -85,7 +85,8 @@ export class TreasuryService implements TreasurerApi {
   }
 
   async holders(): Promise<HoldersView> {
-    const [{ treasurer }, { byId }] = [this.#expected(), this.#modules.ledger.next.roster];
+    const { treasurer } = this.#expected();
+    const { byId } = this.#modules.ledger.next.roster;
     const ids = (treasurer && (await (await this.#open())?.copies.holders(treasurer))) ?? [];
     return { schema: "edso.accounts-holders/1", names: ids.map((id) => byId.get(id)?.name ?? id).sort() };
   }
@@ -97,7 +98,8 @@ export class TreasuryService implements TreasurerApi {
   /** Returns the treasurer as the next block will name it. */
   #expected(): { readonly treasurer: Treasurer | null; readonly isHandoverWaiting: boolean } {
     const { ledger, transactionPool } = this.#modules;
-    let [state, isHandoverWaiting] = [ledger.state, false];
+    let state = ledger.state;
+    let isHandoverWaiting = false;
     for (const { transaction } of transactionPool.next(state)) {
       const { kind } = transaction.content;
       if (kind !== "treasurer" && (kind !== "payment" || state.treasurer !== undefined)) continue;

@@ -74,7 +74,9 @@ export async function contact(modules: ContactModules, plan: ContactPlan): Promi
   const { builder, intake, post, logger } = modules;
   const isUsable = plan.wanted !== null && plan.wanted.next >= builder.oldest;
   let step: Step = { wanted: isUsable ? plan.wanted : null, hasBlocks: isUsable };
-  let [wanted, hasUploaded, hasRepaired]: [Wanted | null, boolean, boolean] = [null, false, false];
+  let wanted: Wanted | null = null;
+  let hasUploaded: boolean = false;
+  let hasRepaired: boolean = false;
   for (let requests = 0; requests < MAX_REQUESTS; requests++) {
     const upload = await builder.build({
       ...step,
@@ -145,7 +147,8 @@ function afterRefusal(
   if (LACKS_MEMBERSHIP.test(code) && !hasRepaired)
     return { wanted: builder.everything, hasBlocks: false, isRepair: true };
   // The service holds less than it did, as after a restore, or it is looking for the start of a fork.
-  const [sent, { wanted }] = [step.hasBlocks ? step.wanted : null, answer];
+  const sent = step.hasBlocks ? step.wanted : null;
+  const { wanted } = answer;
   const wantsOlder = sent && wanted && (wanted.next < sent.next || wanted.rosterHeight < sent.rosterHeight);
   if (!wantsOlder) return { failure };
   if (code !== "UPLOAD_FORKED") return { wanted, hasBlocks: wanted.next >= builder.oldest };

@@ -95,7 +95,8 @@ export class HouseholdUploads {
   }
 
   #refusalOfConsent(recipient: string): string | null {
-    const [known, given] = [[...this.#gatewaysByRecipient().keys()], this.#agreedTo()];
+    const known = [...this.#gatewaysByRecipient().keys()];
+    const given = this.#agreedTo();
     const obstacle = this.#obstacle();
     if (obstacle !== null || given.includes(recipient)) return obstacle;
     if (!known.includes(recipient)) return `the street's recipients are: ${known.join(", ") || "none"}`;
@@ -135,7 +136,8 @@ export class HouseholdUploads {
 
   #gatewaysByRecipient(): ReadonlyMap<string, readonly string[]> {
     const { ledger, uploadNotices } = this.#modules;
-    const [now, decided] = [ledger.state.nextInterval, this.#decided()];
+    const now = ledger.state.nextInterval;
+    const decided = this.#decided();
     const found = new Map<string, readonly string[]>(decided === null ? [] : [[decided, []]]);
     for (const { id, name } of ledger.next.roster.members) {
       const { host, until, filesUntil } = uploadNotices.of(id);

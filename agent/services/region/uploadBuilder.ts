@@ -136,7 +136,8 @@ export class UploadBuilder {
    */
   async build({ wanted: held, hasBlocks, knownPolicies = [], refused }: UploadOrder): Promise<BuiltUpload> {
     const { context, ledger, signer, clock } = this.#modules;
-    const [{ state }, { chainId, oldest }] = [ledger, this];
+    const { state } = ledger;
+    const { chainId, oldest } = this;
     this.#resumedAtMs = clock.monotonicMs();
     const wanted = held && afterRecoveries(context, held);
     const membership = await this.#membership(wanted, state.height);
@@ -155,7 +156,10 @@ export class UploadBuilder {
     const next = first + run.blocks.length;
     const versions = [...heldPolicies, ...status.policies.map(({ policy }) => policy.version)];
     const following = {
-      ...{ chainId, next, rosterHeight: membership.rosterHeight, epoch: newestEpoch(context).number },
+      chainId,
+      next,
+      rosterHeight: membership.rosterHeight,
+      epoch: newestEpoch(context).number,
       policies: versions.toSorted((left, right) => left - right).slice(-MAX_HELD_POLICIES),
     };
     return {
@@ -171,7 +175,8 @@ export class UploadBuilder {
     if (wanted === null) return { genesis: null, rosterHistory: [], rosterHeight: 0, isComplete: true };
     const genesis = wanted.epoch < newestEpoch(context).number ? await region.publicGenesis() : null;
     const rosterHistory: Uint8Array[] = [];
-    let [rosterHeight, bytes] = [wanted.rosterHeight, genesis?.length ?? 0];
+    let rosterHeight = wanted.rosterHeight;
+    let bytes = genesis?.length ?? 0;
     for await (const { height: at, entry } of changesBetween(store, height(rosterHeight), head)) {
       bytes += entry.length;
       const isFull = rosterHistory.length >= (bytes > MAX_MEMBERSHIP_BYTES ? 1 : MAX_UPLOAD_ENTRIES);
@@ -246,6 +251,7 @@ function afterRecoveries({ epochs }: LedgerContext, wanted: Wanted): Wanted {
   const unknown = epochs[wanted.epoch + 1];
   if (unknown === undefined) return wanted;
   const base = baseHeight(unknown);
-  const [next, rosterHeight] = [Math.min(wanted.next, base + 1), Math.min(wanted.rosterHeight, base)];
+  const next = Math.min(wanted.next, base + 1);
+  const rosterHeight = Math.min(wanted.rosterHeight, base);
   return { ...wanted, next, rosterHeight, policies: [] };
 }

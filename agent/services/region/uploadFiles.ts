@@ -14,17 +14,16 @@ const OTHER_STREET = reject("SENDER_ANSWER_FILE", "it is the answer to another s
 
 /** Returns the operations for files. They work whether or not a service is configured. */
 export function uploadFiles(modules: Modules): UploadFilesApi {
-  const [builder, intake] = [new UploadBuilder(modules), new AnswerIntake(modules)];
+  const builder = new UploadBuilder(modules);
+  const intake = new AnswerIntake(modules);
   const isOwn = (wanted: UploadRequest["wanted"]) => wanted === null || wanted.chainId === builder.chainId;
   const build = async ({ wanted }: UploadRequest): Promise<Verdict<BuiltUploadView>> => {
     if (!isOwn(wanted)) return OTHER_STREET;
     const order = { wanted: wanted ?? builder.everything, hasBlocks: true, refused: intake.refused };
     const { bytes, exposing, ...built } = await builder.build(order);
     await modules.uploadNotices?.noteFile();
-    const [cbor, withheld] = [
-      Buffer.from(bytes).toString("base64"),
-      withheldOf(exposing, modules.ledger.next.roster),
-    ];
+    const cbor = Buffer.from(bytes).toString("base64");
+    const withheld = withheldOf(exposing, modules.ledger.next.roster);
     return accept({ schema: "edso.built-upload/1", cbor, ...built, ...(withheld && { withheld }) });
   };
   const turns = new Turns();

@@ -180,7 +180,8 @@ export class Advisor {
   #settledRestW({ claim }: Own): number | null {
     const { interval, powers } = this.settled;
     if (claim === null && this.#devicesW.size === 0) return null;
-    const [settledW, devicesW] = [powers.get(this.#self), this.#devicesW.get(interval ?? -1)];
+    const settledW = powers.get(this.#self);
+    const devicesW = this.#devicesW.get(interval ?? -1);
     return settledW === undefined || devicesW === undefined ? null : Math.round(settledW - devicesW);
   }
 

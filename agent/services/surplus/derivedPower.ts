@@ -32,7 +32,8 @@ export function samplePower(timing: Pick<SurplusTiming, "timeLapse" | "meterStal
     const netWh = isUsable ? netWhBetween(known.from, sample) : null;
     if (known !== undefined && netWh === 0 && meteredMs < MAX_DERIVED_SPAN_MS) {
       // A small load does not move a register with every sample. A value of 0 W would look like a home battery.
-      const [lastW, mostW] = [known.powerW ?? 0, (POWER_STEP_W * neededMs) / meteredMs];
+      const lastW = known.powerW ?? 0;
+      const mostW = (POWER_STEP_W * neededMs) / meteredMs;
       return Math.max(-mostW, Math.min(mostW, lastW));
     }
     const powerW = netWh === null ? null : (netWh * MS_PER_HOUR) / meteredMs;

@@ -45,7 +45,8 @@ function homeLoad(all: readonly SampledMeter[], powerOf: SamplePower): LoadSampl
 }
 
 function totalOf(meters: readonly SampledMeter[], powerOf: SamplePower): Omit<LoadSample, "isNet"> | null {
-  let [atMs, loadW] = [0, 0];
+  let atMs = 0;
+  let loadW = 0;
   for (const { meter, live } of meters) {
     if (live.kind !== "measured") return null;
     const powerW = powerOf(meter, live.sample);

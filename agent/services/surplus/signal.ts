@@ -133,7 +133,8 @@ export class SurplusSignal {
 
   #situation(): Situation {
     const { clock } = this.#modules;
-    const [consent, blocker] = [this.#options.consent(), blockerOf(this.#modules)];
+    const consent = this.#options.consent();
+    const blocker = blockerOf(this.#modules);
     return { wallMs: clock.nowMs(), monotonicMs: clock.monotonicMs(), consent, blocker };
   }
 

@@ -115,7 +115,8 @@ export class GuardedClock implements Clock {
     const { clock, ledgerEndMs } = this.#modules;
     const trust = clock.trust();
     if (trust === "unsynchronised") return null;
-    const [shownMs, atMs] = [clock.nowMs(), clock.monotonicMs()];
+    const shownMs = clock.nowMs();
+    const atMs = clock.monotonicMs();
     const jump = trust === "peers" ? null : this.#jumpTo(shownMs, atMs);
     if (jump?.kind === "step") this.#noteStep(Math.min(this.#steppedToMs ?? shownMs, shownMs));
     if (jump !== null) return jump;

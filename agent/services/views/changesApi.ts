@@ -101,7 +101,8 @@ function refusalsText(newest: Change, count: number): string {
 }
 
 function changesView(facts: ListFacts, changes: readonly Change[]): ChangesView {
-  const [predicted, standstill] = [facts.changes.forecast(), facts.standstill()];
+  const predicted = facts.changes.forecast();
+  const standstill = facts.standstill();
   const { next, state } = facts.ledger;
   const enrolledName = memberNames(next.genesis, rosterWithPendingChange(state));
   const nameOf: typeof enrolledName = (id) => next.roster.byId.get(id)?.name ?? enrolledName(id);

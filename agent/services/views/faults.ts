@@ -128,7 +128,8 @@ function ledgerFaults(
 }
 
 function regionFaults({ uploads }: FaultFacts): readonly FoundFault[] {
-  const [found, note] = [uploads.sender?.fault(), uploads.note()];
+  const found = uploads.sender?.fault();
+  const note = uploads.note();
   const failure =
     found && fault(found.code, found.severity, { says: found.says, ...(found.next && { next: found.next }) });
   return [failure, note && fault(note.code, "info", { says: note.says })].flatMap((one) => one ?? []);

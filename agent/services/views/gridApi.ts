@@ -45,7 +45,8 @@ export function gridApi({ self, ledger, submit }: BidApiModules): GridApi {
 }
 
 function gridView({ state, next }: BidApiModules["ledger"]): GridView {
-  const [grid, nameOf] = [gridOf(state), namesOf(next)];
+  const grid = gridOf(state);
+  const nameOf = namesOf(next);
   return {
     schema: "edso.grid/1",
     nextInterval: state.nextInterval,

@@ -58,8 +58,17 @@ function meterView(shown: PlacedMeter, counterSeries: CounterSeries, nowMs: Unix
   const serial = metering.serialOf(place);
   const { series, resets } = counterSeries.of({ point, place }, serial);
   const unread = {
-    ...{ role, definition, unitId, ...(serial === "" ? {} : { serial }), series, resets },
-    ...{ state: live.kind, reason: null, answeredBy: null, activePowerW: null, sampleAgeSeconds: null },
+    role,
+    definition,
+    unitId,
+    ...(serial === "" ? {} : { serial }),
+    series,
+    resets,
+    state: live.kind,
+    reason: null,
+    answeredBy: null,
+    activePowerW: null,
+    sampleAgeSeconds: null,
   };
   const ageOf = (atMs: UnixMs | null) => (atMs === null ? null : Math.round((nowMs - atMs) / 1000));
   switch (live.kind) {

@@ -46,7 +46,8 @@ export function streetInfoOf(facts: StreetInfoFacts, waiting: readonly SignedTra
     const { named } = successionsOf(state)[authority];
     return { key: toHex(holderOf(genesis, state, authority)), successor: named && toHex(named.successor) };
   };
-  const [currency, records] = [currencyOf(state), currentRecordOffer(genesis, state)];
+  const currency = currencyOf(state);
+  const records = currentRecordOffer(genesis, state);
   return {
     schema: "edso.charter/1",
     chainId: chainIdOf(genesis),

@@ -51,7 +51,8 @@ export async function startUploadNotices(modules: Modules, closers: Closers): Pr
 
 /** A host that the ledger names needs no notice. */
 function ownHostOf({ uploads, ledger }: Modules): string | null {
-  const [url, link] = [uploads.sender?.view().url, regionLinkOf(ledger.state)];
+  const url = uploads.sender?.view().url;
+  const link = regionLinkOf(ledger.state);
   if (url === undefined) return null;
   return link?.kind === "connected" && recipientOf(link.url) === recipientOf(url) ? null : recipientOf(url);
 }

@@ -91,7 +91,8 @@ function Frame({ kind }: Pick<AccountsState, "kind">): VNode {
   const tabs = Object.entries(TABS).filter(([one]) => one !== (kind === "community" ? "meters" : "operator"));
   const tab = tabs.some(([one]) => one === name) ? (name as Tab) : "balances";
   const names = { ...t.tabs, people: t.people.title[kind] };
-  const [accounts, { Screen }] = [latestAccounts.value, TABS[tab]];
+  const accounts = latestAccounts.value;
+  const { Screen } = TABS[tab];
   const guide = ACCOUNTS_GUIDES.get(`${tab}/${item}`) ?? ACCOUNTS_GUIDES.get(tab) ?? "month";
   const busy = loading.value ?? progress.value;
   const actions = useMemo(() => new ScreenActions(), [hash.value]);

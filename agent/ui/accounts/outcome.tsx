@@ -11,7 +11,8 @@ import { gatewayStatus, latestAccounts, problem } from "./session.ts";
 
 export function Outcome(): VNode {
   const actions = useContext(Actions);
-  const [refusal, [done, ...warnings]] = [actions.refusal.value, actions.done.value];
+  const refusal = actions.refusal.value;
+  const [done, ...warnings] = actions.done.value;
   // The top of the page may be far from the action's button.
   useLayoutEffect(() => {
     if (refusal ?? done) document.getElementById("outcome")?.scrollIntoView({ block: "nearest" });

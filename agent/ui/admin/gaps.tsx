@@ -34,7 +34,8 @@ export function Gaps(props: Props): VNode {
     const charge = BigInt(open.chargeMicro);
     const amount = moneyText(`${charge < 0n ? -charge : charge}`, value.currency);
     const rows = registers.map((one): SummaryRow => {
-      const [typed, { lastWh }] = [whOf(one), one];
+      const typed = whOf(one);
+      const { lastWh } = one;
       return [
         one.label,
         [kwh(typed), ...(lastWh === undefined ? [] : [texts.gaps.more(kwh(typed - lastWh))])],

@@ -15,7 +15,8 @@ const { move } = texts;
 export function Move(props: PageData<MoveView>): VNode {
   const { value } = props;
   const { action, open, review, form } = useHomeSigning<"move-out">(props);
-  const [name, account] = [shownName(value.home.name, value.displayNames), value.home.account ?? ""];
+  const name = shownName(value.home.name, value.displayNames);
+  const account = value.home.account ?? "";
   if (open !== null) {
     const tolerance = open.lowerTolerance;
     const warnings = [

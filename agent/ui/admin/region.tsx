@@ -24,7 +24,9 @@ type Step = Exclude<LinkChange["kind"], "connect">;
 const { region } = texts;
 
 export function Region({ value, owner, send }: PageData<RegionPageView>): VNode {
-  const [signing, stepping, fields] = [useAction(), useAction(), useConnectFields()];
+  const signing = useAction();
+  const stepping = useAction();
+  const fields = useConnectFields();
   const [open, setOpen] = useState<Review | null>(null);
   const review = async (change: LinkChange) => {
     const answer = await act<LinkPreview>("admin/region/review", change);

@@ -66,7 +66,10 @@ export function ConnectForm(props: {
         <h2>{region.enter}</h2>
       </section>
       <Field
-        {...{ id: "region-url", label: region.url, hint: region.urlHint, maxlength: MAX_REGION_URL }}
+        id="region-url"
+        label={region.url}
+        hint={region.urlHint}
+        maxlength={MAX_REGION_URL}
         value={url}
         onChange={(typed) => edit({ url: typed })}
       />

@@ -151,9 +151,7 @@ function adviceOf(
   }
   let { toMs } = first;
   for (const hour of cheap) if (hour.fromMs === toMs && hour.source === first.source) toMs = hour.toMs;
-  const [why, span] = [
-    first.source === "grid" ? "cheap" : "surplus",
-    { fromMs: first.fromMs, toMs },
-  ] as const;
+  const why = first.source === "grid" ? "cheap" : "surplus";
+  const span = { fromMs: first.fromMs, toMs } as const;
   return first === hours[0] ? { kind: `${why}-now`, ...span } : { kind: `${why}-later`, ...span };
 }

@@ -12,7 +12,11 @@ import { ENOUGH_W, type Hour, type Outlook } from "./outlook.ts";
 import type { BestTimeTexts } from "./texts/en.ts";
 
 /** The upper and lower edges of the bars and of the row of prices, in pixels. */
-const [TOP, BOTTOM, PRICES, PRICES_END, HEIGHT] = [22, 112, 120, 144, 164];
+const TOP = 22;
+const BOTTOM = 112;
+const PRICES = 120;
+const PRICES_END = 144;
+const HEIGHT = 164;
 /** The least range of the bars, so that a street with little power does not look as if it had plenty. */
 const LEAST_RANGE_W = 3_000;
 /** The share of the range that each side of the zero line keeps for a label. */
@@ -69,7 +73,8 @@ export function adviceText({ advice, hours }: Outlook, texts: BestTimeTexts): st
 
 /** Describes the surplus and the price of one hour. */
 function hourText({ hours, advice, settled }: Outlook, at: number, page: Props): readonly [string, string] {
-  const [hour, { texts }] = [hours[at], page];
+  const hour = hours[at];
+  const { texts } = page;
   if (hour === undefined) return [texts.unknown, ""];
   const { fromMs, toMs } = at === 0 && hour.spareW !== null && settled !== null ? settled : hour;
   const when =
@@ -149,7 +154,8 @@ function BestWindow({ hours, advice, name }: Outlook & { readonly name: string }
   const { x, box } = gridOf(hours.length);
   const isBest = ({ fromMs }: Hour, at: number) =>
     "fromMs" in advice ? advice.fromMs <= fromMs && fromMs < advice.toMs : advice.kind === "own" && at === 0;
-  const [at, columns] = [hours.findIndex(isBest), hours.filter(isBest).length];
+  const at = hours.findIndex(isBest);
+  const columns = hours.filter(isBest).length;
   if (columns === 0) return null;
   const [edge, anchor] = 2 * at > hours.length ? [at + columns, "end"] : [at, "start"];
   return (
@@ -164,7 +170,8 @@ function BestWindow({ hours, advice, name }: Outlook & { readonly name: string }
 function SurplusBars({ hours }: Pick<Outlook, "hours">): ComponentChildren {
   const { x, box } = gridOf(hours.length);
   const values = hours.map(({ spareW }) => spareW ?? 0);
-  const [least, most] = [Math.min(0, ...values), Math.max(0, ...values)];
+  const least = Math.min(0, ...values);
+  const most = Math.max(0, ...values);
   const room = LABEL_SHARE * Math.max(LEAST_RANGE_W, most - least);
   const low = Math.min(least, -room);
   const high = Math.max(most, room, low + LEAST_RANGE_W);
@@ -183,7 +190,8 @@ function SurplusBars({ hours }: Pick<Outlook, "hours">): ComponentChildren {
     );
   };
   const rectangles = hours.map(({ spareW }, at) => {
-    const [top, bottom] = [y(Math.max(0, spareW ?? 0)), y(Math.min(0, spareW ?? 0))];
+    const top = y(Math.max(0, spareW ?? 0));
+    const bottom = y(Math.min(0, spareW ?? 0));
     const name = spareW === null ? "blank" : `${spareW < 0 ? "short" : "spare"}${at > 0 ? " expected" : ""}`;
     return (
       <rect class={name} {...box(at + BAR_GAP, 1 - 2 * BAR_GAP, top, Math.max(top + 2, bottom))} rx={2} />
@@ -195,7 +203,8 @@ function SurplusBars({ hours }: Pick<Outlook, "hours">): ComponentChildren {
 /** Joins neighbouring hours with the same price and source. A dearer run gets a stronger shade. */
 function priceRuns(hours: readonly Hour[]) {
   const prices = hours.flatMap(({ price }) => price ?? []);
-  const [low, high] = [Math.min(...prices), Math.max(...prices)];
+  const low = Math.min(...prices);
+  const high = Math.max(...prices);
   const runs: { at: number; columns: number; hour: Hour; shade: number }[] = [];
   for (const [at, hour] of hours.entries()) {
     const run = runs.at(-1);

@@ -139,9 +139,11 @@ function groupsOf(changes: readonly ListedChange[]): Group[] {
 }
 
 function Card({ group, street, onReview, onDismiss }: ListProps & { readonly group: Group }): VNode {
-  const [first, last = first] = [group[0], group.at(-1)];
+  const first = group[0];
+  const last = group.at(-1) ?? first;
   const { kind, acceptedAt, expectedAt, height, canSignAgain } = first;
-  const [all, isOpen] = [group.map((one) => one.id), ["refused", "doubled"].includes(sectionOf(first))];
+  const all = group.map((one) => one.id);
+  const isOpen = ["refused", "doubled"].includes(sectionOf(first));
   const buttons = (ids: readonly string[], look: "plain" | "link") =>
     (canSignAgain || isOpen) && (
       <p class="buttons">

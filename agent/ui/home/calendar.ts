@@ -32,7 +32,8 @@ export function intervalFrom(street: Street, ms: number): number {
  * @param back how many whole periods to go back from the one that contains `nowMs`
  */
 export function boundariesOf(unit: Unit, nowMs: number, back: number): readonly number[] {
-  const [boundaries, endMs] = [[] as number[], beginOf(unit, nowMs, back - 1)];
+  const boundaries = [] as number[];
+  const endMs = beginOf(unit, nowMs, back - 1);
   for (
     let ms = beginOf(unit, nowMs, back);
     ms < endMs;
@@ -50,7 +51,9 @@ export function boundariesOf(unit: Unit, nowMs: number, back: number): readonly 
  */
 export function beginOf(unit: Unit, ms: number, back = 0): number {
   const date = new Date(ms);
-  const [year, month, day] = [date.getFullYear(), date.getMonth(), date.getDate()];
+  const year = date.getFullYear();
+  const month = date.getMonth();
+  const day = date.getDate();
   if (unit === "year") return new Date(year - back, 0).getTime();
   if (unit === "month") return new Date(year, month - back).getTime();
   return new Date(

@@ -45,7 +45,8 @@ const UNREADABLE: Checks = {
  */
 export function checkLine(proof: ProofView, isTampered = false): Checks {
   const keys = new Map(proof.publicKeys.map(fromHex).map((key) => [memberIdOf(key), key]));
-  const [read, ref] = [readInclusionProof(fromHex(proof.excerpt)), parseLineRef(proof.line.reference)];
+  const read = readInclusionProof(fromHex(proof.excerpt));
+  const ref = parseLineRef(proof.line.reference);
   const facts =
     read.kind === "accept" && ref !== null ? lineFacts(read.value, new Set(keys.keys()), ref) : null;
   if (read.kind !== "accept" || facts === null) return UNREADABLE;
@@ -81,7 +82,8 @@ function followsFromCounters(
   shown: ProofView["meters"],
 ): boolean | null {
   if (!isSame(shown, metersOf(reading, shown))) return false;
-  const [{ content }, { section }] = [reading, line.ref];
+  const { content } = reading;
+  const { section } = line.ref;
   if (content.kind !== "measured" || (section !== SECTIONS.trade && section !== SECTIONS.residual))
     return null;
   const registers = shown.map(({ role, startWh, endWh }) => ({

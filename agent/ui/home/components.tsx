@@ -101,7 +101,8 @@ export function Facts({ facts }: { readonly facts: readonly Fact[] }): VNode {
  * meter, because a grid meter does not see the energy that a home generates and uses itself.
  */
 export function supplyFacts({ home }: Live, sums: PeriodSums): readonly [Fact, Fact, Fact] {
-  const [shares, { generated = 0, lateGenerated = 0 }] = [supplyShares(sums), sums.energyWh];
+  const shares = supplyShares(sums);
+  const { generated = 0, lateGenerated = 0 } = sums.energyWh;
   const hasGeneration = home.counters.some(({ role }) => role === "generation");
   return [
     hasGeneration && [t.supply.generated, energy(generated + lateGenerated)],

@@ -101,7 +101,8 @@ function records(live: Live): Message | null {
 }
 
 function credit(live: Live): Message | null {
-  const [left, limit] = [creditLeft(live), Number(live.home.account?.creditLimit)];
+  const left = creditLeft(live);
+  const limit = Number(live.home.account?.creditLimit);
   if (left === null || (left > 0 && limit - left <= NEAR_LIMIT * limit)) return null;
   const title = t.notices.credit(`${amount(left)} ${unitWord()}`.trim());
   return { title, text: t.money.limit(amount(-limit)) };

@@ -26,7 +26,8 @@ export function roundedPower(power: PowerView): PowerView {
   const tens = (watts: number) => Math.round(watts / 10) * 10;
   if (power.generatedW === null || power.consumedW === null)
     return { ...power, spareW: power.spareW && tens(power.spareW) };
-  const [generatedW, consumedW] = [tens(power.generatedW), tens(power.consumedW)];
+  const generatedW = tens(power.generatedW);
+  const consumedW = tens(power.consumedW);
   return { ...power, generatedW, consumedW, spareW: generatedW - consumedW };
 }
 
@@ -56,7 +57,8 @@ function neighboursPercent(sums: PeriodSums, spareW: number): number | null {
   const shares = sharesOf(sums, spareW > 0 ? "given" : "used");
   const sumOf = (...sources: readonly string[]) =>
     total(shares.map(([source, wh]) => (sources.includes(source) ? wh : 0)));
-  const [tradedWh, otherWh] = [sumOf("neighbours"), sumOf("grid", "street")];
+  const tradedWh = sumOf("neighbours");
+  const otherWh = sumOf("grid", "street");
   if (otherWh === 0) return tradedWh === 0 ? null : 100;
   return tradedWh === 0 ? 0 : Math.min(99, Math.max(1, Math.round((100 * tradedWh) / (tradedWh + otherWh))));
 }

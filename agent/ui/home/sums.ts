@@ -72,7 +72,8 @@ export function moneyOf({ coins, offLedger = {} }: PeriodSums, step = 1): Money 
   const posted = Object.entries(coins)
     .map(([kind, micro]): Row => [kind, Number(micro)])
     .filter(([kind, micro]) => micro !== 0 || !direct.some(([other]) => other === kind));
-  const [street, supplier] = [roundedRows(posted, step), roundedRows(direct, step)];
+  const street = roundedRows(posted, step);
+  const supplier = roundedRows(direct, step);
   const sumOf = (kinds: readonly string[], lateSign: number) =>
     total(
       [...street, ...supplier]

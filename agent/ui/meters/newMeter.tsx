@@ -64,7 +64,10 @@ export function useNewMeter(
   const chosen = candidates.find(({ id }) => id === chosenId || candidates.length === 1);
   const meters = chosen ? { [chosen.id]: { ...drafts[chosen.id], ...(role && { role }) } } : {};
   return {
-    ...{ view, candidates, choose, isRoleFixed: role !== null },
+    view,
+    candidates,
+    choose,
+    isRoleFixed: role !== null,
     choice: choicesOf(chosen ? [chosen] : [], { meters }, observed)[0] ?? null,
     edit(part) {
       const id = chosen?.id ?? "";

@@ -41,10 +41,8 @@ export function ReplaceMeter({ value, send, old, role }: Props): VNode {
   const save = async (): Promise<Fault | null> => {
     const text = meterProblem(choice ? [choice] : [], false);
     if (text !== null || choice === null) return { text: text ?? "" };
-    const [oldEndWh, newStartWh] = [
-      isDead ? null : typedWh(fields, "old", role),
-      typedWh(fields, "new", role),
-    ];
+    const oldEndWh = isDead ? null : typedWh(fields, "old", role);
+    const newStartWh = typedWh(fields, "new", role);
     if (oldEndWh === null && !isDead && !isSameMeter) return { text: texts.replace.oldMissing };
     if ([oldEndWh, newStartWh].some((one) => one?.some(Number.isNaN))) return { text: texts.replace.invalid };
     const { meter, kind, serial, invert } = choice;

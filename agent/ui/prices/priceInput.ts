@@ -114,7 +114,8 @@ export function fieldText(input: PriceInput, field: PriceField): string {
 export function halfwayText(input: PriceInput): string | null {
   if (input.mode === "islanded") return null;
   const read = (name: PriceName) => readPrice(fieldText(input, name), fieldText(input, "currency"));
-  const [sells, buys] = [read("supplierSells"), read("supplierBuys")];
+  const sells = read("supplierSells");
+  const buys = read("supplierBuys");
   if (sells.kind !== "read" || buys.kind !== "read") return null;
   return amountText(floorDivided(sells.micro + buys.micro, 2n), input.locale);
 }

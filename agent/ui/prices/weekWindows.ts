@@ -29,7 +29,8 @@ export function weekWindows(
 
 /** Joins the first and the last span of a day if they have the same price. */
 function overMidnight(spans: readonly DaySpan[]): readonly DaySpan[] {
-  const [first, last] = [spans[0], spans.at(-1)];
+  const first = spans[0];
+  const last = spans.at(-1);
   if (!first || !last || first === last || first.micro !== last.micro) return spans;
   return [...spans.slice(1, -1), { ...last, to: first.to }];
 }

@@ -80,7 +80,9 @@ function useConnection({ kind, page, connections, tested, fields, reset }: FormP
     setOutcome({});
   };
   return {
-    ...{ action, outcome, onInput },
+    action,
+    outcome,
+    onInput,
     test: async () => ended(faultOf(await act("settings/test", { kind, ...(await fields()) })), tested),
     save: async () => send("settings/save", { kind, ...(await fields()) }, t.saved),
     remove: () => send("settings/remove", { remove: kind }, t.turnedOff),

@@ -10,13 +10,19 @@ import { t } from "./messages.ts";
 
 const NUMBERS = ["ratedW", "unitId", "coil", "minRunSeconds", "minRestSeconds"] as const;
 const NEW_RELAY = {
-  ...{ device: t.usualDevice, board: "waveshare", ratedW: "", unitId: "", coil: 0 },
-  ...{ minRunSeconds: RELAY_TIMES.minRunMs / 1_000, minRestSeconds: RELAY_TIMES.minRestMs / 1_000 },
+  device: t.usualDevice,
+  board: "waveshare",
+  ratedW: "",
+  unitId: "",
+  coil: 0,
+  minRunSeconds: RELAY_TIMES.minRunMs / 1_000,
+  minRestSeconds: RELAY_TIMES.minRestMs / 1_000,
 };
 
 export function Heater(props: ScreenProps): VNode {
   const { boostRelay, ports } = props.connections;
-  const [texts, running] = [t.heater, props.page.value.agent?.boostRelay];
+  const texts = t.heater;
+  const running = props.page.value.agent?.boostRelay;
   const stored = boostRelay ?? { ...NEW_RELAY, port: ports[0] ?? "" };
   const asText = Object.fromEntries(Object.entries(stored).map(([id, value]) => [id, String(value)]));
   const { values, bind, reset } = useFields(asText as Record<keyof typeof stored, string>);

@@ -10,7 +10,8 @@ import { useEffect, useRef } from "preact/hooks";
  */
 export function poll(run: () => unknown, pauseMs: () => number): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let [isRunning, isStopped] = [false, false];
+  let isRunning = false;
+  let isStopped = false;
   const next = async () => {
     clearTimeout(timer);
     if (isRunning || document.hidden) return;

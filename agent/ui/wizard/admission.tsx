@@ -19,7 +19,8 @@ export function Admission({ newcomers, adminKey, action }: Props): VNode {
   const name = waiting.find((one) => one === values["admit-name"]) ?? waiting[0];
   const options = waiting.map((one): Option => [one, one]);
   const admit = async () => {
-    const [key, code] = [await adminKeyOf(adminKey.value), values["admit-code"]];
+    const key = await adminKeyOf(adminKey.value);
+    const code = values["admit-code"];
     if (key === null || code === "") return { text: t.settled.admitMissing };
     return perform("street/admit", { name, code: new Secret(code), ...key }, reset);
   };

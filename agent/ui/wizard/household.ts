@@ -140,7 +140,8 @@ export function memberNameOf({ home, shortName }: Draft): string {
 
 /** Builds the request body that saves the household. */
 export function householdOf(draft: Draft, choices: readonly MeterChoice[]): object {
-  const [name, displayName] = [memberNameOf(draft), displayNameOf(draft.home)];
+  const name = memberNameOf(draft);
+  const displayName = displayNameOf(draft.home);
   return {
     name,
     displayName: displayName === name ? "" : displayName,
@@ -182,7 +183,8 @@ function suggestedRole(meter: FoundMeter, meters: readonly FoundMeter[]): string
     (one) => one.port === meter.port && one.serial === meter.serial && one.kinds[0]?.id === kinds[0]?.id,
   );
   if (meter.serial !== null && twin !== meter) return "none";
-  const [taken, given] = [importWh ?? 0, exportWh ?? 0];
+  const taken = importWh ?? 0;
+  const given = exportWh ?? 0;
   const isBoth = Math.min(taken, given) > BIDIRECTIONAL_RATIO * Math.max(taken, given);
   const isUtility = isUtilityMeter(kinds[0]?.id);
   // A meter that sends its registers once an hour has not shown them yet. The role grid suits any home.
@@ -197,7 +199,8 @@ function suggestedHttpRole(
   meters: readonly FoundMeter[],
 ): string {
   const kind = kinds[0]?.id ?? "";
-  const [taken, given] = [importWh ?? 0, exportWh ?? 0];
+  const taken = importWh ?? 0;
+  const given = exportWh ?? 0;
   const hasCounted = taken + given > 0 || (importWh === null && exportWh === null);
   const ofDevice = meters.filter((one) => one.port === port);
   if (!hasCounted && ofDevice.length > 1) return "none";

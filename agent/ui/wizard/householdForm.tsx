@@ -64,7 +64,8 @@ export function HouseholdForm({ state: { meters } }: StepProps): VNode {
 /** The permanent member name gets a field only if it does not simply follow from the display name. */
 function HomeName(): VNode {
   const { home, shortName } = draft.value;
-  const [displayName, name] = [displayNameOf(home), memberNameOf(draft.value)];
+  const displayName = displayNameOf(home);
+  const name = memberNameOf(draft.value);
   const isSeparate = shortName !== null || (!!displayName && !spellsName(displayName, name));
   const seen = name === "" || !displayName ? null : shownName(name, { [name]: displayName });
   const short = { ...bindDraft("shortName", "short-name"), value: shortName ?? name };

@@ -25,7 +25,8 @@ const EMPTY = { invitation: "", outside: "" };
 
 /** If the invitation is for another member name, the home can take that name without entering the code again. */
 export function JoinByInvitation({ state, place }: StepProps & { readonly place: Place<"waiting"> }): VNode {
-  const [input, action] = [useFields(EMPTY), useAction()];
+  const input = useFields(EMPTY);
+  const action = useAction();
   if (draft.value.isChanging) return <Meters state={state} />;
   const fault: GatewayFault | null = action.fault;
   const shortName = fault?.refusal?.code === "INVITATION_OTHER_HOME" ? `${fault.refusal.detail.fact}` : null;

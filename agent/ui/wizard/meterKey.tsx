@@ -19,7 +19,8 @@ export function MeterKeys({ meter, id }: { readonly meter: FoundMeter; readonly 
   const [isShown, setShown] = useState(false);
   const action = useAction();
   const request = useContext(ScanRequests);
-  const [texts, { key = "missing" }] = [t.meters.key, meter];
+  const texts = t.meters.key;
+  const { key = "missing" } = meter;
   const type = isShown ? "text" : "password";
   const field = (name: keyof typeof values) =>
     ({ ...bind(name), id: `${id}-${name}`, type, maxlength: MAX_KEY_CHARACTERS }) as const;

@@ -100,7 +100,8 @@ function ScanProgress({ asked, toAsk, secondsLeft }: Extract<ScanState, { kind: 
 }
 
 function MoreMeters({ state: { scan, ports } }: Props): VNode {
-  const [send, startScan] = [useContext(ScanRequests), useScanStart()];
+  const send = useContext(ScanRequests);
+  const startScan = useScanStart();
   const action = useAction();
   const unanswered = scan.kind === "done" ? scan.unanswered : undefined;
   const { network, networkHint, networkSilent, networkClosed, networkFull } = t.meters;

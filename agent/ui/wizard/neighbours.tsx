@@ -21,7 +21,8 @@ import { BackButton, Heading, PortConsent } from "./stepParts.tsx";
 const ENOUGH = 4;
 
 export function Neighbours({ state: { neighbours, mayOpenPort } }: StepProps): VNode {
-  const [action, portAction] = [useAction(), useAction()];
+  const action = useAction();
+  const portAction = useAction();
   const { bind } = useFields(Object.fromEntries(neighbours.map(({ member }) => [`code-${member}`, ""])));
   const rows = neighbours.map((home) => ({ ...home, code: bind(`code-${home.member}`), action }));
   const homes = 1 + neighbours.filter(({ isConfirmed }) => isConfirmed).length;

@@ -38,7 +38,8 @@ export function NetworkDevices({ devices, hasMeters, send }: ListProps): VNode {
 }
 
 function Device({ device: { id, maker, name, address, state }, place, send }: Props): VNode {
-  const [texts, action] = [t.meters.devices, useAction()];
+  const texts = t.meters.devices;
+  const action = useAction();
   const { values, bind } = useFields({ secret: "" });
   const kind = state.endsWith("password") ? "password" : state.endsWith("token") ? "token" : null;
   const submit = () => {

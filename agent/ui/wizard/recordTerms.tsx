@@ -38,7 +38,8 @@ export function RecordsChoice(): VNode {
 /** Returns the founder's choice as the gateway expects it, or null if the Regulator's key is missing or mistyped. */
 export function chosenRecords(): TermsRequest["records"] | null {
   if (draft.value.records === "") return undefined;
-  const [days, regulatorKey] = [Number(draft.value.records), draft.value.regulatorKey.trim().toLowerCase()];
+  const days = Number(draft.value.records);
+  const regulatorKey = draft.value.regulatorKey.trim().toLowerCase();
   if (days === 0) return {};
   return PUBLIC_KEY.test(regulatorKey) ? { inquiry: { days, regulatorKey } } : null;
 }
@@ -55,7 +56,8 @@ export function recordsSummary({ records }: TermsRequest): readonly string[] {
 /** Shows the terms that a street has offered to this home. `next` says what to do after accepting them. */
 export function OfferedTerms(props: Offered & { readonly next: string }): VNode {
   const { copies, inquiryDays, regulatorKey, isAccepted, next } = props;
-  const [action, form] = [useAction(), useContext(FormAction)];
+  const action = useAction();
+  const form = useContext(FormAction);
   const accept = () => perform("street/accept", { inquiryDays, regulatorKey }, form?.clearFault);
   return (
     <Notice title={t.records.title}>

@@ -30,7 +30,8 @@ export function Restore(): VNode {
   };
   usePolling(async () => {
     // An action that has answered meanwhile has the newer state.
-    const [before, answer] = [answers.current, await askRestore()];
+    const before = answers.current;
+    const answer = await askRestore();
     if (answers.current === before) show(answer);
   }, POLL_MS);
   if (view.kind === "opened" && view.preview.id !== dismissedId) {

@@ -45,7 +45,8 @@ export function SetupComplete({ state, place }: Props): VNode {
 }
 
 function Member({ state, place }: Props): VNode {
-  const [inviting, admitting] = [useAction(), useAction()];
+  const inviting = useAction();
+  const admitting = useAction();
   const adminKey = useSignal<AdminKey>({ file: null, passphrase: "" });
   const address = useFields({ outside: "" }).bind("outside");
   const [invitation, show] = useState<ShownInvitation | null>(null);

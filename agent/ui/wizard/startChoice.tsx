@@ -19,7 +19,10 @@ export function StartChoice(): VNode {
           const choose = () => updateDraft({ start: value, street: value === "replace" ? "invited" : null });
           return (
             <RadioOption
-              {...{ name: "start", value, title: t[value], text: "" }}
+              name="start"
+              value={value}
+              title={t[value]}
+              text=""
               isChosen={value === start}
               onChoose={choose}
             />

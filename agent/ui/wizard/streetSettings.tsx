@@ -49,7 +49,8 @@ function ModeOption(props: Readonly<{ value: GridMode; title: string; text: stri
 
 async function save(): Promise<Fault | null> {
   const { streetName, mode, share: typedShare, interval } = draft.value;
-  const [microgridId, records] = [labelOf(streetName), chosenRecords()];
+  const microgridId = labelOf(streetName);
+  const records = chosenRecords();
   if (mode === null || microgridId === "") return { text: t.terms.missing };
   if (records === null) return { text: t.records.keyMissing };
   const share = typedShare === "" ? undefined : typedShare.split("/").map(Number);

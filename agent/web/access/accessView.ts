@@ -22,10 +22,8 @@ const MAX_ENTRIES_EACH = 50;
 
 export async function accessView(context: Context, parts: PageParts): Promise<AccessView> {
   const { sessions, modules } = parts;
-  const [own, tenants] = [
-    await sessionOf(context, sessions, "owner"),
-    await readTenants(modules.dataDirectory),
-  ];
+  const own = await sessionOf(context, sessions, "owner");
+  const tenants = await readTenants(modules.dataDirectory);
   const isValid = (one: Session) =>
     one.role !== "tenant" || sessions.isFor(one, tenants[one.account as SiteAccount]?.code ?? "");
   const counts = [0, 0];

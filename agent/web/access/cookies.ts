@@ -38,7 +38,8 @@ export async function startSession(
   holder: Holder,
   credential = "",
 ): Promise<Session | null> {
-  const [previous, address] = [await sessionOf(context, sessions, holder.role), addressOf(context)];
+  const previous = await sessionOf(context, sessions, holder.role);
+  const address = addressOf(context);
   const token = await sessions.start({ ...holder, address, device: deviceOf(context) }, credential, previous);
   setCookie(context, nameOf(context, holder.role), token, {
     ...optionsOf(context),

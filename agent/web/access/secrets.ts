@@ -40,8 +40,10 @@ export class Secrets {
    * @throws PageError `PAGE_STARTED_ANEW`, `PAGE_SECRET_USED`
    */
   open(sealed: string): string {
-    const [bytes, { secret, used }] = [Buffer.from(sealed, "base64"), this.#key];
-    const [text, hash] = [decryptPassphrase(bytes, secret), hashOf(bytes)];
+    const bytes = Buffer.from(sealed, "base64");
+    const { secret, used } = this.#key;
+    const text = decryptPassphrase(bytes, secret);
+    const hash = hashOf(bytes);
     if (text === null) throw new PageError("PAGE_STARTED_ANEW");
     if (used.has(hash)) throw new PageError("PAGE_SECRET_USED");
     if (used.add(hash).size === this.#maxUsed) this.#key = newKey();

@@ -37,7 +37,8 @@ const MAX_REQUEST_BYTES = 262_144;
 const MAX_NAME_CHARACTERS = 100;
 
 export function accountsRoutes(host: AccountsHost, base: string): Hono {
-  const [app, jobs] = [new Hono().basePath(base), new Jobs(host.logger)];
+  const app = new Hono().basePath(base);
+  const jobs = new Jobs(host.logger);
   // This comes first, so that nobody else can make the server read a large body.
   app.use(async (context, next) =>
     (await host.isOwner(context)) ? next() : refuse(context, 401, "PAGE_NOT_SIGNED_IN"),

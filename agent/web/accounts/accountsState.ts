@@ -30,7 +30,8 @@ const MAX_BATCHES = 48;
 export async function accountsState(
   accounting: Accounting,
 ): Promise<Omit<AccountsState, "changing" | "maxUploadBytes">> {
-  const [{ settings, tenants, dataDirectory }, overview] = [accounting, await accounting.overview()];
+  const { settings, tenants, dataDirectory } = accounting;
+  const overview = await accounting.overview();
   const banks = await readBankDetails(dataDirectory);
   // A damaged file must not hide the screens on which the manager can repair its effects.
   const damage: unknown[] = [];

@@ -48,7 +48,11 @@ export async function planBankImport(
     );
   const { format, columns, isBalanceChecked, guessedEncoding, mapping: applied } = statement;
   const preview: ImportPreview = {
-    ...{ format, columns, isBalanceChecked, guessedEncoding, mapping: applied },
+    format,
+    columns,
+    isBalanceChecked,
+    guessedEncoding,
+    mapping: applied,
     groups: {
       questions: group("questions"),
       book: group("book"),
@@ -72,7 +76,14 @@ function rowView(row: PlannedRow, settings: BillSettings): ImportRow {
   const { id, line, date, payer, reference, note, kind, isAnswerable, amount } = row;
   const booking = row.kind === "book" ? row.booking : null;
   return {
-    ...{ id, line, date, payer, reference, note, kind, isAnswerable },
+    id,
+    line,
+    date,
+    payer,
+    reference,
+    note,
+    kind,
+    isAnswerable,
     cents: amount === null ? null : centsOf(amount, settings),
     reason: row.kind === "already-booked" ? null : row.reason,
     account: row.kind === "already-booked" ? row.account : (booking?.account ?? null),

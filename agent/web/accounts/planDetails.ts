@@ -59,7 +59,8 @@ export async function planDetails(
   accounting: Accounting,
   typed: Partial<BillingDetails>,
 ): Promise<DetailsPlan> {
-  const [{ settings, dataDirectory }, today] = [accounting, todayOf(accounting)];
+  const { settings, dataDirectory } = accounting;
+  const today = todayOf(accounting);
   const old = billingDetailsOf(settings, today);
   const details = {
     ...old,

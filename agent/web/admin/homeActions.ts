@@ -111,13 +111,17 @@ export async function signHomeChange(
 }
 
 async function readStreet({ admin, site, dataDirectory }: PageModules) {
-  const [agent, context, source] = [admin.agent(), await site.street(), site.ledger];
+  const agent = admin.agent();
+  const context = await site.street();
+  const source = site.ledger;
   const [status, joining] = await Promise.all([agent.status(), agent.joining().catch(nullForOlderAgent)]);
   const queue = await readQueue(agent, dataDirectory);
   const state = await headState({ source, context });
   const { waiting, nextSequence: sequence } = queueAfter(state, queue.waiting);
   const facts: HomeFacts = {
-    ...{ state, next: contextOfNext(context, state), waiting },
+    state,
+    next: contextOfNext(context, state),
+    waiting,
     households: (await isStreet(source, context)) ? await readHouseholds(source, context, state) : [],
     joining: joining?.homes ?? [],
     neighbours: status.neighbours ?? [],
@@ -132,7 +136,8 @@ async function readStreet({ admin, site, dataDirectory }: PageModules) {
 }
 
 async function accountsOf({ admin, site, dataDirectory }: PageModules) {
-  const [agent, context] = [admin.agent(), await site.street()];
+  const agent = admin.agent();
+  const context = await site.street();
   return readStreetAccounts({ ledger: site.ledger, agent, context, dataDirectory, env: process.env });
 }
 

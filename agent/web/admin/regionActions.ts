@@ -46,7 +46,8 @@ export async function signLink(
   { change, hash, sealedKey, passphrase: secret }: SignLinkRequest,
   client: Client,
 ): Promise<Audited> {
-  const [{ modules, installer }, proofs] = [parts, new Proofs(parts)];
+  const { modules, installer } = parts;
+  const proofs = new Proofs(parts);
   const admin = await proofs.adminOf(await proofs.proofFor(hash, { secret, sealedKey }, client));
   return installer.inTurn(async () => {
     const { preview, content, audited, ...signing } = await plan(modules, change);
@@ -58,7 +59,8 @@ export async function signLink(
 }
 
 async function plan({ admin, site, outbound }: PageModules, change: LinkChange) {
-  const [agent, context] = [admin.agent(), await site.street()];
+  const agent = admin.agent();
+  const context = await site.street();
   const facts = await readLink(agent, context);
   const askRegion: AskRegion = async (address) => (await outbound("ask-region", address)) as RegionIdentity;
   const planned = await planLink({ genesis: context.genesis, facts, askRegion }, change);

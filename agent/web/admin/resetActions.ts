@@ -27,7 +27,10 @@ async function factsOf({ modules, installer }: PageParts): Promise<ResetFacts> {
   const context = await site.street();
   const state = await headState({ source: site.ledger, context });
   return {
-    ...{ dataDirectory, status, state, next: contextOfNext(context, state) },
+    dataDirectory,
+    status,
+    state,
+    next: contextOfNext(context, state),
     self: self as MemberId,
     ownsSettings: admin.ownsSettings(),
     hasUnsavedKey: (await installer.sealedKey()) !== null,

@@ -71,7 +71,8 @@ export type NamedStreet = {
 export function contentOf(content: TransactionContent, what: string, street: NamedStreet): ChangeContent {
   const { kind } = content;
   if (kind === "policy") {
-    const [{ policy }, { intervalMs }] = [content.signed, street.genesis];
+    const { policy } = content.signed;
+    const { intervalMs } = street.genesis;
     const time = new LocalTime(policy.tariff?.timeZone ?? "UTC");
     const week = currentWeek(policy, policy.from, time, intervalMs);
     return { kind, what, prices: summaryOf(policy, week, time.zone, intervalMs) };

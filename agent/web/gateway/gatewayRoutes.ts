@@ -23,7 +23,8 @@ export function gatewayRoutes(parts: PageParts): Hono {
   app.post(
     "/clock",
     withValidBody(clockRequest, async (context, { nowMs }) => {
-      const [hasSetup, hasOwner] = [await isInstaller(context, parts), await isOwner(context, parts)];
+      const hasSetup = await isInstaller(context, parts);
+      const hasOwner = await isOwner(context, parts);
       const credential = (await modules.household.files.choices()).password?.salt;
       const offsetMs = nowMs - modules.clock.nowMs();
       await setTime(modules.clock, nowMs);

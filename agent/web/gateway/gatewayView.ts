@@ -54,7 +54,8 @@ export async function gatewayView({ modules, memory, certificate }: PageParts): 
   const running = (agent?.meters ?? []).flatMap(({ role, serial }) => (serial ? [{ role, serial }] : []));
   const meters = running.length > 0 ? running : ((await readOwnEnrolment(dataDirectory))?.body.meters ?? []);
   const known = new Map(Object.entries(readDisplayNames(dataDirectory)));
-  const [backup, code] = [readBackupRecord(dataDirectory), storedBackupCode(dataDirectory)];
+  const backup = readBackupRecord(dataDirectory);
+  const code = storedBackupCode(dataDirectory);
   return {
     name: place.name,
     displayName: readOwnDisplayName(dataDirectory) ?? known.get(place.name) ?? "",

@@ -20,13 +20,15 @@ export type TlsModules = {
 
 /** Returns a function that closes all connections, including those that the HTTP server has not received yet. */
 export function acceptTls(server: Server, { pem, onFault }: TlsModules): () => void {
-  const [httpListeners, open] = [server.listeners("connection"), new Set<Socket>()];
+  const httpListeners = server.listeners("connection");
+  const open = new Set<Socket>();
   const serveHttp = (socket: Socket) => {
     for (const listener of httpListeners) listener.call(server, socket);
   };
   let latest: { readonly pem: string; readonly tls: TlsServer } | undefined;
   const serveTls = async (socket: Socket) => {
-    const [text, { createServer }] = [await pem(), await import("node:tls")];
+    const text = await pem();
+    const { createServer } = await import("node:tls");
     if (latest?.pem !== text) {
       const tls = createServer({ key: text, cert: text, handshakeTimeout: START_LIMIT_MS }, serveHttp);
       latest = { pem: text, tls: tls.on("tlsClientError", (_, failed) => failed.destroy()) };

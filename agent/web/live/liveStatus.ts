@@ -44,9 +44,11 @@ export class LiveStatus {
 
   async now(): Promise<NowView> {
     await this.#refresh();
-    const [heard, genesis] = [this.#heard, this.#context?.genesis];
+    const heard = this.#heard;
+    const genesis = this.#context?.genesis;
     const silence = () => finding("agent", "bad", [codeOf(this.#failure)], heard?.status.now);
-    const [home, displayName] = [heard && homeOf(heard), heard?.status.streetName];
+    const home = heard && homeOf(heard);
+    const displayName = heard?.status.streetName;
     return {
       schema: "edso.household-now/1",
       nowMs:
@@ -111,7 +113,9 @@ export class LiveStatus {
   async #ask(): Promise<void> {
     const { agent, street } = this.#modules;
     this.#context ??= await street();
-    const [status, atMs, before] = [await agent.status(), performance.now(), this.#heard];
+    const status = await agent.status();
+    const atMs = performance.now();
+    const before = this.#heard;
     // An agent that was offline may have restarted with a new genesis after a recovery.
     if (this.#failure !== null || (before !== null && before.status.epoch.chainId !== status.epoch.chainId))
       this.#context = await street();

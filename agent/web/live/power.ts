@@ -14,7 +14,9 @@ export function powerOf(all: readonly MeterView[]): Omit<PowerView, "isCurrent">
     const found = meters.filter(({ role }) => role === wanted);
     return found.length === 0 ? null : found.reduce((sum, { activePowerW }) => sum + (activePowerW ?? 0), 0);
   };
-  const [generation, consumption, grid] = [imported("generation"), imported("consumption"), imported("grid")];
+  const generation = imported("generation");
+  const consumption = imported("consumption");
+  const grid = imported("grid");
   const ageSeconds = Math.max(0, ...meters.map(({ sampleAgeSeconds }) => sampleAgeSeconds ?? 0));
   if (meters !== all && grid === null)
     return { generatedW: null, consumedW: consumption, spareW: null, ageSeconds };

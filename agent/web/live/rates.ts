@@ -29,7 +29,8 @@ export function ratesOf(
     const step = steps.find(({ from, to }) => interval !== null && from <= interval && interval < to);
     const spareW = hours.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)?.spareW ?? 0;
     const prices = step && pricesOf(step, street?.mode === "islanded", spareW >= USABLE_SURPLUS_W);
-    const [start, end] = [new Date(startMs).toISOString(), new Date(startMs + SLOT_MS).toISOString()];
+    const start = new Date(startMs).toISOString();
+    const end = new Date(startMs + SLOT_MS).toISOString();
     return prices ? [{ start, end, ...prices }] : [];
   });
   return { schema: "edso.household-rates/1", currency, ...(credit !== undefined && { credit }), rates };

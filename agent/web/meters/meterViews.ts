@@ -56,7 +56,10 @@ export async function metersView(access: MeterGateway): Promise<MetersView> {
     const { serial, role, fuel, inForce, entry, live } = one;
     const { definition = "", unitId = 0 } = entry?.meter ?? {};
     return {
-      ...{ serial, role, fuel, roleInForce: inForce?.role ?? null },
+      serial,
+      role,
+      fuel,
+      roleInForce: inForce?.role ?? null,
       connection: entry && {
         port: entry.line.port,
         unitId,

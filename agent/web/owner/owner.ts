@@ -111,7 +111,8 @@ export class Owner {
    */
   claim({ code, password, isOpen, recoveryCode }: Claim, { address, remote }: Client): Promise<OwnerVerdict> {
     return this.#turns.take(async () => {
-      const [before, ownerCode] = [await this.#files.choices(), await this.#files.code()];
+      const before = await this.#files.choices();
+      const ownerCode = await this.#files.code();
       const recoveryHash = recoveryCode === null ? null : recoveryHashOf(recoveryCode);
       assertStrong(password);
       const typed = readRecoveryCode(code);
@@ -144,7 +145,8 @@ export class Owner {
   ): Promise<OwnerVerdict> {
     return this.#turns.take(async () => {
       assertStrong(password);
-      const [recoveryHash, verdict] = [recoveryHashOf(recoveryCode), await this.#checked(current, client)];
+      const recoveryHash = recoveryHashOf(recoveryCode);
+      const verdict = await this.#checked(current, client);
       if (verdict.kind !== "open") return verdict;
       // Whoever knew the old password may have set the recovery code, so it changes too.
       const credential = await this.#setPassword(password, { recoveryHash });
@@ -156,7 +158,8 @@ export class Owner {
   /** @throws HouseholdError `PAGE_BAD_REQUEST` */
   setRecoveryCode(password: string, recoveryCode: string, client: Client): Promise<OwnerVerdict> {
     return this.#turns.take(async () => {
-      const [recoveryHash, verdict] = [recoveryHashOf(recoveryCode), await this.#checked(password, client)];
+      const recoveryHash = recoveryHashOf(recoveryCode);
+      const verdict = await this.#checked(password, client);
       if (verdict.kind !== "open") return verdict;
       await this.#files.choose({ recoveryHash });
       await this.#auditOf(client.address)({ action: "recovery-code-set" });
@@ -189,10 +192,8 @@ export class Owner {
 
   /** Returns the new credential. The old password has shown the setup code, so that code and its sessions end too. */
   async #setPassword(password: string, others: Partial<OwnerChoices>): Promise<string> {
-    const [salt, isFirst] = [
-      randomBytes(SALT_BYTES).toString("hex"),
-      (await this.#files.choices()).password === null,
-    ];
+    const salt = randomBytes(SALT_BYTES).toString("hex");
+    const isFirst = (await this.#files.choices()).password === null;
     const hash = (await stretched(password, salt)).toString("hex");
     await this.#files.choose({ ...others, password: { salt, hash } });
     await this.#files.spendCode();

@@ -34,7 +34,8 @@ export function ownerRoutes(parts: PageParts): Hono {
   app.post(
     "/claim",
     withValidBody(claimRequest, async (context, asked) => {
-      const [code, password] = [await secrets.code(context), await secrets.field(context, "password")];
+      const code = await secrets.code(context);
+      const password = await secrets.field(context, "password");
       const recoveryCode = asked.recoveryCode ? await secrets.field(context, "recoveryCode") : null;
       const claim = { code, password, recoveryCode, isOpen: asked.isOpen };
       return letIn(context, await owner.claim(claim, clientOf(context)), "PAGE_CODE_WRONG");

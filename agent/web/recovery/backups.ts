@@ -45,7 +45,8 @@ export class Backups {
   offer({ isNewCode, phoneKey }: BackupRequest, maySeeCode: boolean): Promise<OfferedBackup> {
     const { modules, installer } = this.#parts;
     return installer.inTurn(async () => {
-      const [own, ledger] = [ownConfig(modules), await this.#ledger()];
+      const own = ownConfig(modules);
+      const ledger = await this.#ledger();
       const stored = isNewCode ? null : storedBackupCode(modules.dataDirectory);
       const code = stored ?? backupCodeOf(randomBytes(BACKUP_CODE_BYTES));
       if (stored === null) await this.#unlessDiskFailed(keepBackupCode(modules.dataDirectory, code));
@@ -71,7 +72,8 @@ export class Backups {
 
   /** @throws AccountsError `PAGE_JOB_GONE`, `PAGE_BUSY` */
   async download(context: Context): Promise<Response> {
-    const [offer, { installer, work }] = [this.#offer, this.#parts];
+    const offer = this.#offer;
+    const { installer, work } = this.#parts;
     const outgoing: ServerResponse = context.env.outgoing;
     if (offer === null || offer.ticket !== context.req.param("ticket") || performance.now() > offer.untilMs)
       throw new AccountsError("PAGE_JOB_GONE");

@@ -49,7 +49,8 @@ export function ownConfig({ recovery }: PageModules): {
 async function treasuryView({ recovery, dataDirectory }: PageModules): Promise<TreasuryView | null> {
   const { self, ledger, treasurer, isHandoverWaiting } = await recovery.agent().treasurer();
   if (treasurer === null) return null;
-  const [{ chainId, members }, [newest]] = [await recovery.agent().charter(), treasurer.revisions];
+  const { chainId, members } = await recovery.agent().charter();
+  const [newest] = treasurer.revisions;
   const standing = async (): Promise<TreasuryView["standing"]> => {
     if (ledger === "behind") return "behind";
     if (isHandoverWaiting) return "waiting";

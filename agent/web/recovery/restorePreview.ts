@@ -27,7 +27,10 @@ export async function previewOf(
   if (genesis && genesis.kind !== "accept")
     throw damaged(backup.path, `its genesis is invalid (${genesis.code})`);
   return {
-    ...{ name, version, madeAtMs, isFull: backup.isFull },
+    name,
+    version,
+    madeAtMs,
+    isFull: backup.isFull,
     street: genesis?.value.genesis.body.microgridId ?? null,
     lines: config.lines.map(({ port, meters }) => ({
       port,

@@ -38,7 +38,8 @@ export function takeOverAccounts(
   };
   return installer.inTurn(async () => {
     const admin = await modules.prices.openAdmin(Buffer.from(sealedKey, "base64"), passphrase);
-    const [street, packing] = [await streetOf(modules), await modules.recovery.packing()];
+    const street = await streetOf(modules);
+    const packing = await modules.recovery.packing();
     if (!isInForce("treasurer", street.genesis, street.state)) throw new AccountsError("PAGE_NOT_NOW");
     return takeOver(street, { agent: modules.recovery.agent(), packing, admin, accounts, confirm }).then(
       () => null,

@@ -25,7 +25,11 @@ const controllerRequest = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.literal("evcc"), gatewayUrl: text }),
   z.strictObject({
     kind: z.literal("home-assistant"),
-    ...{ gatewayUrl: text, device: text, ratedW: z.number(), switchEntity: text, powerEntity: text },
+    gatewayUrl: text,
+    device: text,
+    ratedW: z.number(),
+    switchEntity: text,
+    powerEntity: text,
   }),
 ]);
 

@@ -63,7 +63,8 @@ export type OpenAccounts = {
 
 /** After this long, a request returns the progress of reading the blocks, and the client asks again. */
 const READ_TIME_LIMIT_MS = 2_000;
-const [YEAR_LENGTH, MONTHS] = ["2027".length, 12];
+const YEAR_LENGTH = "2027".length;
+const MONTHS = 12;
 
 /** The usage of the year that was asked for last. Every tenant's page opens with the same year, until the next block. */
 const lastUsage = new WeakMap<SiteAccounts, PeriodUsage>();
@@ -131,7 +132,8 @@ export async function accountPageView(
   const stays = staysIn(siteAccounts, ALL_TIME).filter((stay) => stay.account === account);
   const from = intervalIndex(stays.length === 0 ? 0 : Math.min(...stays.map((stay) => stay.from)));
   const { usage, frame } = await framed(open, { ...ALL_TIME, from }, [account], period);
-  const [standing, { intervalMs }] = [currentBills(siteAccounts, account), siteAccounts.genesis];
+  const standing = currentBills(siteAccounts, account);
+  const { intervalMs } = siteAccounts.genesis;
   const bills = eventsOf(siteAccounts, "bill")
     .filter((bill) => bill.account === account)
     .map((bill) => ({
@@ -154,7 +156,8 @@ export async function accountPageView(
 /** Builds the manager's view of all accounts for a year or a month. */
 export async function housePageView(open: OpenAccounts, period?: string): Promise<HousePageView> {
   const { siteAccounts, settings, tenants } = open;
-  const [all, { members, nextInterval }] = [accountsOf(siteAccounts), siteAccounts.state];
+  const all = accountsOf(siteAccounts);
+  const { members, nextInterval } = siteAccounts.state;
   const { usage, frame } = await framed(open, ALL_TIME, all, period);
   const { accounts, vacant } = overviewOf(siteAccounts, tenants, settings);
   const figures = all.map((account) => figuresOf(usage, account, { ...settings, basis: "intervals" }));

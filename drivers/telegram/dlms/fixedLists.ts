@@ -85,7 +85,8 @@ export function readFixedList(items: readonly Data[], maker: string): PushedList
   const itemOf = (wanted: string) => items[fields.findIndex(({ meaning }) => meaning === wanted)];
   const values = new Map<string, ObisValue>();
   for (const [at, { meaning }] of fields.entries()) {
-    const [item, unit] = [items[at], activeUnitOf(meaning)];
+    const item = items[at];
+    const unit = activeUnitOf(meaning);
     if (item?.kind === "integer" && unit !== null) values.set(meaning, obisValue(item.value, 0, unit));
   }
   const meterSerial = serialOf(itemOf("serial")) ?? serialOf(itemOf("name"))?.slice(-SERIAL_DIGITS) ?? null;

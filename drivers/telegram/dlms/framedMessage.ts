@@ -42,7 +42,7 @@ function assemble(bytes: Buffer, first: LinkFrame): FramedMessage | BegunTelegra
   const ended = (end: number, apdu: Buffer | null = null) => ({ link, start, end, apdu });
   const blocks: Buffer[] = [];
   let segments: Buffer[] = [];
-  for (let [frame, count] = [first, 1]; ; count++) {
+  for (let frame = first, count = 1; ; count++) {
     if (frame.end > bytes.length) return { start };
     if (frame.payload === null) return ended(endOfDamaged(bytes, frame));
     segments.push(segments.length === 0 ? withoutLlcHeader(frame.payload) : frame.payload);
@@ -83,7 +83,8 @@ function endOfDamaged(bytes: Buffer, { start, end }: LinkFrame): number {
 }
 
 function blockOf(apdu: Buffer): Block | null {
-  const [number, length] = [blockNumberOf(apdu), decodeLength(apdu, BLOCK.lengthAt)];
+  const number = blockNumberOf(apdu);
+  const length = decodeLength(apdu, BLOCK.lengthAt);
   if (number === null || length === null || length.end + length.value !== apdu.length) return null;
   return { number, isLast: apdu.readUInt8(1) >= BLOCK.last, data: apdu.subarray(length.end) };
 }

@@ -136,7 +136,8 @@ function indexedEntries(items: readonly Data[]): readonly Entry[] | null {
 /** Reads a sequence in which each code is followed by its value, and perhaps by a scaler and unit. */
 function inlineEntries(items: readonly Data[]): readonly Entry[] {
   return items.flatMap((item, at) => {
-    const [obis, data] = [obisOf(item), items[at + 1]];
+    const obis = obisOf(item);
+    const data = items[at + 1];
     if (obis === null || data === undefined || obisOf(data) !== null) return [];
     return [{ obis, data, scale: scaleOf(items[at + 2]) }];
   });

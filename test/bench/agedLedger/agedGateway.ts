@@ -56,7 +56,8 @@ export async function withAgedGateway<Result>(
   const scratch = await cheapDirectory("aged");
   try {
     const street = join(scratch, "street");
-    const [stopped, cut] = [join(street, GATEWAY), join(scratch, "cut")];
+    const stopped = join(street, GATEWAY);
+    const cut = join(scratch, "cut");
     const now = Math.floor(Date.now() / INTERVAL_MS);
     await fromKept(street, age, now - KEPT_BEHIND, tell);
     const { firstInterval } = (await streetAt(stopped)).genesis;

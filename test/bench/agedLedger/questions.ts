@@ -31,7 +31,8 @@ export class Questions {
   /** The arguments of `edso` for each question. The old day lies in the first ten days, or is today. */
   get asked() {
     const { stopped, firstInterval } = this.#gateway;
-    const [firstMs, nowMs] = [firstInterval * INTERVAL_MS, Date.now() - INTERVAL_MS];
+    const firstMs = firstInterval * INTERVAL_MS;
+    const nowMs = Date.now() - INTERVAL_MS;
     const old = dateAt(TIME, firstMs + Math.min(10 * DAY_MS, (nowMs - firstMs) / 2));
     const month = dateAt(TIME, nowMs - Math.min(40 * DAY_MS, (nowMs - firstMs) / 2), "month");
     const data = ["--data", stopped];
@@ -96,7 +97,8 @@ export class Questions {
     try {
       await page.logged("page.listening");
       await ask("now");
-      const [startMs, agentMs] = [cpuMsOf(page.pid), cpuMsOf(this.#agent.pid)];
+      const startMs = cpuMsOf(page.pid);
+      const agentMs = cpuMsOf(this.#agent.pid);
       const today = dateAt(TIME, Date.now());
       const edges = Array.from({ length: 366 }, (_, at) =>
         firstOfDate(TIME, laterDate(today, at - 364), INTERVAL_MS),

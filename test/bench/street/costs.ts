@@ -63,7 +63,8 @@ export function cpuMsOf(pid: number): number {
 /** Measures the costs from now until `time` resolves. */
 async function costsDuring(street: MeasuredStreet, time: Promise<void>): Promise<Costs> {
   const pids = pidsOf(street);
-  const [cpu, before] = [pids.map(cpuMsOf), loopbackOf(pids[0]!)];
+  const cpu = pids.map(cpuMsOf);
+  const before = loopbackOf(pids[0]!);
   await time;
   const after = loopbackOf(pids[0]!);
   return {

@@ -33,7 +33,8 @@ const MAX_LOOKS = 60;
 const LEADS_MS = [15_000, 100_000, 400_000];
 
 export function measureBills(run: Run): Promise<readonly Figure[]> {
-  const [{ program }, age] = [run, SITES[run.size]];
+  const { program } = run;
+  const age = SITES[run.size];
   return withKeptSite(age, run, async (data) => {
     const { firstInterval, intervalMs } = (await streetAt(data)).genesis;
     const from = new Date(firstInterval * intervalMs + DAY_MS).toISOString().slice(0, 10);
@@ -137,7 +138,9 @@ async function download(
 /** Returns the most CPU time that the main thread uses between two answers to `/healthz` until the work has ended. */
 async function longestSilenceMs(pid: number, url: string, work: Promise<unknown>): Promise<number> {
   const mainThreadMs = () => Number.parseInt(readFileSync(`/proc/${pid}/schedstat`, "latin1"), 10) / 1e6;
-  let [hasEnded, lastMs, longestMs] = [false, mainThreadMs(), 0];
+  let hasEnded = false;
+  let lastMs = mainThreadMs();
+  let longestMs = 0;
   void Promise.allSettled([work]).then(() => {
     hasEnded = true;
   });

@@ -29,7 +29,8 @@ type Day = Written & { readonly blocks: number; readonly smooth: number };
 
 export async function measureCard(run: Run): Promise<readonly Figure[]> {
   // A whole day includes a new ledger tail and most of a new vote journal.
-  const [lack, card] = [whyNot(), SIZES[run.size]];
+  const lack = whyNot();
+  const card = SIZES[run.size];
   const written = lack === null ? await withStreet(run, card, (street) => writtenIn(street, card)) : null;
   const what = `bytes written to the SD card in a day, ${card.gateways} gateways`;
   const value = written && (written.bytes * INTERVALS_A_DAY) / 1e6;
@@ -54,7 +55,8 @@ function writtenIn(
   return onCard(gateway, async ({ data, written, sync }) => {
     await afterBlocks(warming);
     await sync();
-    const [before, from] = [written(), blocksOf(gateway).length];
+    const before = written();
+    const from = blocksOf(gateway).length;
     // Imitate the kernel's write-back, which happens within half a minute and so in every real interval. It does not
     // flush.
     const writing = setInterval(() => writeBack(join(data, "frames/frames.log")), street.intervalMs);

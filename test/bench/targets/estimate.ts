@@ -48,10 +48,8 @@ export function measureEstimate({ size, program }: Run): Promise<readonly Figure
       await writeFile(join(directory, name), text);
       return join(directory, name);
     };
-    const [data, script] = [
-      await written("homes.csv", homesCsv(homes, days)),
-      await written("plain.cjs", PLAIN),
-    ];
+    const data = await written("homes.csv", homesCsv(homes, days));
+    const script = await written("plain.cjs", PLAIN);
     const printPeak = await written("printPeak.cjs", PRINT_PEAK);
     const costOf = async (...args: readonly string[]) => {
       const { cpuMs, output } = await timedNode("--require", printPeak, ...args);

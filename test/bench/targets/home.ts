@@ -79,7 +79,8 @@ async function countOf(
 ): Promise<Count> {
   const { intervalMs, settleMs, intervals, hasBlocks } = plan;
   const pids = [agent.pid, page.pid];
-  const [fileMiB, samples] = [highestFileMiB(pids), [] as number[][]];
+  const fileMiB = highestFileMiB(pids);
+  const samples = [] as number[][];
   const watch = async (untilMs: number, isDone = () => false) => {
     while (Date.now() < untilMs && !isDone()) {
       await sleep(Math.min(SAMPLE_EVERY_MS, intervalMs / 2, untilMs - Date.now()));

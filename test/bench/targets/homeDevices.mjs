@@ -9,7 +9,8 @@ import { setTimeout as sleep } from "node:timers/promises";
 /** @type {{ origin: string, key: string, intervalMs: number, notifyPort: number, device: string }} */
 const { origin, key, intervalMs, notifyPort, device } = JSON.parse(process.argv[2]);
 const CLAIM_EVERY_MS = 30_000;
-const [MAX_TRIES, RETRY_MS] = [12, 5_000];
+const MAX_TRIES = 12;
+const RETRY_MS = 5_000;
 const HOUR_MS = 3_600_000;
 /** Matches what a file loads at once, and the part of the web UI that shows the dashboard. */
 const LOADED = /(?:href=|src=|from ?|import ?|import\((?="\.\/dashboard))"\.?(\/[\w/-]+\.(?:js|css))"/g;

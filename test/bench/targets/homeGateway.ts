@@ -92,7 +92,8 @@ async function startAll(
   children: ChildProcess[],
 ): Promise<Pick<HomeGateway, "agent" | "page" | "received">> {
   const broker = ["sh", "-c", `exec stdbuf -oL ${MOSQUITTO} -v -p ${PORTS.mqtt} 2>&1`];
-  const [agent, page] = [start("edso"), start("edso-page", "--port", `${PORTS.page}`)];
+  const agent = start("edso");
+  const page = start("edso-page", "--port", `${PORTS.page}`);
   const messages = await started(inside(broker), "Received PUBLISH", children);
   await page.logged("page.listening", 1, START_LIMIT_MS);
   const plan = {

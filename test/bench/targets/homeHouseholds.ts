@@ -44,7 +44,8 @@ export function withSiteHome<Result>(
   use: (household: Household) => Promise<Result>,
 ): Promise<Result> {
   return withTemporaryDirectory(async (directory) => {
-    const [intervalMs, time] = [QUARTER_HOUR_MS, new LocalTime(TIME_ZONE)];
+    const intervalMs = QUARTER_HOUR_MS;
+    const time = new LocalTime(TIME_ZONE);
     const today = dateAt(time, Date.now() - intervalMs);
     const startOf = (day: number) => firstOfDate(time, laterDate(today, day - SITE_DAYS), intervalMs);
     const size = ["--points", `${flats}`, "--days", `${SITE_DAYS}`];
@@ -59,7 +60,8 @@ export function withSiteHome<Result>(
       modules: { meters, context: { genesis: { intervalMs } } },
       state: { nextInterval: intervalAt(unixMs(Date.now()), intervalMs) },
     };
-    const [lines, network] = [await startHouseLines(directory, past, startOf(0)), await OwnNetwork.open()];
+    const lines = await startHouseLines(directory, past, startOf(0));
+    const network = await OwnNetwork.open();
     try {
       await appendFile(join(directory, CONFIG_FILE_NAME), `surplus: ${JSON.stringify(SURPLUS)}\n`);
       const inside = (command: readonly string[]) => network.inside(command);

@@ -40,7 +40,8 @@ export function measureBackup({ program, size, tell }: Run): Promise<readonly Fi
   const { days, members } = AGES[size].old;
   return withAgedGateway(agesOf(size).old, tell, ({ stopped }) =>
     withAgent([program], stopped, async (agent) => {
-      const [out, passphrase] = [`${stopped}.backup`, `${stopped}.passphrase`];
+      const out = `${stopped}.backup`;
+      const passphrase = `${stopped}.passphrase`;
       await writeFile(passphrase, "a passphrase for the benchmark\n", { mode: 0o600 });
       await agent.logged("totals.updated");
       // The first request loads the agent's API, as the web UI does on a real gateway.

@@ -31,7 +31,8 @@ export function withCard<Result>(
   use: (card: Card) => Promise<Result>,
 ): Promise<Result> {
   return withTemporaryDirectory(async (directory) => {
-    const [image, data] = [join(directory, "card"), join(directory, "data")];
+    const image = join(directory, "card");
+    const data = join(directory, "data");
     mkdirSync(data);
     await run("mkfs.ext4", "-q", "-b", "4096", "-E", "lazy_itable_init=0,lazy_journal_init=0", image, "256M");
     await run("mount", "-o", `loop,${mountOptions}`, image, data);

@@ -106,7 +106,8 @@ async function run({ size, store, program, against, only }: ReturnType<typeof re
     await buildProgram();
   const own = resolve(program ?? PROGRAM);
   const given = { size, program: own, oldestProgram: resolve(against ?? own), tell: console.error };
-  const [figures, broken]: [Figure[], string[]] = [[], []];
+  const figures: Figure[] = [];
+  const broken: string[] = [];
   const take = async ([ids, measure, kind]: Measure) => {
     console.error(`${ids.join(", ")} …`);
     const of = (measured: string) =>

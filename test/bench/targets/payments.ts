@@ -8,7 +8,8 @@ import { blocksOf } from "../street/gatewayLog.ts";
 import { untilSteady, withStreet } from "../street/measuredStreet.ts";
 import type { Figure, Run } from "./figure.ts";
 
-const [GATEWAYS, PAYMENTS] = [4, 20];
+const GATEWAYS = 4;
+const PAYMENTS = 20;
 /** The command must have submitted its payments well within an interval, as it has within a real quarter hour. */
 const INTERVAL_SECONDS = { whole: 30, quick: 15, smoke: 5 };
 
@@ -22,10 +23,8 @@ export function measurePayments(run: Run): Promise<readonly Figure[]> {
       const { directory } = treasurer.place;
       const edso = async (...words: readonly string[]) =>
         (await timedNode(run.program, ...words, "--data", directory)).output;
-      const [file, date] = [
-        join(directory, "..", "payments.csv"),
-        new Date(Date.now() - DAY_MS).toISOString().slice(0, 10),
-      ];
+      const file = join(directory, "..", "payments.csv");
+      const date = new Date(Date.now() - DAY_MS).toISOString().slice(0, 10);
       const rows = Array.from(
         { length: PAYMENTS },
         (_, at) => `${date},000${1 + (at % GATEWAYS)},${10 + at}.50\n`,
@@ -42,10 +41,8 @@ export function measurePayments(run: Run): Promise<readonly Figure[]> {
       const applied = counts.reduce((sum, count) => sum + count, 0);
       if (applied !== PAYMENTS) throw new Error(`the ledger has ${applied} of ${PAYMENTS} payments`);
       const used = counts.slice(counts.findIndex(Boolean), counts.findLastIndex(Boolean) + 1);
-      const [what, baseline] = [
-        `blocks for an import of ${PAYMENTS} payments in a street`,
-        `${used.join(" + ")} payments`,
-      ];
+      const what = `blocks for an import of ${PAYMENTS} payments in a street`;
+      const baseline = `${used.join(" + ")} payments`;
       return [{ id: "payments", what, unit: "blocks", value: used.length, target: { atMost: 1 }, baseline }];
     },
   );

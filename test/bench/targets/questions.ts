@@ -27,7 +27,8 @@ const RATIOS = {
   },
   "year-memory": async (questions) => {
     const { year, today } = questions.asked;
-    const [ofYear, ofDay] = [await questions.memoryMiB(year), await questions.memoryMiB(today)];
+    const ofYear = await questions.memoryMiB(year);
+    const ofDay = await questions.memoryMiB(today);
     return [["anonymous memory of a year's summary, relative to a day's", ofYear, ofDay, 1.5, "MiB"]];
   },
   commands: async (questions) => {

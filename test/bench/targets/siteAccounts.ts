@@ -40,7 +40,8 @@ export function measureFirstVisit(run: Run): Promise<readonly Figure[]> {
         const { pageMs, agentMs } = await withVisitor(site, "manager", (look) => look());
         return pageMs + agentMs;
       };
-      const [first, later] = [await visit(), await repeated(ROUNDS[run.size], visit)];
+      const first = await visit();
+      const later = await repeated(ROUNDS[run.size], visit);
       const what =
         "CPU time of the first visit to a site's accounts after a month, relative to a later visit";
       return [ratioFigure("first-visit", [what, first, median(later), 2])];
@@ -51,7 +52,8 @@ export function measureFirstVisit(run: Run): Promise<readonly Figure[]> {
 /** Only the web UI is counted. The agent serves the same blocks at any age, which would bring the ratio nearer to 1. */
 export async function measureTenant(run: Run): Promise<readonly Figure[]> {
   const { month, year } = SITES[run.size];
-  const [young, old] = [await pageCosts(month, run), await pageCosts(year, run)];
+  const young = await pageCosts(month, run);
+  const old = await pageCosts(year, run);
   const pages = { tenant: "a tenant's page", manager: "a site's overview" };
   const requests = { first: "the first request for", later: "a later request for" };
   return (["tenant", "manager"] as const).flatMap((role) =>
@@ -124,7 +126,8 @@ function withVisitor<Result>(
     if (role === "tenant") await sendPassword(browser, url, "site/sign-in", code, { account: "1" });
     else await sendPassword(browser, url, "owner/sign-in", PASSWORD, {});
     return use(async (query = "") => {
-      const [pageMs, agentMs] = [cpuMsOf(page.pid), cpuMsOf(site.agent.pid)];
+      const pageMs = cpuMsOf(page.pid);
+      const agentMs = cpuMsOf(site.agent.pid);
       let answer = await browser.ask(url, ROUTES[role] + query);
       while ("readPercent" in answer.body) answer = await browser.ask(url, ROUTES[role] + query);
       if (answer.status !== 200 || answer.body.parts.length === 0)

@@ -13,7 +13,8 @@ export async function measureStart({ program, size, tell }: Run): Promise<readon
   );
   return withAgedGateway(old, tell, async ({ cut, stopped }) => {
     const { cpuMs } = await startCosts(program, cut, ROUNDS[size]);
-    const [afterCut, afterStop] = [await startCounts(program, cut), await startCounts(program, stopped)];
+    const afterCut = await startCounts(program, cut);
+    const afterStop = await startCounts(program, stopped);
     return [
       {
         id: "start",

@@ -14,7 +14,8 @@ const DAY_MS = 86_400_000;
 
 /** The measured program writes the site itself, with the files that its gateway would have written over time. */
 export async function measureStoppedSite({ program, size, tell }: Run): Promise<readonly Figure[]> {
-  const [[flats, days], scratch] = [SITES[size], await cheapDirectory("site")];
+  const [flats, days] = SITES[size];
+  const scratch = await cheapDirectory("site");
   const data = ["--data", join(scratch, "site")];
   const dayAt = (age: number) => dateAt(new LocalTime(TIME_ZONE), Date.now() - age * DAY_MS);
   const cpuMs = async (args: readonly string[], check: (output: string) => boolean = () => true) => {
@@ -51,7 +52,8 @@ export async function measureStoppedSite({ program, size, tell }: Run): Promise<
     );
     // Both months are whole. The old day lies in the first ten days.
     const margin = Math.min(32, days / 3);
-    const [old, recent] = [await duesMs(dayAt(days - margin)), await duesMs(dayAt(margin))];
+    const old = await duesMs(dayAt(days - margin));
+    const recent = await duesMs(dayAt(margin));
     const oldDay = dayAt(days - Math.min(10, days / 2));
     const statement = await statementMs("--from", oldDay, "--to", laterDate(oldDay, 1));
     const today = await statementMs("--summary", "--from", dayAt(1 / 24));

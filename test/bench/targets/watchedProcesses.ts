@@ -66,7 +66,9 @@ export function highestFileMiB(pids: readonly number[]): () => number {
 /** Measures the processes together, from now until `time` resolves. */
 export async function activityOf(pids: readonly number[], time: Promise<unknown>): Promise<Activity> {
   const sum = (countOf: (pid: number) => number) => pids.reduce((all, pid) => all + countOf(pid), 0);
-  const [wakeUps, cpuMs, fromMs] = [sum(wakeUpsOf), sum(cpuMsOf), performance.now()];
+  const wakeUps = sum(wakeUpsOf);
+  const cpuMs = sum(cpuMsOf);
+  const fromMs = performance.now();
   await time;
   const tookMs = performance.now() - fromMs;
   return {

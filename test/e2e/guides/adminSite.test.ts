@@ -63,7 +63,8 @@ test("a site's manager records tenants and payments, issues bills, and approves 
       const last = [...shell.printed.matchAll(/\(transaction (\d+)\)/g)].at(-1)?.[1];
       return shell.until("edso dso --data site", new RegExp(`is number ${Number(last) + 1}\\b`));
     };
-    const [yesterday, today] = [dayIn(-1), dayIn(0)];
+    const yesterday = dayIn(-1);
+    const today = dayIn(0);
 
     await shell.follow("docs/guides/accounts-commands.md#manage-tenants", {
       adapt: (text) =>
@@ -80,7 +81,8 @@ test("a site's manager records tenants and payments, issues bills, and approves 
     // A billing period must end on a whole minute.
     const endMs = Math.ceil(Date.now() / MINUTE_MS) * MINUTE_MS;
     await sleep(Math.max(0, endMs - Date.now()));
-    const [from, to] = [yesterday, `"${minuteAt(endMs)}"`];
+    const from = yesterday;
+    const to = `"${minuteAt(endMs)}"`;
     await shell.until(`edso bill 0031 --draft --from ${from} --to ${to} --data site`, /0031/);
     await shell.follow("docs/guides/accounts-commands.md#configure-the-bills,issue-a-sites-bills", {
       adapt: (text) =>

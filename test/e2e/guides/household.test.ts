@@ -104,7 +104,8 @@ async function followVoting(shell: GuideShell): Promise<void> {
 
 /** The reader's guide pauses for the owner's approval, and the owner's guide waits for the reader's request. */
 async function followDataSharing(shell: GuideShell): Promise<void> {
-  const [requested, granted] = [milestone(), milestone()];
+  const requested = milestone();
+  const granted = milestone();
   const adapt = withValueFrom(await shell.run("edso access list"), OWNER_ADDRESS);
   const fetching = shell.follow("docs/guides/records-and-proofs.md#request-a-households-load-profile", {
     adapt,

@@ -89,7 +89,9 @@ async function prepare(shell: GuideShell, cluster: PostgresCluster): Promise<(te
   await writeFile(at("upload.cbor"), await street.sign(await street.uploadFrom(1, 4)));
   await writeFile(at("etc/edso-region/url.txt"), cluster.url.replace("/postgres?", "/edso?"));
   Object.assign(shell.env, {
-    ...{ EDSO_REGION_DATA: at("var/lib/edso-region"), PGHOST: cluster.directory, PGUSER: "edso" },
+    EDSO_REGION_DATA: at("var/lib/edso-region"),
+    PGHOST: cluster.directory,
+    PGUSER: "edso",
     PATH: [at(".bin"), dirname(process.execPath), dirname(postgresProgram("psql")), shell.env.PATH].join(":"),
   });
   await shell.run("createdb edso");

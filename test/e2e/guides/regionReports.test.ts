@@ -23,7 +23,8 @@ function guideTests(test: RegionTest): void {
     await runUntil(region, TEST_START_MS + 222 * HOUR_MS, ...streets);
     await runUntil(region, TEST_START_MS + 228 * HOUR_MS, ...streets.slice(1));
     await recomputePending(region);
-    const [regulator, admin] = [await loginAs(region, "regulator"), await loginAs(region, "grid-admin")];
+    const regulator = await loginAs(region, "regulator");
+    const admin = await loginAs(region, "grid-admin");
     const logins = new Map([
       ["supplier", await loginAs(region, "supplier")],
       ["streets", admin],

@@ -18,7 +18,8 @@ const PAGE = "docs/guides/region/connect-a-street.md";
 const HOUR_MS = 3_600_000;
 
 async function follow(root: string, url: string): Promise<void> {
-  const [page, data] = [guideText(PAGE), join(root, "site")];
+  const page = guideText(PAGE);
+  const data = join(root, "site");
   const adapt = (text: string) => text.replace("https://region.example.org:8443", url);
   await appendFile(join(data, "edso.yaml"), `\n${adapt(/```yaml\n([^`]+)```/.exec(page)?.[1] ?? "")}`);
   for (const folder of [root, data]) await copyFile(join(root, "cert.pem"), join(folder, "region-ca.pem"));

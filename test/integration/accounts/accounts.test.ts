@@ -149,7 +149,8 @@ test("the cashier can book only payments, up to the daily limit and until the ri
 
 test("steps take effect all together or not at all, and a gateway signs none", () =>
   withBilledHouse(async ({ past }) => {
-    const [{ context, gateway }, account] = [past.modules, accountNumbered(1)];
+    const { context, gateway } = past.modules;
+    const account = accountNumbered(1);
     const tenancy = (name: string, later = 0): AccountStep => ({
       kind: "tenancy",
       point: meteringPointIdOf(name),

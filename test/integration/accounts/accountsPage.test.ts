@@ -129,7 +129,8 @@ test("only the owner gets in, and only the reviewed change is signed, once and w
 
     const change = { kind: "payment", account: "0001", amount: "5", direction: "in", date: "2025-03-29" };
     const { digest } = await job("review", change);
-    const [waiting, right] = [past.waiting.length, signed(change, digest)];
+    const waiting = past.waiting.length;
+    const right = signed(change, digest);
     assert.is((await job("commit", signed(change, digest, "wrong"))).code, "PAGE_PASSWORD_WRONG");
     assert.is(
       (await job("commit", { ...signed(change, digest), secret: undefined })).code,
@@ -190,11 +191,9 @@ test("a changed IBAN is in the audit log, and a SEPA review marks it until a fil
 test("after a change of the issuer's IBAN, a statement of the account that the bills name is still accepted", () =>
   withManager(async ({ job, make, upload }, { past }, { ask }) => {
     const { details } = await job("state", {});
-    const [billed, current, other] = [
-      "DE89370400440532013000",
-      "DE12500105170648489890",
-      "DE02120300000000202051",
-    ];
+    const billed = "DE89370400440532013000";
+    const current = "DE12500105170648489890";
+    const other = "DE02120300000000202051";
     await make({ kind: "details", details: { ...details, iban: billed } });
     await make({ kind: "bills", days: DAYS, corrects: false });
     await past.settle(1);
@@ -221,7 +220,8 @@ test("only the bills whose due date has passed count as overdue", () =>
       const first = await billAfter(10);
       await make({ kind: "bills", days: { from: DAYS.to, to: "2025-03-31" }, corrects: false });
       await past.settle(1);
-      const [partly, wholly] = [await billAfter(20), await billAfter(28)];
+      const partly = await billAfter(20);
+      const wholly = await billAfter(28);
       assert.ok(partly.openCents > first.openCents && first.openCents > 0);
       assert.equal(
         [first, partly, wholly].map(({ overdueCents }) => overdueCents),
@@ -361,7 +361,8 @@ test("a rate without a day leaves the dated rate of the issued bills as it is", 
   }));
 
 test("the site's pages do not wait for a job of the manager", () => {
-  const [isRunning, mayEnd] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+  const isRunning = Promise.withResolvers<void>();
+  const mayEnd = Promise.withResolvers<void>();
   const slowAgent: typeof agentOver = (past) => {
     const agent = agentOver(past);
     const changes = async () => {

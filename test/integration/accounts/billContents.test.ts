@@ -147,7 +147,10 @@ async function checkLastYear(house: BilledHouse): Promise<void> {
     const tenancies = read.tenancies.map((tenancy) => ({ ...tenancy, from: earlier(movedIn) }));
     const siteAccounts = { ...read, tenancies, summaries: [...old, ...read.summaries] };
     return draftBill(usageOf(siteAccounts, { from: dayOf(14), to: dayOf(15) }), accountNumbered(1), {
-      ...{ tenants: {}, bankDetails: {}, texts: { points: {}, bookings: {} }, nowMs: Date.now() },
+      tenants: {},
+      bankDetails: {},
+      texts: { points: {}, bookings: {} },
+      nowMs: Date.now(),
       settings: readBillSettings(dataDirectory, {}),
       usageIn: (period) => usageOf(siteAccounts, period),
     });
@@ -163,7 +166,8 @@ async function checkLastYear(house: BilledHouse): Promise<void> {
 test("a German credit note is paid out, every row can be booked, and only figures and recipient outdate", () =>
   withHouseFrom("2025-06-20", async (house) => {
     const { ok, until, directory, past } = house;
-    const [day, out] = ["--from 2025-06-20 --to 2025-06-21", join(directory, "out")];
+    const day = "--from 2025-06-20 --to 2025-06-21";
+    const out = join(directory, "out");
     const written = (name: string) => readFile(join(out, name), "utf8");
     const rowsOf = async (name: string) =>
       (await written(name))

@@ -37,11 +37,9 @@ async function billsOf({ ok, directory }: BilledHouse, words: string): Promise<B
 test("with outages, a swap and a move, bills show the meters' registers and add up to the main meter and invoice", () =>
   withBilledHouse(async (house) => {
     const { ok, code, until, past, balance } = house;
-    const [first, second, main] = [
-      meterOf(house, "flat-1"),
-      meterOf(house, "flat-2"),
-      meterOf(house, "main"),
-    ];
+    const first = meterOf(house, "flat-1");
+    const second = meterOf(house, "flat-2");
+    const main = meterOf(house, "main");
     const shown = (meter: HistoryMeter, local: string) =>
       Number(meter.shownAt(houseInterval(local)).importWh);
     const old = [shown(second, "2025-03-29"), shown(second, "2025-03-29 08:00")];
@@ -50,10 +48,8 @@ test("with outages, a swap and a move, bills show the meters' registers and add 
     first.silentUntil = houseInterval("2025-03-29 16:00");
     main.silentUntil = houseInterval("2025-03-29 12:00");
     await until("2025-03-30 06:00");
-    const [move, byEye] = [
-      "site move flat-1 --to 3 --on 2025-03-29T13:00 --register",
-      shown(first, "2025-03-29 13:00"),
-    ];
+    const move = "site move flat-1 --to 3 --on 2025-03-29T13:00 --register";
+    const byEye = shown(first, "2025-03-29 13:00");
     assert.is(await code(`${move} 12`), "MOVE_REGISTER");
     await ok(`${move} ${(byEye / 1_000).toFixed(4)}`);
     await ok(`site invoice 12,34 ${DAY}`);
@@ -192,7 +188,8 @@ test("daily summaries are rebuilt when damaged, refused when false, and outlive 
     await until("2025-03-30 01:00");
     const base = past.state;
     await until("2025-03-31 02:00");
-    const [figures, night] = [await drafted(), "--from 2025-03-31 --to 2025-03-31T02:00"];
+    const figures = await drafted();
+    const night = "--from 2025-03-31 --to 2025-03-31T02:00";
     const ofNight = await drafted(night);
     const [, sheet] = daysIn({ summaries: await loadDailySummaries(directory, 0) }, ALL_TIME);
     await saveDailySummary(directory, { ...sheet!, posted: {} });
@@ -224,7 +221,8 @@ test("daily summaries are rebuilt when damaged, refused when false, and outlive 
 test("new bills name the wait that the queue expects, and issued ones do not wait for other changes", () =>
   withBilledHouse(async ({ run, ok, until, past, directory }) => {
     await until("2025-03-30 06:00");
-    const [agent, bill] = [agentOver(past), `bill --all ${DAY} --yes --out ${join(directory, "out")}`];
+    const agent = agentOver(past);
+    const bill = `bill --all ${DAY} --yes --out ${join(directory, "out")}`;
     const expectedAt = new Date(Date.now() + 40 * 60_000).toISOString();
     const changes = async () => ({
       changes: past.waiting.map(({ transaction }) => ({ ...transaction, state: "waiting", expectedAt })),

@@ -56,7 +56,9 @@ function withDelivery(plan: Partial<BilledPlan>, use: Parameters<typeof withTrea
 
 test("a household follows its bill from open to paid, also after it was offline or has lost its files", () =>
   withDelivery({}, async (deskOf, street) => {
-    const [treasurer, debited, buyer] = [await deskOf("dep1"), await deskOf("dep2"), await deskOf("dep4")];
+    const treasurer = await deskOf("dep1");
+    const debited = await deskOf("dep2");
+    const buyer = await deskOf("dep4");
     await street.street.gateway("dep4").stop();
     await treasurer.ok(MANDATE);
     await treasurer.bill(30);
@@ -71,7 +73,8 @@ test("a household follows its bill from open to paid, also after it was offline 
     await street.serve(buyer.data, "dep4");
     await deliver(street);
     const first = await viewAt(buyer);
-    const [bill, cents] = [first?.bills[0], first?.transfer?.cents ?? 0];
+    const bill = first?.bills[0];
+    const cents = first?.transfer?.cents ?? 0;
     assert.equal(
       [
         bill?.number,
@@ -125,7 +128,9 @@ test("a household follows its bill from open to paid, also after it was offline 
 
 test("a neighbour can neither read, request nor forge a bill, and a former treasurer's bills ask for no payment", () =>
   withDelivery({}, async (deskOf, street) => {
-    const [treasurer, buyer, deputy] = [await deskOf("dep1"), await deskOf("dep2"), await deskOf("dep3")];
+    const treasurer = await deskOf("dep1");
+    const buyer = await deskOf("dep2");
+    const deputy = await deskOf("dep3");
     const { chainId } = street.street.context.roster;
     const carried: Buffer[] = [];
     street.treasuries.relay = async (_from, _to, _bytes, send) => {
@@ -203,7 +208,8 @@ test("a gateway with a new key gets its household's earlier bills, and a success
   withDelivery({ move: "2026-03-31 06:00", rekey: "2026-03-31 14:00" }, async (deskOf, street) => {
     const treasurer = await deskOf("dep1");
     await street.street.startGateway("dep7");
-    const [replaced, successor] = [await deskOf("dep8"), await deskOf("dep7")];
+    const replaced = await deskOf("dep8");
+    const successor = await deskOf("dep7");
     await treasurer.bill(30);
     await treasurer.bill(31);
     await deliver(street);

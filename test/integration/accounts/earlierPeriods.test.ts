@@ -12,7 +12,8 @@ creditorId: DE98ZZZ09999999999
 currency: EUR
 timeZone: Europe/Berlin
 `;
-const [DECEMBER, JANUARY] = ["--from 2025-12-30 --to 2026-01-01", "--from 2026-01-01 --to 2026-01-02"];
+const DECEMBER = "--from 2025-12-30 --to 2026-01-01";
+const JANUARY = "--from 2026-01-01 --to 2026-01-02";
 
 test("the supplier's invoice and a payment for a billed period appear once on the next bill", () =>
   withHouse(

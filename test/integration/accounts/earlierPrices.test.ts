@@ -86,7 +86,11 @@ async function deploy(
 ): Promise<void> {
   const newest = past.state.policies.at(-1)!.policy;
   const policy: Policy = {
-    ...{ ...newest, version: newest.version + 1, from, to: intervalIndex(from + 24 * 90), gap },
+    ...newest,
+    version: newest.version + 1,
+    from,
+    to: intervalIndex(from + 24 * 90),
+    gap,
     prices: [{ ...newest.prices[0]!, from }],
     tariff: {
       ...place,

@@ -117,10 +117,8 @@ test("a site gets the same bills, payments, moves and prices", () =>
   }));
 
 async function importPayments({ directory, either, manager }: Manager, date: string) {
-  const [path, csv] = [
-    join(directory, "bank.csv"),
-    `date;amount;account\n${date};12,50;0001\n${date};1.234,56;0002\n`,
-  ];
+  const path = join(directory, "bank.csv");
+  const csv = `date;amount;account\n${date};12,50;0001\n${date};1.234,56;0002\n`;
   await writeFile(path, csv);
   await either(`pay ${path} ${SIGN}`, {
     kind: "import",
@@ -144,11 +142,9 @@ async function changePrices(user: Manager) {
 
 /** Issues a period's bills, and returns them as they are stored, with the bookkeeping export. */
 async function issueBills(user: Manager, from: string, to: string) {
-  const [line, out, days] = [
-    `bill --all --from ${from} --to ${to}`,
-    join(user.directory, "out"),
-    { from, to },
-  ];
+  const line = `bill --all --from ${from} --to ${to}`;
+  const out = join(user.directory, "out");
+  const days = { from, to };
   const shown = await user.either(`${line} --out ${out} ${SIGN}`, { kind: "bills", days, corrects: false });
   await user.nextBlock();
   const { bills } = (await user.edso(`${line} --draft --json`)).json() as BillsView;
@@ -188,7 +184,8 @@ function contentsOf({ memory }: Gateway): readonly string[] {
 }
 
 async function compare(withGateway: typeof withStreet, work: (user: Manager) => Promise<object>) {
-  const [results, realNow] = [[] as object[], Date.now];
+  const results = [] as object[];
+  const realNow = Date.now;
   for (const isCli of [true, false])
     await withTemporaryDirectory((root) =>
       withGateway(root, (gateway) =>
@@ -234,7 +231,9 @@ function withStreet(directory: string, use: (gateway: Gateway) => Promise<void>)
 async function withSite(root: string, use: (gateway: Gateway) => Promise<void>) {
   const rules = { protocolVersion: NEWEST_PROTOCOL_VERSION, hasMemberVoting: false, mayUpgrade: false };
   const street = new Street(root, { kind: "site", founders: 1, administrators: 1, ...rules });
-  const [{ memory }, [gateway], nextBlock] = [street, street.admins, () => street.pass(2)];
+  const { memory } = street;
+  const [gateway] = street.admins;
+  const nextBlock = () => street.pass(2);
   const { api, directory } = gateway;
   // Time passes while a command waits for its block.
   const waiting = { agentClient: () => ({ ...api, dso: () => nextBlock().then(api.dso) }) };

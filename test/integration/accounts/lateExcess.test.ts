@@ -27,7 +27,8 @@ test("three unread days with two extreme market prices cost what 11 kW allow, an
   withBilledStreet({ from: "2026-06-09 08:00", until: "2026-06-09 10:00" }, (billed) =>
     withTemporaryDirectory(async (dataDirectory) => {
       const { clock, context } = billed.street;
-      const [run, home] = [await billed.serve(dataDirectory), billed.street.gateway("dep3")];
+      const run = await billed.serve(dataDirectory);
+      const home = billed.street.gateway("dep3");
       const state = () => headStateOf(billed.street.gateway("dep1").storeDisk);
       const submit = async (blocks: number, ...args: readonly string[]) => {
         const realNow = Date.now;
@@ -92,7 +93,8 @@ test("three unread days with two extreme market prices cost what 11 kW allow, an
 test("after a site's outage, the supplier's invoice returns the house's excess to the house", () =>
   withBilledHouse(async ({ past, directory, until }) => {
     const { context, admin, meters } = past.modules;
-    const [from, to] = [houseInterval("2025-04-01"), houseInterval("2025-04-03")];
+    const from = houseInterval("2025-04-01");
+    const to = houseInterval("2025-04-03");
     const { tariff: _, ...usual } = past.state.policies[0]!.policy;
     // The supplier charges 0.90 in one of the outage's 24 hours, and otherwise 0.30.
     const prices = [testStep(from), testStep(from + 8, { supplierSells: 900_000n }), testStep(from + 12)];

@@ -115,7 +115,8 @@ test("the password stays private, and reaches neither another server nor one wit
   withMailServer((server) =>
     withTreasurers({}, async (deskOf) => {
       const desk = await deskOf("dep1");
-      const [[closed], passwordFile] = [await freePorts(1), join(desk.data, "mail-password.json")];
+      const [closed] = await freePorts(1);
+      const passwordFile = join(desk.data, "mail-password.json");
       await desk.ok(serverLine(server.port), { answers: "wrong-secret" });
       const refused = await desk.run("mail test");
       assert.equal([refused.code, refused.error.includes("wrong-secret")], ["MAIL_LOGIN", false]);

@@ -20,7 +20,8 @@ test("a flat is vacant from the day after the tenant's last day, unless the next
   withBilledHouse(async (house) => {
     const movesOf = async (...lines: string[]) => (await previewOf(house, ...lines)).moves;
     const first = "Flat 1;41;Example Tenant A;01.01.2027;31.03.2027";
-    const [movedIn, vacant] = ["flat-1 2027-01-01 0041", "flat-1 2027-04-01 house"];
+    const movedIn = "flat-1 2027-01-01 0041";
+    const vacant = "flat-1 2027-04-01 house";
     assert.equal(await movesOf(OUT, first), [movedIn, vacant]);
     assert.equal(await movesOf("flat,account,from,to", "flat-1,41,2027-01-01,2027-03-31"), [movedIn, vacant]);
     assert.equal(await movesOf("flat,to,from,until", "flat-1,41,2027-01,2027-03"), [movedIn, vacant]);

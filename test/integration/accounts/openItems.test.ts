@@ -19,8 +19,10 @@ test("a debit and a payout that come back after the last bill are open again, an
       await use("2026-06-30", { dep2: 300, dep3: -500 });
       await jumpTo("2026-07-01");
       await bills("2 3 --from 2026-06 --to 2026-07");
-      const [debits, payouts] = [await order("debits"), await order("payouts")];
-      const [debit, payout] = [debits.orders[0]!, payouts.orders[0]!];
+      const debits = await order("debits");
+      const payouts = await order("payouts");
+      const debit = debits.orders[0]!;
+      const payout = payouts.orders[0]!;
       await use("2026-07-02", { dep2: 10 });
       await pay(dated("2026-07-02", [...debits.entries, ...payouts.entries].join("")));
       await sign("admin revoke dep2", 4);
@@ -28,7 +30,8 @@ test("a debit and a payout that come back after the last bill are open again, an
       const [last] = await bills("2 3 --from 2026-07-01 --to 2026-07-03");
       await pay(returned("2026-07-03", -debit.cents, debit.id));
       await pay(returned("2026-07-03", payout.cents, payout.id));
-      const [buyer, seller] = [await items("2"), await items("3")];
+      const buyer = await items("2");
+      const seller = await items("3");
       assert.equal(
         [buyer.billedCents, seller.billedCents],
         [debit.cents + last!.figures.totalCents, -payout.cents],
@@ -182,7 +185,8 @@ test("issued bills, their open amounts and a correction of the address need no b
     async ({ ok, edso, bills, items, state, billed: { street } }) => {
       const period = "--all --from 2026-01-01 --to 2026-01-06";
       const issued = await bills(period);
-      const [head, nextInterval] = [state(), hourAt("2028-06-01")];
+      const head = state();
+      const nextInterval = hourAt("2028-06-01");
       const modules = {
         context: street.context,
         store: memoryStore(street.gateway("dep1").storeDisk),

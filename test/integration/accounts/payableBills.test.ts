@@ -100,7 +100,8 @@ test("bank details come from a list, a lost file is written again, and a returne
       await ok(`sepa files 1 --out ${out}`);
       assert.is(await readFile(path!, "utf8"), xml);
 
-      const [cents, today] = [batch!.orders[0]!.cents, batch!.createdOn];
+      const cents = batch!.orders[0]!.cents;
+      const today = batch!.createdOn;
       const pay = async (amount: number) =>
         ok(`site pay ${await file(`date,account,amount\n${today},0001,${(amount / 100).toFixed(2)}\n`)}`);
       assert.equal(await reasons(" --retry"), ["waiting"]);

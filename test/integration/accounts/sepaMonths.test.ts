@@ -14,10 +14,12 @@ test("four months are settled to the cent, however the bank books and returns th
     const collected = [];
     for (const month of [1, 2, 3, 4]) {
       await billMonth(month);
-      const [debits, payouts] = [await order("debits"), await order("payouts")];
+      const debits = await order("debits");
+      const payouts = await order("payouts");
       assert.equal([...debits.warnings, ...payouts.warnings], []);
       await jumpTo(`2026-0${month + 1}-20`);
-      const [day, total] = [debits.day, debits.total];
+      const day = debits.day;
+      const total = debits.total;
       const single = dated(day, debits.entries.join(""));
       const sum = (amount: string, text: string) => `date,amount,reference\n${day},${amount},${text}\n`;
       if (month === 1) await pay(single);
@@ -27,7 +29,8 @@ test("four months are settled to the cent, however the bank books and returns th
         );
       if (month === 3) {
         assert.match((await pay(sum("1.00", `KREF+${debits.id}`)))[0].why, "does not fit");
-        const [date, amount] = [day.slice(2).replaceAll("-", ""), total.replace(".", ",")];
+        const date = day.slice(2).replaceAll("-", "");
+        const amount = total.replace(".", ",");
         const text = `192?20KREF+${debits.id.slice(0, 22)}?21${debits.id.slice(22)}`;
         await pay(
           `:20:1\n:60F:C${date}EUR0,\n:61:${date}C${amount}NDDTKREF+\n:86:${text}\n:62F:C${date}EUR${amount}\n`,
@@ -43,7 +46,8 @@ test("four months are settled to the cent, however the bank books and returns th
       collected.push({ debit: debits.orders[0]!, payout: payouts.orders[0]! });
     }
     // April's debit is within a fee's distance of March's, which comes back with a fee of 3.00.
-    const [{ debit }, { payout }] = [collected[2]!, collected[3]!];
+    const { debit } = collected[2]!;
+    const { payout } = collected[3]!;
     await pay(`date,amount,reference\n2026-05-19,-${euros(debit.cents + 300)},Returned ${debit.id}\n`);
     await pay(dated("2026-05-19", entryOf(euros(payout.cents), transactionOf(payout.id, "<RtrInf/>"))));
     assert.equal(owed(), [debit.cents, -payout.cents, 0]);

@@ -37,7 +37,8 @@ const street = new BilledStreet({
 });
 const root = await mkdtemp(join(tmpdir(), "edso-street-"));
 await street.start();
-const [run, runSecond] = [await street.serve(join(root, "a")), await street.serve(join(root, "b"), "dep2")];
+const run = await street.serve(join(root, "a"));
+const runSecond = await street.serve(join(root, "b"), "dep2");
 const { storeDisk } = street.street.gateway("dep1");
 let issued: readonly Bill[] = [];
 
@@ -78,7 +79,8 @@ test("the bills of any period equal the ledger, and a household's bill is the sa
   const property = fc.asyncProperty(
     fc.uniqueArray(fc.nat(47), { minLength: 2, maxLength: 2 }),
     async (hours) => {
-      const [from, to] = [at(Math.min(...hours)), at(Math.max(...hours))];
+      const from = at(Math.min(...hours));
+      const to = at(Math.max(...hours));
       const period = ["--draft", "--from", from, "--to", to];
       const all = (await bills(...period)).map(({ bill }) => bill);
       assert.is(totalCents(all), await chargedCents(agent, hourAt(from), hourAt(to)));
@@ -94,7 +96,8 @@ test("the bills of any period equal the ledger, and a household's bill is the sa
 });
 
 test("a cent of rounding is shown, exported, confirmed by a neighbour and kept by a correction", async () => {
-  const [data, out] = [join(root, "c"), join(root, "c", "out")];
+  const data = join(root, "c");
+  const out = join(root, "c", "out");
   const runThird = await street.serve(data, "dep3");
   await writeFile(join(data, "bill.yaml"), "issuer: Test Street Association\n");
   const period = ["--from", "2026-03-30", "--to", "2026-03-30 02:00", "--yes", "--json", "--out", out];
@@ -213,7 +216,8 @@ test("an import settles every bill, and no gateway books it again", async () => 
   const rows = issued.map(
     ({ figures, terms }) => `2026-04-01,${(figures.dueCents / 100).toFixed(2)},Payer,${terms?.reference}`,
   );
-  const [all, first] = [await bankFile("all.csv", rows), await bankFile("first.csv", rows.slice(0, 2))];
+  const all = await bankFile("all.csv", rows);
+  const first = await bankFile("first.csv", rows.slice(0, 2));
   assert.is((await runSecond(["pay", first, ...AS_ADMIN])).exit, 0);
   await street.street.clock.advance(500);
   const done = await run(["pay", all, ...AS_ADMIN, "--json"]);
@@ -267,7 +271,8 @@ test("a gateway that is behind imports nothing", async () => {
 });
 
 test("of two plans for the same numbers, only the first is issued", async () => {
-  const [agent, dataDirectory] = [agentClient(join(root, "b", "agent.sock")), join(root, "b")];
+  const agent = agentClient(join(root, "b", "agent.sock"));
+  const dataDirectory = join(root, "b");
   await writeFile(join(dataDirectory, "bill.yaml"), "issuer: Test Street Association\n");
   const ledger = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
   const open = streetAccounting(
@@ -275,10 +280,8 @@ test("of two plans for the same numbers, only the first is issued", async () => 
   );
   const planned = async (from: string, to: string) =>
     open.planBills({ period: open.periodOf({ from, to }), corrects: false });
-  const [first, second] = [
-    await planned("2026-03-29", "2026-03-31"),
-    await planned("2026-03-31", "2026-04-01"),
-  ];
+  const first = await planned("2026-03-29", "2026-03-31");
+  const second = await planned("2026-03-31", "2026-04-01");
   const noKey = () => Promise.reject(new Error("bills need no key"));
   await first.commit(noKey);
   assert.is(await second.commit(noKey).catch(({ code }) => code), "BILL_NUMBER_TAKEN");

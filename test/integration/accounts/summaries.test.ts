@@ -50,7 +50,8 @@ function keeperOf({ past, directory }: BilledHouse, changes: Partial<StateSource
 }
 
 function figuresBy(unit: "day" | "month", { directory }: BilledHouse, siteAccounts: SiteAccounts) {
-  const [settings, days] = [readBillSettings(directory, {}), daysIn(siteAccounts, ALL_TIME)];
+  const settings = readBillSettings(directory, {});
+  const days = daysIn(siteAccounts, ALL_TIME);
   const source = unit === "day" ? { ...siteAccounts, summaries: days } : siteAccounts;
   return [at("2025-01-01"), at("2025-04-03")].map((from) => {
     const usage = usageOf(source, { from, to: at("2026-01-01") }, unit);
@@ -109,7 +110,8 @@ test("a merged summary is rebuilt without blocks when it is damaged, and dropped
   withHouse(async (house) => {
     const { until, past, directory } = house;
     await until("2025-03-29 05:00");
-    const [earlier, early] = [past.state, await keeperOf(house).keeper.read()];
+    const earlier = past.state;
+    const early = await keeperOf(house).keeper.read();
     await until("2025-03-31 01:00");
     const figures = figuresBy("month", house, await keeperOf(house).keeper.read());
     const sheets = join(directory, SUMMARIES_DIRECTORY);
@@ -138,7 +140,8 @@ test("the job fails if it cannot save a summary, whereas a reader goes on", () =
 test("a manager's job reports its progress through a backlog, and lets other requests in", () =>
   withHouse(async ({ until, past, directory }) => {
     await until("2025-03-30 05:00");
-    const [seen, isReading] = [[] as string[], Promise.withResolvers<void>()];
+    const seen = [] as string[];
+    const isReading = Promise.withResolvers<void>();
     let delayMs = 2_100;
     const blocks: StateSource["blocks"] = async ({ from }) => {
       isReading.resolve();

@@ -40,7 +40,8 @@ const pageAt = ({ street }: BilledStreet, { data }: Desk, use: Parameters<typeof
   withWebUi(street, { api: agentClient(join(data, "agent.sock")), directory: data }, use);
 
 async function statementAt(desk: Desk, { street }: BilledStreet, account: string): Promise<string> {
-  const [path, reference] = [desk.newPath(), paymentReference(chainIdOf(street.genesis.body), account)];
+  const path = desk.newPath();
+  const reference = paymentReference(chainIdOf(street.genesis.body), account);
   await writeFile(path, `date,amount,payer,payment reference\n2026-04-01,80.00,Payer,${reference}\n`);
   return path;
 }
@@ -52,7 +53,8 @@ async function shownAt(desk: Desk): Promise<Readonly<Record<string, string>>> {
 
 test("a deputy is refused, takes over from the neighbours' copy, and repeats no bill, debit or payment", () =>
   withTreasurers({}, async (deskOf, street) => {
-    const [first, second] = [await deskOf("dep2"), await deskOf("dep3")];
+    const first = await deskOf("dep2");
+    const second = await deskOf("dep3");
     assert.match((await second.ok("street treasurer")).out, "No gateway has written");
     assert.equal(await first.bill(30), FIRST_BILLS);
     const waiting = await second.run(second.billLine(30));
@@ -61,7 +63,8 @@ test("a deputy is refused, takes over from the neighbours' copy, and repeats no 
     await first.ok("street recipient 0002 --name Secretname");
     await first.ok(MANDATE);
     assert.is(await first.debits(), 1);
-    const [statement, before] = [await statementAt(first, street, "0002"), balanceOf(street, "dep4")];
+    const statement = await statementAt(first, street, "0002");
+    const before = balanceOf(street, "dep4");
     const [row] = /\b[0-9a-f]{12}\b/.exec((await first.ok(`pay ${statement} --preview`)).out) ?? [];
     await first.ok(`pay ${statement} --answer ${row}=0004 as grid-admin`);
     await street.nextBlock();
@@ -119,7 +122,8 @@ test("a small backup restores the bills and SEPA files, so that neither is repea
     await desk.bill(30);
     assert.is(await desk.debits(), 1);
     await REAL_DISK.createKeys(join(desk.data, "keys"));
-    const [file, restored] = [desk.newPath(), desk.newPath()];
+    const file = desk.newPath();
+    const restored = desk.newPath();
     const meterDefinitions = () => [{ id: "eastron-sdm120" } as never];
     const real = { ...REAL_DISK, meterDefinitions, answers: "copper lantern meadow river" };
     assert.match(
@@ -136,7 +140,8 @@ test("a small backup restores the bills and SEPA files, so that neither is repea
 
 test("the GridAdmin's successor opens the copy once it is named", () =>
   withTreasurers({}, async (deskOf, street) => {
-    const [first, second] = [await deskOf("dep1"), await deskOf("dep2")];
+    const first = await deskOf("dep1");
+    const second = await deskOf("dep2");
     await first.bill(30);
     const agent = agentClient(join(second.data, "agent.sock"));
     const opens = async (name: string) => {
@@ -189,7 +194,8 @@ test("an old backup is refused, and a write whose revision was never signed reac
 
 test("without a current copy, the lost numbers are skipped and no debit is created before the bank's are known", () =>
   withTreasurers({}, async (deskOf, street) => {
-    const [first, second] = [await deskOf("dep2"), await deskOf("dep3")];
+    const first = await deskOf("dep2");
+    const second = await deskOf("dep3");
     await first.ok(MANDATE);
     await street.nextBlock();
     const disks = street.street.gateways.map(({ name }) => street.treasuries.disk(name));
@@ -218,7 +224,8 @@ test("without a current copy, the lost numbers are skipped and no debit is creat
 
 test("the real treasurer keeps its accounts when a neighbour has claimed first, and only new blocks travel", () =>
   withTreasurers({}, async (deskOf, street) => {
-    const [real, member] = [await deskOf("dep1"), await deskOf("dep2")];
+    const real = await deskOf("dep1");
+    const member = await deskOf("dep2");
     await real.bill(30, whileStopped(street, "dep1"));
     await rm(join(real.data, "accounts", "revisions.json"));
     await member.ok("street recipient 0002 --name Mine");
@@ -244,7 +251,8 @@ test("the real treasurer keeps its accounts when a neighbour has claimed first, 
 
 test("two gateways that cannot reach each other do not both book, and the browser shows what the block refused", () =>
   withTreasurers({}, async (deskOf, street) => {
-    const [first, second] = [await deskOf("dep1"), await deskOf("dep2")];
+    const first = await deskOf("dep1");
+    const second = await deskOf("dep2");
     const before = balanceOf(street, "dep4");
     street.street.hub.partition(["dep2"], ["dep1", "dep3", "dep4", "dep5", "dep6"]);
     await pageAt(street, second, async ({ changeAccounts, manager }) => {

@@ -66,8 +66,14 @@ test("a street's treasurer is warned of the periods that overlap the bills, and 
       const issue = `--all --yes --out ${data}/out`;
       const { counterWarnings = [], error } = await bills("2026-06-27", "2026-07-01", issue);
       assert.equal(counterWarnings[0], {
-        ...{ name: "dep2", accounts: ["0002"], role: "grid", cause: "scale", factor: 0.1 },
-        ...{ days: { from: "2026-06-28", to: "2026-06-30" }, isOngoing: false, adjusted: [] },
+        name: "dep2",
+        accounts: ["0002"],
+        role: "grid",
+        cause: "scale",
+        factor: 0.1,
+        days: { from: "2026-06-28", to: "2026-06-30" },
+        isOngoing: false,
+        adjusted: [],
         toAdjust: { from: "2026-06-28", to: "2026-06-30" },
       });
       assert.match(

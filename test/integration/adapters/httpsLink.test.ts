@@ -35,7 +35,8 @@ const codeOf = (result: PostResult) => (result.kind === "failed" ? result.code :
 if (hasPrograms("the link to a region", "openssl"))
   test("reads an answer, and names every other result", () =>
     withTemporaryDirectory(async (directory) => {
-      const [caFile, keyFile] = [`${directory}/cert.pem`, `${directory}/key.pem`];
+      const caFile = `${directory}/cert.pem`;
+      const keyFile = `${directory}/key.pem`;
       createCertificate(caFile, keyFile);
       const server = createServer(
         { cert: readFileSync(caFile), key: readFileSync(keyFile) },

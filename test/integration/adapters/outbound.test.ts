@@ -9,7 +9,8 @@ import type { Outbound } from "../../../agent/ports/outbound.ts";
 
 function through(job: Outbound): Outbound {
   return outboundThrough(() => {
-    const [input, output] = [new PassThrough(), new PassThrough()];
+    const input = new PassThrough();
+    const output = new PassThrough();
     void serveOutbound(input, output, job)
       .catch(() => {})
       .then(() => output.end());

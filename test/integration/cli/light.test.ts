@@ -77,7 +77,8 @@ function withAlteredDigest(encoded: Uint8Array): Uint8Array {
 }
 
 async function answerOf(disk: StoreDisk, url: string, release: Release) {
-  const [at, store] = [height(Number(url.split("/").at(-1))), memoryStore(disk)];
+  const at = height(Number(url.split("/").at(-1)));
+  const store = memoryStore(disk);
   const status = async () => ({ ledger: { base: disk.base ?? 0, height: disk.blocks.length } }) as StatusView;
   if (url.includes("pointers")) {
     const run = await pointersFrom({ status, block: (one) => store.block(one) }, at);

@@ -54,7 +54,8 @@ const disk = await writtenLedger();
 
 async function writtenLedger() {
   const written = emptyStoreDisk();
-  const [ledger, households] = [await paperLedger(context, memoryStore(written)), new PaperHouseholds()];
+  const ledger = await paperLedger(context, memoryStore(written));
+  const households = new PaperHouseholds();
   const second = testPolicy(intervalOf(201), { version: 2, to: intervalOf(600), supplierFuel: "wind" });
   const change = {
     kind: "rekey",
@@ -108,7 +109,8 @@ const SPARE_READS = 14;
  * its output.
  */
 async function readingOnly(blocks: number, args: readonly string[]) {
-  const [run, slow] = [await counted(args), await counted(args, withoutHistory)];
+  const run = await counted(args);
+  const slow = await counted(args, withoutHistory);
   assert.ok(run.reads <= blocks + SPARE_READS, `${args.join(" ")} read ${run.reads} blocks`);
   assert.equal([run.exit, run.out, run.error], [slow.exit, slow.out, slow.error]);
   return run;
@@ -128,10 +130,8 @@ test("a statement reads from the snapshot before its period to its end, and know
 });
 
 test("a late reading appears in the period that booked it, and each period opens with the previous balance", async () => {
-  const [early, late] = [
-    (await readingOnly(8, ["statement", "--json", ...period(1, 9)])).json() as StatementView,
-    (await readingOnly(15, ["statement", "--json", ...period(267, 272)])).json() as StatementView,
-  ];
+  const early = (await readingOnly(8, ["statement", "--json", ...period(1, 9)])).json() as StatementView;
+  const late = (await readingOnly(15, ["statement", "--json", ...period(267, 272)])).json() as StatementView;
   const between = (
     await counted(["statement", "--summary", "--json", ...period(9, 267)])
   ).json() as SummaryView;

@@ -132,7 +132,8 @@ test("a period that is too long for one file is refused", async () => {
 });
 
 test("after pruning the ledger verifies, and the household's lines are proven from the statement archives", async () => {
-  const [{ genesis, context }, disk] = [agedStreet(), withArchives(await agedLedger())];
+  const { genesis, context } = agedStreet();
+  const disk = withArchives(await agedLedger());
   const modules = {
     ...FAST_AGEING,
     context,

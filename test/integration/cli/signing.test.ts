@@ -262,7 +262,8 @@ test("numbers each party's grid instructions, including those that are waiting",
 
 test("hands both roles to successors without a street info file", () =>
   withOffice({}, async (office) => {
-    const [heir, deputy] = [toHex(publicKey("heir")), toHex(publicKey("deputy"))];
+    const heir = toHex(publicKey("heir"));
+    const deputy = toHex(publicKey("deputy"));
     await signed(office, "admin", "successor", heir, ...AS_ADMIN);
     await signed(office, "regulator", "successor", deputy, "--keys", keys("regulator"), ...AS_ADMIN);
     await office.street.pass(3, {});

@@ -100,22 +100,18 @@ test("a credit limit is stated in days, and the manual's example lasts a month w
     const checked = async (text: string) => {
       const path = join(directory, "policy.yaml");
       await writeFile(path, text);
-      const [plain, json] = [
-        await edso(["policy", "check", path]),
-        await edso(["policy", "check", path, "--json"]),
-      ];
+      const plain = await edso(["policy", "check", path]);
+      const json = await edso(["policy", "check", path, "--json"]);
       return [json.json().creditDays, /lasts only/.test(plain.out + plain.error)];
     };
     const flat = (currency: string, supplierPaidBy: string, trade: number, creditLimit: number) =>
       policyFileText({
-        ...{
-          currency,
-          supplierPaidBy,
-          creditLimit: `${creditLimit}`,
-          fee: "0",
-          floor: "0",
-          cap: `${2 * trade}`,
-        },
+        currency,
+        supplierPaidBy,
+        creditLimit: `${creditLimit}`,
+        fee: "0",
+        floor: "0",
+        cap: `${2 * trade}`,
         tariff: `[{ from: "00:00", trade: ${trade}, supplierSells: ${2 * trade}, supplierBuys: 0 }]`,
       });
     // 10 kWh a day cost 3 CHF from the supplier, or 200 JPY from neighbours.

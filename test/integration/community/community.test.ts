@@ -24,10 +24,8 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 import { type CliRun, edso, writeConfig } from "../../support/commands/cliWorld.ts";
 
 const test = suite("a registered community");
-const [MARCH, APRIL] = [
-  ["2026-03-01", "2026-04-01"],
-  ["2026-04-01", "2026-05-01"],
-] as const;
+const MARCH = ["2026-03-01", "2026-04-01"] as const;
+const APRIL = ["2026-04-01", "2026-05-01"] as const;
 const DAYS = ["2026-05-01", "2026-05-03"] as const;
 
 type Fields = Readonly<Record<string, unknown>>;

@@ -128,7 +128,8 @@ test("of SDAT messages, the newest counts for each day, also inside an archive a
     return sdatXml(file, { status });
   };
   const archive = zipOf({ "1.xml": message(1, 11, 25_000), "2.xml": message(2, 15, 25_000) });
-  const [replacement, cancellation] = [message(1, 12, 50_000, 5), message(1, 12, 0, 1)];
+  const replacement = message(1, 12, 50_000, 5);
+  const cancellation = message(1, 12, 0, 1);
   for (const [files, wh] of [
     [[archive, replacement], 7_200],
     [[replacement, archive], 7_200],
@@ -177,7 +178,8 @@ test("a command stores nothing if the accounts change while it waits at its ques
 
 test("prices in cents, a loss and an oversized file are named", () =>
   withCommunity(async ({ load, bill, run, data, file }) => {
-    const [path, large] = [join(data, "bill.yaml"), await file("large.xlsx", "PK")];
+    const path = join(data, "bill.yaml");
+    const large = await file("large.xlsx", "PK");
     const settings = await readFile(path, "utf8");
     await load(daily(6));
     await truncate(large, 81 * 2 ** 20);

@@ -75,7 +75,8 @@ function withMovedCommunity(use: (moved: Awaited<ReturnType<typeof move>>) => Pr
 }
 
 async function move(laptop: CommunityWorld, billed: BilledStreet, directory: string) {
-  const [street, data] = [await billed.serve(directory), join(directory, "community")];
+  const street = await billed.serve(directory);
+  const data = join(directory, "community");
   const run = (...words: readonly string[]) => edso([...words, "--data", data], { agentClient });
   await laptop.load(edaWorkbook(sharedDays(day(2), day(3))));
   assert.is(newBills(await laptop.bill(day(2), day(3))).length, 2);
@@ -214,7 +215,8 @@ test("a community that bills a time before the street's first bills asks for the
   withCommunity((laptop) =>
     withTemporaryDirectory((directory) =>
       withBilledStreet(PLAN, async (billed) => {
-        const [street, data] = [await billed.serve(directory), join(directory, "community")];
+        const street = await billed.serve(directory);
+        const data = join(directory, "community");
         const bill = [
           "bill",
           "2",
@@ -248,7 +250,8 @@ test("a gateway's backup restores its community", () =>
       "--passphrase-file",
       await laptop.file("passphrase", "a long passphrase for the backup"),
     ];
-    const [backup, restored] = [join(directory, "backup"), join(directory, "restored-gateway")];
+    const backup = join(directory, "backup");
+    const restored = join(directory, "restored-gateway");
     const saved = await street(["backup", "--out", backup, ...passphrase]);
     assert.match(saved.out, /^ +community\/$/m, saved.error);
     assert.match(

@@ -12,7 +12,8 @@ import { createArchiveKey, publish } from "../../support/deploy/aptServer.ts";
 const CONTROL = "Package: edso\nVersion: 1.0.0\nArchitecture: arm64\nMaintainer: edso\nDescription: a test\n";
 
 const work = mkdtempSync(join(tmpdir(), "edso-apt-"));
-const [key, folder] = [join(work, "archive.asc"), join(work, "repository")];
+const key = join(work, "archive.asc");
+const folder = join(work, "repository");
 mkdirSync(join(work, "tree/DEBIAN"), { recursive: true, mode: 0o755 });
 mkdirSync(folder);
 writeFileSync(join(work, "tree/DEBIAN/control"), CONTROL);

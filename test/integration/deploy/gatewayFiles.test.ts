@@ -69,7 +69,8 @@ test("apt offers no package that would rewrite the boot partition, and still off
 
 test("the time servers from DHCP become chrony's sources, and chrony reloads only after a change", () =>
   withTemporaryDirectory(async (folder) => {
-    const [state, sources] = [join(folder, "state"), join(folder, "networkd.sources")];
+    const state = join(folder, "state");
+    const sources = join(folder, "networkd.sources");
     mkdirSync(join(folder, "bin"));
     writeFileSync(join(folder, "bin/chronyc"), '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
     const env = { PATH: `${join(folder, "bin")}:${process.env.PATH}` };

@@ -106,7 +106,8 @@ test.run();
 
 /** Builds a package with the two files of the gateway's package whose names this package could also want. */
 async function gatewayStandIn(): Promise<string> {
-  const [files, path] = [join(work, "gateway"), join(work, "edso.deb")];
+  const files = join(work, "gateway");
+  const path = join(work, "edso.deb");
   const tree = new PackageTree(files);
   for (const name of ["usr/bin/edso", "usr/share/man/man1/edso-region.1.gz"]) await tree.put(name, "gateway");
   const described = { name: "edso", depends: [], recommends: ["passwd"], description: "gateway" };

@@ -151,7 +151,8 @@ test("a counter that is null, text, negative or huge gives no sample", async () 
 });
 
 test("another device is read while one does not respond, and closing ends the wait", async () => {
-  const [slow, well] = [await start("shelly-pro-em"), await start("shelly-pro-em")];
+  const slow = await start("shelly-pro-em");
+  const well = await start("shelly-pro-em");
   slow.fault = "slow";
   const waiting = httpMeterAt(slow.port, "http-shelly-em", { timeoutMs: 600_000 });
   const failure = failureOf(waiting.meter.sample());
@@ -169,7 +170,8 @@ test("follows a name to its new address, even if another device has taken the ol
       serial: "AA01",
       channels: () => [{ importWh, exportWh: 0, powerW: 0 }],
     });
-  let [address, lookups] = ["127.0.0.1", 0];
+  let address = "127.0.0.1";
+  let lookups = 0;
   const { meter } = httpMeterAt(`http://meter.local:${old.tcpPort}`, "http-shelly-em", {
     isExpected: (serial) => serial === "AA01",
     resolve: async () => {
@@ -204,10 +206,8 @@ test("the status names the cause of a failure, and the remedy", async () => {
     ["html", 20_000, /: the device responds with a web page in place of its data\. check the definition/],
   ] as const) {
     mock.fault = fault;
-    const [clock, { meter: device }] = [
-      new FakeClock(),
-      httpMeterAt(mock.port, "http-shelly-em", { timeoutMs }),
-    ];
+    const clock = new FakeClock();
+    const { meter: device } = httpMeterAt(mock.port, "http-shelly-em", { timeoutMs });
     const meter = watchMeter(
       { role: "grid" as const, definition: "x", unitId: 1, port: mock.port, meter: device },
       clock,

@@ -44,7 +44,8 @@ async function readBothWays(): Promise<void> {
     assert.equal([...currents.values()].map(Number), [4, 5, 6]);
     assert.equal([valueNamed("currentL1"), valueNamed("currentL2"), valueNamed("currentL3")], [4, 5, 6]);
     assert.is(Number(valueNamed("frequency").toPrecision(6)), Number(frequency.get(0x46)));
-    const [importWh, exportWh] = [wordsToWh(energyWords, 0x48), wordsToWh(energyWords, 0x4a)];
+    const importWh = wordsToWh(energyWords, 0x48);
+    const exportWh = wordsToWh(energyWords, 0x4a);
     assert.is(exportWh, 234_500n);
     assert.is(before.activeEnergyExport, exportWh);
     assert.is(after.activeEnergyExport, exportWh);

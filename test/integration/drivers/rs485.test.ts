@@ -77,7 +77,8 @@ test.run();
 async function seenByKernel(): Promise<void> {
   const tty = await SimulatedTty.open(() => {});
   await withTemporaryDirectory(async (directory) => {
-    const [source, library] = [join(directory, "spy.c"), join(directory, "spy.so")];
+    const source = join(directory, "spy.c");
+    const library = join(directory, "spy.so");
     await writeFile(source, `#define _GNU_SOURCE\n${SPY}`);
     await run("gcc", ["-shared", "-fPIC", "-o", library, source, "-ldl"]);
     const before = process.env.LD_PRELOAD;

@@ -63,7 +63,8 @@ function disturbed(
 
 test("a home gets genesis, addresses and relays; the inviter has half a key until then, and nothing after", () =>
   withInvitingStreet(async (street) => {
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     assert.equal(
       (await halvesOf(street)).map((half) => Buffer.from(half).equals(ADMIN.ledger)),
       [false],
@@ -100,7 +101,8 @@ test("if two gateways use one invitation at the same time, only one joins", () =
 
 test("a home that missed its admission asks again", () =>
   withInvitingStreet(async (street) => {
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     const deaf = disturbed(bert, ({ ask }) => ({ ask: (request) => ask(request).then(() => null) }));
     await failsWith(() => joinStreet(deaf, code), "INVITATION_UNREACHABLE");
     await street.restart();
@@ -110,11 +112,9 @@ test("a home that missed its admission asks again", () =>
 
 test("a replaced or expired invitation admits nobody and leaves nothing", () =>
   withInvitingStreet(async (street) => {
-    const [older, newer, bert] = [
-      await street.invite("bert"),
-      await street.invite("bert"),
-      await street.home("bert"),
-    ];
+    const older = await street.invite("bert");
+    const newer = await street.invite("bert");
+    const bert = await street.home("bert");
     await failsWith(() => joinStreet(bert, older), "INVITATION_REPLACED");
     street.clock.stepWall(VALID_SECONDS * 1000);
     await failsWith(() => joinStreet(bert, newer), "INVITATION_EXPIRED");
@@ -127,7 +127,8 @@ test("a replaced or expired invitation admits nobody and leaves nothing", () =>
 test("another name, a neighbour's meter and an invalid address are refused, and the invitation stays valid", () =>
   withInvitingStreet(async (street) => {
     await joinStreet(await street.home("cora"), await street.invite("cora"));
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     await failsWith(async () => joinStreet(await street.home("dirk"), code), "INVITATION_OTHER_HOME");
     for (const serial of ["anna-1", "cora-1"]) {
       const twin = await street.home("bert", { meters: [`grid:eastron-sdm120:1:${serial}`] });
@@ -150,7 +151,8 @@ test("halves that do not make the GridAdmin's key sign nothing", () =>
 
 test("a home does not send its half of the key in return for invalid join files", () =>
   withInvitingStreet(async (street) => {
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     const changes: readonly ((papers: JoinFiles) => Partial<JoinFiles>)[] = [
       ({ pass }) => ({ pass: { ...pass, untilSeconds: 1 } }),
       ({ genesis }) => ({ genesis: genesis.subarray(1) }),
@@ -172,7 +174,8 @@ test("a home does not send its half of the key in return for invalid join files"
 
 test("an enrolment that its key did not sign gets no join files", () =>
   withInvitingStreet(async (street) => {
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     const callInviter: JoinOptions["callInviter"] = async (plan) => {
       const read = readJoinRequest(plan.request);
       if (read.kind !== "accept") return "unreachable";
@@ -185,7 +188,8 @@ test("an enrolment that its key did not sign gets no join files", () =>
 
 test("a home accepts no genesis without an admission, and dials no invalid address", () =>
   withInvitingStreet(async (street) => {
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     const putOff = disturbed(bert, ({ answer }) => ({ ask: async () => answer }));
     await failsWith(() => joinStreet(putOff, code), "INVITATION_ANSWER");
     await failsWith(
@@ -262,7 +266,8 @@ test("an invited home sees the street's current terms for records, and is admitt
   withInvitingStreet(async (street) => {
     const terms = { keepers: null, copies: 2, inquiryDays: 7 };
     await street.commit(byAdmin(street.next, 1, { kind: "records", act: { kind: "terms", terms } }));
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     const { detail } = await failsWith(() => joinStreet(bert, code, [], true), "INVITATION_TERMS");
     assert.match(String(detail.why), "the last 7 days of any home");
     assert.equal([isInStreet(bert.gateway), (await halvesOf(street)).length], [false, 1]);
@@ -295,7 +300,8 @@ test("an invitation for a member's gateway gives the home's name to the new keys
     await settle();
     assert.equal(await states(), ["bert active"]);
     assert.equal([berts().length, street.state.roster.removed], [1, [old]]);
-    const [stale, third] = [await street.invite("bert", {}, old), await street.home("bert")];
+    const stale = await street.invite("bert", {}, old);
+    const third = await street.home("bert");
     const refusal = await failsWith(() => joinStreet(third, stale), "INVITATION_REFUSED");
     assert.match(String(refusal.detail.fact), "ROSTER_UNKNOWN_MEMBER");
   }));

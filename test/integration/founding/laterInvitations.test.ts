@@ -73,7 +73,8 @@ test("a successor invites once it has taken over", () =>
 
 test("the former key can no longer invite, and its open invitations are void", () =>
   withInvitingStreet(async (street) => {
-    const [code, bert] = [await street.invite("bert"), await street.home("bert")];
+    const code = await street.invite("bert");
+    const bert = await street.home("bert");
     await takeOver(street);
     await failsWith(() => street.invite("cora"), "FOUNDING_KEY_FORMER");
     const { detail } = await failsWith(() => joinStreet(bert, code), "INVITATION_REFUSED");

@@ -31,8 +31,13 @@ import {
 import { identityOf } from "../../support/storage/realDisk.ts";
 
 const found = (home: RewiredHome, unitId: number, serial: number): ConnectedMeter => ({
-  ...{ port: home.line.path, settings: SETTINGS, definition: "eastron-sdm120", invert: false },
-  ...{ unitId, serial: `${serial}`, ...home.registers(unitId) },
+  port: home.line.path,
+  settings: SETTINGS,
+  definition: "eastron-sdm120",
+  invert: false,
+  unitId,
+  serial: `${serial}`,
+  ...home.registers(unitId),
 });
 const revisionOf = async ({ access }: RewiredHome) => (await readHome(access)).stored.revision;
 
@@ -80,7 +85,8 @@ test.run();
 async function requestAndWithdraw(street: RewiredStreet, home: RewiredHome): Promise<Uint8Array> {
   home.connect(2, 202, 0, 40_000);
   const file = street.commands.path(home.name, "edso.yaml");
-  const [text, revision] = [await readFile(file, "utf8"), await revisionOf(home)];
+  const text = await readFile(file, "utf8");
+  const revision = await revisionOf(home);
   const roof = { ...found(home, 2, 202), role: "generation", fuel: "solar" } as const;
   const add = (meter: Partial<Addition["meter"]>, other: Partial<Addition> = {}) =>
     addMeter(home.access, { revision, meter: { ...roof, ...meter }, feedIn: "separate", ...other });

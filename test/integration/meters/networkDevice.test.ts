@@ -17,16 +17,24 @@ import { withCommandStreet } from "../../support/processes/commandStreet.ts";
 import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { meterGatewayOf } from "../../support/processes/rewiredStreet.ts";
 
-const [HOME, DEFINITION] = ["oak-1", "http-shelly-em"];
+const HOME = "oak-1";
+const DEFINITION = "http-shelly-em";
 const IDLE = { importWh: 5_000, exportWh: 2_000, powerW: 0 };
 
 test("a device's meters share its new password and its new address, and a further channel joins them", async () => {
   await buildProgram();
   const shelly = await startHttpMeter("shelly-pro-em", { secret: "old", channels: () => [IDLE, IDLE, IDLE] });
   const { serial } = shelly;
-  const [byAddress, byName] = [shelly.port, `http://localhost:${shelly.tcpPort}`];
+  const byAddress = shelly.port;
+  const byName = `http://localhost:${shelly.tcpPort}`;
   const found = (port: string, unitId: number): ConnectedMeter => ({
-    ...{ ...IDLE, port, unitId, serial, settings: SETTINGS, definition: DEFINITION, invert: false },
+    ...IDLE,
+    port,
+    unitId,
+    serial,
+    settings: SETTINGS,
+    definition: DEFINITION,
+    invert: false,
     key: { user: null, secret: "new", certificate: null },
   });
   await withCommandStreet(3, async (street) => {

@@ -36,11 +36,9 @@ function withOwner(
     withGateway(
       directory,
       async (page) => {
-        const [owner, code, recoveryCode] = [
-          new Browser(),
-          await ownerCommand(directory, "code"),
-          newRecoveryCode(),
-        ];
+        const owner = new Browser();
+        const code = await ownerCommand(directory, "code");
+        const recoveryCode = newRecoveryCode();
         assert.is(
           await owner.send(
             page.url,
@@ -59,10 +57,8 @@ function withOwner(
 
 /** Returns the roles in which the gateway knows a browser. */
 async function rolesOf(browser: Browser, url: string): Promise<string> {
-  const [{ right, isInstaller }, visitor] = [
-    (await browser.ask(url, "owner")).body,
-    (await browser.ask(url, "site/visitor")).body,
-  ];
+  const { right, isInstaller } = (await browser.ask(url, "owner")).body;
+  const visitor = (await browser.ask(url, "site/visitor")).body;
   return [right === "change" && "owner", isInstaller && "setup", visitor?.account && "tenant"]
     .filter(Boolean)
     .join();
@@ -75,7 +71,9 @@ test("after any series of actions and restarts, exactly the right copies of cook
       await changeTenants(directory, new Map([[ACCOUNT, null]]), randomBytes);
       return (await changeTenants(directory, new Map([[ACCOUNT, {}]]), randomBytes))[ACCOUNT]!.code;
     };
-    let [password, recoveryCode, tenantCode] = [PASSWORD, "", await newTenantCode()];
+    let password = PASSWORD;
+    let recoveryCode = "";
+    let tenantCode = await newTenantCode();
     const known = new Map<Browser, string>();
     const end = (...roles: string[]) => {
       for (const [browser, role] of known) if (roles.includes(role)) known.set(browser, "");
@@ -109,7 +107,8 @@ test("after any series of actions and restarts, exactly the right copies of cook
         if (role !== "setup") known.set(browser, "");
       },
       async (url) => {
-        const [owner, role] = [await signIn(url), draw.one(["setup", "tenant"])!];
+        const owner = await signIn(url);
+        const role = draw.one(["setup", "tenant"])!;
         const listed: { id: string; role: string }[] = (await owner.ask(url, "owner/access")).body.sessions;
         assert.equal(listed.map((one) => one.role).sort(), [...known.values()].filter(Boolean).sort());
         await owner.ask(url, "owner/sessions/end", {
@@ -118,7 +117,8 @@ test("after any series of actions and restarts, exactly the right copies of cook
         end(role);
       },
       async (url) => {
-        const [owner, setupCode] = [(await signIn(url)).copy(), await setupCodeIn(directory)];
+        const owner = (await signIn(url)).copy();
+        const setupCode = await setupCodeIn(directory);
         assert.is(await owner.send(url, "owner/password", { current: password, ...next() }), null);
         end("owner", "setup");
         known.set(owner, "owner");
@@ -212,7 +212,8 @@ test("a recovery code works once, and a wrong code or password changes nothing",
         { code, password: `new ${PASSWORD}`, ...more },
         { isOpen: false },
       );
-    const [second, third] = [newRecoveryCode(), newRecoveryCode()];
+    const second = newRecoveryCode();
+    const third = newRecoveryCode();
     const change = { current: "wrong", password: `new ${PASSWORD}`, recoveryCode: third };
     assert.is(await owner.send(url, "owner/password", change), "PAGE_PASSWORD_WRONG");
     assert.is(
@@ -235,9 +236,12 @@ test("a recovery code works once, and a wrong code or password changes nothing",
   }));
 
 test("a session expires, and the oldest of too many ends", async () => {
-  const [sessions, { now }] = [new Sessions(randomBytes(32), null), Date];
+  const sessions = new Sessions(randomBytes(32), null);
+  const { now } = Date;
   const start = (role: "owner" | "setup") => sessions.start({ role, address: "", device: "" }, "");
-  const [setup, first, second] = [await start("setup"), await start("owner"), await start("owner")];
+  const setup = await start("setup");
+  const first = await start("owner");
+  const second = await start("owner");
   for (let count = 2; count <= MAX_SESSIONS_EACH; count += 1) await start("owner");
   const valid = () =>
     Promise.all([

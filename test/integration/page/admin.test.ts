@@ -47,7 +47,9 @@ test("a household with a gap moves out, and each step follows from the ledger an
 
       const [gap] = (await owner.get<GapsView>("gaps/dep2")).gaps;
       const closing = (usedWh: number): HomeChange => ({
-        ...{ kind: "close-gap", name: "dep2", to: gap!.to },
+        kind: "close-gap",
+        name: "dep2",
+        to: gap!.to,
         meters: gap!.meters.map(({ serial, role, lastWh }) => ({
           serial,
           registersWh: [lastWh[0]! + (role === "consumption" ? usedWh : 0)],
@@ -56,10 +58,8 @@ test("a household with a gap moves out, and each step follows from the ledger an
       assert.is((await owner.post("review", closing(-1))).code, "CLOSING_BELOW_LAST");
       assert.is((await owner.post("review", closing(1e9))).code, "CLOSING_RANGE");
       const moveOut = { kind: "move-out", account: "0002" } as const;
-      const [early, shown] = [
-        await owner.post("review", moveOut),
-        await owner.post("review", closing(2_000)),
-      ];
+      const early = await owner.post("review", moveOut);
+      const shown = await owner.post("review", closing(2_000));
       // The supplier's price is 0.32 per kWh.
       assert.is(shown.chargeMicro, "640000");
       assert.is(await owner.sign(closing(3_000), shown.hash), "PAGE_REVIEW_OUTDATED");
@@ -142,7 +142,8 @@ test("a reset needs the password and the name, and a membership that has ended o
 test("a withdrawn invitation admits nobody, and a used one cannot be withdrawn", () =>
   withInvitingStreet(async (street) => {
     const { dataDirectory } = street.gateway;
-    const [forBert, forCora] = [await street.invite("bert"), await street.invite("cora")];
+    const forBert = await street.invite("bert");
+    const forCora = await street.invite("cora");
     await withdrawInvitation(dataDirectory, "bert");
     await failsWith(async () => joinStreet(await street.home("bert"), forBert), "INVITATION_REPLACED");
     await joinStreet(await street.home("cora"), forCora);
@@ -187,7 +188,8 @@ function withOwner(billed: BilledStreet, directory: string, use: (owner: Owner) 
     prices: { agent: () => agent, street, openAdmin: SEALED_KEYS.openAdmin },
   };
   return withPage({ directory, household, ...modules }, async ({ url }) => {
-    const [browser, code] = [new Browser(), await household.files.newCode()];
+    const browser = new Browser();
+    const code = await household.files.newCode();
     await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
     await use(ownerOf(browser, url));
   });

@@ -105,11 +105,14 @@ test("a backup is out of date by what has changed since its download, and the do
 
 test("a restore refuses bad files, adapts a serial port, writes the genesis last and survives power cuts", () =>
   withTemporaryDirectory(async (root) => {
-    const [old, empty, port] = [await gatewayIn(join(root, "old")), join(root, "new"), join(root, "ttyNew")];
+    const old = await gatewayIn(join(root, "old"));
+    const empty = join(root, "new");
+    const port = join(root, "ttyNew");
     const statement = randomBytes(2_500_000);
     await mkdir(join(old, "accounts"));
     await writeFile(join(old, "accounts", "large.json"), statement);
-    let [file, code] = [Buffer.alloc(0), ""];
+    let file = Buffer.alloc(0);
+    let code = "";
     await withGatewayPage(old, {}, async ({ url }) => {
       const made = await (await installerAt(url)).backUp();
       [file, code] = [made.file, made.code ?? ""];

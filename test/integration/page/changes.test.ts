@@ -37,10 +37,8 @@ test("the owner sees every change, an installer no payment, and nobody else anyt
     const [prices, payment] = await listOf(world);
     assert.equal([prices?.state, prices?.code], ["refused", "POLICY_PAST"]);
     assert.equal(payment?.lines, [{ kind: "received", subject: "dep2", micro: "1000000" }]);
-    const [key, ids] = [
-      await new OwnerFiles(directory, randomBytes).newKey("script", "change"),
-      [prices?.id],
-    ];
+    const key = await new OwnerFiles(directory, randomBytes).newKey("script", "change");
+    const ids = [prices?.id];
     for (const headers of [{ cookie: "" }, { cookie: "", authorization: `Bearer ${key}` }])
       for (const path of ["", "/dismiss", "/review", "/sign"])
         assert.is(
@@ -87,7 +85,9 @@ test("refused prices are signed again only as reviewed, and only once", () =>
   }));
 
 test("a site's entries have one line each, unless one of them has only an English description", () => {
-  const [account, point, at] = ["0007" as SiteAccount, "meter1" as MemberId, intervalIndex(1)];
+  const account = "0007" as SiteAccount;
+  const point = "meter1" as MemberId;
+  const at = intervalIndex(1);
   const street = {
     genesis: new MemoryStreet({ gateways: 1 }).genesis.body,
     names: new Map([[point, "flat-1"]]),
@@ -118,7 +118,8 @@ test("a site's entries have one line each, unless one of them has only an Englis
 });
 
 test("a change names a home as it was typed, and one that has left by no address", () => {
-  const [known, gone] = ["meter1", "meter2"] as [MemberId, MemberId];
+  const known = "meter1" as MemberId;
+  const gone = "meter2" as MemberId;
   const genesis = new MemoryStreet({ gateways: 1 }).genesis.body;
   const street = { genesis, names: new Map([[known, "Oak 1"]]), displayNames: { "oak-2": "Oak 2" } };
   const changes = [

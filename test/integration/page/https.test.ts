@@ -56,7 +56,8 @@ async function overTls(
 
 /** Sets the password over HTTP, signs in over HTTPS, and returns both. */
 async function signIn(page: PageWorld) {
-  const [plain, code] = [new Browser(), await ownerCommand(page.directory, "code")];
+  const plain = new Browser();
+  const code = await ownerCommand(page.directory, "code");
   await plain.send(page.url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
   const body = await plain.sealed(page.url, "owner/sign-in", { password: PASSWORD });
   const { cookie } = await overTls(page, "/page/v1/owner/sign-in", { body });
@@ -87,7 +88,9 @@ if (hasPrograms("HTTPS", "openssl")) {
 
   test("the owner's certificate applies at once and opens its name, and unfit files change nothing", () =>
     withPage({}, async (page) => {
-      const [{ directory }, { plain, cookie }, host] = [page, await signIn(page), "energy.example.org"];
+      const { directory } = page;
+      const { plain, cookie } = await signIn(page);
+      const host = "energy.example.org";
       const create = `req -x509 -newkey rsa:2048 -nodes -subj /CN=${host} -addext subjectAltName=DNS:${host}`;
       for (const name of ["own", "other"])
         openssl(directory, `${create} -keyout ${name}.key -out ${name}.crt`);
@@ -116,7 +119,8 @@ if (hasPrograms("HTTPS", "openssl")) {
 
 test("once HTTPS is required, HTTP only leads there, and its sessions have ended", () =>
   withPage({}, async (page) => {
-    const [{ url, directory }, { plain, cookie }] = [page, await signIn(page)];
+    const { url, directory } = page;
+    const { plain, cookie } = await signIn(page);
     const plainStatus = async (path: string) =>
       (await once(get(url + path, { agent: false }), "response"))[0].resume();
     assert.is(

@@ -26,7 +26,11 @@ const PACKED = join(import.meta.dirname, "../../released/formats/prunedLedger.ta
 /** 512 blocks of one hour, and 15 of 96. */
 const INTERVALS = 1_952;
 /** Columns of the statement that the ledger gave before it was pruned. */
-const [REFERENCE, BOOKED, KIND, RECEIVED, CHANGE] = [0, 3, 4, 8, 14];
+const REFERENCE = 0;
+const BOOKED = 3;
+const KIND = 4;
+const RECEIVED = 8;
+const CHANGE = 14;
 
 type World = {
   open(agent?: Partial<LedgerApi>): LedgerQueries;
@@ -70,7 +74,8 @@ test("each day's sums match the statement, and the daily totals give the same wi
 
 test("the lines are those of the statement, and each passes the browser's check", () =>
   withBooks(async ({ open, rows }) => {
-    const [queries, lines] = [open(), [] as LineView[]];
+    const queries = open();
+    const lines = [] as LineView[];
     for (let to: number | null = 1e9; to !== null; ) {
       const found = await queries.lines({ from: 0, to });
       lines.unshift(...found.lines.toReversed());

@@ -22,12 +22,12 @@ import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";
 import { enrolmentOf, secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
 
-const [TREASURER, ADMIN_PASSPHRASE, SPARE_PASSPHRASE] = [
-  "dep2",
-  "teapot violin harbour",
-  "copper lantern meadow river",
-];
-const [START, MARCH, APRIL] = ["2026-02-27", "2026-03-01", "2026-04-01"];
+const TREASURER = "dep2";
+const ADMIN_PASSPHRASE = "teapot violin harbour";
+const SPARE_PASSPHRASE = "copper lantern meadow river";
+const START = "2026-02-27";
+const MARCH = "2026-03-01";
+const APRIL = "2026-04-01";
 const SOLAR_PEAK_W = 10_000;
 /** A bill may take one cent of the street's rounding, as may the bill before it, and the market trades whole Wh. */
 const TOLERANCE_CENTS = 2.2;
@@ -35,7 +35,13 @@ const ISSUER = "issuer: Elm Street\niban: DE89370400440532013000\n";
 
 const RECIPIENT = {
   name: "Bea Buyer",
-  ...{ address: "", email: "", holder: "", iban: "", bic: "", mandateId: "", mandateDate: "" },
+  address: "",
+  email: "",
+  holder: "",
+  iban: "",
+  bic: "",
+  mandateId: "",
+  mandateDate: "",
 };
 
 type Bills = BillsPreview["bills"];
@@ -61,7 +67,8 @@ async function startRestored(billed: BilledStreet, directory: string): Promise<v
 }
 
 async function run(billed: BilledStreet, root: string): Promise<void> {
-  const [old, empty] = [join(root, "old"), join(root, "new")];
+  const old = join(root, "old");
+  const empty = join(root, "new");
   const blocks = async (count: number) => {
     await billed.street.clock.advance(500);
     for (let block = 0; block < count; block += 1) await billed.nextBlock();

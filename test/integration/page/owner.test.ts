@@ -56,7 +56,8 @@ test("the owner code sets a good password once, and five concurrent guesses lock
 test("a reset ends sessions, keys and open streams at once", () =>
   withPage({}, async (world) => {
     await claim(world, await owner(world, "code"));
-    const [session, key] = [{ cookie: world.cookie() }, bearer(await owner(world, "key", "grafana"))];
+    const session = { cookie: world.cookie() };
+    const key = bearer(await owner(world, "key", "grafana"));
     const stream = await fetch(`${world.url}${EVENTS}`, { headers: key });
     assert.is(stream.headers.get("content-type"), "text/event-stream");
     await claim(world, await owner(world, "reset"));

@@ -28,7 +28,8 @@ test("only the owner and the installer reach the form's routes, even if anyone m
   withPrices({}, async (world) => {
     const { ask, directory } = world;
     const files = new OwnerFiles(directory, randomBytes);
-    const [code, key] = [await files.firstCode(), await files.newKey("script", "change")];
+    const code = await files.firstCode();
+    const key = await files.newKey("script", "change");
     const password = await encrypted(world, KEY_PASSPHRASE);
     await ask(`${API}/owner/claim`, { code, password, isOpen: true });
     assert.is(said(await ask(`${API}/prices`)), "200");

@@ -44,7 +44,9 @@ function withStreet(
 
 async function startStreet(root: string, regulator: string, rules: number) {
   const memory = new MemoryStreet({
-    ...{ gateways: 1, rules, enrolment: (name: string) => enrolmentNamed(name) },
+    gateways: 1,
+    rules,
+    enrolment: (name: string) => enrolmentNamed(name),
     amendGenesis: () => ({ regulatorKey: identityNamed(regulator).publicKey }),
   });
   const gateway = new AdminGateway(memory, root, "dep1");

@@ -109,7 +109,8 @@ async function allRoutes(url: string): Promise<readonly string[]> {
 
 /** Signs in, and returns the headers of that role's requests. */
 async function headersOf(role: Role, url: string, directory: string): Promise<Record<string, string>> {
-  const [browser, files] = [new Browser(), new OwnerFiles(directory, randomBytes)];
+  const browser = new Browser();
+  const files = new OwnerFiles(directory, randomBytes);
   if (role === "viewer") await files.choose({ isOpen: true });
   if (role === "setup") await browser.send(url, "session", { code: OWN_CODE });
   if (role === "owner") {
@@ -132,7 +133,8 @@ test("each route admits exactly its roles", async () => {
     await withTemporaryDirectory((directory) => {
       const household = { ...householdIn(directory), hasFlats: async () => false };
       return withPage({ directory, household }, async ({ url }) => {
-        const [routes, headers] = [await allRoutes(url), await headersOf(role, url, directory)];
+        const routes = await allRoutes(url);
+        const headers = await headersOf(role, url, directory);
         const isLast = (route: string) => Number(route.endsWith("/sign-out"));
         for (const route of routes.toSorted((one, other) => isLast(one) - isLast(other))) {
           const [method = "", path = ""] = route.replace(/:\w+|\{\w+\}/g, "1").split(" ");

@@ -268,7 +268,8 @@ test("an invalid address, a missing key and a folder that cannot be created each
   }));
 
 test("a meter's keys are tried, stored for the gateway alone, and never sent back or logged", () => {
-  const [first, second] = ["0f".repeat(16), "a1".repeat(16)];
+  const first = "0f".repeat(16);
+  const second = "a1".repeat(16);
   const found = { ...TWO_METERS[0]!, definitions: ["p1"], meterSerial: null, needsKey: true };
   const plain = fakeBench([found]);
   const read: typeof plain.read = async (meters) =>

@@ -66,7 +66,8 @@ type Settings = {
 function withSettings(use: (settings: Settings) => Promise<void>): () => Promise<void> {
   return () =>
     withPage({}, async ({ url, directory }) => {
-      const [file, browser] = [await writeConfig(directory, CONFIG), new Browser()];
+      const file = await writeConfig(directory, CONFIG);
+      const browser = new Browser();
       await browser.send(url, "session", { code: OWN_CODE });
       const ask = (route: string, body?: object) => browser.ask(url, route, body);
       const send = async (route: string, form: object, secrets: Secrets = {}) => {
@@ -74,7 +75,9 @@ function withSettings(use: (settings: Settings) => Promise<void>): () => Promise
         return status === 200 ? "ok" : `${body.code} ${body.detail.field ?? ""}`.trim();
       };
       await use({
-        ...{ directory, ask, text: () => readFileSync(file, "utf8") },
+        directory,
+        ask,
+        text: () => readFileSync(file, "utf8"),
         tested: (form, secrets) => send("settings/test", form, secrets),
         save: async (form, secrets, route = "settings/save") =>
           send(route, { revision: (await ask("settings")).body.connections.revision, ...form }, secrets),
@@ -182,7 +185,8 @@ if (hasPrograms("the test of a broker", MOSQUITTO, "openssl"))
       try {
         const pem = ["ca.pem", "key.pem"].map((name) => readFileSync(join(directory, name), "utf8")).join("");
         const form = { ...MQTT, url: `mqtts://127.0.0.1:${port}` };
-        const [trusting, login] = [{ ...form, certificate: pem }, { password: LOGIN.password }];
+        const trusting = { ...form, certificate: pem };
+        const login = { password: LOGIN.password };
         assert.is(await tested(form, login), "CONNECTION_TLS");
         assert.is(await tested(trusting, { password: "wrong" }), "CONNECTION_LOGIN");
         assert.is(await tested({ ...form, url: `mqtt://127.0.0.1:${port}` }, login), "CONNECTION_ANSWER");
@@ -208,8 +212,11 @@ test(
     const [port, closed] = await freePorts(2);
     const relay = await startRelay({
       ...withoutPasses([{ name: "oak-road", members: [OTHER_KEY] }]),
-      ...{ bytesADay: 1e6, listen: [`/ip4/127.0.0.1/tcp/${port}`], secretKey: randomBytes(32) },
-      ...{ clock: systemClock({ trust: "assume" }), logger: eventLog() },
+      bytesADay: 1e6,
+      listen: [`/ip4/127.0.0.1/tcp/${port}`],
+      secretKey: randomBytes(32),
+      clock: systemClock({ trust: "assume" }),
+      logger: eventLog(),
     });
     const [own = ""] = relay.addresses();
     const of = (...relays: readonly string[]) => tested({ kind: "relays", relays, openPort: false });
@@ -248,10 +255,8 @@ test("a silent server times out, and a variable keeps the browser from changing 
       async (host) => {
         const form = { kind: "evcc", url: `http://${host}` } as const;
         await failsWith(() => testConnection(form, file, access as never), "CONNECTION_TIMEOUT");
-        const [place, fixed] = [
-          { file, ports: [] },
-          { ...access, env: { EDSO_SURPLUS_EVCC_URL: form.url } } as never,
-        ];
+        const place = { file, ports: [] };
+        const fixed = { ...access, env: { EDSO_SURPLUS_EVCC_URL: form.url } } as never;
         const { revision, variables } = readConnections(place, fixed);
         assert.equal([variables.evcc, variables.mqtt], [["EDSO_SURPLUS_EVCC_URL"], []]);
         await failsWith(() => changeConnection({ revision, form }, place, fixed), "SETTINGS_OVERRIDDEN");

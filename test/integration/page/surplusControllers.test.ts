@@ -199,7 +199,8 @@ test("sensors appear with the signal, expire after 30 s, and fall to zero with a
 
 test("rates are quarter hours, and expect the neighbours' price only with a forecast surplus", () => {
   const noonMs = Date.UTC(2027, 5, 1, 12);
-  const [from, intervalMs] = [noonMs / 300_000, 300_000];
+  const from = noonMs / 300_000;
+  const intervalMs = 300_000;
   const step = {
     policyVersion: 1,
     trade: "180000",

@@ -143,10 +143,8 @@ test("a store's redirects are not followed, and its answers are limited in size"
     else response.writeHead(307, { location: "/elsewhere" }).end();
   }).listen(0, "127.0.0.1");
   await once(server, "listening");
-  const [url, { signal }] = [
-    `http://127.0.0.1:${(server.address() as AddressInfo).port}/own/`,
-    new AbortController(),
-  ];
+  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/own/`;
+  const { signal } = new AbortController();
   const bucket = objectStore(
     { url, region: "here", accessKeyId: "edso", secret: async () => "secret" },
     signal,

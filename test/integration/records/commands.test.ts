@@ -160,11 +160,9 @@ test("the GridAdmin names and removes a critical household, and any gateway show
 test("@ipld/car can read a CAR file, its CIDs follow the specification, and it restores a lost record", () =>
   withRecords({ gateways: 1, days: 2 }, (records) =>
     withCommands(records, async (run, directory) => {
-      const [file, cids, csv] = [
-        `${directory}/own.car`,
-        await records.cids(),
-        await printed(run, "records fetch"),
-      ];
+      const file = `${directory}/own.car`;
+      const cids = await records.cids();
+      const csv = await printed(run, "records fetch");
       await printed(run, `records export --out ${file} --json`);
       const whole = await readFile(file);
       const found: string[][] = [];

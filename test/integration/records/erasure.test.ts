@@ -147,7 +147,8 @@ test("the records of a member that has left are dropped by the others, and stay 
   }));
 
 test("the owner's store gets each record once it answers, restores a lost block, and deletes what is erased", () => {
-  const [blocks, line] = [new Map<Hash, Uint8Array>(), { isDown: true, keeps: true }];
+  const blocks = new Map<Hash, Uint8Array>();
+  const line = { isDown: true, keeps: true };
   const store: ExternalStore = {
     url: "memory",
     put: async ({ keyEnvelope, block }) => {

@@ -100,7 +100,8 @@ test("an altered, wrong, truncated or oversized block is refused, and requested 
   withRecords({ terms: { copies: 2 } }, async (records) => {
     const [cid = ""] = await records.cids();
     const desk = records.running.find((name) => !records.disk(name).has(cid))!;
-    const [slips, block] = [records.keyEnvelopes("dep1", cid), records.disk("dep1").get(cid)!];
+    const slips = records.keyEnvelopes("dep1", cid);
+    const block = records.disk("dep1").get(cid)!;
     for (const [code, spoil] of SPOILT) {
       const before = await records.street.refused(desk, code);
       records.lies.set("dep1", (answer) =>
@@ -126,7 +127,8 @@ test("a holder refuses forged, unregistered and misplaced records, and deletes o
   withRecords({}, async (records) => {
     const { street } = records;
     const [cid = ""] = await records.cids();
-    const [{ body }, block] = [records.keyEnvelopes("dep1", cid)[0]!, records.disk("dep1").get(cid)!];
+    const { body } = records.keyEnvelopes("dep1", cid)[0]!;
+    const block = records.disk("dep1").get(cid)!;
     const offer = async (signer: string, changes: Partial<RecordEntry>) => {
       const changed = { ...body, entry: { ...body.entry, ...changes } };
       const signature = await signerOf(signer).sign(

@@ -12,7 +12,8 @@ test("after a checkpoint on a full disk, statements fail at once, and a restart 
   const lack = await mountLack();
   if (lack !== null) return leaveOut("the embedded database on a full disk", lack);
   await withSmallDisk(96, async ({ directory }) => {
-    const [path, filler] = [join(directory, "database"), join(directory, "filler")];
+    const path = join(directory, "database");
+    const filler = join(directory, "filler");
     const database = await openPglite(path);
     await database.query("create table kept as select 7 as number");
     const { bavail, bsize } = await statfs(directory);

@@ -19,7 +19,8 @@ const test = suite("the version of the embedded database");
 test("is that of the installed PGlite, and the changelog has the steps if a release had another", () =>
   withUnpacked("c8f0e240/region.tar.br", async (directory) => {
     const data = join(directory, "data");
-    const [database, aside] = [join(data, "database"), join(data, "database.old")];
+    const database = join(data, "database");
+    const aside = join(data, "database.old");
     const run = (...words: string[]) => edsoRegion([...words, "--data", data]);
     const released = versionOfFiles(database);
     // While PGlite has the released version, the files are given the one before it.

@@ -275,11 +275,9 @@ onPostgres("health and metrics show a full database and a failing job", async ({
     transaction: (work) => (disk.isFull ? full() : real.transaction(work)),
   };
   const service = await startService({
-    ...{
-      openDatabase: async () => database,
-      log: eventLog(),
-      metricsAddress: { host: "127.0.0.1", port: 0 },
-    },
+    openDatabase: async () => database,
+    log: eventLog(),
+    metricsAddress: { host: "127.0.0.1", port: 0 },
     jobs: [{ name: "writer", everyMs: 50, run: (region) => region.database.transaction(async () => {}) }],
   });
   const scrape = async () =>

@@ -25,7 +25,8 @@ test("do not depend on the server's defaults, on any connection of the pool", as
   const cluster = await new PostgresCluster(UNUSUAL).start();
   try {
     const database = await openPostgres(cluster.url);
-    const [day, at] = ["2027-03-04", new Date("2027-03-04T05:06:07.089Z")];
+    const day = "2027-03-04";
+    const at = new Date("2027-03-04T05:06:07.089Z");
     const given = [day, at, Uint8Array.of(0, 65), [null]];
     const answers = await Promise.all([
       database.query(VALUES, given),
@@ -33,8 +34,16 @@ test("do not depend on the server's defaults, on any connection of the pool", as
       database.transaction((queries) => queries.query(VALUES, given)),
     ]).finally(() => database.close());
     const expected = {
-      ...{ day, at, midnight: new Date(day), hour: "01:00:00", bytes: "\\x0041", letter: "ä" },
-      ...{ float: 0.1 + 0.2, backslash: "\\n", element: null, isolation: "read committed" },
+      day,
+      at,
+      midnight: new Date(day),
+      hour: "01:00:00",
+      bytes: "\\x0041",
+      letter: "ä",
+      float: 0.1 + 0.2,
+      backslash: "\\n",
+      element: null,
+      isolation: "read committed",
     };
     assert.equal(answers, Array(3).fill([expected]));
   } finally {

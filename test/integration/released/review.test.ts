@@ -148,7 +148,10 @@ function treasurerOf({ past, agent, run }: ContinuedLedger, data: string) {
     return past.settle(1);
   };
   return {
-    ...{ data, past, agent, ok },
+    data,
+    past,
+    agent,
+    ok,
     review: async () => (JSON.parse(await ok("books review --json")) as BooksReviewView).findings,
     async follow({ changes, commands }: Finding) {
       const entries = changes.map((entry) => entry.replace("RATE", "25"));

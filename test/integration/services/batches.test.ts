@@ -64,7 +64,8 @@ test("after the upgrade from version 5, one block takes 200 payments that the DS
 
 test("ten homes are admitted by one block and trade two heights later, and only those online get a vote", async () => {
   const newcomers = Array.from({ length: 10 }, (_, index) => `dep${index + 3}`);
-  const [online, offline] = [newcomers.slice(0, 3), newcomers.slice(3)];
+  const online = newcomers.slice(0, 3);
+  const offline = newcomers.slice(3);
   const energies = { dep1: [900, 0], dep3: [0, 50], dep4: [0, 50], dep5: [0, 50] } as const;
   const street = new MemoryStreet({ gateways: 12, newcomers });
   await street.start(offline);

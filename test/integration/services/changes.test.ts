@@ -49,7 +49,12 @@ async function running(options: Partial<StreetOptions> = {}) {
       replaces,
     );
   return {
-    ...{ street, first, stores, skipped, agent, submit },
+    street,
+    first,
+    stores,
+    skipped,
+    agent,
+    submit,
     issues: (...amounts: number[]) =>
       amounts.map((amount) => ({ kind: "issue", to, amount: microCoins(BigInt(amount)) }) as const),
     outcomes: (name: string) =>
@@ -332,7 +337,8 @@ test("a waiting file of release 0.2.0 outlasts a full disk, and is not offered o
     accepted(await submit("dep2", 1, issues(1, 9)));
     await street.pass(3, {});
     await storePendingTransaction(data, 1, encodeTransaction(byAdmin(street.context, 1, issues(9)[0]!)));
-    const [{ keep }, filesLeft] = [stores.dep1!, [] as number[]];
+    const { keep } = stores.dep1!;
+    const filesLeft = [] as number[];
     for (const write of [() => Promise.reject(new Error("the disk is full")), keep]) {
       stores.dep1!.keep = write;
       await adoptWaiting(data, first, [], eventLog());
@@ -353,7 +359,8 @@ test("a recovery names a lost voter that joined after the founding", () =>
     await street.pass(4, {});
     const names = ["dep1", "dep2", "dep3"];
     for (const name of names) street.cutPower(name);
-    const [reports, blocks] = [await reportsOf(street, names), street.gateway("dep1").storeDisk];
+    const reports = await reportsOf(street, names);
+    const blocks = street.gateway("dep1").storeDisk;
     const run = await adminRecover(street, directory, {
       reports,
       blocks,

@@ -55,7 +55,8 @@ function week(isReached: boolean): StreetReport {
   const settled: SettledInterval[] = [];
   let storedWh = BATTERY.reserveWh;
   for (let at = 0; at < CLEARNESS.length * DAY; at++) {
-    const [given, taken] = [street.dispatched("store", "discharge"), street.dispatched("store", "charge")];
+    const given = street.dispatched("store", "discharge");
+    const taken = street.dispatched("store", "charge");
     storedWh += taken - given;
     assert.ok(storedWh >= BATTERY.reserveWh && storedWh <= BATTERY.capacityWh, `battery in interval ${at}`);
     if (at % 4 === 0) offerBattery(street, storedWh);

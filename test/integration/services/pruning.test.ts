@@ -197,7 +197,8 @@ pruning(
 
 pruning("is not damage to a running audit, but a broken membership history below the base is", async () => {
   const audited = async (disk: StoreDisk, unaudited: Unaudited | null) => {
-    const [clock, faults] = [new FakeClock(), [] as unknown[]];
+    const clock = new FakeClock();
+    const faults = [] as unknown[];
     const audit = new LedgerAudit({
       context,
       store: memoryStore(disk),

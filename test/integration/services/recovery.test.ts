@@ -68,7 +68,8 @@ test("after two of four lost their votes permanently, one is declared lost and t
     await street.pass(2, ENERGIES);
     for (const name of ["dep1", "dep2"]) street.cutPower(name);
     await street.pass(1, {});
-    const [first, dep3] = [street.gateway("dep1"), street.gateway("dep3")];
+    const first = street.gateway("dep1");
+    const dep3 = street.gateway("dep3");
     const heightBefore = first.storeDisk.blocks.length;
     loseVoteJournal(dep3);
     const left = ["dep1", "dep2", "dep3"];

@@ -119,15 +119,11 @@ test("submits a delivered policy, and reports what took effect and what it refus
       kind: "policy",
       signed: signPolicy(testPolicy(street.genesis.body.firstInterval + 50, { version }), key),
     }) as const;
-  const [futile, good] = [
-    byAdmin(street.context, 1, policy(1, "heir")),
-    byAdmin(street.context, 2, policy(1)),
-  ];
+  const futile = byAdmin(street.context, 1, policy(1, "heir"));
+  const good = byAdmin(street.context, 2, policy(1));
   const revoke = { kind: "revoke", member: enrolledMember(enrolmentOf("dep1").body) } as const;
-  const [forged, other] = [
-    byAdmin(street.context, 3, policy(2), "heir"),
-    byAdmin(street.context, 3, { kind: "roster", change: revoke }),
-  ];
+  const forged = byAdmin(street.context, 3, policy(2), "heir");
+  const other = byAdmin(street.context, 3, { kind: "roster", change: revoke });
   await street.start();
   for (const transactions of [[futile, good], [forged], [other]]) {
     region.transactions = transactions;
@@ -198,7 +194,8 @@ test("names a refusal at once, ends a contact with a service that stores nothing
 });
 
 test("waits an hour before it proposes a gap, and reports a ledger that it cannot read", async () => {
-  let [base, isBroken] = [0, true];
+  let base = 0;
+  let isBroken = true;
   const { street, region, fault } = connected({
     gateways: 1,
     intervalMs: 15 * MINUTE_MS,

@@ -58,7 +58,9 @@ async function streetAfterRestore(createVoteJournal: CliDependencies["createVote
   await street.start();
   await street.pass(3, {});
   await withTemporaryDirectory(async (root) => {
-    const [data, file, restored] = [join(root, "dep2"), join(root, "dep2.backup"), join(root, "new")];
+    const data = join(root, "dep2");
+    const file = join(root, "dep2.backup");
+    const restored = join(root, "new");
     await writeGateway(street, "dep2", data);
     const given = { ...REAL_DISK, createVoteJournal, answers: PASSPHRASE };
     const made = await edso(["backup", "--data", data, "--out", file], given);

@@ -71,7 +71,8 @@ test("a gateway without the new version reports this, is still settled, and catc
   const warned = await status("dep4");
   assert.equal([warned.participation, warned.rules?.needsUpdate], ["voter", true]);
   await pass(10);
-  const [behind, ahead] = [await status("dep4"), await status("dep1")];
+  const behind = await status("dep4");
+  const ahead = await status("dep1");
   assert.equal(
     [behind.ledger.height, behind.observesCode, behind.settlement.state],
     [7, "RULES_UNKNOWN", "settling"],

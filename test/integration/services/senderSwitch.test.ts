@@ -10,13 +10,17 @@ import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 const ENERGIES = { dep1: [500, 200], dep2: [0, 400] } as const;
 const SETTING = "https://region.test";
 const linkTo = (url: string, caPem: string | null = null): RegionLink => ({
-  ...{ kind: "connected", url, caPem, delegates: null },
+  kind: "connected",
+  url,
+  caPem,
+  delegates: null,
 });
 
 /** Starts two gateways, of which only `dep2` has `region.url`. */
 async function started() {
   const region = new StandInRegion(() => street);
-  const [opened, posted] = [[] as RegionAddress[], new Set<string>()];
+  const opened = [] as RegionAddress[];
+  const posted = new Set<string>();
   const accessOf = (name: string): RegionAccess => {
     const { link, publicGenesis } = region.accessOf(name, true);
     const counted = (url: string): NonNullable<typeof link> => ({

@@ -30,11 +30,17 @@ test("pass through a neighbour beside an older release, are renewed, and are ref
     ["dep2", "dep4"],
   ] as const;
   const street = await openLibp2pStreet({ gateways: ["dep1", "dep2", "dep3", "dep4"], links });
-  const [clock, state, refused] = [new FakeClock(), { nextInterval: 0 }, new Set<string>()];
+  const clock = new FakeClock();
+  const state = { nextInterval: 0 };
+  const refused = new Set<string>();
   const start = async (name: string, stored: Uint8Array | null = null) => {
     const file = (bytes: Uint8Array | null) => ({ load: async () => bytes, keep: async () => {} });
     const notices = new UploadNotices({
-      ...{ context, clock, self: idOf(name), signer: signerOf(name), logger: eventLog() },
+      context,
+      clock,
+      self: idOf(name),
+      signer: signerOf(name),
+      logger: eventLog(),
       ledger: { state, next: context } as never,
       transport: street.gateway(name).transport,
       refusals: { note: (code) => void refused.add(code) },

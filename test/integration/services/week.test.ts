@@ -6,7 +6,8 @@ import { HOMES, week } from "../../support/streets/meteredWeek.ts";
 const test = suite("a week of six homes");
 
 test("with sleep, dips, outages and a swap, every Wh is counted and no balance is off by half a ledger unit", async () => {
-  const [perfect, field] = [await week(false), await week(true)];
+  const perfect = await week(false);
+  const field = await week(true);
   for (const name of Object.keys(HOMES)) {
     const { coins } = perfect.standing(name);
     assert.equal({ ...field.standing(name), coins }, perfect.standing(name), name);

@@ -31,7 +31,8 @@ type Service = {
 /** Starts the script for each connection, as systemd does. Its PATH holds nothing but the stand-ins. */
 function withService(use: (service: Service) => Promise<void>): Promise<void> {
   return withTemporaryDirectory(async (root) => {
-    const [socketPath, log] = [join(root, "clock.sock"), join(root, "calls")];
+    const socketPath = join(root, "clock.sock");
+    const log = join(root, "calls");
     const install = (program: string, status: number) =>
       writeFile(
         join(root, program),

@@ -70,7 +70,8 @@ test("every kind of damage to either kind of file is ignored, reported and repai
   withTemporaryDirectory(async (data) => {
     const gateway = new TotalsGateway(LEDGER, data);
     const { files } = await gateway.update();
-    const [sound, right] = [await contentsOf(gateway), await answersOf(gateway.withoutTotals())];
+    const sound = await contentsOf(gateway);
+    const right = await answersOf(gateway.withoutTotals());
     for (const [name, damage] of Object.entries(DAMAGES)) {
       for (const kind of ["household", "accounts"]) {
         const paths = [...sound.keys()].filter((one) => one.includes(kind));

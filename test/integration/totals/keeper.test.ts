@@ -69,8 +69,11 @@ test.run();
 function keeperIn(data: string, freeBytes = 2 ** 32) {
   const gateway = new TotalsGateway(LEDGER, data);
   const { block, ...source } = gateway.source();
-  const [timers, delays, listeners] = [new Set<() => void>(), [] as number[], new Set<() => void>()];
-  const [ledger, logger] = [{ state: HEAD }, eventLog()];
+  const timers = new Set<() => void>();
+  const delays = [] as number[];
+  const listeners = new Set<() => void>();
+  const ledger = { state: HEAD };
+  const logger = eventLog();
   const failures: unknown[] = [];
   const after = (delayMs: number, callback: () => void) => {
     delays.push(delayMs);

@@ -30,7 +30,8 @@ for (const street of STREETS)
       const { written } = await gateway.update();
       assert.equal(await checkTotals(gateway.source()), { checked: written, unused: 0 });
       assert.ok(written > 0);
-      const [first, end] = [gateway.ledger.context.genesis.firstInterval, gateway.source().nextInterval];
+      const first = gateway.ledger.context.genesis.firstInterval;
+      const end = gateway.source().nextInterval;
       assert.is((await gateway.sums([first, end])).includes('"saved"'), street.hasCurrency === true);
       const random = seededRandom(seed);
       const edge = () => {

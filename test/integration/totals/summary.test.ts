@@ -35,10 +35,8 @@ const test = suite("a summary from the daily totals");
 test("the command prints the same with and without totals, and with the agent running or stopped", () =>
   withTemporaryDirectory(async (directory) => {
     const agreed = { street, disk: pruned, release: null };
-    const [data, plain] = [
-      await writeStreet(agreed, join(directory, "a")),
-      await writeStreet(agreed, join(directory, "b")),
-    ];
+    const data = await writeStreet(agreed, join(directory, "a"));
+    const plain = await writeStreet(agreed, join(directory, "b"));
     await new TotalsGateway({ context, disk: whole }, data, "dep2").update();
     const disk = withChangedArchives({ ranges: async () => (await pruned.statements.ranges()).slice(2) });
     const opened: number[] = [];
@@ -156,7 +154,8 @@ function counted(opened: number[]): ArchiveStore["archive"] {
 /** Returns 1,024 hours that are due to be pruned, in which dep1 becomes dep3 and then dep4. */
 async function fourArchives(): Promise<StoreDisk> {
   const disk = emptyStoreDisk();
-  const [ledger, households] = [await paperLedger(context, memoryStore(disk)), new PaperHouseholds()];
+  const ledger = await paperLedger(context, memoryStore(disk));
+  const households = new PaperHouseholds();
   households.handOver("dep1", "dep3");
   households.handOver("dep3", "dep4");
   const rekey = (before: string, after: string): Wish => ({

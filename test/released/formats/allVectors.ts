@@ -58,7 +58,8 @@ function differences(
 }
 
 function firstDifference(frozen: unknown, today: unknown): string {
-  const [before, after] = [JSON.stringify(frozen), JSON.stringify(today ?? null)];
+  const before = JSON.stringify(frozen);
+  const after = JSON.stringify(today ?? null);
   let at = 0;
   while (at < before.length && before[at] === after[at]) at += 1;
   const near = (written: string) => written.slice(Math.max(0, at - 16), at + 32);

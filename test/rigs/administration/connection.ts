@@ -21,7 +21,8 @@ const STEPS = ["end-delegation", "disconnect", "forbid", "allow"] as const;
 /** Uses the web UI if the gateway has one, and the command otherwise. */
 export async function changeConnection({ gateway, ui, draw }: User): Promise<Told> {
   const { link, waiting } = (await gateway.edso("street region show")).json() as RegionConnectionView;
-  const [newest, url] = [waiting ?? link, `https://region-${draw.unused()}.test`];
+  const newest = waiting ?? link;
+  const url = `https://region-${draw.unused()}.test`;
   const change: LinkChange = draw.chance(0.4)
     ? { kind: "connect", url, caPem: null, delegate: draw.chance(0.7) }
     : { kind: draw.one(STEPS) ?? "forbid" };

@@ -91,7 +91,10 @@ export class AdminGateway {
       : ["--json"];
     const inviter = this.#run?.inviter;
     return edso([...line.split(" "), ...json, ...(directory === null ? [] : ["--data", directory])], {
-      ...{ agentClient, readerTools, openAdminKey: admin, answers: "any passphrase" },
+      agentClient,
+      readerTools,
+      openAdminKey: admin,
+      answers: "any passphrase",
       ...(inviter && { openInvitations: async (path) => inviter.open(path) }),
       loadIdentity: async (path) =>
         identityNamed(path === join(this.directory, "keys") ? this.name : "grid-admin"),

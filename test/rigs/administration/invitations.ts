@@ -33,7 +33,11 @@ export class Inviter {
       this.#handler = handler;
     };
     this.service = new InvitationService({
-      ...{ dataDirectory, ledger, reception, logger, clock: heldDuringChecks(street.clock) },
+      dataDirectory,
+      ledger,
+      reception,
+      logger,
+      clock: heldDuringChecks(street.clock),
       changes,
       listChanges: () => view.changes.settledList(),
       papers: async () => ({
@@ -78,7 +82,8 @@ export class Inviter {
       callInviter: async ({ secretKey, address, request }) => {
         const ask = async (bytes: Uint8Array) =>
           (await this.#handler?.({ peerId: peerIdOf(secretKey), bytes })) ?? null;
-        const [answer, inviter] = [await ask(request), identityNamed(this.#name).peerId];
+        const answer = await ask(request);
+        const inviter = identityNamed(this.#name).peerId;
         return answer === null
           ? "unreachable"
           : { inviter, address, through: "door", answer, ask, end: async () => {} };

@@ -83,7 +83,8 @@ export const OPERATIONS: readonly Operation[] = [
 ];
 
 async function pay(user: User) {
-  const [{ name: account }, amount] = [await anyMember(user), user.draw.unused()];
+  const { name: account } = await anyMember(user);
+  const amount = user.draw.unused();
   const run = await user.gateway.sign(`admin payment --account ${account} --paid-in ${amount} --reason dues`);
   if (run.exit === 0) user.papers.payments.push({ account, amount, sequence: run.json().sequence });
   return toldBy(run, `payment ${amount}`);
@@ -138,7 +139,8 @@ async function takeOver({ gateway, draw }: User) {
 }
 
 async function issue(user: User) {
-  const [{ name }, amount] = [await anyMember(user), user.draw.unused()];
+  const { name } = await anyMember(user);
+  const amount = user.draw.unused();
   return toldBy(await user.gateway.sign(`admin issue --to ${name} --amount ${amount}`), `issue ${amount}`);
 }
 
@@ -157,7 +159,8 @@ async function setPricesInWebUi({ ui, draw }: User) {
 async function signOffline(user: User) {
   const { street, gateway, draw, papers } = user;
   const { nextAdminSequence, waitingAdminTransactions = [] } = await gateway.api.charter();
-  const [amount, path] = [draw.unused(), street.newPath()];
+  const amount = draw.unused();
+  const path = street.newPath();
   const offline = `--genesis ${genesisPath(gateway.directory)} --sequence ${nextAdminSequence + waitingAdminTransactions.length}`;
   const run = await gateway.edso(
     `admin issue --to dep1 --amount ${amount} --admin-keys keys ${offline} --out ${path}`,
@@ -208,7 +211,8 @@ async function revoke(user: User) {
 }
 
 async function setCritical(user: User) {
-  const [{ name, address }, kind] = [await anyMember(user), user.draw.chance(0.7) ? "critical" : "ordinary"];
+  const { name, address } = await anyMember(user);
+  const kind = user.draw.chance(0.7) ? "critical" : "ordinary";
   return toldBy(await user.gateway.sign(`admin ${kind} ${name}`), `${kind} ${address}`);
 }
 

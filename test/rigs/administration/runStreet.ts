@@ -49,7 +49,9 @@ const LAST_INTERVALS = 3;
 /** Runs one street. It replaces `Date.now` meanwhile, because commands take the date from there. */
 export async function runStreet(run: StreetRun): Promise<readonly Finding[]> {
   const { seed, database, wrapChanges, onEvent } = run;
-  const [draw, model, realNow] = [drawFrom(seed), new Model(), Date.now];
+  const draw = drawFrom(seed);
+  const model = new Model();
+  const realNow = Date.now;
   const plan = drawPlan(draw, run);
   const street = new Street(await cheapDirectory("administration"), plan, wrapChanges);
   const { clock, gateways } = street.memory;

@@ -65,7 +65,8 @@ export async function book({ gateway, draw }: User) {
 
 /** Moves a new tenant in yesterday, today or tomorrow. */
 async function move({ gateway, ui, draw, papers }: User, flat = draw.one([FIRST_FLAT, ...papers.flats])) {
-  const [to, on] = [`${draw.unused()}`, dayAt(Date.now() + draw.whole(-1, 1) * DAY_MS)];
+  const to = `${draw.unused()}`;
+  const on = dayAt(Date.now() + draw.whole(-1, 1) * DAY_MS);
   if (ui === null) {
     const run = await gateway.sign(`site move ${flat} --to ${to} --on ${on}`);
     // The flat's enrolment may be waiting or refused.
@@ -130,7 +131,8 @@ function anyBills({ draw }: User) {
 async function changeMeters(user: User) {
   const { street, gateway, draw, model, papers } = user;
   if (gateway !== street.admins[0]) return null;
-  const [added, [oldest]] = [`flat${draw.unused()}`, papers.flats];
+  const added = `flat${draw.unused()}`;
+  const [oldest] = papers.flats;
   const isEnrolled = model.listed.some(
     ({ labels, view }) => view.state === "applied" && labels.includes(`enrol ${oldest}`),
   );

@@ -159,7 +159,8 @@ export class Street {
       this.memory,
       voters.filter((name) => this.installed.has(name)),
     );
-    const [[admin], out] = [this.admins, this.newPath()];
+    const [admin] = this.admins;
+    const out = this.newPath();
     const words = [
       `admin recover --genesis ${genesisPath(admin.directory)} --blocks ${blocks} --out ${out} --admin-keys keys --force`,
       ...lost.map((name) => `--lost ${name}`),
@@ -178,10 +179,8 @@ export class Street {
 
   /** Returns the longest chain. If that begins at a snapshot, other gateways supply the older blocks. */
   wholeChain(): StoreDisk {
-    const [longest, others] = [
-      this.longestChain(),
-      this.memory.gateways.map(({ storeDisk }) => storeDisk.blocks),
-    ];
+    const longest = this.longestChain();
+    const others = this.memory.gateways.map(({ storeDisk }) => storeDisk.blocks);
     return {
       ...longest,
       blocks: Object.assign([], ...others, longest.blocks).slice(0, longest.blocks.length),

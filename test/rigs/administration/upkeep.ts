@@ -11,9 +11,11 @@ import { type Told, toldBy } from "./model.ts";
 import type { User } from "./operations.ts";
 
 export async function approveMeter(user: User): Promise<Told | null> {
-  const [{ street, gateway, draw }, guest] = [user, await anyGuest(user)];
+  const { street, gateway, draw } = user;
+  const guest = await anyGuest(user);
   if (guest === undefined) return null;
-  const [former, serial] = [enrolmentNamed(guest.name).body, `roof${draw.unused()}`];
+  const former = enrolmentNamed(guest.name).body;
+  const serial = `roof${draw.unused()}`;
   const body = {
     ...former,
     meters: [...former.meters, { serial, role: "generation", fuel: "solar" } as const],
@@ -28,7 +30,8 @@ export async function approveMeter(user: User): Promise<Told | null> {
 }
 
 export async function replaceGateway(user: User): Promise<Told | null> {
-  const [{ street, gateway, draw }, guest] = [user, await anyGuest(user)];
+  const { street, gateway, draw } = user;
+  const guest = await anyGuest(user);
   if (guest === undefined) return null;
   const { name, address } = guest;
   const code = await gateway.invite({

@@ -35,11 +35,9 @@ export function withWebUi(
   { api, directory }: Pick<AdminGateway, "api" | "directory">,
   use: (ui: WebUi) => Promise<void>,
 ): Promise<void> {
-  const [agent, street, admin] = [
-    () => api,
-    async () => memory.context,
-    async () => identityNamed("grid-admin"),
-  ];
+  const agent = () => api;
+  const street = async () => memory.context;
+  const admin = async () => identityNamed("grid-admin");
   const ledger = {
     head: async () => (await api.status()).ledger,
     block: api.block,
@@ -64,7 +62,8 @@ export function withWebUi(
 
 async function signIn(page: PageWorld): Promise<WebUi> {
   const manager = await managerOf(page, KEY_FILE);
-  const [{ ask }, { job, signed, secretFor, upload }] = [page, manager];
+  const { ask } = page;
+  const { job, signed, secretFor, upload } = manager;
   const changeAccounts = async (change: object) => {
     const { digest, code } = await job("review", change);
     return code ?? (await job("commit", signed(change, digest))).code ?? null;

@@ -181,7 +181,8 @@ async function sepaChecks(printed: string, { figures }: Bill, schema: string): P
 function codeChecks(pdf: string): readonly Check[] {
   const text = output("pdftotext", "-layout", pdf, "-");
   const printed = (pattern: RegExp) => pattern.exec(text)?.[1]?.replaceAll(" ", "") ?? "missing";
-  const [amount, reference] = [printed(/Amount due +€(\S+)/), printed(/Payment reference +(RF[\d ]+)/)];
+  const amount = printed(/Amount due +€(\S+)/);
+  const reference = printed(/Payment reference +(RF[\d ]+)/);
   const expected = ["BCD", "002", "1", "SCT", "", PAYEE.name, PAYEE.iban, `EUR${amount}`, "", reference];
   const code = scanned(pdf);
   // ISO 11649 moves the first four characters to the end, and counts R as 27 and F as 15.

@@ -149,12 +149,10 @@ function totalsOf(spans: readonly MeterPeriod[]): { readonly generated: bigint; 
     const span = spans.find((one) => one.role === role);
     return span === undefined ? null : span.end[register]! - span.start[register]!;
   };
-  const [made, used, imported, exported] = [
-    of("generation", 0),
-    of("consumption", 0),
-    of("grid", 0),
-    of("grid", 1),
-  ];
+  const made = of("generation", 0);
+  const used = of("consumption", 0);
+  const imported = of("grid", 0);
+  const exported = of("grid", 1);
   if (imported === null || exported === null) return { generated: made ?? 0n, consumed: used ?? 0n };
   if (made === null) return { generated: exported, consumed: imported };
   return { generated: made, consumed: made - exported + imported };

@@ -63,7 +63,8 @@ export function permutationFree(): CampaignProperty {
   return property(settledCase(), (street) => {
     const { terms } = street;
     const turnedRound = { ...street, terms: { ...terms, bids: [...terms.bids].reverse() } };
-    const [one, other] = [traded(street, street.input), traded(turnedRound, street.permuted)];
+    const one = traded(street, street.input);
+    const other = traded(turnedRound, street.permuted);
     return textOf(one) === textOf(other) ? [] : ["permutation-matters"];
   });
 }
@@ -74,7 +75,8 @@ export function cutBounded(): CampaignProperty {
     marketCase().filter(({ cut }) => cut !== null),
     ({ input, cut }) => {
       if (cut === null) return [];
-      const [whole, parted] = [balance(input), balance(cutInput(input, cut))];
+      const whole = balance(input);
+      const parted = balance(cutInput(input, cut));
       return cutViolations(whole, parted, cut.member, cut.parts.length);
     },
   );
@@ -83,7 +85,8 @@ export function cutBounded(): CampaignProperty {
 /** No member pays above its limit or sells below it, no willing pair is left, and no other price allows more trade. */
 export function auctionRational(): CampaignProperty {
   return property(auctionCase(), ({ input, permuted, preferences }) => {
-    const [cleared, again] = [clear(input), clear(permuted)];
+    const cleared = clear(input);
+    const again = clear(permuted);
     const trades = pair(cleared.sold, cleared.bought, preferences);
     const same = pair(again.sold, again.bought, preferences);
     return [

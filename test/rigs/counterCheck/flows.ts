@@ -25,7 +25,8 @@ function home(seed: number): (second: number) => number {
 function roof(seed: number, peakW: number): (second: number) => number {
   const sun = solarGeneration({ seed, peakW });
   const random = seededRandom(seed, 11);
-  let [day, cloud] = [1, 1];
+  let day = 1;
+  let cloud = 1;
   return (second) => {
     if (second % DAY === 0) day = random() < 0.3 ? 0.1 : 1;
     if (random() < 1 / 120) cloud = random() < 0.3 ? 0.3 : 1;
@@ -57,9 +58,12 @@ function pulsed(seed: number, [watts, on, period, hours]: readonly [number, numb
 }
 
 function grid(seed: number, capacityWh: number, isByPhase = false): Flow {
-  const [load, sun, store] = [home(seed), roof(seed, 8_000), battery(capacityWh, 5_000)];
+  const load = home(seed);
+  const sun = roof(seed, 8_000);
+  const store = battery(capacityWh, 5_000);
   return (second) => {
-    const [loadW, sunW] = [load(second), sun(second)];
+    const loadW = load(second);
+    const sunW = sun(second);
     const plantW = sunW + store(-sunW - loadW);
     return { powerW: loadW + plantW, ...(isByPhase && { countedW: [loadW / 3 + plantW, (2 * loadW) / 3] }) };
   };
@@ -67,7 +71,9 @@ function grid(seed: number, capacityWh: number, isByPhase = false): Flow {
 
 /** An inverter with a battery on its DC side, which may also be charged from the grid at night. */
 function hybrid(seed: number, counts: "dc" | "ac", peakW: number, chargesAtNight = false): Flow {
-  const [load, sun, store] = [home(seed), roof(seed, peakW), battery(20_000, 5_000)];
+  const load = home(seed);
+  const sun = roof(seed, peakW);
+  const store = battery(20_000, 5_000);
   return (second) => {
     const dcW = sun(second);
     const usableW = Math.min(0, 0.96 * dcW + 50);
@@ -97,11 +103,14 @@ export const FLOWS = {
   dcYieldInWinter: (seed) => hybrid(seed, "dc", 800, true),
   acYield: (seed) => hybrid(seed, "ac", 8_000),
   battery: (seed) => {
-    const [load, sun, store] = [home(seed), roof(seed, 8_000), battery(15_000, 5_000)];
+    const load = home(seed);
+    const sun = roof(seed, 8_000);
+    const store = battery(15_000, 5_000);
     return (second) => ({ powerW: 30 + store(-sun(second) - load(second)) });
   },
   hiddenLoads: (seed) => {
-    const [shown, hidden] = [grid(seed, 10_000), home(seed + 1)];
+    const shown = grid(seed, 10_000);
+    const hidden = home(seed + 1);
     return (second) => {
       const { powerW } = shown(second);
       return { powerW, countedW: [powerW + hidden(second)] };

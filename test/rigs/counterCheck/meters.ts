@@ -82,7 +82,11 @@ export class FlowMeter {
     this.#startMs = clock.nowMs();
     const { role, is, definition = "simulated", durationMs = 100 } = kind;
     this.metered = {
-      ...{ role, definition, unitId: 1, port: "bus", isAlwaysOn: is !== "inverter" && is !== "sleeping" },
+      role,
+      definition,
+      unitId: 1,
+      port: "bus",
+      isAlwaysOn: is !== "inverter" && is !== "sleeping",
       ...((is === "telegram" || is === "hourly") && { telegramTimeoutMs: 25_000 }),
       meter: {
         sampleDurationMs: durationMs,
@@ -124,7 +128,8 @@ export class FlowMeter {
   }
 
   #sample(): MeterSample {
-    const [sample, { is }] = [this.counted(), this.#kind];
+    const sample = this.counted();
+    const { is } = this.#kind;
     if (is === "sleeping" && sample.activePower === 0) throw TIMEOUT;
     if (is === "unreliable" && this.#second % (5 * HOUR) > 4 * HOUR) throw TIMEOUT;
     if (is !== "hourly") return sample;

@@ -69,7 +69,8 @@ async function run({ days, waitDays, seed, seeds, only }: Options): Promise<Tota
 async function healthy(kind: MeterKind, seed: number, days: number): Promise<CheckedHome> {
   const home = await new CheckedHome(kind, seed).start();
   for (let day = 1; day <= days; day++) {
-    const [upHours, downHours] = [(7 * day) % 19, day % 3 === 0 ? day % 5 : null];
+    const upHours = (7 * day) % 19;
+    const downHours = day % 3 === 0 ? day % 5 : null;
     await home.run(upHours);
     if (day === 17) home.meter.replace("2");
     if (downHours !== null) await home.restart(downHours, day % 2 === 0 ? "stop" : "power cut");

@@ -28,7 +28,8 @@ const GERMAN = new Intl.DateTimeFormat("de", {
 });
 
 export function madeUpMonth(from: string, days: number): Month {
-  const [time, random] = [new LocalTime(TIME_ZONE), seededRandom(1)];
+  const time = new LocalTime(TIME_ZONE);
+  const random = seededRandom(1);
   const [start = 0, end = 0] = [from, laterDate(from, days)].map((day) => time.instantOf(day) / QUARTER_MS);
   const missingDay = laterDate(from, Math.floor(days / 2));
   const written = (at: number) => GERMAN.format(at * QUARTER_MS).replace(",", "");

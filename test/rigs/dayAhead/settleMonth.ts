@@ -49,11 +49,9 @@ export async function settleMonth(
   supplierPaidBy: SupplierPayer,
 ): Promise<Settled> {
   const street = await streetOf(month, supplierPaidBy).start();
-  const [clock, commits, closers] = [
-    new FakeClock(month.first * QUARTER_MS + 30_000),
-    commitFeed(),
-    [] as Closers,
-  ];
+  const clock = new FakeClock(month.first * QUARTER_MS + 30_000);
+  const commits = commitFeed();
+  const closers = [] as Closers;
   const modules = {
     clock,
     logger: eventLog(),

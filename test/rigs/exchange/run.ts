@@ -90,7 +90,8 @@ async function settleMarch(world: World): Promise<readonly Check[]> {
   const isTimelyEqual = isDeepStrictEqual(settledFor(MARCH, march), expectedOf(world).streets);
   await advance(BERLIN.instantOf("2027-04-10"), streets);
   await advance(BERLIN.instantOf("2027-05-05"), streets);
-  const [april, expected] = [await statementOf(world, "2027-04"), expectedOf(world)];
+  const april = await statementOf(world, "2027-04");
+  const expected = expectedOf(world);
   const recomputed = await recompute(world, [march, april]);
   for (const [what, seen] of Object.entries(expected.seen))
     console.log(`${String(seen).padStart(7)}  ${what}`);

@@ -85,7 +85,8 @@ function run({ source, hourlyWh }: Options): Totals {
       hour * HOUR_MS,
     );
     for (const [ahead, { fromMs, spareW }] of hours.entries()) {
-      const [measured, yesterday] = [hourlyWh[fromMs / HOUR_MS]!, hourlyWh[fromMs / HOUR_MS - 24]!];
+      const measured = hourlyWh[fromMs / HOUR_MS]!;
+      const yesterday = hourlyWh[fromMs / HOUR_MS - 24]!;
       const forecastW = Math.abs((spareW ?? Number.NaN) - measured);
       misses.push({ ahead, forecastW, yesterdayW: Math.abs(yesterday - measured) });
     }

@@ -62,7 +62,8 @@ export function fuzz(target: Target, count: number, random: Random, limits = LIM
  */
 export function acceptedChanges({ bytes, isAccepted }: Protected, values: number, random: Random): string[] {
   if (!isAccepted(bytes)) return ["the unchanged telegram is refused"];
-  const [changed, accepted] = [Buffer.from(bytes), [] as string[]];
+  const changed = Buffer.from(bytes);
+  const accepted = [] as string[];
   const crcAt = bytes.toString("latin1").search(/(?<=!)[0-9A-F]{4}\r\n$/);
   for (const [at, byte] of bytes.entries()) {
     const first = below(random, 255);
@@ -78,7 +79,8 @@ export function acceptedChanges({ bytes, isAccepted }: Protected, values: number
 
 function inputFor({ seeds }: Target, at: number, random: Random): Buffer {
   // Preferring short seeds saves time, and a change hits their structure more often.
-  const [one, other] = [oneOfThese(random, seeds), oneOfThese(random, seeds)];
+  const one = oneOfThese(random, seeds);
+  const other = oneOfThese(random, seeds);
   const { content, wrap } = one.content.length > other.content.length && at % 4 !== 0 ? other : one;
   const isUnrepaired = below(random, EVERY.unrepaired) === 0;
   const changed = mutate(random, isUnrepaired ? wrap(content) : content, other.content);

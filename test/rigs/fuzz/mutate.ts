@@ -42,8 +42,10 @@ export function inflate(random: Random, bytes: Buffer): Buffer {
 }
 
 function changeOnce(random: Random, bytes: Buffer, other: Buffer): Buffer {
-  const [at, length] = [below(random, bytes.length), 1 + below(random, LONGEST_SLICE)];
-  const [kind, byte] = [below(random, 16), bytes[at] ?? 0];
+  const at = below(random, bytes.length);
+  const length = 1 + below(random, LONGEST_SLICE);
+  const kind = below(random, 16);
+  const byte = bytes[at] ?? 0;
   if (kind < 3) bytes[at] = byte ^ (1 << below(random, 8));
   else if (kind < 6) bytes[at] = below(random, 256);
   else if (kind < 9) bytes[at] = SPECIAL[below(random, SPECIAL.length)] ?? 0;

@@ -84,7 +84,8 @@ const MBUS = Object.values(MBUS_LAYOUTS).flatMap((layout) =>
 );
 const MODBUS_READ = awaitedAnswer(withCrc(Uint8Array.of(1, 4, 0, 72, 0, 2)));
 const MODBUS_RESPONSES = ["010404435c8000", "018402", "011000480002"].map((hex) => Buffer.from(hex, "hex"));
-const [RTU, TCP] = [rtuFraming(), tcpFraming()];
+const RTU = rtuFraming();
+const TCP = tcpFraming();
 const TCP_HEADER = Buffer.from(TCP.wrap(MODBUS_READ.request).subarray(0, 5));
 /** A connection on which request 0 has timed out and request 1 is awaited. */
 const AFTER_TIMEOUT = tcpFraming();
@@ -230,7 +231,8 @@ function parseTcpStream(bytes: Buffer): Outcome {
     found = AFTER_TIMEOUT.search(message, MODBUS_READ, true);
   }
   if (found.kind !== "answer") return found.kind === "ambiguous" ? "inner" : "outer";
-  const [body, sent] = [Buffer.from(found.frame.subarray(0, -2)), Buffer.from(message)];
+  const body = Buffer.from(found.frame.subarray(0, -2));
+  const sent = Buffer.from(message);
   if (body[1] !== MODBUS_READ.functionCode) return "inner";
   const after = sent.subarray(6 + body.length, sent.length - (found.rest?.length ?? 0));
   const isWhole = after.length === 0 || after.equals(found.frame.subarray(-2));
@@ -275,7 +277,7 @@ const WITH_PARITY = withEvenParity(Buffer.from(Array.from({ length: 128 }, (_, b
 /** Repairs the checksum before each CR, and the parity. The standard mode also sums its last separator, a tab. */
 function withLinkySums(frame: Buffer): Buffer {
   const repaired = Buffer.allocUnsafe(frame.length);
-  for (let [at, sum] = [0, 0]; at < frame.length; at++) {
+  for (let at = 0, sum = 0; at < frame.length; at++) {
     const byte = (frame[at] ?? 0) & 0x7f;
     const isChecksum = frame[at + 1] === 0x0d;
     const counted = frame[at - 1] === 0x09 ? sum : sum - 0x20;

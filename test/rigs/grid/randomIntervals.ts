@@ -78,10 +78,8 @@ function energy({ drawn, settled: { outcome } }: Case): void {
 function island({ drawn, settled: { outcome, settlement }, saw }: Case): void {
   if (drawn.mode !== "islanded" || !followsFlows(drawn)) return;
   const positions = outcome.positions.map(({ position }) => position);
-  const [excess, deficit] = [
-    sum(positions.filter((one) => one > 0n)),
-    -sum(positions.filter((one) => one < 0n)),
-  ];
+  const excess = sum(positions.filter((one) => one > 0n));
+  const deficit = -sum(positions.filter((one) => one < 0n));
   assert.equal(whOf(outcome.trades), least(excess, deficit));
   const price = settlement?.price ?? null;
   if (settlement === null || price === null) return;

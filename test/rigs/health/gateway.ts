@@ -51,7 +51,8 @@ export class Gateway {
       `RUNTIME_DIRECTORY=${this.root}/run/edso`,
       `NODE_OPTIONS=${process.env.NODE_OPTIONS ?? ""} ${clock}`,
     ];
-    const [args, logFile] = [["start", "--data", directory], join(directory, "log.jsonl")];
+    const args = ["start", "--data", directory];
+    const logFile = join(directory, "log.jsonl");
     this.agent = new HomeProcess({ inside: [...this.#inside, "env", ...variables], program, args, logFile });
   }
 

@@ -56,7 +56,8 @@ export function gapsOf({ readings }: Held, member: string): readonly number[] {
     .map(([interval]) => Number(interval))
     .sort((one, other) => one - other);
   const there = new Set(own);
-  const [first = 0, last = -1] = [own[0], own.at(-1)];
+  const first = own[0] ?? 0;
+  const last = own.at(-1) ?? -1;
   return Array.from({ length: last - first + 1 }, (_, nth) => first + nth).filter((one) => !there.has(one));
 }
 

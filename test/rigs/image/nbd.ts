@@ -59,7 +59,8 @@ function converse(client: Socket, device: BlockDevice): void {
 function negotiation(device: BlockDevice): Step {
   return (bytes) => {
     if (bytes.length < OPTION_HEAD_BYTES) return { used: 0 };
-    const [option, length] = [bytes.readUInt32BE(8), bytes.readUInt32BE(12)];
+    const option = bytes.readUInt32BE(8);
+    const length = bytes.readUInt32BE(12);
     const used = OPTION_HEAD_BYTES + length;
     if (bytes.length < used) return { used: 0 };
     if (option === OPTION.abort) return { used, answer: optionReply(option, REPLY.done) };

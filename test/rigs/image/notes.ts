@@ -58,7 +58,9 @@ export class Notes {
 export function figureTable(figures: readonly Figure[]): readonly string[] {
   const width = (of: (figure: Figure) => string): number =>
     Math.max(0, ...figures.map((one) => of(one).length));
-  const [scenarios, names, values] = [width((f) => f.scenario), width((f) => f.name), width((f) => f.value)];
+  const scenarios = width((f) => f.scenario);
+  const names = width((f) => f.name);
+  const values = width((f) => f.value);
   return figures.map(
     ({ scenario, name, value }) =>
       `${scenario.padEnd(scenarios)}  ${name.padEnd(names)}  ${value.padStart(values)}`,

@@ -42,7 +42,8 @@ export async function buildUpdate(directory: string): Promise<void> {
     "--version",
     NEWER_VERSION,
   ]);
-  const [sound, tree] = [join(folder, `${SOUND}.deb`), join(folder, "broken")];
+  const sound = join(folder, `${SOUND}.deb`);
+  const tree = join(folder, "broken");
   await bundleDeb(sound, privateKey);
   await run("dpkg-deb", ["--raw-extract", sound, tree]);
   await writeFile(join(tree, "usr/lib/edso/edso.js"), 'throw new Error("a broken release");\n');

@@ -24,7 +24,8 @@ export async function foundByFiles(
   const { shell } = home;
   const { name } = home.parts;
   await shell.until("the household is made", `sudo test -s ${STATE}/enrolment.cbor`, HOUSEHOLD_LIMIT_MS);
-  const [enrolment, genesis] = [join(directory, `${name}.cbor`), join(directory, `${name}-genesis.cbor`)];
+  const enrolment = join(directory, `${name}.cbor`);
+  const genesis = join(directory, `${name}-genesis.cbor`);
   const told = await shell.run(`sudo base64 -w0 ${STATE}/enrolment.cbor`);
   await writeFile(enrolment, Buffer.from(told, "base64"));
   const terms = ["--street", "street", "--interval-seconds", String(INTERVAL_SECONDS), "--mode", "grid-tied"];

@@ -56,7 +56,8 @@ async function answerTo(
   cpuLimitMs: number,
 ): Promise<WorkerMessage | JobEnd> {
   const startCpuMs = cpuMsOf(child);
-  let [lastCpuMs, idleMs] = [startCpuMs, 0];
+  let lastCpuMs = startCpuMs;
+  let idleMs = 0;
   let poll: NodeJS.Timeout | undefined;
   try {
     return await new Promise((resolve, reject) => {

@@ -53,7 +53,8 @@ function mutating(mutations: readonly Mutation[]): Plugin {
     name: "mutating",
     setup(bundler) {
       bundler.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
-        const [file, written] = [relative(REPO, path), await readFile(path, "utf8")];
+        const file = relative(REPO, path);
+        const written = await readFile(path, "utf8");
         const source = mutated.has(file) ? withSwitches(file, written, mutations) + integers : written;
         const contents = source
           .replaceAll("import.meta.url", JSON.stringify(pathToFileURL(path).href))

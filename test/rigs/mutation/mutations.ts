@@ -61,7 +61,8 @@ function mutationsIn(file: string, tree: SourceFile): readonly Mutation[] {
   const visit = (parent: Node): void => {
     if (isTypeNode(parent)) return;
     for (const { operator, node, replacement } of changesAt(parent)) {
-      const [start, end] = [node.getStart(), node.getEnd()];
+      const start = node.getStart();
+      const end = node.getEnd();
       const line = tree.getLineAndCharacterOfPosition(start).line + 1;
       found.push({ file, line, start, end, operator, original: node.getText(), replacement });
     }

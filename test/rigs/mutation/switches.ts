@@ -14,11 +14,13 @@ export function withSwitches(file: string, source: string, mutations: readonly M
     .filter(([, mutation]) => mutation.file === file)
     .sort(([, left], [, right]) => left.start - right.start || right.end - left.end);
   const render = (from: number, to: number): string => {
-    let [text, position] = ["", from];
+    let text = "";
+    let position = from;
     for (let next = outermostFirst[0]; next !== undefined && next[1].end <= to; next = outermostFirst[0]) {
       outermostFirst.shift();
       const [number, { start, end, replacement }] = next;
-      const [isOn, original] = [`${SWITCH}(${number})`, render(start, end)];
+      const isOn = `${SWITCH}(${number})`;
+      const original = render(start, end);
       text += source.slice(position, start);
       text +=
         replacement === null

@@ -61,7 +61,8 @@ function isMutated(mutation: number): boolean {
 }
 
 async function runJob(job: Job, load: (file: string) => Promise<readonly Suite[]>): Promise<JobResult> {
-  const [setup, tests]: [Step[], Step[]] = [[], []];
+  const setup: Step[] = [];
+  const tests: Step[] = [];
   let running: { readonly index: number; readonly name: string } | null = null;
   let count = 0;
   active = job.mutation;

@@ -86,10 +86,8 @@ async function measureDelay(tab: Tab, demo: DemoWithPage["demo"]): Promise<void>
   const delays: number[] = [];
   while (delays.length < 8) {
     await changes(tab, ".stack:nth-child(2) h2");
-    const [seenMs, heading] = [
-      Date.now(),
-      await tab.evaluate("document.querySelector('.stack:nth-child(2) h2').textContent"),
-    ];
+    const seenMs = Date.now();
+    const heading = await tab.evaluate("document.querySelector('.stack:nth-child(2) h2').textContent");
     const [hour = 0, minute = 0] = heading.slice(-5).split(":").map(Number);
     const end = demo.lines[0]!.interval + (hour - 9) * 4 + minute / 15;
     delays.push(seenMs - end * INTERVAL_SECONDS * 1_000);

@@ -66,7 +66,8 @@ await withDemoPage(async ({ demo, url, data }) => {
 
 async function measure(part: string, data: string, pids: { agent: number; page: number }): Promise<void> {
   const agent = agentClient(join(data, "agent.sock"));
-  const [late, most] = [[] as number[], { agent: 0, page: 0 }];
+  const late = [] as number[];
+  const most = { agent: 0, page: 0 };
   counts = {};
   for await (const { height } of agent.commits({})) {
     const atMs = Date.now();
@@ -90,7 +91,8 @@ async function phone(url: string, device: number): Promise<void> {
     const { home, street }: NowView = JSON.parse(data);
     if (home === null || street === null || home.height === seen) continue;
     seen = home.height;
-    const [first, last] = [street.firstInterval, home.lastInterval ?? 0];
+    const first = street.firstInterval;
+    const last = home.lastInterval ?? 0;
     const edges = Array.from({ length: 25 }, (_, hour) => first + 4 * hour);
     for (const call of [
       `sums?edges=${edges}`,

@@ -62,10 +62,8 @@ console.log([...failures, closingLine(totals)].join("\n"));
 process.exitCode = exitCodeOf(totals);
 
 async function tryKind(kind: MeterKind, root: string, shots: Screenshots): Promise<void> {
-  const [data, registers] = [
-    join(root, kind.name),
-    { importWh: 5_000_000, exportWh: 2_000_000, powerW: 430 },
-  ];
+  const data = join(root, kind.name);
+  const registers = { importWh: 5_000_000, exportWh: 2_000_000, powerW: 430 };
   await mkdir(data);
   const home = { kind, data, registers, clock: new HomeClock(`${data}-clock`) };
   const meter = await kind.connect(registers, () => home.clock.nowMs());
@@ -83,7 +81,8 @@ async function tryKind(kind: MeterKind, root: string, shots: Screenshots): Promi
     report(`${kind.name}: the meter counted ${countedWh} Wh, and the blocks settled ${settledWh} Wh`);
     assert.is(settledWh, countedWh);
     if (kind.keys === undefined) return;
-    const [stored, file] = [keyFileText(kind.keys), line?.keyFile ?? ""];
+    const stored = keyFileText(kind.keys);
+    const file = line?.keyFile ?? "";
     assert.equal([await readFile(file, "utf8"), (await stat(file)).mode & 0o777], [stored, 0o600]);
     const told = shown + log + (await readFile(join(data, "edso.yaml"), "utf8"));
     for (const key of stored.trim().split("\n")) assert.not.match(told.toLowerCase(), key);

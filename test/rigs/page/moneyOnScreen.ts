@@ -49,8 +49,11 @@ function sumsOf(lines: readonly DemoLine[], name: string): Record<Figure, number
   for (const [at, { members }] of lines.entries()) {
     const { trade, sells, buys } = PRICES.findLast(({ hour }) => hour * 4 <= FIRST_QUARTER + at) ?? PRICES[0];
     const { positionWh, soldWh, boughtWh } = members.find((one) => one.name === name)!;
-    const [position, sold, bought] = [(positionWh ?? 0) / 1_000, soldWh / 1_000, boughtWh / 1_000];
-    const [fedIn, drawn] = [Math.max(0, position) - sold, Math.max(0, -position) - bought];
+    const position = (positionWh ?? 0) / 1_000;
+    const sold = soldWh / 1_000;
+    const bought = boughtWh / 1_000;
+    const fedIn = Math.max(0, position) - sold;
+    const drawn = Math.max(0, -position) - bought;
     sums.Earned += sold * trade + fedIn * buys;
     sums.Paid += bought * (trade + FEE) + drawn * sells;
     sums["Saved by sharing"] += sold * (trade - buys) + bought * (sells - trade - FEE);

@@ -73,7 +73,8 @@ async function check(workbench: Workbench, notes: Notes): Promise<void> {
 
 async function buildMachine({ directory, system, deb }: Workbench): Promise<readonly string[]> {
   const [version = ""] = readdirSync(join(system, "usr/lib/modules"));
-  const [work, initrd] = [join(directory, "work"), join(directory, "initrd")];
+  const work = join(directory, "work");
+  const initrd = join(directory, "initrd");
   await runTool("depmod", ["--basedir", join(system, "usr"), version]);
   await writePlainInitrd({ kernel: system, version, work }, plainInit("/dev/vda"), initrd);
   rmSync(join(system, "usr/lib/modules"), { recursive: true });

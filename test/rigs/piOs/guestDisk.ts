@@ -52,7 +52,10 @@ export async function guestDisk(store: PartStore): Promise<BootFiles> {
 
 async function build(store: PartStore, work: string): Promise<string> {
   const folderOf = (name: string) => mkdirSync(join(work, name), { recursive: true }) ?? join(work, name);
-  const [root, kernel, boot, out] = [folderOf("root"), folderOf("kernel"), folderOf("boot"), folderOf("out")];
+  const root = folderOf("root");
+  const kernel = folderOf("kernel");
+  const boot = folderOf("boot");
+  const out = folderOf("out");
   for (const [part, folder] of [
     [SYSTEM, root],
     [KERNEL, kernel],

@@ -54,7 +54,8 @@ export async function togglesHat({ home }: Scene): Promise<void> {
 /** Upgrades the running gateway from a signed repository with the manual's commands, until it settles again. */
 export async function upgrades(scene: Scene): Promise<void> {
   const { shell } = scene.home;
-  const [folder, key] = [join(scene.directory, REPOSITORY), join(scene.directory, "archive.asc")];
+  const folder = join(scene.directory, REPOSITORY);
+  const key = join(scene.directory, "archive.asc");
   await createArchiveKey(key);
   await publish(folder, key);
   await shell.send(readFileSync(join(folder, "edso-archive-keyring.gpg")), "cat >edso-archive-keyring.gpg");

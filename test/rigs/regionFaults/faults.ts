@@ -84,12 +84,14 @@ export async function stopService(scene: Scene, days: number): Promise<Finding> 
 export async function changeBytes(scene: Scene, count: number, isSignedAgain: boolean): Promise<Finding> {
   const changed = (bytes: Uint8Array, at: number) =>
     bytes.with(at, (bytes[at] ?? 0) ^ (1 + scene.below(255)));
-  let [accepted, acceptedProofs] = [0, 0];
+  let accepted = 0;
+  let acceptedProofs = 0;
   for (let sent = 0; sent < count; sent++) {
     const street = scene.streets[sent % scene.streets.length] as SimulatedStreet;
     if (sent < scene.streets.length) settle([street], CHANGED_BLOCKS);
     const upload = await street.uploadFrom(street.state.height - CHANGED_BLOCKS + 1);
-    const [whole, body] = [await street.sign(upload), encodeUploadBody(upload)];
+    const whole = await street.sign(upload);
+    const body = encodeUploadBody(upload);
     const at = scene.below(isSignedAgain ? body.length : whole.length);
     const other = changed(isSignedAgain ? body : whole, at);
     const signer = street.sender;

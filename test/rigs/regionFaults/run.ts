@@ -41,17 +41,18 @@ process.exitCode = await runRig<Options>({
     "usage: npm run rig -- region-faults [--streets 8] [--kills 10] [--days 31] [--changed 1000] [--seed N]",
   read: (args) => {
     const options = {
-      ...{
-        streets: valueFlag(DEFAULTS.streets),
-        kills: valueFlag(DEFAULTS.kills),
-        days: valueFlag(DEFAULTS.days),
-      },
-      ...{ changed: valueFlag(DEFAULTS.changed), seed: valueFlag(drawnSeed()) },
+      streets: valueFlag(DEFAULTS.streets),
+      kills: valueFlag(DEFAULTS.kills),
+      days: valueFlag(DEFAULTS.days),
+      changed: valueFlag(DEFAULTS.changed),
+      seed: valueFlag(drawnSeed()),
     };
     const { values } = parseFlags({ args: [...args], options });
     return {
-      ...{ streets: whole("streets", values.streets, 1, 20), kills: whole("kills", values.kills, 1, 100) },
-      ...{ days: whole("days", values.days, 1, 62), changed: whole("changed", values.changed, 1) },
+      streets: whole("streets", values.streets, 1, 20),
+      kills: whole("kills", values.kills, 1, 100),
+      days: whole("days", values.days, 1, 62),
+      changed: whole("changed", values.changed, 1),
       seed: whole("seed", values.seed),
     };
   },

@@ -73,7 +73,8 @@ export function consumedIn(blocks: SimulatedStreet["blocks"]): number {
 
 /** Every member has keys of its own and a vote. The chain of a street with a copied history begins after it. */
 async function foundStreets(region: Region, { streets, members }: Size, fromMs: number, untilMs: number) {
-  const [early, late] = [simulatedPolicy(region.settings, fromMs), simulatedPolicy(region.settings, untilMs)];
+  const early = simulatedPolicy(region.settings, fromMs);
+  const late = simulatedPolicy(region.settings, untilMs);
   const founded: SimulatedStreet[] = [];
   for (let place = 0; place < streets; place++) {
     const kind = place % ORIGINALS;

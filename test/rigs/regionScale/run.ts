@@ -67,10 +67,8 @@ async function runIn(directory: string, options: Options): Promise<Totals> {
   // The jobs read the day's intervals again, so their cost at noon is the mean of a day.
   const hoursWest = new Date().getUTCHours() - 12;
   const settings = { ...TEST_SETTINGS, timeZone: `Etc/GMT${hoursWest < 0 ? "" : "+"}${hoursWest}` };
-  const [cluster, service] = [
-    await new PostgresCluster(POSTGRES_SETTINGS).start(),
-    new ServiceProcess(directory),
-  ];
+  const cluster = await new PostgresCluster(POSTGRES_SETTINGS).start();
+  const service = new ServiceProcess(directory);
   try {
     await service.create(cluster.url, settings);
     const database = await openPostgres(cluster.url);
@@ -148,10 +146,8 @@ async function measureQuarterHour(
 async function costOf({ service, cluster, region }: Scene, contacts: readonly Contact[], leastMs: number) {
   const before = { service: cpuMsOf(service.pid), database: cpuMsOf(cluster.pid), bytes: service.sentBytes };
   const [consumedWh] = await Promise.all([send(service, contacts), sleep(leastMs)]);
-  const [serviceMs, databaseMs] = [
-    cpuMsOf(service.pid) - before.service,
-    cpuMsOf(cluster.pid) - before.database,
-  ];
+  const serviceMs = cpuMsOf(service.pid) - before.service;
+  const databaseMs = cpuMsOf(cluster.pid) - before.database;
   // The next measurement must not include the sums of this one.
   await recomputePending(region);
   return { serviceMs, databaseMs, bytes: service.sentBytes - before.bytes, consumedWh };

@@ -89,7 +89,8 @@ function releasedDelayMs(turn: Turn, chance: number): number {
 
 /** Sends each request when it is due, and returns the consumed Wh in the new blocks. */
 export async function send(service: ServiceProcess, contacts: readonly Contact[]): Promise<number> {
-  const [startMs, waiting] = [performance.now(), contacts.values()];
+  const startMs = performance.now();
+  const waiting = contacts.values();
   let consumedWh = 0;
   const sendInTurn = async () => {
     for (const { kind, street, atMs } of waiting) {

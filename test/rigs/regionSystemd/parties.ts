@@ -20,9 +20,13 @@ type Party = keyof typeof LOGINS;
 const LEAD = { intervals: 11, ms: 60_000 };
 const REQUEST_INTERVALS = 3;
 /** The guide's request and deficit are replaced by these powers. */
-const [REQUEST_W, DEFICIT_W] = [2_000, 10_000];
-const [MINUTE_MS, QUARTER_HOUR_MS, HOUR_MS] = [60_000, 900_000, 3_600_000];
-const [PRICES, FEED_IN] = ["use#change-the-prices-of-many-streets", "use#ask-an-area-to-feed-in"];
+const REQUEST_W = 2_000;
+const DEFICIT_W = 10_000;
+const MINUTE_MS = 60_000;
+const QUARTER_HOUR_MS = 900_000;
+const HOUR_MS = 3_600_000;
+const PRICES = "use#change-the-prices-of-many-streets";
+const FEED_IN = "use#ask-an-area-to-feed-in";
 const does = guideReader("guides/region/connect-a-street.md");
 
 /** The region gets only the file that the administration area offers. */

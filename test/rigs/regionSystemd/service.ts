@@ -12,7 +12,8 @@ export const LATER_VERSION = "99.0.0";
 export type Region = { readonly server: Container; readonly office: Container };
 
 const SET_UP = "docs/guides/region/set-up.md";
-const [DATA, BACKUPS] = ["/var/lib/edso-region", "/var/backups/edso-region"];
+const DATA = "/var/lib/edso-region";
+const BACKUPS = "/var/backups/edso-region";
 const CREATE_DATABASE = `cd /tmp
 sudo -u postgres psql --quiet --command "create user edso password 'only-for-this-rig'"
 sudo -u postgres createdb --owner=edso --template=template0 --encoding=UTF8 edso

@@ -115,7 +115,8 @@ async function setUpHome(setting: Setting, name: string, watts: readonly number[
 /** Replaces the wizard's default in the unpacked program. The number keeps its width, because the file has an index. */
 function shortenIntervals(gateway: Container, seconds: number): void {
   const path = gateway.path("usr/lib/edso/edso.js.parts");
-  const [text, usual] = [readFileSync(path, "latin1"), `DEFAULT_INTERVAL_SECONDS=${WIZARD_INTERVAL_SECONDS}`];
+  const text = readFileSync(path, "latin1");
+  const usual = `DEFAULT_INTERVAL_SECONDS=${WIZARD_INTERVAL_SECONDS}`;
   assert.is(text.split(usual).length, 2, "the wizard's interval must be defined once");
   const short = usual.replace(/\d+/, (digits) => String(seconds).padEnd(digits.length));
   writeFileSync(path, text.replace(usual, short), "latin1");
@@ -149,8 +150,13 @@ async function create({ network }: Setting, name: string, { gateway, phone }: Ho
 /** Starts a bus with one meter for each power, from unit id 1, and returns its network address. */
 async function startMeters({ stops }: Setting, watts: readonly number[]): Promise<string> {
   const line = await startSimulatedLine({
-    ...{ settings: SETTINGS, thinkTimeMs: 0, hasWireTime: false },
-    ...{ nowMs: systemNowMs, startedAtMs: systemNowMs(), startMinute: 0, timeLapse: 1 },
+    settings: SETTINGS,
+    thinkTimeMs: 0,
+    hasWireTime: false,
+    nowMs: systemNowMs,
+    startedAtMs: systemNowMs(),
+    startMinute: 0,
+    timeLapse: 1,
     meters: watts.map((power, at) => ({
       definition: eastronSdm630,
       unitId: at + 1,

@@ -86,7 +86,8 @@ export function billSite(earlier: string): Promise<void> {
   return withRewiredStreet(INTERVAL_S, async (street) => {
     const { commands } = street;
     commands.program = earlier;
-    const [house, flats] = [await street.wire("house", 101), await street.wire("flats", 103)];
+    const house = await street.wire("house", 101);
+    const flats = await street.wire("flats", 103);
     const rows = ["Main", "Solar", "Flat 1", "Flat 2"].map((name, at) => {
       const [bus, line] = at < 2 ? [house, "A"] : [flats, "B"];
       bus.connect(1 + (at % 2), 101 + at, START_WH, START_WH);
@@ -112,7 +113,8 @@ export function billSite(earlier: string): Promise<void> {
       gateways: ["site"],
       adminKeys: "~/site/grid-admin",
       flow: (isSunny, isUsing) => {
-        const [solarW, flatW] = [isSunny ? -240 : 0, isUsing ? 60 : 0];
+        const solarW = isSunny ? -240 : 0;
+        const flatW = isUsing ? 60 : 0;
         return Promise.all([
           house.flow({ 1: solarW + 3 * flatW, 2: solarW }),
           flats.flow({ 1: flatW, 2: 2 * flatW }),
@@ -191,7 +193,8 @@ function checkBills(bills: readonly Bill[], counted: readonly Counted[], prices:
     counted.map((_, at) => at + 1),
   );
   for (const [at, bill] of bills.entries()) {
-    const [{ lines, totalCents, gapWh }, { netWh, darkWh }] = [bill.figures, counted[at]!];
+    const { lines, totalCents, gapWh } = bill.figures;
+    const { netWh, darkWh } = counted[at]!;
     const billedWh = sum(lines.filter(({ kind }) => kind !== "fee").map(({ wh }) => wh)) - gapWh;
     const centsOf = ({ kind, wh, isSale }: (typeof lines)[number]) =>
       ((kind === "fee" ? whOf(bill, "local") : wh) *

@@ -49,7 +49,8 @@ export class MixedStreet {
   async rollBack(name: string, program: string) {
     const gateway = this.#gateways.get(name)!;
     await stopAgent(gateway);
-    const [before, entries] = [filesOf(gateway.directory), await entriesOf(gateway.directory)];
+    const before = filesOf(gateway.directory);
+    const entries = await entriesOf(gateway.directory);
     const ended = await this.edso(["start", "--config", join(gateway.directory, "edso.yaml")], program);
     const after = filesOf(gateway.directory);
     const names = new Set([...before.keys(), ...after.keys()]);

@@ -44,7 +44,8 @@ async function recordPayments(street: MixedStreet, programs: ReadonlyMap<string,
   const payment = ["admin", "payment", "--account", WITNESS, "--reason", "advance", "--yes", "--wait"];
   const keys = ["--admin-keys", street.keysOf("grid-admin")];
   const from = (await street.height()) + 1;
-  let [last, count] = [from, 0];
+  let last = from;
+  let count = 0;
   for (const [agent, name] of gateways)
     for (const command of gateways.keys()) {
       await street.block(last, ALL);

@@ -101,7 +101,8 @@ export async function upgradeByCommand(street: MixedStreet): Promise<void> {
 export async function begins(street: MixedStreet, edition: number, earliest: number): Promise<void> {
   const { rules } = await street.status(WITNESS, (status) => status.rules?.inForce.edition === edition);
   const from = rules?.inForce.fromHeight ?? 0;
-  const [last, first] = [await street.block(from - 1), await street.block(from)];
+  const last = await street.block(from - 1);
+  const first = await street.block(from);
   assert.ok(from >= earliest && last.header.rules < edition);
   assert.is(first.header.rules, edition);
   for (const { header, body } of [last, first])
@@ -125,7 +126,8 @@ export async function staysBehind(street: MixedStreet, blocks: number): Promise<
 
 /** Installs a program on a gateway, and checks that the gateway gets and verifies every block, and votes. */
 export async function updateTo(street: MixedStreet, name: string, program: string): Promise<void> {
-  const [fromMs, head] = [Date.now(), await street.height()];
+  const fromMs = Date.now();
+  const head = await street.height();
   await street.install(name, program);
   await street.block(head, [WITNESS, name]);
   const levelMs = Date.now() - fromMs;

@@ -46,7 +46,8 @@ async function follow(
   buyer: EmptyGateway,
   root: string,
 ): Promise<void> {
-  const [tab, other] = [await phoneAt(browser, seller), await phoneAt(browser, buyer)];
+  const tab = await phoneAt(browser, seller);
+  const other = await phoneAt(browser, buyer);
   await Promise.all([setUpMeters(other, buyer), setUpMeters(tab, seller, shots)]);
   await does(other, "Join a street on this network");
   await other.sees("This home’s setup code");

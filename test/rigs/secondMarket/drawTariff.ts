@@ -90,7 +90,8 @@ function tariffOf({ from, prices, fee, mixTarget }: Policy, intervalMs: number, 
 
 /** Gives each later entry of a mix by time its own tally, by leaving out some fuels of the drawn one. */
 function withTallies(drawn: DrawnInterval): DrawnInterval {
-  const [tally, entries] = [drawn.grid?.mix, drawn.policies[0]?.tariff?.mix.slice(1) ?? []];
+  const tally = drawn.grid?.mix;
+  const entries = drawn.policies[0]?.tariff?.mix.slice(1) ?? [];
   if (drawn.grid === undefined || !tally || entries.length === 0) return drawn;
   const later = entries.map((_, index) => tally.fuels.slice(index + 1));
   return { ...drawn, grid: { ...drawn.grid, mix: { ...tally, later } } };

@@ -47,7 +47,8 @@ function run({ count, seed, plant }: Options): Totals | number {
   let failed = 0;
   for (let first = 0; first < count; first += BATCH) {
     const size = Math.min(BATCH, count - first);
-    const [intervals, late] = [drawIntervals(size, seed + first), drawLate(size, seed + first)];
+    const intervals = drawIntervals(size, seed + first);
+    const late = drawLate(size, seed + first);
     const others = [...claimCases(size, seed + first), ...tariffCases(size, seed + first)];
     const withGrid = drawGridIntervals(size, seed + first).map(caseOf);
     const found = compare([...intervals.map(caseOf), ...withGrid, ...late.map(caseOfLate), ...others], plant);

@@ -17,7 +17,8 @@ import type { DrawnInterval, DrawnOrder } from "./drawInterval.ts";
 import { byId, encodedEntry, memoriesOf, NO_SIGNATURE, paperContext } from "./paperStreet.ts";
 
 /** The heights of an earlier block and of the block that settles the interval. */
-export const [EARLIER, HEIGHT] = [height(7), height(8)];
+export const EARLIER = height(7);
+export const HEIGHT = height(8);
 
 /** Returns the canonical encoding of the block's entry, and of the money and boundary registers after it. */
 export function settleFirst(drawn: DrawnInterval): Uint8Array {

@@ -129,7 +129,8 @@ process.exitCode = await runRig<Options>({
   read: (args) => {
     const options = { blocks: valueFlag(1_000), flats: valueFlag(24), seconds: valueFlag(30) };
     const { values } = parseFlags({ args: [...args], options });
-    const [blocks, flats] = [whole("blocks", values.blocks, 3, 100_000), whole("flats", values.flats, 5, 60)];
+    const blocks = whole("blocks", values.blocks, 3, 100_000);
+    const flats = whole("flats", values.flats, 5, 60);
     return { blocks, flats, seconds: whole("seconds", values.seconds, 1, 3_600) };
   },
   run: runAll,

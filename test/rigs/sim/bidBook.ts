@@ -73,7 +73,8 @@ export class BidBook {
         )
         .toSorted()
         .join("; ");
-    const [claimed, right] = [text(bids), text(this.#standing.values())];
+    const claimed = text(bids);
+    const right = text(this.#standing.values());
     return claimed === right ? [] : [`bids are ${claimed}, not ${right}`];
   }
 

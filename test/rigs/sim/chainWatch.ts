@@ -95,7 +95,9 @@ export class ChainWatch {
       verify: context.voters.verify,
     });
     this.#bids = new BidBook(present);
-    const [money, bids, orders] = [this.#money, this.#bids, this.#orders];
+    const money = this.#money;
+    const bids = this.#bids;
+    const orders = this.#orders;
     const nextInterval = () => this.#state.nextInterval;
     const corrections = new CorrectionBook({ ...modules, genesis, present, edition, money, say });
     this.#readings = new ReadingBook({ ...modules, present, edition, nextInterval, corrections, say });

@@ -83,9 +83,11 @@ export class CorrectionBook {
   }
 
   #book(reading: Reading, count: ExpectedCounted): object {
-    const [{ member }, { rated }] = [reading, this.#homeOf(reading)];
+    const { member } = reading;
+    const { rated } = this.#homeOf(reading);
     const { consumed, since, apart, overRating } = count;
-    const [against, generated] = [this.#against, count.generated + count.arrears];
+    const against = this.#against;
+    const generated = count.generated + count.arrears;
     const { amount, met } = this.#modules.money.payLate(member, against, { ...count, generated }, rated);
     const isDirect = this.#modules.money.isDirect(count.to) || undefined;
     this.#modules.counts["direct corrections"] += Number(isDirect === true);

@@ -41,7 +41,8 @@ export function expectedCounted(
   const unread = expectedUnread(content, roles);
   const unreadSince = isSpan ? before.since : unread.length === 0 ? null : (before.since ?? openFrom);
   const isDerived = roles.includes("generation") && roles.includes("grid");
-  const [length, unreadFor] = [BigInt(to - from + 1), BigInt(to - (unreadSince ?? from) + 1)];
+  const length = BigInt(to - from + 1);
+  const unreadFor = BigInt(to - (unreadSince ?? from) + 1);
   const owed = isDerived ? 0n : expectedAdvance(unread, roles, "generation");
   const arrears = owed > believed * unreadFor ? 0n : lowest(owed, rated * unreadFor);
   const reach = { length, madeIn: isSpan || isDerived ? unreadFor : 1n, isDerived };

@@ -79,7 +79,8 @@ export class DisconnectionChecks {
     const now = intervalAt(this.#site.clock.nowMs(), QUARTER_MS);
     for (const { point, isOff } of this.#relays) {
       const account = holderAt(state.accounts?.tenancies ?? [], meteringPointIdOf(point), now);
-      const [known, balance] = [this.#clear.get(point), balanceOf(state.money, account)];
+      const known = this.#clear.get(point);
+      const balance = balanceOf(state.money, account);
       const at = known?.account === account && balance < 0n ? known.at : state.height - Number(balance < 0n);
       this.#clear.set(point, { account, at });
       const paid = (waiting && bookedPostings(waiting).find((one) => one.account === account)?.amount) ?? 0n;

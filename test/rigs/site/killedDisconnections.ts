@@ -75,11 +75,9 @@ class KilledHouse {
 
   async found(): Promise<void> {
     this.#line = await lineWith(this.#board);
-    const [prices, list, config] = [
-      `${this.#root}/prices.yaml`,
-      `${this.#root}/flats.csv`,
-      `${this.#data}/edso.yaml`,
-    ];
+    const prices = `${this.#root}/prices.yaml`;
+    const list = `${this.#root}/flats.csv`;
+    const config = `${this.#data}/edso.yaml`;
     await writeFile(prices, pricesInTheMorning());
     await writeFile(list, "name,meter,line,unit,serial\nmain,SDM120,a,1,1001\nflat-1,SDM120,a,2,1002\n");
     await this.#edso(

@@ -129,15 +129,13 @@ export class MemorySite {
     };
     const power = powered({
       ...(await outboxesInEpoch(outboxes, { signer, verify, roster: context.roster })),
-      ...{
-        version: "0.0.0",
-        context,
-        signer,
-        clock: this.clock,
-        ledgersMovedAside: 0,
-        failedRuns: 0,
-        onFault,
-      },
+      version: "0.0.0",
+      context,
+      signer,
+      clock: this.clock,
+      ledgersMovedAside: 0,
+      failedRuns: 0,
+      onFault,
       self: memberOfKey(context, publicKey, enrolment),
       meters: [],
       pointMeters: name === this.reader ? this.places.map((place, at) => this.#meterOf(place, at)) : [],
@@ -231,7 +229,8 @@ export class MemorySite {
       meterSerial: async () => place.serial,
       sample: async () => {
         if (place.isSilent) throw new DriverError("DRIVER_TIMEOUT", { unitId: at });
-        const [activeEnergyImport, activeEnergyExport] = [energyWh(place.importWh), energyWh(place.exportWh)];
+        const activeEnergyImport = energyWh(place.importWh);
+        const activeEnergyExport = energyWh(place.exportWh);
         return {
           takenAtMs: this.clock.nowMs(),
           activeEnergyImport,

@@ -23,7 +23,8 @@ Without --seconds the meters answer until Ctrl-C.`,
     };
   },
 });
-const [port, list] = [join(directory, "line-a"), join(directory, "flats.csv")];
+const port = join(directory, "line-a");
+const list = join(directory, "flats.csv");
 const house = await startHouse({ flats: 22, lines: 1 });
 await mkdir(directory, { recursive: true });
 await symlink(house.lines[0]?.path ?? "", port);

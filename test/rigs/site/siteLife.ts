@@ -76,7 +76,8 @@ class SiteLife {
   }
 
   async live(): Promise<readonly string[]> {
-    const [site, draw] = [this.#site, this.#draw];
+    const site = this.#site;
+    const draw = this.#draw;
     await this.#found();
     const lostAt = draw.integer(0, 2 * INTERVALS.eventful);
     for (let step = 0; step < INTERVALS.eventful; step += 1) {
@@ -167,7 +168,8 @@ class SiteLife {
   }
 
   async #mishaps(): Promise<void> {
-    const [site, draw] = [this.#site, this.#draw];
+    const site = this.#site;
+    const draw = this.#draw;
     for (const place of site.places) {
       if (!draw.chance(place.isSilent ? 0.4 : 0.2 / site.places.length)) continue;
       place.isSilent = !place.isSilent;

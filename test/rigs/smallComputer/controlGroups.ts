@@ -95,10 +95,8 @@ export class SmallComputer {
     if (existsSync(withSwap)) writeFileSync(withSwap, `${limitMiB}M`);
     this.#create(this.#pids, {});
     for (const part of PARTS) {
-      const [[memoryMax = "-1"], [tasksMax = "max"]] = [
-        settingsOf(part, "MemoryMax"),
-        settingsOf(part, "TasksMax"),
-      ];
+      const [memoryMax = "-1"] = settingsOf(part, "MemoryMax");
+      const [tasksMax = "max"] = settingsOf(part, "TasksMax");
       this.#create(join(this.#memory, part), { "memory.limit_in_bytes": memoryMax });
       this.#create(join(this.#pids, part), { "pids.max": tasksMax });
     }

@@ -8,7 +8,9 @@ const { readFileSync } = require("node:fs");
 const LONG_MS = 120_000;
 
 const readOffsetMs = () => Number(readFileSync(process.env.SHARED_CLOCK_FILE, "latin1"));
-const [wallMs, monotonicMs, startTimer] = [Date.now, performance.now.bind(performance), setTimeout];
+const wallMs = Date.now;
+const monotonicMs = performance.now.bind(performance);
+const startTimer = setTimeout;
 const firstOffsetMs = readOffsetMs();
 let offsetMs = firstOffsetMs;
 const longTimers = new Map();

@@ -46,7 +46,9 @@ export async function withProcesses<Result>(
   use: (running: Running) => Promise<Result>,
 ): Promise<Result> {
   const { directory, neighbours, time, leadMs } = scenario;
-  const [lines, started, commands]: [SimulatedLine[], EdsoProcess[], Promise<unknown>[]] = [[], [], []];
+  const lines: SimulatedLine[] = [];
+  const started: EdsoProcess[] = [];
+  const commands: Promise<unknown>[] = [];
   const node = join(root, "node");
   await cp(process.execPath, node);
   await run("sh", ["-c", UNCACHE, "sh", root]);

@@ -57,7 +57,8 @@ export async function ledgerChecks(
 ): Promise<Check[]> {
   const store = await existingStore(join(directory, "ledger"));
   try {
-    const [saved, paid] = [await lastSavedBlock(backupFile, store), await paidCentsAbove(store, before)];
+    const saved = await lastSavedBlock(backupFile, store);
+    const paid = await paidCentsAbove(store, before);
     return [
       [saved >= before, `the backup decrypts, and equals the ledger from block 1 to block ${saved}`],
       [
@@ -76,7 +77,8 @@ export async function ledgerChecks(
 /** Returns the last block of the backup, or 0 if any byte of its ledger differs from the store's. */
 async function lastSavedBlock(path: string, store: LedgerStore): Promise<number> {
   const backup = await openBackup(await checkFile(path), PASSWORD);
-  let [last, expected] = [0, Buffer.alloc(0)];
+  let last = 0;
+  let expected = Buffer.alloc(0);
   for await (const record of backup.records()) {
     const [name, piece] = readPiece(record, path);
     if (name !== LEDGER_EXPORT) continue;

@@ -96,7 +96,8 @@ function limitChecks(limitMiB: number): Promise<Check[]> {
       const [code, signal] = await once(spawn(program, args, { stdio: "ignore" }), "close");
       return signal ?? code;
     };
-    const [belowMiB, aboveMiB] = [Math.floor(limitMiB / 2), limitMiB + 1];
+    const belowMiB = Math.floor(limitMiB / 2);
+    const aboveMiB = limitMiB + 1;
     return [
       [(await allocate(belowMiB)) === 0, `a process can allocate ${belowMiB} MiB`],
       [

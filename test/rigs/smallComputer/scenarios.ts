@@ -65,8 +65,10 @@ export async function prepareStreet(
     console.error,
     ({ stopped }) => cp(dirname(stopped), street, { recursive: true }),
   );
-  const [directory, keyFile] = [join(street, GATEWAY), join(root, "admin.key")];
-  const [context, head] = [await streetAt(directory), await headOf(directory)];
+  const directory = join(street, GATEWAY);
+  const keyFile = join(root, "admin.key");
+  const context = await streetAt(directory);
+  const head = await headOf(directory);
   const households = planStreet(members, "42");
   const neighbours = households.filter(({ name }) => name !== GATEWAY).map(({ name }) => join(street, name));
   for (const neighbour of neighbours) {
@@ -86,7 +88,8 @@ export async function prepareStreet(
   const time = timeAfter(head.state);
   const connect: Scenario["connect"] = async (startLine) => {
     for (const household of households) {
-      const [{ id, addresses }, own] = [memberNamed(context, household.name), join(street, household.name)];
+      const { id, addresses } = memberNamed(context, household.name);
+      const own = join(street, household.name);
       const port = await startLine(
         household.meters.map((meter, index) => ({
           ...plannedMeter(meter, time),

@@ -57,11 +57,9 @@ export async function runWorkload(
     ending.abort(null);
     await Promise.all(repeated);
     if (ending.signal.reason !== null) throw ending.signal.reason;
-    const [bills, bankFile, state] = [
-      await work.reviewBills(),
-      await work.reviewPayments(),
-      await work.state(),
-    ];
+    const bills = await work.reviewBills();
+    const bankFile = await work.reviewPayments();
+    const state = await work.state();
     return {
       blocks,
       silence,

@@ -64,7 +64,9 @@ process.exitCode = await runRig({
 /** Each step takes two samples of every gateway, and requests the status of the first as Prometheus would. */
 async function soak({ gateways, until }: MeasuredStreet, steps: number, stepMs: number): Promise<Totals> {
   await until("each has a block", () => gateways.every((one) => blocksOf(one).length > 0));
-  const [signal, fromMs, first] = [endOfRun(), Date.now(), gateways[0]!.place.directory];
+  const signal = endOfRun();
+  const fromMs = Date.now();
+  const first = gateways[0]!.place.directory;
   const disk: [hours: number, mebibytes: number][] = [];
   const loads: number[] = [];
   for (let step = 1; step <= steps; step += 1) {
@@ -104,10 +106,12 @@ function samplesOf({ place }: GatewayProcess): readonly Sample[] {
 
 function rowOf(gateway: GatewayProcess) {
   const all = samplesOf(gateway);
-  const [late, last] = [all.slice(all.length >> 1), all.at(-1)!];
+  const late = all.slice(all.length >> 1);
+  const last = all.at(-1)!;
   const slope = (bytesOf: (sample: Sample) => number) =>
     slopeOf(late.map((one) => [one.atMs / HOUR_MS, bytesOf(one) / MIB]));
-  const [heap, data] = [slope((one) => one.heapBytes), slope((one) => one.heapBytes - one.codeBytes)];
+  const heap = slope((one) => one.heapBytes);
+  const data = slope((one) => one.heapBytes - one.codeBytes);
   const descriptors = late.map((one) => one.descriptors);
   return {
     heap,

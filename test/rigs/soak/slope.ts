@@ -4,7 +4,8 @@ export type Estimate = { readonly value: number; readonly error: number };
 
 /** Returns the slope of at least three points with its standard error, assuming independent deviations. */
 export function slopeOf(points: readonly (readonly [x: number, y: number])[]): Estimate {
-  const [meanX, meanY] = [meanOf(points.map(([x]) => x)).value, meanOf(points.map(([, y]) => y)).value];
+  const meanX = meanOf(points.map(([x]) => x)).value;
+  const meanY = meanOf(points.map(([, y]) => y)).value;
   const sum = (of: (x: number, y: number) => number) =>
     points.reduce((all, [x, y]) => all + of(x - meanX, y - meanY), 0);
   const spread = sum((x) => x * x);

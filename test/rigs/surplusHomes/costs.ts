@@ -14,7 +14,8 @@ export class Costs {
 
   /** Settles a quarter hour from each home's mean power. */
   settle(quarter: number, meansW: ArrayLike<number>): void {
-    let [excessW, deficitW] = [0, 0];
+    let excessW = 0;
+    let deficitW = 0;
     for (let home = 0; home < meansW.length; home += 1) {
       excessW += Math.max(0, -meansW[home]!);
       deficitW += Math.max(0, meansW[home]!);

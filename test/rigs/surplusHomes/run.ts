@@ -65,7 +65,8 @@ function read(args: readonly string[]): Options {
   const { case: cases = Object.keys(CASES) } = values;
   const unknown = cases.find((name) => !Object.hasOwn(CASES, name));
   if (unknown !== undefined) throw new UsageError(`there is no case ${JSON.stringify(unknown)}`);
-  const [days, seed] = [whole("days", values.days, 1, 366), whole("seed", values.seed)];
+  const days = whole("days", values.days, 1, 366);
+  const seed = whole("seed", values.seed);
   const hours =
     path === undefined ? madeUpHours(whole("homes", values.homes, 4, 64), days, seed) : readHours(path);
   const wholeDays = Math.floor(hours.length / 24) - 1;

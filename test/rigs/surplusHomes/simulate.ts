@@ -32,7 +32,8 @@ export function simulate(street: Street, signal: SignalCase | null, hasBatteries
     (_, at) => new Home(street, at, gateways, hasBatteries && at % 3 === 0),
   );
   const costs = new Costs();
-  let [meansW, endedW] = [new Float64Array(street.homes), new Float64Array(street.homes)];
+  let meansW = new Float64Array(street.homes);
+  let endedW = new Float64Array(street.homes);
   let overshootWh = 0;
   for (let step = 0; step < street.days * DAY; step += 1) {
     gateways?.begin(step);
@@ -57,7 +58,8 @@ export function simulate(street: Street, signal: SignalCase | null, hasBatteries
 
 /** Runs one step of every home, adds it to the quarter hour's means, and returns the overshoot in W. */
 function runStep({ baseW }: Street, homes: readonly Home[], step: number, meansW: Float64Array): number {
-  let [totalW, borrowedW] = [0, 0];
+  let totalW = 0;
+  let borrowedW = 0;
   for (let at = 0; at < homes.length; at += 1) {
     const home = homes[at]!;
     home.step(step, baseW[step * homes.length + at]!);

@@ -117,7 +117,10 @@ function needOf({ isCar }: DeviceKind, random: Random): Need {
 /** Returns the light of each step. On two days in five, shade of 2 to 20 minutes alternates with twice as much sun. */
 function skyOf(days: number, random: Random): Float32Array {
   const sky = new Float32Array(days * DAY + MINUTE);
-  let [isBroken, isShaded, shadeSteps, light] = [false, false, 0, 1];
+  let isBroken = false;
+  let isShaded = false;
+  let shadeSteps = 0;
+  let light = 1;
   for (let step = 0; step < sky.length; step += 1) {
     if (step % DAY === 0) [isBroken, shadeSteps] = [random() < 0.4, 2 * 10 ** random() * MINUTE];
     if (random() < 1 / (isShaded ? shadeSteps : 2 * shadeSteps)) isShaded = !isShaded;
@@ -136,10 +139,12 @@ function curve(
 ): Float32Array {
   const powers = new Float32Array(days * DAY);
   for (let day = 0; day < days; day += 1) {
-    let [smooth, rough] = [0, 0];
+    let smooth = 0;
+    let rough = 0;
     for (let step = day * DAY; step < (day + 1) * DAY; step += 1) {
       const at = step / HOUR + FIRST_HOUR - 0.5;
-      const [before, after] = [hours[Math.floor(at)]![column]!, hours[Math.floor(at) + 1]![column]!];
+      const before = hours[Math.floor(at)]![column]!;
+      const after = hours[Math.floor(at) + 1]![column]!;
       const watts = before + (at % 1) * (after - before);
       powers[step] = disturb(watts, step);
       smooth += watts;

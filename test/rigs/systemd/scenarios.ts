@@ -59,7 +59,8 @@ async function settings(gateway: Gateway, notes: Notes): Promise<void> {
     "the agent takes a change over without systemd, and undoes one that it cannot start with",
     async () => {
       const processId = () => gateway.sh("systemctl show --value --property MainPID edso");
-      const [before, phone] = [await processId(), await gateway.open("#/settings/evcc")];
+      const before = await processId();
+      const phone = await gateway.open("#/settings/evcc");
       await phone.does(["Address of evcc", "127.0.0.1:7070"], "Save");
       await phone.sees("The settings are saved.");
       assert.match(

@@ -110,7 +110,8 @@ async function tellYear(aging: AgingStreet, year: number, isCutTimed: boolean): 
   const cut = isCutTimed ? `, after a power cut ${await start()}` : "";
   await (await aging.store()).markVerified();
   const clean = await start();
-  const [store, { state }] = [await aging.store(), await aging.head()];
+  const store = await aging.store();
+  const { state } = await aging.head();
   const sizes = `ledger ${mib(await store.sizeBytes())}, statements ${mib(await aging.statements.sizeBytes())}`;
   console.log(
     `year ${year}: blocks ${store.base} to ${state.height}, trail of ${state.rosterChanges}, ${sizes}, start ${clean}${cut}`,

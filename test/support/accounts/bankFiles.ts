@@ -134,9 +134,12 @@ export function listWorkbookOf(...lines: readonly string[]): Buffer {
  * be given in pieces.
  */
 export function zipOf(files: Readonly<Record<string, BankFile | Generator<string>>>): Buffer {
-  const [bodies, entries]: [Buffer[], Buffer[]] = [[], []];
+  const bodies: Buffer[] = [];
+  const entries: Buffer[] = [];
   for (const [path, content] of Object.entries(files)) {
-    const [name, local, entry] = [Buffer.from(path), Buffer.alloc(30), Buffer.alloc(46)];
+    const name = Buffer.from(path);
+    const local = Buffer.alloc(30);
+    const entry = Buffer.alloc(46);
     let checksum = 0;
     const pieces = typeof content === "string" || content instanceof Uint8Array ? [content] : content;
     const blocks = Array.from<BankFile, Buffer>(pieces, (piece) => {

@@ -132,7 +132,8 @@ export function agentOver(past: HistoryGateway): LocalApi {
     ...ledgerHistory(store),
     submit,
     // Like an agent of release 0.2.0, this one has no queue of changes.
-    ...{ changes: noRoute, submitChanges: noRoute },
+    changes: noRoute,
+    submitChanges: noRoute,
     charter: async () => ({
       nextAdminSequence: lastSequence(past.state, GRID_ADMIN) + 1,
       waitingAdminTransactions: past.waiting

@@ -215,7 +215,8 @@ export class BilledStreet {
     return next.roster.members.map(({ id: member }) => {
       const key = KEY_OF_MEMBER.get(member) ?? "";
       const meters = METERS_OF[key] ?? key;
-      const [before, flow] = [this.#households.of(meters), this.#households.live(meters, interval)];
+      const before = this.#households.of(meters);
+      const flow = this.#households.live(meters, interval);
       this.flows.set(`${meters} ${interval}`, flow);
       const reading: Reading = {
         member,
@@ -269,11 +270,9 @@ function successor(): Enrolment {
 }
 
 function copyOf(disk: StoreDisk): StoreDisk {
-  const [blocks, snapshots, changes] = [
-    [...disk.blocks],
-    [...(disk.snapshots ?? [])],
-    [...(disk.changes ?? [])],
-  ];
+  const blocks = [...disk.blocks];
+  const snapshots = [...(disk.snapshots ?? [])];
+  const changes = [...(disk.changes ?? [])];
   return { ...disk, blocks, snapshots, changes, isSound: true };
 }
 

@@ -45,7 +45,8 @@ export function withTreasurer(
 
 /** Accounts 2 and 4 buy, and account 3 sells. */
 async function treasurerOf(billed: BilledStreet, directory: string) {
-  const [{ street }, edso] = [billed, await billed.serve(directory)];
+  const { street } = billed;
+  const edso = await billed.serve(directory);
   const state = () => headStateOf(street.gateway("dep1").storeDisk);
   const configure = (text: string) => writeFile(join(directory, "bill.yaml"), text);
   const ok = async (line: string, ...more: string[]) => {
@@ -60,7 +61,13 @@ async function treasurerOf(billed: BilledStreet, directory: string) {
   await configure(SETTINGS);
   for (const account of [2, 3, 4]) await ok(`sepa details ${account} ${DETAILS} M-${account}`);
   return {
-    ...{ ok, configure, jumpTo, billed, directory, state, edso },
+    ok,
+    configure,
+    jumpTo,
+    billed,
+    directory,
+    state,
+    edso,
     /** Runs a command with the admin key, and waits for some blocks. */
     async sign(line: string, blocks = 1) {
       await ok(`${line} --yes --admin-keys`, keys("grid-admin"));

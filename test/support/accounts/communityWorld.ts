@@ -52,7 +52,10 @@ export function withCommunity(
       return join(directory, name);
     };
     const world: CommunityWorld = {
-      ...{ data, run, must, file },
+      data,
+      run,
+      must,
+      file,
       members: async (list) =>
         run("community", "members", await file("members.csv", list), "--yes", "--json"),
       load: async (content, ...options) =>
@@ -84,7 +87,8 @@ export function withCommunity(
 
 /** In each quarter hour, Anna buys 10.4 Wh and Ben `benMilliWh`, and Anna's roof sells both out of 100 Wh. */
 export function sharedDays(from: string, to: string, benMilliWh = 25_000, quality = 0): InventedFile {
-  const [startMs, endMs] = [VIENNA.instantOf(from), VIENNA.instantOf(to)];
+  const startMs = VIENNA.instantOf(from);
+  const endMs = VIENNA.instantOf(to);
   const each = (value: number) => Array((endMs - startMs) / 900_000).fill(value);
   const series = (
     point: string,
@@ -92,7 +96,11 @@ export function sharedDays(from: string, to: string, benMilliWh = 25_000, qualit
     metered: number,
     shared: number,
   ) => ({
-    ...{ point, direction, metered: each(metered), shared: each(shared), quality: each(quality) },
+    point,
+    direction,
+    metered: each(metered),
+    shared: each(shared),
+    quality: each(quality),
   });
   return {
     startMs,

@@ -29,7 +29,8 @@ export type EdaYear = 2022 | 2023 | 2024 | 2026;
 export type Cell = string | number | { readonly date: string };
 
 const QUARTER_MS = 900_000;
-const [VIENNA, PRAGUE] = [new LocalTime("Europe/Vienna"), new LocalTime("Europe/Prague")];
+const VIENNA = new LocalTime("Europe/Vienna");
+const PRAGUE = new LocalTime("Europe/Prague");
 
 type Value = (series: InventedSeries, at: number) => number;
 const metered: Value = (series, at) => series.metered[at] ?? Number.NaN;
@@ -178,7 +179,8 @@ export function sheetsWorkbook(
   sheets: Readonly<Record<string, Iterable<readonly Cell[]>>>,
   createdMs?: number,
 ): Buffer {
-  const [names, strings] = [Object.keys(sheets), new Map<string, number>()];
+  const names = Object.keys(sheets);
+  const strings = new Map<string, number>();
   const stored = (cell: Cell) => {
     if (typeof cell === "number") return `><v>${cell}`;
     if (typeof cell === "object") return ` s="1"><v>${Date.parse(`${cell.date}Z`) / 86_400_000 + 25_569}`;

@@ -33,7 +33,8 @@ export function withTreasurers(
 }
 
 async function deskAt(street: BilledStreet, root: string, name: string) {
-  const [data, newPath] = [join(root, name), () => join(root, randomBytes(6).toString("hex"))];
+  const data = join(root, name);
+  const newPath = () => join(root, randomBytes(6).toString("hex"));
   const edso = await street.serve(data, name);
   await writeFile(join(data, "bill.yaml"), SETTINGS);
   await mkdir(join(data, "ledger"));
@@ -54,7 +55,12 @@ async function deskAt(street: BilledStreet, root: string, name: string) {
     `bill --all --from 2026-03-${day} --to ${day === 30 ? "2026-03-31" : "2026-04-01"} --yes --json --out ${newPath()}`;
   const debitsLine = () => `sepa debits --json --out ${newPath()}`;
   return {
-    ...{ data, run, ok, newPath, billLine, debitsLine },
+    data,
+    run,
+    ok,
+    newPath,
+    billLine,
+    debitsLine,
     /** Bills a day of March, and returns the numbers of its bills. */
     bill: async (day: 30 | 31, overrides?: CliOverrides) =>
       ((await ok(billLine(day), overrides)).json() as BillsView).bills.map(({ bill }) => bill.number),

@@ -54,7 +54,8 @@ function withTour(
   use: (tour: Tour, home: RewiredHome) => Promise<void>,
 ): Promise<void> {
   return withRewiredStreet(INTERVAL_S, async (street) => {
-    const [{ t, m }, { commands }] = [TEXTS[language], street];
+    const { t, m } = TEXTS[language];
+    const { commands } = street;
     const homes = await Promise.all(names.map((name, at) => street.enrol(name, 100 * at + 101)));
     const keyFile = await street.found(homes);
     const ports = await freePorts(names.length);
@@ -131,7 +132,8 @@ async function changeMeters(
   await home.flow({ 1: 0 });
   await home.settled();
   await home.flow({ 2: 0 });
-  const [grid, generated] = [home.registers(1), home.registers(2).exportWh - 40_000];
+  const grid = home.registers(1);
+  const generated = home.registers(2).exportWh - 40_000;
   const consumed = oldEndWh - 100_000 + (grid.importWh - 5_000) - grid.exportWh + generated;
   const settled = await home.settled();
   assertSameEnergy(settled.generated, generated);

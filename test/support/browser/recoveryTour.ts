@@ -61,7 +61,8 @@ export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: On
         await tab.close();
       });
     const port = await startFounder(street);
-    let [kept, backup] = [{} as Kept, ""];
+    let kept = {} as Kept;
+    let backup = "";
     await visit([], async (first) => {
       kept = await endSetup(first);
       backup = await backUpLater(first, kept);
@@ -79,7 +80,8 @@ export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: On
 async function startFounder(street: CommandStreet): Promise<string> {
   await street.enrol(HOME);
   await street.found([HOME]);
-  const [{ path: port }, config] = [street.lines.get(HOME)!, street.path(HOME, "edso.yaml")];
+  const { path: port } = street.lines.get(HOME)!;
+  const config = street.path(HOME, "edso.yaml");
   await symlink(port, street.path("old-adapter"));
   await writeFile(config, (await readFile(config, "utf8")).replace(port, street.path("old-adapter")));
   const sealed = await sealAdminKey(await loadKeys(street.path("admin")), ADMIN_PASSPHRASE);

@@ -176,7 +176,8 @@ export function notification(list: Buffer, time: "none" | "plain" | "typed" = "p
 
 /** Encrypts a notification or a P1 telegram in a general-glo-ciphering envelope. */
 export function sealed(plaintext: Buffer, keys: SealingKeys, maker = "SAG", suite = 0): Buffer {
-  const [title, counter] = [bytesOf(Buffer.from(maker), 0x67, 1, 2, 3, 4), bytesOf(0, 0, 0x12, 0x34)];
+  const title = bytesOf(Buffer.from(maker), 0x67, 1, 2, 3, 4);
+  const counter = bytesOf(0, 0, 0x12, 0x34);
   const security = (keys.authentication === null ? 0x20 : 0x30) + suite;
   const cipher = createCipheriv("aes-128-gcm", keys.encryption, bytesOf(title, counter), {
     authTagLength: 12,
@@ -217,7 +218,8 @@ export function hdlcFrame(payload: Buffer, isSegmented: boolean): Buffer {
 export function mbusFrames(message: Buffer, segmentBytes = 245): Buffer {
   const frames = split(message, segmentBytes).map((part, at, { length }) => {
     const counted = bytesOf(0x53, 0xff, at + (at === length - 1 ? 0x10 : 0), 0x01, 0x67, part);
-    const [size, sum] = [counted.length % 256, counted.reduce((all, byte) => all + byte, 0) % 256];
+    const size = counted.length % 256;
+    const sum = counted.reduce((all, byte) => all + byte, 0) % 256;
     return bytesOf(0x68, size, size, 0x68, counted, sum, 0x16);
   });
   return Buffer.concat(frames);
@@ -263,7 +265,8 @@ function kamstrupEnergies({ importWh, exportWh }: DlmsValues): Buffer[] {
 }
 
 function registers(values: DlmsValues): Buffer[][] {
-  const [[imported, exported], [taken, given]] = [energies(values), powers(values)];
+  const [imported, exported] = energies(values);
+  const [taken, given] = powers(values);
   return [
     [obis("1-0:1.8.0"), imported, scale(0, "wh")],
     [obis("1-0:2.8.0"), exported, scale(0, "wh")],

@@ -119,7 +119,9 @@ function isTrue({ sample, beforeMilliWh, afterMilliWh }: Taken): boolean {
  * wrong.
  */
 function wrongIntervals(outcomes: readonly Outcome[]): number {
-  let [wrong, missing, statedWh] = [0, 0, 0n];
+  let wrong = 0;
+  let missing = 0;
+  let statedWh = 0n;
   const taken = outcomes.filter((outcome) => outcome !== null);
   const [first] = taken;
   for (const [index, end] of taken.entries()) {
@@ -149,7 +151,8 @@ function consumedBetween(start: Taken, end: Taken): bigint | null {
       frames: [],
     },
   ];
-  const [before, after] = [sampleAt(start, 0), sampleAt(end, INTERVAL_MS)];
+  const before = sampleAt(start, 0);
+  const after = sampleAt(end, INTERVAL_MS);
   const { content } = intervalContent(intervalIndex(0), limits, before, after, wh(0n));
   return content.kind === "missing" || content.consumed > BOUND_WH ? null : content.consumed;
 }

@@ -197,7 +197,8 @@ export async function startHttpMeter(name: MockModel, options: MockOptions = {})
   const pem = name === "enphase" ? selfSigned("envoy") : null;
   const digest = { nonce: randomBytes(8).toString("hex"), uses: 0 };
   const respond = (request: IncomingMessage, response: ServerResponse) => {
-    const [path, { authorization }] = [request.url ?? "", request.headers];
+    const path = request.url ?? "";
+    const { authorization } = request.headers;
     mock.requests.push({ path, authorization });
     if (mock.fault !== null && (mock.fault !== "api-disabled" || path === "/api/v1/data"))
       return misbehave(mock.fault, response);
@@ -245,7 +246,8 @@ function isAllowed(
   const field = (name: string) => new RegExp(`\\b${name}="?([^",]+)`).exec(authorization)?.[1] ?? "";
   const hash = (text: string) => createHash("sha256").update(text).digest("hex");
   const proof = `${hash(`admin:${REALM}:${secret}`)}:${digest.nonce}:${field("nc")}:${field("cnonce")}:auth:${hash(`GET:${url}`)}`;
-  const [before, uses] = [digest.uses, Number.parseInt(field("nc"), 16)];
+  const before = digest.uses;
+  const uses = Number.parseInt(field("nc"), 16);
   digest.uses = uses;
   return field("response") === hash(proof) && uses > before;
 }

@@ -42,7 +42,9 @@ export type MbusConverter = { readonly port: string; readonly bus: MbusSlaves; c
 type LinkState = { isSelected: boolean; position: number; access: number; last: [number, Buffer] | null };
 
 const ACK = Buffer.from([0xe5]);
-const [SELECTED, EVERYONE, EVERYONE_SILENTLY] = [253, 254, 255];
+const SELECTED = 253;
+const EVERYONE = 254;
+const EVERYONE_SILENTLY = 255;
 const PIECE_BYTES = 16;
 
 /** Returns an electricity meter with one of the {@link MBUS_LAYOUTS}. */

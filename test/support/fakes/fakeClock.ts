@@ -100,7 +100,8 @@ export class FakeClock implements Clock {
 
   /** Returns the index after all timers that are due later. */
   #voterIndexOf(dueMs: number): number {
-    let [low, high] = [0, this.#wakes.length];
+    let low = 0;
+    let high = this.#wakes.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if ((this.#wakes[middle]?.dueMs ?? 0) > dueMs) low = middle + 1;

@@ -68,7 +68,8 @@ export class HourlyMeter implements TelegramSource {
     const { power, counters, everyMs, lateMs } = MAKERS[maker];
     let sent: DlmsValues | null = null;
     const step = () => {
-      const [nowMs, [importWh, exportWh]] = [clock.nowMs(), this.registers];
+      const nowMs = clock.nowMs();
+      const [importWh, exportWh] = this.registers;
       const values = { importWh, exportWh, powerW: powerAt(nowMs), serial };
       // To save time, most of the lists that nobody waits for are left out.
       if (this.#waiting.length > 0 || nowMs % UNHEARD_MS === 0)

@@ -51,7 +51,9 @@ export function memoryStore(disk: StoreDisk = emptyStoreDisk()): LedgerStore {
     if (isClosed) throw new StoreError("STORE_CLOSED");
   };
   const marked = () => (disk.isSound ? height(disk.blocks.length) : (disk.verified ?? height(0)));
-  let [verified, audited, blocksRead] = [marked(), disk.audited ?? height(0), 0];
+  let verified = marked();
+  let audited = disk.audited ?? height(0);
+  let blocksRead = 0;
   const keepAudited = () => {
     if (audited !== (disk.audited ?? 0)) disk.audited = audited;
   };

@@ -69,7 +69,8 @@ export class MemoryTreasuries {
   }
 
   #io(name: string, peerId: string): TreasuryIo {
-    const [{ clock, hub, genesis }, disk] = [this.#street(), this.disk(name)];
+    const { clock, hub, genesis } = this.#street();
+    const disk = this.disk(name);
     const files: RecordFiles = {
       names: async () => [...disk.keys()],
       read: async (file) => disk.get(file) ?? null,

@@ -33,7 +33,8 @@ export function guideText(part: string): string {
   const page = readFileSync(resolve(import.meta.dirname, "../../..", path), "utf8");
   if (anchors === undefined) return page;
   const missing = new Set(anchors.split(","));
-  let [isCode, keptBelow] = [false, Number.POSITIVE_INFINITY];
+  let isCode = false;
+  let keptBelow = Number.POSITIVE_INFINITY;
   const lines = page.split("\n").map((line) => {
     if (/^ *```/.test(line)) isCode = !isCode;
     const [, hashes = "", title = ""] = (!isCode && /^(#+) (.*)/.exec(line)) || [];

@@ -153,7 +153,8 @@ export async function commitPaper(
  */
 export async function snapshotDisk(from: LedgerStore): Promise<StoreDisk> {
   const [base = height(0)] = from.snapshotHeights();
-  const [head, snapshot] = [await from.head(), await from.snapshot(base)];
+  const head = await from.head();
+  const snapshot = await from.snapshot(base);
   if (head === null || snapshot === null) throw new Error("no snapshot yet");
   const blocks: StoredBlock[] = [];
   for (let at = base; at <= head.height; at = height(at + 1)) blocks[at - 1] = await storedBlock(from, at);

@@ -47,7 +47,8 @@ export function clearingViolations(input: AuctionInput, cleared: Clearing): read
   const { floor, cap } = input.bounds;
   const sells = sideOf(input.sells, cleared.sold, ({ limit }) => most([limit, floor]));
   const buys = sideOf(input.buys, cleared.bought, ({ limit }) => most([-limit, -cap]));
-  const [volume, bought] = [volumeOf(cleared.sold), volumeOf(cleared.bought)];
+  const volume = volumeOf(cleared.sold);
+  const bought = volumeOf(cleared.bought);
   const sellersBelow = sells.offers.filter((one) => sells.got(one.member) > 0n && one.limit > (price ?? -1n));
   const buyersAbove = buys.offers.filter(
     (one) => buys.got(one.member) > 0n && one.limit < (price ?? one.limit + 1n),
@@ -129,7 +130,8 @@ function byTrying({ bounds: { floor, cap }, sells, buys }: AuctionInput): {
   const fullest = tried.filter((one) => one.volume === volume);
   const imbalance = -most(fullest.map((one) => -one.imbalance));
   const best = fullest.filter((one) => one.imbalance === imbalance).map((one) => one.price);
-  const [lo, hi] = [-most(best.map((price) => -price)), most(best)];
+  const lo = -most(best.map((price) => -price));
+  const hi = most(best);
   return { volume, price: volume === 0n ? null : (lo + hi) >> 1n };
 }
 
@@ -142,7 +144,8 @@ function isWithin({ offers, got }: Served): boolean {
 }
 
 function isOfOffers({ sells, buys }: AuctionInput, { sold, bought }: Clearing): boolean {
-  const [sellers, buyers] = [new Set(sells.map((one) => one.member)), new Set(buys.map((one) => one.member))];
+  const sellers = new Set(sells.map((one) => one.member));
+  const buyers = new Set(buys.map((one) => one.member));
   return (
     [...sold.keys()].every((one) => sellers.has(one)) && [...bought.keys()].every((one) => buyers.has(one))
   );

@@ -1,7 +1,9 @@
 /** Makes up the balance of a street of eight homes, of which six have solar panels, with the simulator's curves. */
 import { householdLoad, MINUTES_PER_DAY, solarGeneration } from "../../../drivers/simulator/curve.ts";
 
-const [HOMES, ROOFS, ROOF_W] = [8, 6, 4_000];
+const HOMES = 8;
+const ROOFS = 6;
+const ROOF_W = 4_000;
 
 /** Returns generation minus consumption in Wh for each period of `minutes`, from a midnight on. */
 export function madeUpBalancesWh(days: number, minutes: number): readonly number[] {

@@ -26,7 +26,10 @@ export async function withMailServer(
   const state = { received: [], passwords: [], refused: new Set(), beforeAnswer: () => undefined };
   const own: Omit<MailServer, "port"> = state as Omit<MailServer, "port">;
   const server: SMTPServer = new SMTPServer({
-    ...{ allowInsecureAuth: true, disableReverseLookup: true, closeTimeout: 100, ...options },
+    allowInsecureAuth: true,
+    disableReverseLookup: true,
+    closeTimeout: 100,
+    ...options,
     onAuth: ({ username, password }, _, done) => {
       own.passwords.push(`${password}`);
       const isRight = username === MAIL_LOGIN.user && password === MAIL_LOGIN.password;

@@ -61,7 +61,8 @@ export async function withLoneSite(
   const network = await OwnNetwork.open();
   const site = new LoneSite(network);
   try {
-    const [prices, flats] = [join(scratch, "prices.yaml"), join(scratch, "flats.csv")];
+    const prices = join(scratch, "prices.yaml");
+    const flats = join(scratch, "flats.csv");
     await writeFile(prices, sitePolicyText(INTERVAL_SECONDS));
     await writeFile(flats, house.list);
     const terms = ["--policy", prices, "--interval-seconds", `${INTERVAL_SECONDS}`];

@@ -27,7 +27,9 @@ export function meterGatewayOf(
   const agent = () => agentClient(street.path(name, "agent.sock"));
   const paths = { dataDirectory: street.path(name), genesisFile: street.path(name, "genesis.cbor") };
   return {
-    ...{ gateway, agent, configFile: () => street.path(name, "edso.yaml") },
+    gateway,
+    agent,
+    configFile: () => street.path(name, "edso.yaml"),
     street: () => readOwnStreet(paths, gateway.verify),
     settings: {
       env: {},

@@ -45,7 +45,13 @@ function streetFacts({ street: { chainId, plan }, blocks }: OwnBlocks): object {
   });
   const { currency, week } = policy.tariff ?? {};
   return {
-    ...{ chainId, mode, intervalMs, startMs: policy.from * intervalMs },
-    ...{ supplierFuel: policy.supplierFuel, currency, week, intervals },
+    chainId,
+    mode,
+    intervalMs,
+    startMs: policy.from * intervalMs,
+    supplierFuel: policy.supplierFuel,
+    currency,
+    week,
+    intervals,
   };
 }

@@ -39,7 +39,9 @@ export class NoticedStreet {
       },
     });
     this.street = new MemoryStreet({
-      ...{ gateways: 5, mode: "grid-tied", rules },
+      gateways: 5,
+      mode: "grid-tied",
+      rules,
       policiesFrom: (first) => [signPolicy(testPolicy(first))],
       moreModules: (name) => ({
         region: this.region.accessOf(name, this.senders.has(name)),

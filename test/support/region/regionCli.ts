@@ -39,13 +39,16 @@ export function regionCommand(
 export async function edsoRegion(words: readonly string[], options: RunOptions = {}): Promise<RegionRun> {
   const { answers, onListen, onOut, ...given } = options;
   const typed = [...(answers ?? [])];
-  let [out, error] = ["", ""];
+  let out = "";
+  let error = "";
   const print = (chunk: string | Uint8Array): void => {
     out += Buffer.from(chunk).toString("utf8");
     onOut?.(out);
   };
   const terminal: Terminal = {
-    ...{ isTerminal: answers !== undefined, isAttended: answers !== undefined, hasColour: false },
+    isTerminal: answers !== undefined,
+    isAttended: answers !== undefined,
+    hasColour: false,
     out: print,
     write: async (chunk) => print(chunk),
     error: (text) => {

@@ -48,15 +48,17 @@ export function calculatedFigures(
         sum((one) => one.intervalMs),
     );
   return {
-    ...{ generatedWh: sum((one) => one.generated), consumedWh: sum((one) => one.consumed) },
-    ...{
-      tradedWh: sum((one) => one.traded),
-      baseLoadWh: sum((one) => one.baseLoad),
-      fedInWh: sum((one) => one.fedIn),
-    },
-    ...{ uncoveredWh: sum((one) => one.uncovered), unsoldWh: sum((one) => one.unsold) },
-    ...{ curtailedWh: sum((one) => one.curtailed), orders: sum((one) => one.orders) },
-    ...{ complied: sum((one) => one.complied), exceeded: sum((one) => one.exceeded) },
+    generatedWh: sum((one) => one.generated),
+    consumedWh: sum((one) => one.consumed),
+    tradedWh: sum((one) => one.traded),
+    baseLoadWh: sum((one) => one.baseLoad),
+    fedInWh: sum((one) => one.fedIn),
+    uncoveredWh: sum((one) => one.uncovered),
+    unsoldWh: sum((one) => one.unsold),
+    curtailedWh: sum((one) => one.curtailed),
+    orders: sum((one) => one.orders),
+    complied: sum((one) => one.complied),
+    exceeded: sum((one) => one.exceeded),
     hidden: {
       generationPermille: hidden("generation"),
       tradePermille: hidden("trade"),

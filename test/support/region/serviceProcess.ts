@@ -44,7 +44,8 @@ export class ServiceProcess {
 
   /** Returns the options with which a command calls it in a role. */
   as(role: Role): readonly string[] {
-    const [ca, token] = [this.#path("cert.pem"), this.#path(`${role}.token`)];
+    const ca = this.#path("cert.pem");
+    const token = this.#path(`${role}.token`);
     return ["--url", this.#origin(), "--ca-file", ca, "--token-file", token];
   }
 

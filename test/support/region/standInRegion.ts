@@ -38,10 +38,8 @@ export class StandInRegion {
   }
 
   get wanted(): Wanted {
-    const [chainId, rosterHeight] = [
-      chainIdOf(this.#street().genesis.body),
-      this.#rosters.at(-1)?.height ?? 0,
-    ];
+    const chainId = chainIdOf(this.#street().genesis.body);
+    const rosterHeight = this.#rosters.at(-1)?.height ?? 0;
     return { chainId, next: this.height + 1, rosterHeight, epoch: 0, policies: [...this.policies] };
   }
 
@@ -58,7 +56,8 @@ export class StandInRegion {
   }
 
   receive(from: string, bytes: Uint8Array): UploadAnswer {
-    const [{ context }, upload] = [this.#street(), this.#open(from, bytes)];
+    const { context } = this.#street();
+    const upload = this.#open(from, bytes);
     const added = verifyRosterHistory(context, this.#rosters, upload.rosterHistory);
     if (added.kind !== "accept") return this.#refuse(added.code, this.wanted);
     const rosters = [...this.#rosters, ...added.value];

@@ -38,7 +38,8 @@ export function expectedRows(blocks: readonly BlockTotals[], intervalMs = 900_00
       const key = { at: (header.from + place) * intervalMs, height: header.height, hash: blockHash(header) };
       const interval = proof?.intervals[place];
       if (interval === undefined) return key;
-      const [{ fuels, baseLoad, fedIn, policyVersion, ...same }, { answer }] = [interval.totals, interval];
+      const { fuels, baseLoad, fedIn, policyVersion, ...same } = interval.totals;
+      const { answer } = interval;
       const { terms } = interval;
       const always = terms && {
         is_public: 1,
@@ -50,11 +51,20 @@ export function expectedRows(blocks: readonly BlockTotals[], intervalMs = 900_00
         return withoutNulls({ ...key, ...always });
       const hidden = (terms?.hidden ?? []).flatMap((group) => HIDDEN_COLUMNS[group] ?? []);
       return withoutNulls({
-        ...{ ...key, ...always, ...same, base_load: baseLoad, fed_in: fedIn, policy_version: policyVersion },
+        ...key,
+        ...always,
+        ...same,
+        base_load: baseLoad,
+        fed_in: fedIn,
+        policy_version: policyVersion,
         ...Object.fromEntries(fuels.map(([fuel, wh]) => [`fuel_${fuel.replace("-", "_")}`, wh])),
-        ...{ asked: answer?.asked, promised: answer?.promised, delivered: answer?.given },
-        ...{ request_price: answer?.price, rewards: answer?.paid },
-        ...{ supplier_sells: terms?.tariff?.supplierSells, supplier_buys: terms?.tariff?.supplierBuys },
+        asked: answer?.asked,
+        promised: answer?.promised,
+        delivered: answer?.given,
+        request_price: answer?.price,
+        rewards: answer?.paid,
+        supplier_sells: terms?.tariff?.supplierSells,
+        supplier_buys: terms?.tariff?.supplierBuys,
         ...Object.fromEntries(hidden.map((column) => [column, null])),
       });
     }),

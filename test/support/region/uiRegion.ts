@@ -31,13 +31,17 @@ export async function fillRegion(world: SteeredRegion): Promise<void> {
   const { region, logins } = world;
   const assets = { households: 20, solarW: 0, windW: 0, hydroW: 30_000, biogasW: 0, reserveW: 20_000 };
   const running = [await world.add("mill", { assets }), await world.add("roofs")];
-  const [forked, stopped] = [await addedStreet(region, "twins", "south"), await testStreet("silent")];
+  const forked = await addedStreet(region, "twins", "south");
+  const stopped = await testStreet("silent");
   await addStreet(region, { genesis: stopped.genesisFile, area: "south", name: MARKUP_NAME });
   for (let place = 1; place <= NEW_STREETS; place++)
     await addedStreet(region, `new-${place}`, "west", { gateways: 1 });
   await logins.regulator.post("/exchange/areas/north/terms", {
-    ...{ fromMonth: "2027-03", closingDay: 5, exchangeMicroCoinsPerKwh: "180000" },
-    ...{ supplierSellsMicroCoinsPerKwh: "300000", supplierBuysMicroCoinsPerKwh: "80000" },
+    fromMonth: "2027-03",
+    closingDay: 5,
+    exchangeMicroCoinsPerKwh: "180000",
+    supplierSellsMicroCoinsPerKwh: "300000",
+    supplierBuysMicroCoinsPerKwh: "80000",
   });
   const twin = forked.fork();
   await runUntil(region, TEST_START_MS + 12 * HOUR_MS, forked, stopped);

@@ -27,10 +27,12 @@ export function detachedChildren(groupId: number): readonly number[] {
  * wants a core at the time of the call, the call adds at least the time in which the group had none.
  */
 export function coreDelayOf(groupId: number): () => number {
-  let [totalMs, before] = [0, { atMs: performance.now(), cpuMs: 0, waits: new Map<number, number>() }];
+  let totalMs = 0;
+  let before = { atMs: performance.now(), cpuMs: 0, waits: new Map<number, number>() };
   return () => {
     const pids = livingProcesses(groupId);
-    const [stats, waits] = [pids.map(readStat), new Map(pids.map((pid) => [pid, waitedForCoreMs(pid)]))];
+    const stats = pids.map(readStat);
+    const waits = new Map(pids.map((pid) => [pid, waitedForCoreMs(pid)]));
     const now = { atMs: performance.now(), cpuMs: stats.reduce((sum, { cpuMs }) => sum + cpuMs, 0), waits };
     const withoutCoreMs = now.atMs - before.atMs - Math.max(0, now.cpuMs - before.cpuMs);
     totalMs += Math.max(
@@ -85,8 +87,10 @@ function readStat(pid: number) {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
     const [state, parent, group, ...rest] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return {
-      ...{ isLiving: state !== "Z" && state !== "X", wantsCore: state === "R" },
-      ...{ parent: Number(parent), group: Number(group) },
+      isLiving: state !== "Z" && state !== "X",
+      wantsCore: state === "R",
+      parent: Number(parent),
+      group: Number(group),
       cpuMs: rest.slice(8, 12).reduce((sum, ticks) => sum + 10 * Number(ticks), 0),
     };
   } catch {

@@ -109,7 +109,8 @@ async function runProcess(
   const closed = new Promise<void>((resolve) => child.once("close", () => resolve()));
   for (const stream of [child.stdout, child.stderr]) stream.setEncoding("utf8").on("data", append);
   let timeLimit: number | null = null;
-  const [startedMs, delayMs] = [performance.now(), coreDelayOf(child.pid ?? 0)];
+  const startedMs = performance.now();
+  const delayMs = coreDelayOf(child.pid ?? 0);
   const timer = setInterval(() => {
     if (child.pid === undefined) return;
     // The demo starts each gateway in a new session, which does not inherit the priority of the file's session.

@@ -81,7 +81,8 @@ async function runLanes(
   run: (file: string, isIsolated: boolean) => Promise<FileResult>,
   signal: AbortSignal | undefined,
 ): Promise<readonly FileResult[]> {
-  const [parallel, isolated] = [[...plan.parallel], [...(plan.isolated ?? [])]];
+  const parallel = [...plan.parallel];
+  const isolated = [...(plan.isolated ?? [])];
   const results: FileResult[] = [];
   const lane = async (next: () => string | undefined, isIsolated: boolean): Promise<void> => {
     for (let file = next(); file !== undefined && signal?.aborted !== true; file = next())

@@ -43,10 +43,13 @@ export function planOf(testDir: string, files: readonly string[], facts: PlanFac
   const longestFirst = files.toSorted((left, right) => facts.secondsOf(right) - facts.secondsOf(left));
   const filesOf = (group: Group): readonly string[] =>
     longestFirst.filter((file) => groupOf(relative(testDir, file), facts.sourceOf(file)) === group);
-  const [parallel, waiting, alone] = [filesOf("computing"), filesOf("waiting"), filesOf("alone")];
+  const parallel = filesOf("computing");
+  const waiting = filesOf("waiting");
+  const alone = filesOf("alone");
   const isApart = (file: string): boolean =>
     facts.canIsolate ? needsRegistry(facts.sourceOf(file)) : relative(testDir, file).startsWith("e2e/");
-  const [apart, others] = [waiting.filter(isApart), waiting.filter((file) => !isApart(file))];
+  const apart = waiting.filter(isApart);
+  const others = waiting.filter((file) => !isApart(file));
   return facts.canIsolate
     ? { parallel, serial: [apart], isolated: others, alone }
     : { parallel, serial: [apart, others], alone };

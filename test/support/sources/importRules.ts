@@ -119,7 +119,8 @@ function orderBreach(edge: Edge): Violation | undefined {
 }
 
 function breachOf(order: LayerOrder, edge: Edge): Violation | undefined {
-  const [from, to] = [layerBelow(order.below, edge.file), layerBelow(order.below, edge.target)];
+  const from = layerBelow(order.below, edge.file);
+  const to = layerBelow(order.below, edge.target);
   if (from === undefined || to === undefined || from === to) return undefined;
   if (from === "consensus" && order.below === CORE)
     return CONSENSUS_MAY.has(to)
@@ -173,7 +174,9 @@ function isImpure(all: readonly Token[], place: number): boolean {
 
 /** Returns true for the name of a property or parameter (`{ process: 1 }`), and false for a branch (`a ? Date : b`). */
 function isKey(all: readonly Token[], place: number): boolean {
-  const [before, next, afterNext] = [all[place - 1]?.text, all[place + 1]?.text, all[place + 2]?.text];
+  const before = all[place - 1]?.text;
+  const next = all[place + 1]?.text;
+  const afterNext = all[place + 2]?.text;
   const opens = before !== undefined && ["{", ",", ";", "(", "readonly"].includes(before);
   return opens && (next === ":" || (next === "?" && afterNext === ":"));
 }

@@ -21,7 +21,8 @@ export async function writeLedger(disk: StoreDisk, directory: string): Promise<v
 
 /** Reads the ledger of a data directory. */
 export async function readLedger(directory: string): Promise<StoreDisk> {
-  const [store, disk] = [await openStore(join(directory, "ledger")), emptyStoreDisk()];
+  const store = await openStore(join(directory, "ledger"));
+  const disk = emptyStoreDisk();
   await copyAll(store, memoryStore(disk)).finally(() => store.close());
   return disk;
 }
@@ -53,7 +54,9 @@ export async function readDisks(disks: GatewayDisks, directory: string): Promise
   disks.store = await readLedger(directory);
   const journal = await openVoteJournal(join(directory, "votes.journal"));
   const { starts, damage } = journal;
-  const [votes, epoch, abstention] = [journal.votes(), journal.epoch(), journal.abstention()];
+  const votes = journal.votes();
+  const epoch = journal.epoch();
+  const abstention = journal.abstention();
   Object.assign(disks.votes, { starts, damage, votes, epoch, abstention, held: null });
   await journal.close();
   const file = await openOutbox(join(directory, "outbox.journal"));

@@ -56,7 +56,8 @@ export async function agedLedger(): Promise<StoreDisk> {
   const ledger = await paperLedger(context, memoryStore(disk));
   const households = new PaperHouseholds();
   households.handOver("dep3", "dep5");
-  const [dep2, dep3] = [memberNamed(context, "dep2").id, memberNamed(context, "dep3").id];
+  const dep2 = memberNamed(context, "dep2").id;
+  const dep3 = memberNamed(context, "dep3").id;
   const wishes: Readonly<Record<number, Wish>> = {
     2: { content: successionOf(context, 1, "grid-admin", "grid-admin", "heir") },
     3: { content: { kind: "issue", to: dep3, amount: microCoins(7_000_000n) } },

@@ -154,13 +154,11 @@ export class BatteryHome {
     });
     const meterAt = (place: number) => ({ sample: async () => this.#sampleNow(place) });
     const service = new DispatchService({
-      ...{
-        self: this.self,
-        ledger: this.ledger,
-        clock: this.clock,
-        logger: this.logger,
-        isBehind: () => false,
-      },
+      self: this.self,
+      ledger: this.ledger,
+      clock: this.clock,
+      logger: this.logger,
+      isBehind: () => false,
       dispatchables: dispatchablesOn(
         { access: (unitId) => this.#access(unitId, life) },
         { port: "line", ...settings },

@@ -114,7 +114,10 @@ export class InvitingStreet {
     };
     const genesis = Uint8Array.from(await readFile(genesisPath(dataDirectory)));
     this.#desk = new InvitationService({
-      ...{ ...modules, dataDirectory, reception, ledger: this },
+      ...modules,
+      dataDirectory,
+      reception,
+      ledger: this,
       changes: this.changes,
       listChanges: changesApi({
         standstill: () => null,
@@ -136,7 +139,10 @@ export class InvitingStreet {
   async #startQueue(): Promise<void> {
     this.#pool = transactionPool(this.#chain.context, () => 0);
     this.changes = new ChangeQueue({
-      ...{ ledger: this, clock: this.clock, logger: eventLog(), publish: () => {} },
+      ledger: this,
+      clock: this.clock,
+      logger: eventLog(),
+      publish: () => {},
       changeStore: this.#changeStore,
       transactionPool: this.#pool,
       store: { block: async (at) => ({ block: this.#blocks[at - 1] }) as StoredBlock },

@@ -215,7 +215,8 @@ export class MeteredStreet {
     oldEnd: readonly number[],
     newStart: readonly number[],
   ): Promise<string> {
-    const [{ member, run }, { role }] = [this.home(name), this.meter(name, place)];
+    const { member, run } = this.home(name);
+    const { role } = this.meter(name, place);
     const settledOn = (both: readonly number[]) =>
       ({ generation: both.slice(1), consumption: both.slice(0, 1), grid: [...both] })[role];
     const submit = async (content: TransactionContent) => this.submit(name, content);
@@ -260,7 +261,8 @@ export class MeteredStreet {
   /** Samples a meter now, and returns what the status shows for it. */
   async shown(name: string, place = 0) {
     const { metering, meters, counterSeries } = this.home(name).run!;
-    const [meter, nowMs] = [meters[place]!, this.gatewayClock().nowMs()];
+    const meter = meters[place]!;
+    const nowMs = this.gatewayClock().nowMs();
     const live = { kind: "measured", sample: await meter.meter.sample() } as const;
     return meterViews([{ meter, live, hasWorked: true, metering, place }], counterSeries, nowMs).meters[0]!;
   }
@@ -332,7 +334,8 @@ export class MeteredStreet {
       transactions: this.#transactions.splice(0),
     };
     const assembled = assembleBlock(this.context, this.state, facts);
-    const [block, kept] = [readBlock(encodeBlock(assembled.block)), readState(encodeState(assembled.state))];
+    const block = readBlock(encodeBlock(assembled.block));
+    const kept = readState(encodeState(assembled.state));
     if (block.kind !== "accept" || kept.kind !== "accept")
       throw new Error("a block or its state does not read back");
     assert.equal(block.value.body, assembled.block.body);

@@ -17,7 +17,8 @@ export function plantedDay(dayMs: number, everySeconds: number): readonly Profil
   let noise = dayMs / DAY_MS;
   return Array.from({ length: (2 * 86_400) / everySeconds }, (_, at) => {
     noise = (noise * 48_271) % 2_147_483_647;
-    const [meter, powerW] = [at % 2, noise % 4_000];
+    const meter = at % 2;
+    const powerW = noise % 4_000;
     registers[meter] = registers[meter]! + (powerW * everySeconds) / 3_600;
     return {
       atMs: unixMs(dayMs + (at >> 1) * everySeconds * 1_000 + meter * 300 + (noise % 97)),

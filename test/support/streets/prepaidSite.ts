@@ -74,7 +74,8 @@ export function moveOf(flat: string, account: number, from: number): AccountStep
 
 /** Returns a payment in micro-coins by the numbered account. A negative amount is a bounced payment. */
 export function paidBy(number: number, amount: bigint): AccountStep {
-  const [account, sum] = [accountNumbered(number), { kind: "book", at: FIRST_INTERVAL } as const];
+  const account = accountNumbered(number);
+  const sum = { kind: "book", at: FIRST_INTERVAL } as const;
   return amount > 0n
     ? { ...sum, reason: "payment", from: "cash", to: account, amount: microCoins(amount) }
     : { ...sum, reason: "bounced", from: account, to: "cash", amount: microCoins(-amount) };

@@ -57,11 +57,9 @@ export async function provenStreet({
       ...(hasRecords ? { records: { keepers: null, copies: 3, inquiryDays: 0 } } : {}),
     },
   );
-  const [context, disk, households] = [
-    ledgerContext(genesis, rememberedVerify(verify)),
-    emptyStoreDisk(),
-    new PaperHouseholds(),
-  ];
+  const context = ledgerContext(genesis, rememberedVerify(verify));
+  const disk = emptyStoreDisk();
+  const households = new PaperHouseholds();
   const ledger = await paperLedger(context, memoryStore(disk));
   const wishes = wishesOf(context, coins, hasRecords);
   households.handOver("dep3", "dep93");
@@ -126,7 +124,8 @@ function wishesOf(
   coins: bigint,
   hasRecords: boolean,
 ): Readonly<Record<number, Wish>> {
-  const [dep1, dep3] = [memberNamed(context, "dep1").id, memberNamed(context, "dep3").id];
+  const dep1 = memberNamed(context, "dep1").id;
+  const dep3 = memberNamed(context, "dep3").id;
   const entry = {
     span: { from: PROVEN_FIRST * 900, to: (PROVEN_FIRST + 1) * 900 },
     digest: RECORD_DIGEST,

@@ -252,7 +252,8 @@ export class RecordsStreet {
 
   #world(name: string): RecordsIo {
     const { clock, hub } = this.street;
-    const [disk, { points }] = [this.disk(name), this.profile];
+    const disk = this.disk(name);
+    const { points } = this.profile;
     return {
       files: {
         names: async () => [...disk.keys()],

@@ -25,7 +25,8 @@ export async function askAllDescribed(
   const { paths, components } = JSON.parse(text, (_, value) =>
     value?.properties ? { additionalProperties: false, ...value } : value,
   );
-  const [ajv, statuses] = [new Ajv2020({ strict: false }), {} as Record<string, number>];
+  const ajv = new Ajv2020({ strict: false });
+  const statuses = {} as Record<string, number>;
   for (const [path, methods] of Object.entries<Record<string, Operation>>(paths))
     for (const [method, { parameters = [], responses }] of Object.entries(methods)) {
       const query = parameters

@@ -25,7 +25,8 @@ type Send = (path: string, sent: Sent) => Promise<IncomingMessage>;
 
 const HOST = "energy.example.org";
 const PASSWORD = "teapot violin harbour";
-const [OWNER, STRANGER] = ["127.0.0.2", "127.0.0.3"];
+const OWNER = "127.0.0.2";
+const STRANGER = "127.0.0.3";
 
 /** Checks sign-in, cookies, streams, lockouts and refusals behind the proxy. */
 export async function checkHttpsProxy(startProxy: StartProxy): Promise<void> {
@@ -33,7 +34,8 @@ export async function checkHttpsProxy(startProxy: StartProxy): Promise<void> {
   const origin = `https://${HOST}:${port}`;
   await withPage({ proxy: { origin, address: null } }, async (world) => {
     const { directory } = world;
-    const [cert, key] = [join(directory, "fullchain.pem"), join(directory, "privkey.pem")];
+    const cert = join(directory, "fullchain.pem");
+    const key = join(directory, "privkey.pem");
     const newKey = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-keyout", key];
     const subject = ["-subj", `/CN=${HOST}`, "-addext", `subjectAltName=DNS:${HOST}`];
     execFileSync("openssl", ["req", "-x509", ...newKey, ...subject, "-out", cert], { stdio: "ignore" });
@@ -41,12 +43,15 @@ export async function checkHttpsProxy(startProxy: StartProxy): Promise<void> {
     const send: Send = async (path, { from, body, headers }) => {
       const usual = { host: `${HOST}:${port}`, origin, "content-type": "application/json" };
       const asked = request({
-        ...{ host: "127.0.0.1", port, path, servername: HOST, ca: readFileSync(cert), agent: false },
-        ...{
-          localAddress: from,
-          method: body === undefined ? "GET" : "POST",
-          headers: { ...usual, ...headers },
-        },
+        host: "127.0.0.1",
+        port,
+        path,
+        servername: HOST,
+        ca: readFileSync(cert),
+        agent: false,
+        localAddress: from,
+        method: body === undefined ? "GET" : "POST",
+        headers: { ...usual, ...headers },
       });
       return (await once(asked.end(body === undefined ? undefined : JSON.stringify(body)), "response"))[0];
     };

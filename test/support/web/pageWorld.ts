@@ -100,7 +100,8 @@ export function householdIn(
   directory: string,
   ground: Partial<HouseholdDependencies> = {},
 ): HouseholdModules {
-  const [version, socket] = ["0.1.0", join(directory, "agent.sock")];
+  const version = "0.1.0";
+  const socket = join(directory, "agent.sock");
   return householdModules({
     totals: new TotalsFiles(directory),
     agent: agentClient(socket),

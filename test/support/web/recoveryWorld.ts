@@ -31,7 +31,8 @@ export async function withGatewayPage(
   use: (page: PageWorld) => Promise<void>,
 ): Promise<void> {
   await mkdir(directory, { recursive: true });
-  const [api, genesisFile] = [agentClient(join(directory, "agent.sock")), genesisPath(directory)];
+  const api = agentClient(join(directory, "agent.sock"));
+  const genesisFile = genesisPath(directory);
   const street = () => readOwnStreet({ genesisFile, dataDirectory: directory }, nodeVerifier().verify);
   const openAdmin = async (sealed: Uint8Array, passphrase: string) =>
     currentGridAdmin(identityOf(await openAdminKey(sealed, passphrase)), (await street()).genesis, api);
@@ -80,7 +81,11 @@ export async function installerAt(url: string) {
     return get("/restore");
   };
   return {
-    ...{ browser, get, post, fetchRoute, sendPiece },
+    browser,
+    get,
+    post,
+    fetchRoute,
+    sendPiece,
     async backUp(secrets: Record<string, string> = {}, isNewCode = false) {
       const offer = await post("backup", secrets, { phoneKey, isNewCode });
       assert.is(offer.code, undefined);

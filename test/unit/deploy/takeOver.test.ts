@@ -26,7 +26,8 @@ const test = suite("take-over");
 
 async function withGateway(use: (places: Places) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (directory) => {
-    const [folder, root] = [join(directory, "dep1"), join(directory, "root")];
+    const folder = join(directory, "dep1");
+    const root = join(directory, "root");
     const state = join(root, "var/lib/edso");
     for (const made of [join(folder, "keys"), join(root, "etc"), state]) mkdirSync(made, { recursive: true });
     writeFileSync(join(folder, "edso.yaml"), CONFIG);

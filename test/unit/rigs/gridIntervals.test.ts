@@ -4,7 +4,8 @@ import { checkRandomIntervals } from "../../rigs/grid/randomIntervals.ts";
 import { withPlantedBug } from "../../support/sources/plantedBug.ts";
 
 const test = suite("random intervals with a grid");
-const [INTERVALS, SEED] = [120, 1];
+const INTERVALS = 120;
+const SEED = 1;
 
 test("keep every source restriction, and their energy and money add up", () => {
   const seen = checkRandomIntervals(INTERVALS, SEED);

@@ -16,7 +16,8 @@ import type { StreetPlan } from "../../rigs/life/plan/streetPlan.ts";
 
 /** From 08:00 a kWh costs 0.30 from the supplier and 0.02 for carbon, and earns 0.08 when it is fed in. */
 const START_HOUR = 8;
-const [BUYS, SELLS] = [320, 80];
+const BUYS = 320;
+const SELLS = 80;
 const MINUTE_MS = 60_000;
 /** An interval in which the gateway is off. */
 const off = (netWh: number) => ({ netWh, incident: "power-cut" });
@@ -195,7 +196,8 @@ function trueInterval(flow: Partial<TrueInterval> & { readonly netWh: number }):
 }
 
 function timely(at: number, netWh: number): TimelyBooking {
-  const [fedInWh, suppliedWh] = [Math.max(0, netWh), Math.max(0, -netWh)];
+  const fedInWh = Math.max(0, netWh);
+  const suppliedWh = Math.max(0, -netWh);
   const nothing = { soldWh: 0, boughtWh: 0, arrearsWh: 0, arrearsMoney: 0, rewardedWh: 0, reward: 0 };
   const money = fedInWh * SELLS - suppliedWh * BUYS;
   return { kind: "timely", from: at, to: at, netWh, fedInWh, suppliedWh, money, ...nothing };

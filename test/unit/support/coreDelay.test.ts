@@ -36,7 +36,8 @@ test("counts the wait of short processes that have ended before the runner looks
     withGroup(onOneCore(workers), async (groupId) => {
       const delayMs = coreDelayOf(groupId);
       const delayedShare = async () => {
-        const [startedMs, beforeMs] = [performance.now(), delayMs()];
+        const startedMs = performance.now();
+        const beforeMs = delayMs();
         await sleep(1_000);
         return (delayMs() - beforeMs) / (performance.now() - startedMs);
       };

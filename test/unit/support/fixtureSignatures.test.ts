@@ -8,7 +8,8 @@ const test = suite("the signatures of fixtures");
 
 test("keys and signatures are the same bytes as those of the core", () => {
   for (let seed = 0; seed < 20; seed++) {
-    const [secret, message] = [sha256Of(Uint8Array.of(seed)), new Uint8Array(seed).fill(seed)];
+    const secret = sha256Of(Uint8Array.of(seed));
+    const message = new Uint8Array(seed).fill(seed);
     assert.equal(publicKeyOf(secret), core.publicKeyOf(secret));
     assert.equal(signMessage(secret, message), core.signMessage(secret, message));
   }

@@ -29,7 +29,8 @@ const MAX_HOSTS = 2;
  * Requests are plain text. `which` asks for the run id, and `twice` reports a clone and is followed by the
  * hosts.
  */
-const [WHICH, TWICE] = ["which", "twice"];
+const WHICH = "which";
+const TWICE = "twice";
 
 /** Options of {@link CloneWatch}. */
 export type CloneWatchOptions = Omit<RequestStreamsOptions, "protocol" | "maxAnswerBytes"> & {

@@ -235,7 +235,8 @@ function mayBeDirection({ field, values, isFull }: Draft, isList: boolean): bool
 
 /** Takes the currency from the column beside the amount, because some banks have another for the balance. */
 function findCurrency(drafts: readonly Draft[]): void {
-  const [amount, named] = [holding(drafts, "amount")[0], holding(drafts, "currency")[0]];
+  const amount = holding(drafts, "amount")[0];
+  const named = holding(drafts, "currency")[0];
   if (amount === undefined || named?.by === "mapping") return;
   const beside = [drafts[amount.at + 1], drafts[amount.at - 1]].find(
     (draft) =>

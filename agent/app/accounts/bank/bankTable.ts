@@ -29,7 +29,8 @@ export type BankTable = {
 /** Where a table begins. `score` is higher for a more certain find. */
 type Start = { readonly at: number; readonly hasHeader: boolean; readonly score: number };
 
-const [readDmy, readMdy] = [dateReader([], "dmy"), dateReader([], "mdy")];
+const readDmy = dateReader([], "dmy");
+const readMdy = dateReader([], "mdy");
 const readAmount = amountReader(["1.00"], null);
 
 /**
@@ -85,7 +86,8 @@ export function* tableOf(name: string, rows: readonly SheetRow[]): Pausable<Bank
 export function headerIn(all: readonly SheetRow[]): Start | null {
   const rows = all.slice(0, MAX_TITLE_ROWS);
   const scores = rows.map(({ values }) => headerScore(values));
-  const [most, certain] = [Math.max(0, ...scores), 2 * MAX_COLUMNS];
+  const most = Math.max(0, ...scores);
+  const certain = 2 * MAX_COLUMNS;
   if (most > certain) return { at: scores.indexOf(most), hasHeader: true, score: most };
   const widths = rows.map(({ values }) => (isPayment(values) ? values.length : 0));
   const widest = Math.max(0, ...widths);
@@ -143,7 +145,7 @@ function* tableFrom(name: string, rows: readonly SheetRow[], { at, hasHeader }: 
 }
 
 function checkLines(name: string, text: string): void {
-  for (let [start, line] = [0, 1]; start < text.length; line += 1) {
+  for (let start = 0, line = 1; start < text.length; line += 1) {
     const end = (text.indexOf("\n", start) + 1 || text.length + 1) - 1;
     if (end - start > MAX_LINE_CHARACTERS)
       throw refused(

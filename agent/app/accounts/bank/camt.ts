@@ -33,7 +33,8 @@ type EntryRow = StatementRow & { readonly amount: bigint };
  */
 export function* readCamt(name: string, bytes: Uint8Array): Pausable<readonly Section[]> {
   const sections: Section[] = [];
-  let [rows, count]: [StatementRow[], number] = [[], 0];
+  let rows: StatementRow[] = [];
+  let count: number = 0;
   const onEntry = (entry: XmlElement) => {
     const added = rowsOf(name, entry);
     count += added.length;

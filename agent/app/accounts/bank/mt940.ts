@@ -33,7 +33,9 @@ type Field = { readonly tag: string; readonly line: number; readonly lines: stri
  */
 export function* readMt940(name: string, text: string): Pausable<readonly Section[]> {
   const messages: Field[][] = [];
-  let [current, line, count]: [Field | null, number, number] = [null, 0, 0];
+  let current: Field | null = null;
+  let line: number = 0;
+  let count: number = 0;
   let isClosed = false;
   for (const [, written = ""] of text.matchAll(/([^\n]*)\n?/g)) {
     line += 1;
@@ -72,7 +74,8 @@ function* sectionOf(name: string, fields: readonly Field[]): Pausable<Section> {
       throw invalidFile(name, `has no valid ${which} balance (:${tag}F:) for the statement in line ${line}`);
     return { currency, amount: amountOf(amount, mark === "D") };
   };
-  const [opening, closing] = [balance("60", "opening"), balance("62", "closing")];
+  const opening = balance("60", "opening");
+  const closing = balance("62", "closing");
   const rows = yield* mapPausably(fields, (field, at) => {
     if (field.tag !== "61") return [];
     let end = at + 1;

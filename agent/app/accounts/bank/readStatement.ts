@@ -82,7 +82,8 @@ function* readArchive(
     .filter(([path]) => !/\/$|^__MACOSX\//.test(path))
     .sort(([one], [other]) => (one < other ? -1 : 1));
   for (const [path, unpack] of packed) {
-    const [inner, content] = [`${path.slice(0, 100)} in ${name}`, unpack()];
+    const inner = `${path.slice(0, 100)} in ${name}`;
+    const content = unpack();
     const found = isZip(content) ? null : yield* sectionsOf(inner, content);
     if (found === null) throw invalidFile(inner, "is neither CAMT nor MT940", "unpack the archive first");
     for (const { rows } of found) count += rows.length;

@@ -15,10 +15,12 @@ const FIELD_CHARACTERS = 27;
 /** Separates what the payer wrote from the identifiers around it. A text without identifiers stays whole. */
 export function splitSepaText(text: string): Pick<StatementRow, "reference" | "details" | "originalAmount"> {
   const [untagged = "", ...parts] = text.split(IDENTIFIER);
-  const [written, others] = [[untagged], [] as string[]];
+  const written = [untagged];
+  const others = [] as string[];
   let originalAmount: bigint | null = null;
   for (let at = 0; at < parts.length; at += 2) {
-    const [identifier, value = ""] = [parts[at], parts[at + 1]];
+    const identifier = parts[at];
+    const value = parts[at + 1] ?? "";
     if (identifier === "SVWZ") written.push(value);
     else others.push(`${identifier}+ ${value}`);
     const [, whole, part] =

@@ -129,11 +129,13 @@ function cached<Value>(read: (text: string) => Value): (text: string) => Value {
 
 function rowOf(cells: Cells, readers: Readers): StatementRow {
   const { line, text, value } = cells;
-  const [date, amount] = [readers.date(value("date")), signedAmount(cells, readers)];
+  const date = readers.date(value("date"));
+  const amount = signedAmount(cells, readers);
   const written = [...new Set(text("reference"))];
   const sepa = splitSepaText(readers.isDivided ? joinFields(written) : written.join(" "));
   const original = value("original-amount") === "" ? null : readers.amount(value("original-amount"));
-  const [payer, payee] = [oneLine(...text("payer")), oneLine(...text("payee"))];
+  const payer = oneLine(...text("payer"));
+  const payee = oneLine(...text("payee"));
   // Some banks write a word such as `Pending` in place of the date.
   const undated = "value" in date ? null : statusOf(value("date"));
   return {

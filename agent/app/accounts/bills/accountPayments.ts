@@ -28,7 +28,8 @@ export function accountMovements(siteAccounts: SiteAccounts, account: SiteAccoun
   const seen = new Map<string, number>();
   const movements = eventsOf(siteAccounts, "book").flatMap((booking, index) => {
     if (booking.from !== account && booking.to !== account) return [];
-    const [key, { height }] = [fieldsOf(booking), booking];
+    const key = fieldsOf(booking);
+    const { height } = booking;
     const text = texts?.bookings[`${key} ${seen.get(key) ?? 0}`];
     seen.set(key, (seen.get(key) ?? 0) + 1);
     const kind = PAID_KINDS.find(

@@ -128,7 +128,8 @@ function changesWithin(
   recipients: BankDetailsByAccount,
 ): readonly string[] {
   if (kept === null) return [];
-  const [first, last] = [firstDayOf(kept), dateAt(timeOf(kept), kept.figures.toMs - DAY_MS / 2)];
+  const first = firstDayOf(kept);
+  const last = dateAt(timeOf(kept), kept.figures.toMs - DAY_MS / 2);
   const days = settings.changes.flatMap(({ from }) => (first < from && from <= last ? from : []));
   return [
     ...days.map((day) => `the change of ${day} in ${BILL_FILE_NAME}`),

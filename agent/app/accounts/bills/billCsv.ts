@@ -73,7 +73,8 @@ export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): strin
     const { number, corrects, account, letter, style, figures } = bill;
     const document = documentOf(bill);
     const { totalCents, openingCents, dueCents, stays } = figures;
-    const [bought, sold] = [directionTotal(figures, "purchase"), directionTotal(figures, "sale")];
+    const bought = directionTotal(figures, "purchase");
+    const sold = directionTotal(figures, "sale");
     // The purchases take the rounding if there are any, so that the columns add up to the total.
     const soldNet = bought.entries.length > 0 ? sold.netCents : totalCents - sold.taxCents;
     const paidCents = openingCents + totalCents + document.balanceRoundingCents - dueCents;

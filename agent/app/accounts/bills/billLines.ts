@@ -63,7 +63,9 @@ function addedLine(charge: Charge, w: BillMessages): BillLine {
       .filter(Boolean)
       .join(" · "),
     ...quantityAndPrice({ kind, wh, microCoins, priceMicroCoins: null }),
-    ...{ cents, taxPercent, isSale },
+    cents,
+    taxPercent,
+    isSale,
   };
 }
 

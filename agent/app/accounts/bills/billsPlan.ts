@@ -65,7 +65,10 @@ export function summariseBills(
   const bills: BillsPreview["bills"] = planned.map(
     ({ standing, bill: { number, corrects, account, letter, figures, paymentsSince = [] } }) => ({
       standing: standing !== "new" && (number ?? 0) > lastIssued ? "waiting" : standing,
-      ...{ number: number ?? 0, corrects, account, name: letter.name },
+      number: number ?? 0,
+      corrects,
+      account,
+      name: letter.name,
       wh: figures.meteredWh + figures.gapWh,
       totalCents: figures.totalCents,
       openCents: openCents({ ...figures, paymentsSince }),

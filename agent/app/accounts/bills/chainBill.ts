@@ -32,7 +32,8 @@ type Opening = Pick<Bill, "converted"> & { readonly amount: bigint; readonly cen
 
 /** @throws BillingError `BILL_CURRENCY` if the previous balance is in another currency, and there is no exchange rate */
 export function chainBill(draft: Bill, chaining: Chaining): Bill {
-  const [{ figures, style }, { before, movements, settings, round }] = [draft, chaining];
+  const { figures, style } = draft;
+  const { before, movements, settings, round } = chaining;
   const within = movements.filter(({ atMs }) => atMs >= figures.fromMs && atMs < figures.toMs);
   const paid = [...(before?.movements ?? []), ...within.filter((one) => !isOffLedger(one))];
   const {
@@ -46,12 +47,19 @@ export function chainBill(draft: Bill, chaining: Chaining): Bill {
   const due =
     amount + amountOf(lines) + totalOf(paid, (one) => converted(settings, one.amount, one.date, day));
   const rows = (listed: readonly Movement[]) => listed.map((one) => asPayment(one, draft, chaining));
-  const [payments, dueCents] = [rows(paid), round(due, style)];
+  const payments = rows(paid);
+  const dueCents = round(due, style);
   const totalCents = dueCents - openingCents - centsIn(payments);
   const chained = {
-    ...{ ...figures, lines, totalCents, roundingCents: totalCents - centsIn(lines) },
-    ...{ taxes: added.length === 0 ? figures.taxes : taxesOf(lines, style) },
-    ...{ openingCents, payments, dueCents, dueMicroCoins: `${due}` },
+    ...figures,
+    lines,
+    totalCents,
+    roundingCents: totalCents - centsIn(lines),
+    taxes: added.length === 0 ? figures.taxes : taxesOf(lines, style),
+    openingCents,
+    payments,
+    dueCents,
+    dueMicroCoins: `${due}`,
   };
   return {
     ...draft,
@@ -78,11 +86,13 @@ function firstOpening(draft: Bill, within: readonly Movement[], { movements, rou
 }
 
 function openingAfter(previous: Bill, draft: Bill, valuation: Valuation): Opening {
-  const [{ currency, digits }, { dueCents, dueMicroCoins }] = [previous.style, previous.figures];
+  const { currency, digits } = previous.style;
+  const { dueCents, dueMicroCoins } = previous.figures;
   const amount = BigInt(dueMicroCoins);
   if (currency === null || currency === draft.style.currency)
     return { amount, cents: digits === draft.style.digits ? dueCents : valuation.round(amount, draft.style) };
-  const [then, now] = [dayOf(previous, valuation), dayOf(draft, valuation)];
+  const then = dayOf(previous, valuation);
+  const now = dayOf(draft, valuation);
   const change = conversionsOf(valuation.settings).find(({ from }) => then < from && from <= now);
   if (change?.formerCurrency !== currency && dueCents !== 0)
     throw new BillingError("BILL_CURRENCY", {
@@ -96,7 +106,8 @@ function openingAfter(previous: Bill, draft: Bill, valuation: Valuation): Openin
   );
   const cents = valuation.round(exact, draft.style);
   return {
-    ...{ cents, amount: BigInt(cents) * microCoinsPerCent(draft.style) },
+    cents,
+    amount: BigInt(cents) * microCoinsPerCent(draft.style),
     ...(change && { converted: { currency, digits, cents: dueCents, rate: change.rate } }),
   };
 }
@@ -105,8 +116,12 @@ function lateLines(draft: Bill, chaining: Chaining): readonly Line[] {
   const { before, settings, round } = chaining;
   if (before === null) return [];
   const rest: Line = {
-    ...{ kind: "other", wh: 0, cents: 0, microCoins: `${before.rest}` },
-    ...{ taxPercent: taxPercentOf(settings, "other"), forBill: before.bill.number ?? 0 },
+    kind: "other",
+    wh: 0,
+    cents: 0,
+    microCoins: `${before.rest}`,
+    taxPercent: taxPercentOf(settings, "other"),
+    forBill: before.bill.number ?? 0,
   };
   const unexplained = before.rest === 0n ? [] : [{ line: rest, day: dayOf(before.bill, chaining) }];
   return [...before.lines, ...unexplained].map(({ line, day }) => {

@@ -92,7 +92,8 @@ function warningOf(
   billed: Period,
   adjustments: readonly Adjustment[],
 ): CounterWarning {
-  const [time, [first]] = [new LocalTime(settings.timeZone), group];
+  const time = new LocalTime(settings.timeZone);
+  const [first] = group;
   const { role, cause, factorPpm } = (group.at(-1) ?? first).period;
   const from = dateAt(time, first.from * intervalMs);
   const dayAfter = (end: number) => laterDate(dateAt(time, end * intervalMs - 1), 1);
@@ -108,8 +109,13 @@ function warningOf(
     to: dayAfter(first.from < billed.to ? Math.min(end, billed.to) : end),
   };
   return {
-    ...{ name: first.name, accounts, role, cause, factor: cause === "scale" ? factorPpm / PPM : null },
-    ...{ days: { from, to }, isOngoing: group.some(({ period }) => period.to === null) },
+    name: first.name,
+    accounts,
+    role,
+    cause,
+    factor: cause === "scale" ? factorPpm / PPM : null,
+    days: { from, to },
+    isOngoing: group.some(({ period }) => period.to === null),
     adjusted: [...new Set(entered.map(({ account }) => account))],
     toAdjust: open.from < open.to ? open : null,
   };

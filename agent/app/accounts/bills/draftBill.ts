@@ -43,7 +43,8 @@ export function draftBill(usage: PeriodUsage, account: SiteAccount, sources: Dra
   const { genesis, state } = usage.siteAccounts;
   const { issuer, notes, footer, language, currency, digits, timeZone } = settings;
   const { name = "", address = "" } = tenants[account] ?? {};
-  const [figures, chainId] = [figuresOf(usage, account, settings, bankDetails[account]), chainIdOf(genesis)];
+  const figures = figuresOf(usage, account, settings, bankDetails[account]);
+  const chainId = chainIdOf(genesis);
   const payments = accountPayments(usage.siteAccounts, account, settings, texts);
   const points = new Set([...figures.stays, ...figures.meters].map(({ point }) => point));
   const lastYearWh = lastYearOf(usage, account, sources);

@@ -236,7 +236,8 @@ function suppliesOf(items: readonly UsageItem[], { basis, price = "0" }: BillSet
     return byDirection(all, sumOf(sold));
   });
   if (basis !== "registers") return supplies;
-  const [{ wh }, { amount }] = [sumOfKinds(items, "metered"), sumOfKinds(items, ...ENERGY_KINDS)];
+  const { wh } = sumOfKinds(items, "metered");
+  const { amount } = sumOfKinds(items, ...ENERGY_KINDS);
   const soldWh = sumOf(supplies.filter(({ isSale }) => isSale)).wh;
   const sold = {
     wh: soldWh,

@@ -88,7 +88,8 @@ export function crossCheck(
     )?.carry ?? 0n;
   const got = (account: NamedAccount) => sumOfKinds(of(account).items, ...CHARGE_KINDS).amount;
   const lines = bills.flatMap((bill) => bill.lines);
-  const [importedWh, exportedWh] = [counted(false), counted(true)];
+  const importedWh = counted(false);
+  const exportedWh = counted(true);
   const billedWh = lines.reduce((sum, { wh }) => sum + wh, 0);
   const carriedWh = Number(carryAt(period.to) - carryAt(period.from));
   const billedCents = bills.reduce((sum, { totalCents }) => sum + totalCents, 0);

@@ -54,7 +54,8 @@ export function issuedSeries(
   const within = (period: Period) =>
     chronological.filter(({ from, to }) => from >= period.from && to <= period.to);
   const recent = async (own: readonly BillEntry[]) => {
-    const [bills, endMs] = [[] as Bill[], (own.at(-1)?.to ?? 0) * intervalMs];
+    const bills = [] as Bill[];
+    const endMs = (own.at(-1)?.to ?? 0) * intervalMs;
     for (const entry of own.filter(({ to }) => to * intervalMs > endMs - RECENT_MS).reverse()) {
       const bill = await (bills.length === 0 ? read(entry) : load(entry));
       if (bill === null) break;

@@ -105,7 +105,8 @@ function differences(now: readonly Line[], billed: readonly Line[]): readonly Li
   const keyOf = ({ kind, isSale }: Line) => `${kind} ${kind === "late" && isSale === true}`;
   return groupsOf([...now, ...negated], keyOf)
     .map((group) => {
-      const [amount, issued] = [amountOf(group), group.find((line) => negated.includes(line))];
+      const amount = amountOf(group);
+      const issued = group.find((line) => negated.includes(line));
       // What takes back a billed amount also takes back its tax, even if the period's rate has changed since.
       const { taxPercent } = issued && amount * BigInt(issued.microCoins) > 0n ? issued : group[0];
       const wh = group.reduce((sum, line) => sum + line.wh, 0);

@@ -74,12 +74,14 @@ function rowsOf(events: readonly SiteEvent[], run: PointRun, name: string | unde
     })),
   );
   return registers.flatMap(({ serial, meter, place, isOut }, index) => {
-    const [start, end] = [run.start[index], run.end[index]];
+    const start = run.start[index];
+    const end = run.end[index];
     if (start === undefined || end === undefined) return [];
     const closed: MeterRow[] = [];
     let row: MeterRow = { point, serial, isOut, from, to, start, end };
     for (const { swap, newSerial } of swaps.filter((one) => one.swap.meter === meter)) {
-      const [oldEnd = 0n, newStart = 0n] = [swap.oldEnd[place], swap.newStart[place]];
+      const oldEnd = swap.oldEnd[place] ?? 0n;
+      const newStart = swap.newStart[place] ?? 0n;
       if (swap.interval >= from) {
         closed.push({ ...row, to: swap.interval, end: oldEnd });
         row = { ...row, from: swap.interval, start: oldEnd };

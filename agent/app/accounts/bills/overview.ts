@@ -30,7 +30,8 @@ export function overviewOf(
   settings: BillSettings,
 ): SiteAccountsView {
   const { nextInterval, height } = siteAccounts.state;
-  const [balances, stays] = [balancesBefore(siteAccounts, ALL_TIME.to), staysIn(siteAccounts, ALL_TIME)];
+  const balances = balancesBefore(siteAccounts, ALL_TIME.to);
+  const stays = staysIn(siteAccounts, ALL_TIME);
   const accounts = accountsOf(siteAccounts).map((account) => {
     const billed = currentBills(siteAccounts, account).at(-1);
     return {

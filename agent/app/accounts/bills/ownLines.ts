@@ -27,12 +27,14 @@ export function amountOf(lines: readonly Line[]): bigint {
 
 /** Returns the fee for the days at whose noon the account had a home, or no line if there is none. */
 export function feeLines(bill: Bill, settings: BillSettings): readonly Line[] {
-  const [{ stays, fromMs, toMs }, time] = [bill.figures, timeOf(bill)];
+  const { stays, fromMs, toMs } = bill.figures;
+  const time = timeOf(bill);
   const monthly = microCoinsOf(settings.memberFee ?? "0");
   if (monthly === 0n) return [];
   let parts = 0n;
-  for (let [day, last] = [dateAt(time, fromMs), dateAt(time, toMs)]; day <= last; day = laterDate(day, 1)) {
-    const [noon, month] = [time.instantOf(`${day} 12:00`), day.slice(0, "2027-01".length)];
+  for (let day = dateAt(time, fromMs), last = dateAt(time, toMs); day <= last; day = laterDate(day, 1)) {
+    const noon = time.instantOf(`${day} 12:00`);
+    const month = day.slice(0, "2027-01".length);
     const days = (Date.parse(laterDate(month, 1)) - Date.parse(month)) / DAY_MS;
     if (stays.some((stay) => stay.fromMs <= noon && noon < stay.toMs)) parts += MONTH_PARTS / BigInt(days);
   }
@@ -48,13 +50,11 @@ export function adjustmentLine(adjustment: TaxedAdjustment, bill: Bill, valuatio
   const amount = converted(valuation.settings, BigInt(microCoins), date, dayOf(bill, valuation));
   const cents = valuation.round(amount, bill.style);
   return {
-    ...{
-      kind: "adjustment",
-      wh: 0,
-      cents,
-      microCoins: `${BigInt(cents) * microCoinsPerCent(bill.style)}`,
-      taxPercent,
-    },
+    kind: "adjustment",
+    wh: 0,
+    cents,
+    microCoins: `${BigInt(cents) * microCoinsPerCent(bill.style)}`,
+    taxPercent,
     ...(isSale && { isSale }),
     ...(forBill !== undefined && { forBill }),
     adjustment: { number, text, ...(days && { days }) },

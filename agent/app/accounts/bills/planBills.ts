@@ -61,7 +61,10 @@ export async function planBills(
   const { dataDirectory } = keeper.place;
   const texts = await readBillTexts(dataDirectory);
   const source = {
-    ...{ ...siteAccounts, ...(await siteCalendar(site, issued)), tenants, round: centsOf },
+    ...siteAccounts,
+    ...(await siteCalendar(site, issued)),
+    tenants,
+    round: centsOf,
     lastNumber: Math.max(siteAccounts.state.accounts?.bills ?? 0, issued.entries.at(-1)?.number ?? 0),
     adjustments: await taxedAdjustments(dataDirectory, settings),
     movementsOf: (account: string) => accountMovements(siteAccounts, account as SiteAccount, texts),
@@ -140,10 +143,8 @@ async function drafts(
   const wholeDays = wholeDayBookings(withSteps(siteAccounts, steps), open, { tenants, bankDetails });
   steps.push(...(await withPauses(wholeDays)));
   const posted = withSteps(siteAccounts, steps);
-  const [usageIn, sources] = [
-    usages(posted),
-    { tenants, bankDetails, texts, nowMs, usageIn: usages(posted) },
-  ];
+  const usageIn = usages(posted);
+  const sources = { tenants, bankDetails, texts, nowMs, usageIn: usages(posted) };
   const draftOf = ({ account, from, to, settings }: Part) =>
     draftBill(usageIn({ from, to }), account, { ...sources, settings });
   return {
@@ -185,7 +186,8 @@ function* tariffBookings(
   const usageIn = usages(siteAccounts);
   const bookingsOf = ({ account, from, to, settings }: Part) => {
     if (settings.basis !== "registers") return [];
-    const [{ items }, price] = [usageIn({ from, to }).of(account), microCoinsOf(settings.price ?? "0")];
+    const { items } = usageIn({ from, to }).of(account);
+    const price = microCoinsOf(settings.price ?? "0");
     const lacking =
       costOf(sumOfKinds(items, "metered").wh, price) + sumOfKinds(items, ...ENERGY_KINDS).amount;
     // A posting in the first interval of such a day would count as a standing charge.
@@ -206,7 +208,8 @@ function* wholeDayBookings(
 ): Pausable<readonly AccountStep[]> {
   const usageIn = usages(siteAccounts);
   const bookingsOf = ({ account, from, to, kept, settings }: Part) => {
-    const [usage, { name = "", address = "" }] = [usageIn({ from, to }), tenants[account] ?? {}];
+    const usage = usageIn({ from, to });
+    const { name = "", address = "" } = tenants[account] ?? {};
     const figures = kept && figuresOf(usage, account, settings, bankDetails[account]);
     const holds = kept && figures && isUnchanged(kept, { figures, letter: { name, address } });
     return holds ? [] : standingBookings(usage, account);

@@ -132,10 +132,8 @@ function periodsBeforeFirstBill(
   account: SiteAccount,
   period: Period,
 ): readonly Period[] {
-  const [end, stays] = [
-    Math.min(period.from, issued.current(account)[0]?.from ?? period.from),
-    staysOf?.(account) ?? [],
-  ];
+  const end = Math.min(period.from, issued.current(account)[0]?.from ?? period.from);
+  const stays = staysOf?.(account) ?? [];
   const billedTo = issued.entries.reduce((last, { to }) => Math.max(last, to), 0);
   const time = { from: intervalIndex(0), to: intervalIndex(Math.min(end, billedTo)) };
   return dividedAtBills(issued, time)
@@ -164,7 +162,8 @@ function withCarriedBalances(bills: readonly RunBill[], calendar: Calendar): rea
 }
 
 async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readonly RunBill[]> {
-  const [{ source, request, drafted, planned }, bills] = [pass, [] as RunBill[]];
+  const { source, request, drafted, planned } = pass;
+  const bills = [] as RunBill[];
   let number = source.lastNumber;
   for (const [index, part] of parts.entries()) {
     await pause();
@@ -200,7 +199,8 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
 
 /** Adds what the ledger does not have. Without the blocks, an issued bill can only get a new recipient. */
 async function completed(part: Part, fromLedger: Bill | null, pass: Pass): Promise<Bill | null> {
-  const [{ source, request }, { account, kept, settings }] = [pass, part];
+  const { source, request } = pass;
+  const { account, kept, settings } = part;
   if (fromLedger === null) {
     const { name = "", address = "" } = source.tenants[account] ?? {};
     return kept && { ...kept, issuedMs: request.nowMs, letter: { ...kept.letter, name, address } };
@@ -213,8 +213,10 @@ async function completed(part: Part, fromLedger: Bill | null, pass: Pass): Promi
 
 /** Continues the account's previous bill, and asks for bills for the time between the two. */
 async function chained(part: Part, alone: Bill, pass: Pass): Promise<Bill> {
-  const [{ source }, { account, kept, settings }] = [pass, part];
-  const [valuation, movements] = [{ settings, round: source.round }, source.movementsOf(account)];
+  const { source } = pass;
+  const { account, kept, settings } = part;
+  const valuation = { settings, round: source.round };
+  const movements = source.movementsOf(account);
   const previous = await previousBill(part, pass);
   const gap = {
     from: intervalIndex((previous?.figures.toMs ?? 0) / source.genesis.intervalMs),

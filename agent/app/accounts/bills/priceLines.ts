@@ -27,9 +27,11 @@ export function priceLinesOf(items: readonly PricedItem[]): PriceLine[] {
 }
 
 function lineOf(items: readonly [PricedItem, ...PricedItem[]], price: bigint | null): PriceLine {
-  const [{ kind, part, isSale }, { wh, amount }] = [items[0], sumOf(items)];
+  const { kind, part, isSale } = items[0];
+  const { wh, amount } = sumOf(items);
   const dates = items.flatMap(({ date }) => date ?? []).sort();
-  const [first, last] = [dates[0], dates.at(-1)];
+  const first = dates[0];
+  const last = dates.at(-1);
   return {
     kind,
     ...(part && { part }),

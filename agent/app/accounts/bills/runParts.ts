@@ -81,7 +81,8 @@ export async function issuedPart(
   { issued: series, settings, time, genesis }: Omit<Calendar, "currencies">,
   issued: BillEntry,
 ): Promise<Part> {
-  const [{ account, from, to }, kept] = [issued, await series.load(issued)];
+  const { account, from, to } = issued;
+  const kept = await series.load(issued);
   const own = kept
     ? periodSettings(settings, kept)
     : settingsOn(settings, dateAt(time, from * genesis.intervalMs));
@@ -168,10 +169,8 @@ async function newParts(
   }
   const starts = [from, ...changes.flatMap(([at]) => (at > from && at < to ? at : []))];
   return (from < to ? starts : []).map((start, index) => {
-    const [period, date] = [
-      { from: start, to: starts[index + 1] ?? to },
-      changes.findLast(([at]) => at <= start)?.[1] ?? "",
-    ];
+    const period = { from: start, to: starts[index + 1] ?? to };
+    const date = changes.findLast(([at]) => at <= start)?.[1] ?? "";
     const currency = currencyOf(calendar, period, formerCurrencyOn(settings, date));
     return {
       account,

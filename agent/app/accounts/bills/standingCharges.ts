@@ -72,10 +72,8 @@ function chargedDaysOf({ siteAccounts, of }: PeriodUsage, account: SiteAccount):
   return groupsOf(items, ({ point, date }) => `${point} ${date}`).map((parts) => {
     const { date, from, to } = periodOfDate(time, parts[0].date, genesis.intervalMs);
     const intervals = parts.reduce((sum, part) => sum + (part.intervals ?? 0), 0);
-    const [charged, chargedDays] = [
-      -totalOf(parts, ({ amount }) => amount),
-      (intervals * genesis.intervalMs) / DAY_MS,
-    ];
+    const charged = -totalOf(parts, ({ amount }) => amount);
+    const chargedDays = (intervals * genesis.intervalMs) / DAY_MS;
     const daily = dailyChargeOf(Number(charged), chargedDays);
     return {
       date,

@@ -122,11 +122,10 @@ function sells({ figures }: Bill): boolean {
 
 /** Returns the first and the last day at whose noon the recipient was supplied, which a change of time zone does not move. */
 function daysOf({ stays, ...period }: Supplied, timeZone: string): readonly [string, string] {
-  const [time, spans] = [new LocalTime(timeZone), stays.length > 0 ? stays : [period]];
-  const [from, to] = [
-    Math.min(...spans.map(({ fromMs }) => fromMs)),
-    Math.max(...spans.map(({ toMs }) => toMs)),
-  ];
+  const time = new LocalTime(timeZone);
+  const spans = stays.length > 0 ? stays : [period];
+  const from = Math.min(...spans.map(({ fromMs }) => fromMs));
+  const to = Math.max(...spans.map(({ toMs }) => toMs));
   const margin = Math.min(DAY_MS, to - from) / 2;
   return [dateAt(time, from + margin - 1), dateAt(time, to - margin)];
 }

@@ -112,7 +112,10 @@ function accountEntries(history: AccountHistory, rows: ReadonlyMap<Movement, Ban
         ? ["Balance brought forward", "Equity:Opening balances"]
         : ["Amount on no bill", "Revenue:Unbilled"];
     return {
-      ...{ date: dateAt(timeOf(bill), bill.figures.fromMs), title, party, tags: { bill: bill.number } },
+      date: dateAt(timeOf(bill), bill.figures.fromMs),
+      title,
+      party,
+      tags: { bill: bill.number },
       postings: balanced([[receivable(party), cents]], other, terms.unitOn(dayOf(bill, terms)), bill.style),
     };
   });
@@ -121,7 +124,8 @@ function accountEntries(history: AccountHistory, rows: ReadonlyMap<Movement, Ban
     if (series.includes(bill)) return entry;
     const correction = issued.find(({ corrects }) => corrects === bill.number);
     const reversal = {
-      ...{ ...entry, title: `Reversal of ${entry.title.toLowerCase()}` },
+      ...entry,
+      title: `Reversal of ${entry.title.toLowerCase()}`,
       date: correction ? dateAt(timeOf(correction), correction.issuedMs) : entry.date,
       tags: { bill: bill.number, "replaced-by": correction?.number },
       postings: entry.postings.map((posting) => ({ ...posting, amount: -posting.amount })),
@@ -167,7 +171,8 @@ function movementEntry(
   terms: Terms,
 ): JournalEntry {
   const { id, kind, account, amount, date, text } = movement;
-  const [[title, other], unit] = [MOVEMENTS[kind], terms.unitOn(date)];
+  const [title, other] = MOVEMENTS[kind];
+  const unit = terms.unitOn(date);
   const cents = terms.round(amount, unit);
   // Without an order, whatever the bank took beyond the movement is its fee.
   const feeCents = row === undefined ? 0 : row.order === null ? -row.cents - cents : row.feeCents;
@@ -183,7 +188,9 @@ function movementEntry(
     party: account,
     note: text?.replace(date, "").replace(/^, /, ""),
     tags: {
-      ...{ item: `${kind}-${id}`, bill: order?.bill, order: order?.endToEndId },
+      item: `${kind}-${id}`,
+      bill: order?.bill,
+      order: order?.endToEndId,
       returns: undone && `${undone.kind}-${undone.id}`,
     },
     postings: balanced(amounts, other, unit),
@@ -208,7 +215,10 @@ function conversionEntries(
 ): readonly JournalEntry[] {
   const eve = laterDate(date, -1);
   const entryOf = (account: string, party: string | null, centsOn: (day: string) => number) => ({
-    ...{ date, title: "Change of currency", party, tags: {} },
+    date,
+    title: "Change of currency",
+    party,
+    tags: {},
     postings: [
       ...balanced([[account, -centsOn(eve)]], CONVERSION, terms.unitOn(eve)),
       ...balanced([[account, centsOn(date)]], CONVERSION, terms.unitOn(date)),

@@ -19,7 +19,8 @@ import { readHistory } from "./readHistory.ts";
 
 const COIN_DIGITS = 6;
 /** The widths of the columns, which only help a reader. */
-const [ACCOUNT_WIDTH, AMOUNT_WIDTH] = [32, 16];
+const ACCOUNT_WIDTH = 32;
+const AMOUNT_WIDTH = 16;
 
 /**
  * Returns the journal of all years.

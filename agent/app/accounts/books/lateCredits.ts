@@ -86,7 +86,11 @@ export async function planLateCredit(
       why: `account ${account} has no bill ${number} with an excess that is still to be credited`,
     });
   return planAdjustment(accounting, {
-    ...{ account, forBill: number, outages: credit.outages, kind: "late", isSale: false },
+    account,
+    forBill: number,
+    outages: credit.outages,
+    kind: "late",
+    isSale: false,
     amount: -BigInt(credit.cents) * microCoinsPerCent(settings),
     text: TEXTS[settings.language],
   });

@@ -97,7 +97,8 @@ export function takeListed(
   movements: readonly Movement[],
   valuation: Valuation,
 ): { readonly left: readonly Movement[]; readonly unknown: readonly (readonly [Bill, BillPayment])[] } {
-  const [left, unknown] = [[...movements], [] as (readonly [Bill, BillPayment])[]];
+  const left = [...movements];
+  const unknown = [] as (readonly [Bill, BillPayment])[];
   for (const bill of bills)
     for (const payment of bill.figures.payments) {
       const at = left.findIndex(

@@ -21,7 +21,8 @@ export function unpostedAfter(
   settings: Valuation["settings"],
 ): readonly Unposted[] {
   const { account, offLedgerMicroCoins = "0", figures } = bill;
-  const [since, day] = [movements.filter(({ atMs }) => atMs >= figures.toMs), dayOf(bill, { settings })];
+  const since = movements.filter(({ atMs }) => atMs >= figures.toMs);
+  const day = dayOf(bill, { settings });
   // The ledger has a payment in a former currency at its face value.
   const former = since.filter((one) => !isOffLedger(one) && one.date < day);
   const amount =

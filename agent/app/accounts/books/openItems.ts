@@ -80,7 +80,10 @@ export function openItemsOf(records: AccountRecords, terms: ItemTerms): AccountI
     later.has(one) && isReturn(one) && !shown.has(one) ? item : [],
   );
   return {
-    ...{ account, bills, items, orders: links.orders },
+    account,
+    bills,
+    items,
+    orders: links.orders,
     billedCents: openSum(items.filter(({ isBilled }) => isBilled)),
     returnedCents: centsIn(returns),
   };
@@ -138,7 +141,11 @@ function centsAfter(
 function movementItem(movement: Movement, cents: number, isBilled: boolean, { orders }: Links): OpenItem {
   const { id, kind, date } = movement;
   return itemOf({
-    ...{ id: `${kind}-${id}`, kind, date, isBilled, cents },
+    id: `${kind}-${id}`,
+    kind,
+    date,
+    isBilled,
+    cents,
     order:
       orders.find(({ payment, returned }) => movement === payment || movement === returned)?.endToEndId ??
       null,
@@ -157,13 +164,17 @@ function documentItems(
   closed: readonly OpenItem[],
   terms: ItemTerms,
 ): readonly OpenItem[] {
-  const [first, newest] = [bills[0], bills.at(-1)];
+  const first = bills[0];
+  const newest = bills.at(-1);
   if (first === undefined || newest === undefined) return [];
   const centsOf = (cents: number, bill: Bill) => terms.round(billedInToday(cents, bill, terms), terms);
   const documents = bills.map((bill) => {
     const cents = centsOf(bill.figures.totalCents + (bill.figures.balanceRoundingCents ?? 0), bill);
     return itemOf({
-      ...{ id: `bill-${bill.number}`, kind: cents < 0 ? "credit-note" : "bill", bill: bill.number, cents },
+      id: `bill-${bill.number}`,
+      kind: cents < 0 ? "credit-note" : "bill",
+      bill: bill.number,
+      cents,
       date: dateAt(timeOf(bill), bill.issuedMs),
       dueDate: cents > 0 ? (bill.terms?.dueDate ?? null) : null,
     });

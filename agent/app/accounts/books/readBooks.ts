@@ -25,7 +25,8 @@ export async function readRecords(
   accounts: readonly string[] = accounting.recipients,
   batches?: readonly SepaBatch[],
 ): Promise<readonly AccountRecords[]> {
-  const [{ issued }, recordsOf] = [accounting, await readRecordsWithoutBills(accounting, batches)];
+  const { issued } = accounting;
+  const recordsOf = await readRecordsWithoutBills(accounting, batches);
   const records: AccountRecords[] = [];
   for (const account of accounts)
     records.push({ ...recordsOf(account), bills: await issued.recent(issued.current(account)) });
@@ -42,10 +43,14 @@ export async function readRecordsWithoutBills(
   const orders = (batches ?? (await readBatches(dataDirectory))).flatMap((batch) =>
     batch.orders.map((order) => ({ ...order, batch })),
   );
-  const [ownMovements, ownOrders] = [byAccount(movements), byAccount(orders)];
+  const ownMovements = byAccount(movements);
+  const ownOrders = byAccount(orders);
   const ownRows = byAccount(await readBankRows(dataDirectory));
   return (account) => ({
-    ...{ account, knownFromMs, movements: ownMovements(account), orders: ownOrders(account) },
+    account,
+    knownFromMs,
+    movements: ownMovements(account),
+    orders: ownOrders(account),
     bankRows: ownRows(account),
   });
 }
@@ -71,11 +76,15 @@ export async function accountItemsViews(
   accounting: Accounting,
   accounts?: readonly string[],
 ): Promise<AccountItemsView[]> {
-  const [{ settings, tenants, issued, round }, today] = [accounting, todayOf(accounting)];
+  const { settings, tenants, issued, round } = accounting;
+  const today = todayOf(accounting);
   const waiting = byAccount(await issued.unbilled(await readAdjustments(accounting.dataDirectory)));
   return (await readBooks(accounting, accounts)).map(({ account, items, orders, billedCents }) => ({
-    ...{ account, name: tenants[account as SiteAccount]?.name ?? "" },
-    ...{ balanceCents: openSum(items), billedCents, items: [...items] },
+    account,
+    name: tenants[account as SiteAccount]?.name ?? "",
+    balanceCents: openSum(items),
+    billedCents,
+    items: [...items],
     orders: orders
       .filter(({ state, date }) => state === "waiting" || date >= (items[0]?.date ?? ""))
       .map(({ endToEndId, batch: { number: file, kind }, bill, date, cents, state }) => {

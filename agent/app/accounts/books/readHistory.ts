@@ -44,7 +44,8 @@ export type OpeningGap = { readonly bill: Bill; readonly previous: Bill | null; 
 export async function readHistory(accounting: Accounting): Promise<History> {
   const { issued, settings, round, dataDirectory } = accounting;
   const terms = { settings, round, today: todayOf(accounting), digits: settings.digits };
-  const [entriesOf, accounts] = [byAccount(issued.entries), [] as AccountHistory[]];
+  const entriesOf = byAccount(issued.entries);
+  const accounts = [] as AccountHistory[];
   for (const records of await readRecords(accounting)) {
     await pause();
     const { account } = records;
@@ -53,7 +54,9 @@ export async function readHistory(accounting: Accounting): Promise<History> {
     const series = issued.current(account).map(({ number }) => loaded.get(number) ?? null);
     const known = records.movements.filter((one) => !isOffLedger(one));
     accounts.push({
-      ...{ ...records, series, open: openItemsOf(records, terms) },
+      ...records,
+      series,
+      open: openItemsOf(records, terms),
       issued: [...loaded.values()].filter((bill) => bill !== null),
       movements: [...prunedMovements(series, known, terms), ...known],
     });
@@ -67,7 +70,8 @@ export function openingGaps({ series, movements }: AccountHistory, valuation: Va
   let unbroken: readonly Bill[] = [];
   for (const [at, bill] of series.entries()) {
     if (bill === null) continue;
-    const [previous, last] = [series[at - 1] ?? null, unbroken.at(-1)];
+    const previous = series[at - 1] ?? null;
+    const last = unbroken.at(-1);
     const unlisted = (bills: readonly Bill[]) =>
       centsIn(unlistedMovements(bills, movements, valuation).map((one) => asPayment(one, bill, valuation)));
     const isContinued = continues(bill, previous ?? undefined);
@@ -96,7 +100,10 @@ function prunedMovements(
 ): readonly Movement[] {
   const bills = series.filter((bill) => bill !== null);
   return takeListed(bills, known, valuation).unknown.map(([bill, { cents, ...payment }], at) => ({
-    ...{ ...payment, id: `${bill.number}.${at + 1}`, account: bill.account, height: 0 },
+    ...payment,
+    id: `${bill.number}.${at + 1}`,
+    account: bill.account,
+    height: 0,
     amount: BigInt(cents) * microCoinsPerCent(bill.style),
     date: dateAt(timeOf(bill), payment.atMs),
   }));

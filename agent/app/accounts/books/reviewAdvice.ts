@@ -22,10 +22,8 @@ export function amountText(cents: number, { digits }: { readonly digits: number 
 
 /** Returns the command that corrects an account's bills from the first to the last, and bills the time between. */
 export function correctCommand(first: Bill, last = first): string {
-  const [from, to] = [
-    timeText(timeOf(first), first.figures.fromMs),
-    timeText(timeOf(last), last.figures.toMs),
-  ];
+  const from = timeText(timeOf(first), first.figures.fromMs);
+  const to = timeText(timeOf(last), last.figures.toMs);
   return `edso bill ${first.account} --from ${from} --to ${to} --correct --out bills`;
 }
 

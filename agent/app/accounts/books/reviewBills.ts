@@ -70,7 +70,8 @@ function unbilledAmounts(history: AccountHistory, facts: BillFacts): readonly Fa
 }
 
 function wrongCurrency(bill: Bill, facts: BillFacts): BillFault {
-  const [{ number, figures, style }, { currencies, intervalMs }] = [bill, facts];
+  const { number, figures, style } = bill;
+  const { currencies, intervalMs } = facts;
   const at = currencies.findLastIndex(({ from }) => from * intervalMs < figures.toMs);
   const dated = formerCurrencyOn(facts.settings, dayOf(bill, facts));
   const currency = currencies[at]?.currency ?? dated;

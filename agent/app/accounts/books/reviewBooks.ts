@@ -30,12 +30,18 @@ const REMINDER_MS = 400 * DAY_MS;
  * @throws BillingError `BILL_FILE_LOST` if an account's newest bill is lost, `SEPA_RECORD_DAMAGED`; FileError
  */
 export async function reviewBooks(accounting: Accounting): Promise<Finding[]> {
-  const [{ kind, settings, tenants, dataDirectory }, history] = [accounting, await readHistory(accounting)];
+  const { kind, settings, tenants, dataDirectory } = accounting;
+  const history = await readHistory(accounting);
   const { accounts, bankRows, terms } = history;
   const movements = accounts.flatMap((one) => one.movements);
-  const [details, listed] = [await readBankDetails(dataDirectory), (await accounting.overview()).accounts];
+  const details = await readBankDetails(dataDirectory);
+  const listed = (await accounting.overview()).accounts;
   const shared = {
-    ...{ ...terms, ...(await ledgerFacts(accounting)), kind, settings, upgradedOn: upgradedOn(history) },
+    ...terms,
+    ...(await ledgerFacts(accounting)),
+    kind,
+    settings,
+    upgradedOn: upgradedOn(history),
     adjustments: await readAdjustments(dataDirectory),
     originals: accounts
       .flatMap(({ issued }) =>
@@ -50,13 +56,12 @@ export async function reviewBooks(accounting: Accounting): Promise<Finding[]> {
     const hasLeft = !listed.some((it) => it.account === account && it.stays.some(({ to }) => to === null));
     const facts = { ...shared, hasLeft, recipient: details[account] };
     return [...reviewBills(one, facts), ...reviewPayments(one, facts)].map((fault) => ({
-      ...{
-        account,
-        name: tenants[account as SiteAccount]?.name ?? "",
-        currency: settings.currency,
-        changes: [],
-      },
-      ...{ ...fault, cents: Math.abs(fault.cents) },
+      account,
+      name: tenants[account as SiteAccount]?.name ?? "",
+      currency: settings.currency,
+      changes: [],
+      ...fault,
+      cents: Math.abs(fault.cents),
     }));
   };
   return (await withPauses(mapPausably(accounts, findingsOf, { every: 1 }))).flat();

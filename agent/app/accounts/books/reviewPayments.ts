@@ -60,7 +60,8 @@ function waitingCents({ orders }: AccountItems): number {
 
 /** Finds what an earlier release billed and then left out of its SEPA files. */
 function shortfall({ account, issued, open }: AccountHistory, facts: PaymentFacts): readonly Fault[] {
-  const [earlier, { recipient, hasLeft, today }] = [issued.filter(isOfEarlierRelease), facts];
+  const earlier = issued.filter(isOfEarlierRelease);
+  const { recipient, hasLeft, today } = facts;
   const sign = Math.sign(open.billedCents);
   const orders = open.orders.filter((one) => signOf(one) === sign && one.batch.createdOn < facts.upgradedOn);
   if (orders.length === 0 || !(sign > 0 ? recipient?.mandateId : recipient?.iban)) return [];
@@ -115,7 +116,9 @@ function unorderedMovements(
     const isBilled = sign * (open.billedCents - waitingCents(open)) >= cents;
     return [
       {
-        ...{ kind: isReturned ? "returned-payout" : "repeated-order", bill: Number(order.bill), cents },
+        kind: isReturned ? "returned-payout" : "repeated-order",
+        bill: Number(order.bill),
+        cents,
         what: `${named} ${fault}. ${amountText(cents, facts)} is still to ${sign > 0 ? "collect" : "pay out"}.`,
         commands: [
           ...(isBilled ? [] : [nextBillCommand(newest, dateAfter(one, facts))]),
@@ -180,7 +183,10 @@ function waitingOrders({ account, open }: AccountHistory, facts: PaymentFacts): 
   return open.orders
     .filter(({ state, date }) => state === "waiting" && laterDate(date, MAX_WAITING_DAYS) < facts.today)
     .map(({ batch: { kind, number }, bill, cents, date }) => ({
-      ...{ kind: "waiting-order", bill: Number(bill), cents, currency: "EUR" },
+      kind: "waiting-order",
+      bill: Number(bill),
+      cents,
+      currency: "EUR",
       what: `No imported statement has the ${kind} of ${amountText(cents, { digits: 2 })} for ${date}. Import the statement of that day, and cancel the order only if the bank has not executed it.`,
       commands: [`edso sepa cancel ${number} ${account}`],
     }));

@@ -42,7 +42,8 @@ export async function billListsOf(
     dataDirectory,
     movements: () => streetMovements(street),
   });
-  const [banks, entriesOf] = [await readBankDetails(dataDirectory), byAccount(street.issued)];
+  const banks = await readBankDetails(dataDirectory);
+  const entriesOf = byAccount(street.issued);
   const terms = { settings, round: roundOwed, today: todayOf(street), digits: settings.digits };
   const lists = new Map<MemberId, AccountBills>();
   for (const member of members) {

@@ -65,7 +65,8 @@ export type OwnBillsPlace = {
 
 /** Returns null unless this gateway has received a list under its present key. */
 export function ownBillsView(place: OwnBillsPlace): OwnBillsView | null {
-  const [{ dataDirectory }, { self, treasurer, treasurerName }] = [place, place.standing];
+  const { dataDirectory } = place;
+  const { self, treasurer, treasurerName } = place.standing;
   const received = readReceivedList(dataDirectory, self);
   if (received === null || received.list.bills.length === 0) return null;
   const { list, receivedMs, treasurer: sentBy } = received;
@@ -79,7 +80,11 @@ export function ownBillsView(place: OwnBillsPlace): OwnBillsView | null {
   const newest = newestBill(list.bills.filter(({ state }) => state !== "withdrawn"));
   const terms = isUnconfirmed ? undefined : found.find(({ hash }) => hash === newest?.hash);
   return {
-    ...{ currency: list.currency, digits: list.digits, sender, receivedMs, isUnconfirmed },
+    currency: list.currency,
+    digits: list.digits,
+    sender,
+    receivedMs,
+    isUnconfirmed,
     bills: found
       .map(({ bill, ...listed }) => ownBillOf(listed, bill, list))
       .sort((one, other) => other.number - one.number),
@@ -119,8 +124,12 @@ function ownBillOf(listed: ListedBill, bill: Bill, { currency, digits }: BillLis
   return {
     ...listed,
     rest: isPartlyOpen ? { cents: Math.abs(listed.openCents), currency, digits } : null,
-    ...{ currency: style.currency, digits: style.digits, totalCents, dueDate },
-    ...{ firstDay: dayAt(figures.fromMs), lastDay: dayAt(figures.toMs - 1) },
+    currency: style.currency,
+    digits: style.digits,
+    totalCents,
+    dueDate,
+    firstDay: dayAt(figures.fromMs),
+    lastDay: dayAt(figures.toMs - 1),
     ...(isOverdue && { state: "overdue", date: laterDate(dueDate, 1) }),
   };
 }
@@ -133,7 +142,10 @@ function transferOf(
   if (cents === 0) return null;
   const { terms, reference } = bill;
   const asked: BillDocument = {
-    ...{ ...bill, dueCents: cents, paymentsSince: [], isCarriedForward: false },
+    ...bill,
+    dueCents: cents,
+    paymentsSince: [],
+    isCarriedForward: false,
     style: { ...bill.style, currency, digits },
     terms: terms && { ...terms, directDebit: null },
   };

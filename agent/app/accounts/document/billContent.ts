@@ -98,7 +98,8 @@ function adviceOf(bill: BillDocument, w: BillMessages): PaymentAdvice {
     const credit = recipientIbanEnd === null ? w.creditStays : w.creditTo(recipientIbanEnd);
     return { ...plain, text: open === 0 ? w.nothingDue : credit, notes: "" };
   }
-  const [amount, date] = [w.money(open), w.calendar(terms.dueDate, { dateStyle: "medium" })];
+  const amount = w.money(open);
+  const date = w.calendar(terms.dueDate, { dateStyle: "medium" });
   const reference = [w.reference, inGroupsOfFour(terms.reference)] as const;
   if (directDebit !== null)
     return {

@@ -30,9 +30,12 @@ export async function billExports(
   onProgress?: Progress,
 ): Promise<BillExports> {
   const { billPdf } = await import("./billPdf.ts");
-  const [files, warnings, articles]: [ExportFile[], string[], string[]] = [[], [], []];
+  const files: ExportFile[] = [];
+  const warnings: string[] = [];
+  const articles: string[] = [];
   for (const bill of bills) {
-    const [name, { bytes, unprintable }] = [billFileName(bill), await billPdf([bill])];
+    const name = billFileName(bill);
+    const { bytes, unprintable } = await billPdf([bill]);
     articles.push(billArticle(bill));
     files.push(
       { name: `${name}.pdf`, content: bytes },

@@ -33,11 +33,13 @@ const MAX_LISTED_PAYMENTS = 40;
 /** Builds the summary: charges, previous balance, payments, and the amount that is due or in credit. */
 export function dueRows(bill: BillDocument, w: BillMessages): BillTable {
   const { totalCents, openingCents, balanceRoundingCents, dueCents, paymentsSince } = bill;
-  const [open, since] = [openCents(bill), centsIn(paymentsSince)];
+  const open = openCents(bill);
+  const since = centsIn(paymentsSince);
   const carried = open - dueCents - since;
   const paid = dueCents - totalCents - openingCents - balanceRoundingCents;
   const row = (label: Cell, cents: number): Row => ({ cells: [label, w.money(cents)] });
-  const [origin, rounding] = [openingNote(bill, w), taxRoundingCents(bill)];
+  const origin = openingNote(bill, w);
+  const rounding = taxRoundingCents(bill);
   const charges = hasBothDirections(bill)
     ? [
         row(w.purchases, directionTotal(bill, "purchase").grossCents),
@@ -151,7 +153,8 @@ export function paymentRows(payments: readonly BillPayment[], w: BillMessages): 
 export function changeRows(old: BillDocument, bill: BillDocument, w: BillMessages): BillTable {
   const valuesOf = (one: BillDocument) =>
     new Map([...comparedValues(one, w), ...(bill.taxDetails ? comparedTax(one, w) : [])]);
-  const [before, after] = [valuesOf(old), valuesOf(bill)];
+  const before = valuesOf(old);
+  const after = valuesOf(bill);
   const rows = [...new Set([...after.keys(), ...before.keys()])]
     .filter((label) => before.get(label) !== after.get(label))
     .map((label) => ({ cells: [label, before.get(label) || "–", after.get(label) || "–"] }));

@@ -29,10 +29,8 @@ export function chargeTables(bill: BillDocument, w: BillMessages): readonly Titl
   const { taxDetails, lines, totalCents } = bill;
   if (taxDetails === null)
     return [{ title: totalCents < 0 ? w.earnings : w.costs, table: costRows(bill, w) }];
-  const [bought, sold] = [
-    lines.filter(({ isSale }) => !isSale),
-    lines.filter(({ isSale }) => isSale).map(asSeller),
-  ];
+  const bought = lines.filter(({ isSale }) => !isSale);
+  const sold = lines.filter(({ isSale }) => isSale).map(asSeller);
   const totalOf = (direction: "purchase" | "sale") =>
     hasBothDirections(bill) ? directionTotal(bill, direction).grossCents : totalCents;
   const reason =

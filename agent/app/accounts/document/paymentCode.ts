@@ -51,11 +51,14 @@ export function swissCodeOf(bill: BillDocument): (PaymentCode & { readonly width
   const qrBill = swissQrBillOf(bill);
   if (qrBill === null) return null;
   const { size, data } = encode(swissCodeText(qrBill), { ecc: "M", border: QUIET_ZONE });
-  const [centre, modulesPerMm] = [size / 2, (size - 2 * QUIET_ZONE) / SWISS.code];
+  const centre = size / 2;
+  const modulesPerMm = (size - 2 * QUIET_ZONE) / SWISS.code;
   const half = (mm: number) => Number(((mm * modulesPerMm) / 2).toFixed(2));
   const isCovered = (at: number) => Math.abs(at + 0.5 - centre) < half(SWISS.logo);
   const modules = data.map((row, y) => row.map((isDark, x) => isDark && !(isCovered(x) && isCovered(y))));
-  const [edge, reach, width] = [half(SWISS.square), half(SWISS.crossLength), 2 * half(SWISS.crossWidth)];
+  const edge = half(SWISS.square);
+  const reach = half(SWISS.crossLength);
+  const width = 2 * half(SWISS.crossWidth);
   const arm = (reach - width / 2).toFixed(2);
   // The cross runs against the direction of the square, which leaves it unfilled.
   const square = `M${centre} ${centre}m-${edge} -${edge}h${2 * edge}v${2 * edge}h-${2 * edge}z`;

@@ -36,7 +36,8 @@ export type SwissQrBill = {
 /** Returns null unless the bill is issued and asks for a transfer of francs or euros to a Swiss bank account. */
 export function swissQrBillOf(bill: BillDocument): SwissQrBill | null {
   const { terms, letter } = bill;
-  const [cents, currency] = [openCents(bill), bill.style.currency];
+  const cents = openCents(bill);
+  const currency = bill.style.currency;
   if (bill.number === null || bill.isInternal || bill.isCarriedForward || cents <= 0 || cents > MAX.cents)
     return null;
   if (!terms?.iban || !terms.address || terms.directDebit !== null) return null;

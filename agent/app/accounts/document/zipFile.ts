@@ -15,10 +15,12 @@ const UTF8_NAMES = 0x0800;
 export function zipFile(files: readonly ExportFile[], date: string): Uint8Array {
   const [year = 0, month = 0, day = 0] = date.split("-").map(Number);
   const dosDate = ((year - 1980) << 9) | (month << 5) | day;
-  const [entries, directory]: [Uint8Array[], Uint8Array[]] = [[], []];
+  const entries: Uint8Array[] = [];
+  const directory: Uint8Array[] = [];
   let offset = 0;
   for (const file of files) {
-    const [name, content] = [Buffer.from(file.name), Buffer.from(file.content)];
+    const name = Buffer.from(file.name);
+    const content = Buffer.from(file.content);
     const header = Buffer.concat([
       words(2, VERSION, UTF8_NAMES, 0, 0, dosDate),
       words(4, crc32(content), content.length, content.length),

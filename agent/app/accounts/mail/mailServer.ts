@@ -82,7 +82,9 @@ function parsed({ host, port, security, user, from }: TypedMailServer): MailServ
   const read = mailServer.safeParse({
     host: host.trim().toLowerCase(),
     port: /^\s*\d+\s*$/.test(port) ? Number(port) : null,
-    ...{ security, user: user.trim(), from: from.trim() },
+    security,
+    user: user.trim(),
+    from: from.trim(),
   });
   if (read.success) return read.data;
   const field = read.error.issues[0]?.path[0] as keyof MailServer;

@@ -52,7 +52,8 @@ export const MAIL_TEXTS = { en: EN, de: DE } as const;
 
 /** The text says what the bill itself says about its payment, unless it has been paid since. */
 export function billMailText(bill: BillDocument, isPaid: boolean): MailText {
-  const [{ w, name, issuer, payment }, t] = [contentOf(bill), MAIL_TEXTS[bill.style.language]];
+  const { w, name, issuer, payment } = contentOf(bill);
+  const t = MAIL_TEXTS[bill.style.language];
   const text = paragraphs([
     t.greeting(bill.letter.name),
     [t.attached(w.span(bill)), bill.replaces ? t.replaces(bill.replaces.number) : ""].join(" ").trim(),
@@ -77,7 +78,9 @@ export function reminderText(
   settings: BillSettings,
 ): MailText {
   const style: Bill["style"] = { ...newest.style, currency: settings.currency, digits: settings.digits };
-  const [w, t, { iban, bic }] = [billMessages(style), MAIL_TEXTS[style.language], settings];
+  const w = billMessages(style);
+  const t = MAIL_TEXTS[style.language];
+  const { iban, bic } = settings;
   const itemFacts = items.map(({ bill, dueDate, openCents }): Fact => {
     const day = dueDate && w.calendar(dueDate, { dateStyle: "medium" });
     return [bill !== null && day !== null ? t.item(bill, day) : t.earlier, w.money(openCents)];

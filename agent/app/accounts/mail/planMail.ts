@@ -59,7 +59,8 @@ const MAX_BATCH_CHARACTERS = 900_000;
 /** @throws EntryError `ENTRY_INVALID`; BillingError; FileError */
 export async function planMail(accounting: Accounting, { period, again }: MailOrder): Promise<MailPlan> {
   const { dataDirectory, settings } = accounting;
-  const [banks, lastOf] = [await readBankDetails(dataDirectory), await lastMailAttempts(dataDirectory)];
+  const banks = await readBankDetails(dataDirectory);
+  const lastOf = await lastMailAttempts(dataDirectory);
   const drafts = await (period === null ? reminderDrafts(accounting, banks) : billDrafts(accounting, period));
   const unknown = again.find((one) => !drafts.some(({ key, account }) => one === key || one === account));
   if (unknown !== undefined)
@@ -67,14 +68,20 @@ export async function planMail(accounting: Accounting, { period, again }: MailOr
       field: "account",
       why: `there is no such message for ${unknown}`,
     });
-  const [time, planned] = [new LocalTime(settings.timeZone), [] as Planned[]];
+  const time = new LocalTime(settings.timeZone);
+  const planned = [] as Planned[];
   for (const draft of drafts) {
     const { bill, ...facts } = draft;
-    const [last, email] = [await lastOf(draft.key), banks[draft.account]?.email || null];
+    const last = await lastOf(draft.key);
+    const email = banks[draft.account]?.email || null;
     const isDue = isDueAfter(last, draft);
     const willSend = email !== null && (isDue || again.includes(draft.key) || again.includes(draft.account));
     const row: MailRow = {
-      ...{ ...facts, bill: bill && Number(bill.number), email, isDue, willSend },
+      ...facts,
+      bill: bill && Number(bill.number),
+      email,
+      isDue,
+      willSend,
       last: last && {
         state: last.state,
         to: last.to,
@@ -101,11 +108,16 @@ async function billDrafts(accounting: Accounting, period: Period): Promise<reado
   const bills = (await accounting.issuedBills(period)).filter(({ isInternal }) => !isInternal);
   const books = new Map((await readBooks(accounting)).map((one) => [one.account, one]));
   return bills.map((bill) => {
-    const [own, asked] = [books.get(bill.account), bill.isCarriedForward ? 0 : openCents(bill)];
+    const own = books.get(bill.account);
+    const asked = bill.isCarriedForward ? 0 : openCents(bill);
     const isPaid = asked > 0 && own !== undefined && isPaidInFull(own, Number(bill.number));
     return {
-      ...{ key: `bill-${bill.number}`, account: bill.account, name: bill.letter.name, bill },
-      ...{ cents: isPaid ? 0 : asked, ...billMailText(bill, isPaid) },
+      key: `bill-${bill.number}`,
+      account: bill.account,
+      name: bill.letter.name,
+      bill,
+      cents: isPaid ? 0 : asked,
+      ...billMailText(bill, isPaid),
     };
   });
 }
@@ -114,9 +126,11 @@ async function reminderDrafts(
   accounting: Accounting,
   banks: BankDetailsByAccount,
 ): Promise<readonly Draft[]> {
-  const [today, drafts] = [todayOf(accounting), [] as Draft[]];
+  const today = todayOf(accounting);
+  const drafts = [] as Draft[];
   for (const books of await readBooks(accounting)) {
-    const [{ account }, bill] = [books, newestBill(books.bills)];
+    const { account } = books;
+    const bill = newestBill(books.bills);
     const hasMandate = Boolean(banks[account]?.mandateId);
     const items = overdueItems(books, hasMandate, today);
     const cents = Math.min(openSum(items), transferCents(books, hasMandate));
@@ -166,7 +180,8 @@ async function* batchesOf(
   planned: readonly Planned[],
 ): AsyncGenerator<readonly OutgoingMail[]> {
   const sender = settings.issuer.trim().split("\n", 1).join("");
-  let [batch, size] = [[] as OutgoingMail[], 0];
+  let batch = [] as OutgoingMail[];
+  let size = 0;
   for (const { key, attempt, name, subject, text, bill, row } of planned) {
     const to = { name, address: row.email ?? "" };
     const mail = { key, attempt, sender, to, subject, text, pdf: bill && (await pdfOf(bill)) };

@@ -32,7 +32,8 @@ export async function sendMails(
   mails: readonly OutgoingMail[],
   onSent: (count: number) => void,
 ): Promise<readonly MailOutcome[]> {
-  const [{ server, password }, outcomes] = [await mailLogin(dataDirectory), [] as MailOutcome[]];
+  const { server, password } = await mailLogin(dataDirectory);
+  const outcomes = [] as MailOutcome[];
   let session: SmtpSession | undefined;
   try {
     for (const mail of mails) {

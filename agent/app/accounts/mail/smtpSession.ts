@@ -50,11 +50,18 @@ export function securityOf({ host, port, security }: MailServer): Exclude<MailSe
  * @throws MailError `MAIL_UNREACHABLE`, `MAIL_TLS`, `MAIL_LOGIN`
  */
 export async function openSmtp(server: MailServer, password: string | null): Promise<SmtpSession> {
-  const [{ host, port, user, from }, security] = [server, securityOf(server)];
+  const { host, port, user, from } = server;
+  const security = securityOf(server);
   const connection = new SMTPConnection({
-    ...{ host, port, secure: security === "tls", requireTLS: security === "starttls" },
-    ...{ ignoreTLS: security === "none", socketTimeout: SILENCE_MS },
-    ...{ connectionTimeout: CONNECT_MS, greetingTimeout: CONNECT_MS, dnsTimeout: CONNECT_MS },
+    host,
+    port,
+    secure: security === "tls",
+    requireTLS: security === "starttls",
+    ignoreTLS: security === "none",
+    socketTimeout: SILENCE_MS,
+    connectionTimeout: CONNECT_MS,
+    greetingTimeout: CONNECT_MS,
+    dnsTimeout: CONNECT_MS,
   });
   const step = stepsOf(connection);
   try {
@@ -106,7 +113,8 @@ function composed(from: string, { sender, to, subject, text, pdf }: MailContent)
     subject: oneLine(subject),
     text,
     attachments: pdf ? [{ filename: pdf.name, content: Buffer.from(pdf.base64, "base64") }] : [],
-    ...{ disableFileAccess: true, disableUrlAccess: true },
+    disableFileAccess: true,
+    disableUrlAccess: true,
   }).compile();
 }
 

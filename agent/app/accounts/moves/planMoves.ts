@@ -66,7 +66,8 @@ function validateRegister(siteAccounts: SiteAccounts, { point, from, register }:
     (late) => late.point === point && late.from < from && from < late.to,
   );
   if (register === null || outage === undefined) return;
-  const [[start = 0n, other], [end = 0n]] = [outage.start, outage.end];
+  const [start = 0n, other] = outage.start;
+  const [end = 0n] = outage.end;
   if (other === undefined && start <= register && register <= end) return;
   const fault =
     other === undefined

@@ -32,7 +32,8 @@ export async function openBankImport(
   onProgress?: Progress,
 ): Promise<BankImport> {
   const { dataDirectory } = accounting;
-  const [current, kept] = [await accounting.importTerms(), await readBankImports(dataDirectory)];
+  const current = await accounting.importTerms();
+  const kept = await readBankImports(dataDirectory);
   const reading = readStatement(bytes, {
     ...options,
     name,
@@ -60,7 +61,8 @@ export async function openBankImport(
 /** A payment is in the currency of its day, so a statement that names a currency may cover only that currency's time. */
 function inCurrencyOf({ currency }: Statement, terms: ImportTerms, settings: BillSettings): ImportTerms {
   if (currency === null) return terms;
-  const [[first, last], changes] = [terms.days, conversionsOf(settings)];
+  const [first, last] = terms.days;
+  const changes = conversionsOf(settings);
   const isFormer = ({ formerCurrency }: Conversion) =>
     formerCurrency === currency && currency !== terms.currency;
   const end = changes.findLast(isFormer)?.from;

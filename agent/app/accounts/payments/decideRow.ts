@@ -118,7 +118,8 @@ function isPayout({ match, amount, row }: OpenRow, account: string, { accounts }
 }
 
 function outgoingOf(open: OpenRow, account: string, facts: DecisionFacts): Outgoing {
-  const [{ date, amount, match }, { reversible }] = [open, facts];
+  const { date, amount, match } = open;
+  const { reversible } = facts;
   const { isReturn } = match.purpose;
   const stated = statedOriginal(open);
   const size = stated ?? -amount;

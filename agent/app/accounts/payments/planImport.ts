@@ -55,7 +55,8 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
   });
   for (const { row } of payments.sort(inPostingOrder)) {
     if (decisions.size % ROWS_PER_PAUSE === 0) yield;
-    const [account, answer] = [bookedTo.get(row), answers.given.get(row.id) ?? answers.kept.get(row.id)];
+    const account = bookedTo.get(row);
+    const answer = answers.given.get(row.id) ?? answers.kept.get(row.id);
     const decision: Decision =
       account === undefined ? decideRow(row, answer, facts) : { kind: "already-booked", account };
     decisions.set(row, decision);

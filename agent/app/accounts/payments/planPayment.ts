@@ -28,7 +28,8 @@ export async function planPayment(
   accounting: Accounting,
   payment: TypedPayment,
 ): Promise<Plan<PaymentPreview>> {
-  const [{ settings }, { account, date, amount }] = [accounting, payment];
+  const { settings } = accounting;
+  const { account, date, amount } = payment;
   const terms = await accounting.importTerms();
   const { repeats, isWholeCents } = entered("date", checkPayment(terms, settings, payment));
   if (!isWholeCents) throw new EntryError("ENTRY_INVALID", { field: "amount" });

@@ -82,11 +82,13 @@ export function isSameAccount(written: string, iban: string): boolean | null {
 }
 
 function* matchedRows({ name, rows }: Statement, terms: ImportTerms): Pausable<readonly Screened[]> {
-  const [matchOf, idOf] = [accountMatcher(terms.accounts), idMaker()];
+  const matchOf = accountMatcher(terms.accounts);
+  const idOf = idMaker();
   const completed = orderRows(terms.batches ?? [], rows);
   let count = 0;
   const partsOf = (written: StatementRow) => {
-    const [id, match] = [idOf(written), matchOf(written)];
+    const id = idOf(written);
+    const match = matchOf(written);
     const isAnswered = (terms.answers?.[id] ?? terms.keptAnswers?.[id]) !== undefined;
     const parts = completed(written, match.kind === "none" && !isAnswered);
     count += parts.length;
@@ -161,7 +163,8 @@ function obstacleOf(row: StatementRow, match: AccountMatch, terms: ImportTerms):
 
 /** Returns a function that hashes a row's content, and counts equal rows to keep their ids apart. */
 function idMaker(): (row: StatementRow) => string {
-  const [counts, encoder] = [new Map<string, number>(), new TextEncoder()];
+  const counts = new Map<string, number>();
+  const encoder = new TextEncoder();
   return ({ date, amount, payer, reference, account, status }) => {
     const texts = [payer, reference, account].map((text) =>
       text.normalize().replace(/\s/g, "").toLowerCase(),

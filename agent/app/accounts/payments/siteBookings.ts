@@ -34,7 +34,8 @@ export type Transfer = Pick<Booking, "from" | "to"> & {
 
 /** Plans a transfer between any two accounts. The preview is null unless money enters or leaves the site. */
 export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<StepsPlan<PaymentCheck | null>> {
-  const [{ siteAccounts, keeper, settings }, { from, to, date, text }] = [site, transfer];
+  const { siteAccounts, keeper, settings } = site;
+  const { from, to, date, text } = transfer;
   const amount = transfer.amount === "rest" ? restOf(siteAccounts, transfer) : transfer.amount;
   if (amount <= 0n || from === to)
     return {

@@ -81,7 +81,8 @@ export function noonOf({ time, genesis }: SiteAccounts, date: string): IntervalI
 }
 
 function earlierPayments(siteAccounts: SiteAccounts): readonly EarlierPayment[] {
-  const [{ time, genesis, state }, summaries] = [siteAccounts, daysIn(siteAccounts, ALL_TIME)];
+  const { time, genesis, state } = siteAccounts;
+  const summaries = daysIn(siteAccounts, ALL_TIME);
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
   const bookings = eventsOf(siteAccounts, "book").filter(({ from, to }) => from === CASH || to === CASH);
   const dates = new Map([...new Set(bookings.map(({ at }) => at))].map((at) => [at, dayOf(at)]));

@@ -51,13 +51,15 @@ export function parseBankDetailsList(
     known.order,
   );
   const dayIn = (cell: string) => (cell === "" ? { value: "" } : readDate(cell));
-  const [details, faults] = [new Map<string, BankDetails>(), [] as ConfigFault[]];
+  const details = new Map<string, BankDetails>();
+  const faults = [] as ConfigFault[];
   for (const { line, cells, written } of rows) {
     const fault = (column: string, message: string, fix: string) =>
       faults.push(tableFault(line, column, message, fix));
     const { account: number, ...typed } = { ...cells, holder: written.holder };
     const account = readSiteAccount(number) ?? "";
-    const [date, from] = [dayIn(typed.mandateDate), dayIn(typed.taxFrom)];
+    const date = dayIn(typed.mandateDate);
+    const from = dayIn(typed.taxFrom);
     if (!known.accounts.has(account))
       fault("account", "is not the account of a recipient", "enter an account number");
     else if (details.has(account)) fault("account", "is listed twice", "list each account once");

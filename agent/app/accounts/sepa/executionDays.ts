@@ -41,7 +41,8 @@ export function periodWarnings(today: string, billedOn: string, collectedOn: str
 
 /** @source Gauss's Easter formula in Lichtenberg's form */
 function easterSunday(year: number): string {
-  const [century, cycle] = [Math.floor(year / 100), year % 19];
+  const century = Math.floor(year / 100);
+  const cycle = year % 19;
   const skippedLeapDays = Math.floor((3 * century + 3) / 4);
   const moonAge = (19 * cycle + 15 + skippedLeapDays - Math.floor((8 * century + 13) / 25)) % 30;
   const fullMoon = laterDate(`${year}-03-21`, moonAge - Math.floor((moonAge + Math.floor(cycle / 11)) / 29));

@@ -128,7 +128,8 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
 
 /** Returns what is ordered again only on request, because the reason for its return may still hold. */
 function heldBack({ bill, orders, billedCents, returnedCents }: SepaClaim, kind: SepaBatch["kind"]): number {
-  const [sign, own] = [kind === "debit" ? 1 : -1, orders.filter(({ batch }) => batch.kind === kind)];
+  const sign = kind === "debit" ? 1 : -1;
+  const own = orders.filter(({ batch }) => batch.kind === kind);
   const open = sign * billedCents - centsIn(own.filter(({ state }) => state === "waiting"));
   const isRepeat = own.some((one) => one.bill === bill.number && one.state === "returned");
   return Math.max(0, isRepeat ? open : Math.min(open, sign * returnedCents));
@@ -141,7 +142,8 @@ function completed(
   notes: readonly (string | false)[],
   planning: Planning,
 ): Outcome {
-  const [{ kind, bankDetails, time, today }, { account, letter, number }] = [planning, claim.bill];
+  const { kind, bankDetails, time, today } = planning;
+  const { account, letter, number } = claim.bill;
   const previous = previousDebit(order, claim.orders);
   const amendment = previous && amendmentOf(order, planning, previous);
   const warnings = [
@@ -200,7 +202,8 @@ function orderOf(
   { cents, attempt }: { readonly cents: number; readonly attempt: number },
   { kind, today, date = today }: Planning,
 ): SepaOrder {
-  const [w, isDebit] = [billMessages(bill.style), kind === "debit"];
+  const w = billMessages(bill.style);
+  const isDebit = kind === "debit";
   const title = `${isCreditNote(bill) ? w.creditTitle : w.title} ${bill.number}`;
   const due = bill.terms?.dueDate ?? today;
   return {

@@ -34,7 +34,8 @@ export async function planSepaFile(
   accounts: readonly string[] = [],
 ): Promise<LocalPlan<SepaFilePlan>> {
   const { dataDirectory, settings } = accounting;
-  const [bankDetails, batches] = [await readBankDetails(dataDirectory), await readBatches(dataDirectory)];
+  const bankDetails = await readBankDetails(dataDirectory);
+  const batches = await readBatches(dataDirectory);
   const books = await readBooks(
     accounting,
     accounts.length === 0 ? undefined : [...new Set(accounts)].sort(),

@@ -24,7 +24,8 @@ export type SepaObstacle = keyof typeof OBSTACLES;
 /** @throws BillingError `SEPA_NOT_SET_UP` */
 export function issuerOf(kind: SepaBatch["kind"], settings: BillSettings): SepaBatch["issuer"] {
   const { currency, iban = "", bic = null, creditorId } = settings;
-  const [area, name] = [sepaAreaOf(iban), sepaText(accountHolderOf(settings), MAX.name)];
+  const area = sepaAreaOf(iban);
+  const name = sepaText(accountHolderOf(settings), MAX.name);
   const obstacles: Readonly<Record<SepaObstacle, boolean>> = {
     currency: currency !== "EUR",
     iban: iban === "",
@@ -59,7 +60,9 @@ export function withAddress(
       ],
     };
   const spelt = (part: "street" | "postcode" | "town") => sepaText(address[part], MAX[part]);
-  const [street, postcode, town] = [spelt("street"), spelt("postcode"), spelt("town")];
+  const street = spelt("street");
+  const postcode = spelt("postcode");
+  const town = spelt("town");
   return {
     issuer: {
       ...issuer,

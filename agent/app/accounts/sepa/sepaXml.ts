@@ -41,7 +41,8 @@ export function sepaXml(batch: SepaBatch): string {
 /** Writes the orders that share a date. */
 function paymentGroup(batch: SepaBatch, orders: readonly [SepaOrder, ...SepaOrder[]], place: number): Xml {
   const { kind, id, issuer, creditorId } = batch;
-  const [{ date }, serviceLevel] = [orders[0], element("SvcLvl/Cd", "SEPA")];
+  const { date } = orders[0];
+  const serviceLevel = element("SvcLvl/Cd", "SEPA");
   const start = [
     element("PmtInfId", `${id}-${place}`),
     element("PmtMtd", MESSAGES[kind].method),

@@ -71,7 +71,8 @@ export function balancesBefore(siteAccounts: SiteAccounts, to: IntervalIndex): B
  * every move was reported in time.
  */
 export function moveBookings(siteAccounts: SiteAccounts): readonly AccountStep[] {
-  const [held, due] = [ledgerBalances(siteAccounts), balancesBefore(siteAccounts, ALL_TIME.to)];
+  const held = ledgerBalances(siteAccounts);
+  const due = balancesBefore(siteAccounts, ALL_TIME.to);
   return [...new Set([...held.keys(), ...due.keys()])].filter(isSiteAccount).flatMap((account) => {
     const amount = (held.get(account) ?? 0n) - (due.get(account) ?? 0n);
     return bookingOf("move", [account, HOUSE], amount, siteAccounts.state.nextInterval);

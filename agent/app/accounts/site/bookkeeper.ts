@@ -284,7 +284,8 @@ function assertBalancesMatch(siteAccounts: SiteAccounts): void {
   const { money } = siteAccounts.state;
   const summed = ledgerBalances(siteAccounts);
   for (const account of [...summed.keys(), ...money.accounts.keys()].filter(isSiteAccount)) {
-    const [here, there] = [summed.get(account) ?? 0n, balanceOf(money, account)];
+    const here = summed.get(account) ?? 0n;
+    const there = balanceOf(money, account);
     if (here !== there)
       throw new BillingError("BOOKS_DIFFER", {
         why: `account ${account} adds up to ${coinsText(here)}, but its ledger balance is ${coinsText(there)}`,

@@ -27,7 +27,8 @@ export function mergeKeyOf(siteAccounts: SiteAccounts): (from: number) => string
 
 /** Adds up consecutive summaries, which may be merged ones. The result has no sums by price, so it cannot give a bill. */
 export function mergeSummaries(parts: readonly [DailySummary, ...DailySummary[]]): DailySummary {
-  const [{ from, first, opening }, { to, last, blockHash }] = [parts[0], parts.at(-1) ?? parts[0]];
+  const { from, first, opening } = parts[0];
+  const { to, last, blockHash } = parts.at(-1) ?? parts[0];
   const posted: Record<string, bigint> = {};
   const charged: Record<string, readonly [bigint, bigint]> = {};
   const tallies: Tallies = {};
@@ -41,7 +42,14 @@ export function mergeSummaries(parts: readonly [DailySummary, ...DailySummary[]]
     addTallies(tallies, part.tallies());
   }
   return {
-    ...{ from, to, first, last, blockHash, opening, posted, charged },
+    from,
+    to,
+    first,
+    last,
+    blockHash,
+    opening,
+    posted,
+    charged,
     events: parts.flatMap(({ events }) => events),
     carry: parts.findLast(({ carry }) => carry !== null)?.carry ?? null,
     hasPrices: true,
@@ -51,7 +59,8 @@ export function mergeSummaries(parts: readonly [DailySummary, ...DailySummary[]]
 
 function addTallies(tallies: Tallies, added: Tallies): void {
   for (const point of Object.keys(added) as MemberId[]) {
-    const [tally, { sums, runs, prices }] = [tallyOf(tallies, point), tallyOf(added, point)];
+    const tally = tallyOf(tallies, point);
+    const { sums, runs, prices } = tallyOf(added, point);
     for (const [kind, sum] of Object.entries(sums) as [TallyKind, Sum][]) {
       // A chart has a bar for a month with any item, even if the energy adds up to zero.
       tally.sums[kind] ??= sumOf([]);

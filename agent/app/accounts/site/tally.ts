@@ -132,7 +132,8 @@ function increase(sum: Sum, wh: bigint, amount: bigint): void {
 function addPrices(tallies: Tallies, settled: SettledInterval): void {
   const { outcome, settlement, grid, adjustments = [], charges = [] } = settled;
   // Formatting a bigint is slow, and most entries have the price of the one before.
-  let [lastKey, name]: [bigint | string, string] = ["", ""];
+  let lastKey: bigint | string = "";
+  let name: string = "";
   const add = (point: MemberId, kind: TallyKind, key: bigint | string, wh: bigint, amount: bigint) => {
     if (wh === 0n && amount === 0n) return;
     const tally = tallyOf(tallies, point);

@@ -37,8 +37,10 @@ export async function streetMovements(street: ReadAccounts): ReturnType<Accounti
 }
 
 async function readPayments(street: ReadAccounts): Promise<KnownPayments> {
-  const [{ ledger, state, modules }, chainId] = [street, chainIdOf(street.genesis)];
-  const [{ base }, read] = [ledger, await readPaymentsFile(modules.dataDirectory)];
+  const { ledger, state, modules } = street;
+  const chainId = chainIdOf(street.genesis);
+  const { base } = ledger;
+  const read = await readPaymentsFile(modules.dataDirectory);
   const stored = read?.chainId === chainId ? read : null;
   const { height: at = -1, hash = "", to = 0, sequence = 0 } = stored?.head ?? {};
   const heldFrom = base.height === 0 ? 0 : base.nextInterval;

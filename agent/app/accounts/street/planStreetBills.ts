@@ -73,7 +73,10 @@ export async function planStreetBills(
     ...billedTimes(community).map(({ fromMs, toMs }) => ({ from: intervalAt(fromMs), to: intervalAt(toMs) })),
   ];
   const source = {
-    ...{ ...street, issued, round: roundOwed, lastNumber: issued.entries.length },
+    ...street,
+    issued,
+    round: roundOwed,
+    lastNumber: issued.entries.length,
     adjustments: await taxedAdjustments(modules.dataDirectory, settings),
     currencies: await currenciesOf(ledger),
     since: ledger.base.height === 0 ? 0 : ledger.base.nextInterval,
@@ -97,7 +100,8 @@ export async function planStreetBills(
 
 /** Throws `BILL_NOT_SETTLED` unless the ledger has settled the period to its end. */
 export function assertSettled(street: StreetAccounts, { to }: Period): void {
-  const [first, end] = [street.genesis.firstInterval, street.state.nextInterval];
+  const first = street.genesis.firstInterval;
+  const end = street.state.nextInterval;
   if (to > end || to <= first)
     throw new BillingError("BILL_NOT_SETTLED", {
       why: `the ledger is settled only from ${localText(street, first)} to ${localText(street, end)}`,

@@ -52,7 +52,8 @@ export async function paymentsFrom(street: ReadAccounts, from: number): Promise<
     .filter(({ refusal, interval }) => refusal === null && interval >= from)
     .flatMap(({ transaction: { sequence, content }, interval }) =>
       bookedPostings(content).flatMap(({ account: key, amount, payment }): StreetPayment[] => {
-        const [account, reason] = [accounts.get(key), payment?.reason ?? ""];
+        const account = accounts.get(key);
+        const reason = payment?.reason ?? "";
         if (account === undefined) return [];
         const [, date = "", rest] = DATED_REASON.exec(reason) ?? [];
         const kind = payment ? kindOf(amount, payment.booksBack !== null || rest === RETURNED) : "credit";

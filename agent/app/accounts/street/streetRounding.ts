@@ -45,7 +45,8 @@ async function roundedTotalOf(
   const { household } = sums.part;
   const { totalCents, lines } = streetFigures(street, sums, posted).figures;
   const exact = amountOf(lines);
-  let [cents, billed] = [totalCents, 0n];
+  let cents = totalCents;
+  let billed = 0n;
   for (const entry of issued.current(household.account)) {
     const isWithin = entry.from >= from && entry.to <= to;
     const bill = isWithin ? await issued.load(entry) : null;

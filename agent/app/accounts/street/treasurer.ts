@@ -50,7 +50,8 @@ export async function asTreasurer<Result>(
     if (street.state.members.size > 1) warn?.(UNGUARDED);
     return write();
   }
-  const [standing, stored] = [await standingOf(street), storedAccountsOf(street)];
+  const standing = await standingOf(street);
+  const stored = storedAccountsOf(street);
   await assertMayWrite(street, standing);
   // This comes first, so that the agent claims the accounts even if a power cut follows the write.
   const isFirst = !hasKnownRevisions(dataDirectory);
@@ -118,7 +119,8 @@ async function refusalOf(
   { self, treasurer, isHandoverWaiting }: Standing,
 ): Promise<TreasuryError | null> {
   if (treasurer === null) return null;
-  const [gateway, [newest]] = [gatewayText(street, treasurer.gateway), treasurer.revisions];
+  const gateway = gatewayText(street, treasurer.gateway);
+  const [newest] = treasurer.revisions;
   const other = new TreasuryError("TREASURER_OTHER", {
     gateway,
     home: street.households.find(({ keys }) => keys.has(treasurer.gateway as MemberId))?.name ?? gateway,
@@ -139,7 +141,9 @@ async function withoutUnknownDebits<Result>(
 ): Promise<Result> {
   const path = join(stored.directory, UNRECONCILED_FILE);
   if (!existsSync(path)) return write();
-  const [before, result, { lastSepaFile }] = [await stored.numbers(), await write(), await stored.numbers()];
+  const before = await stored.numbers();
+  const result = await write();
+  const { lastSepaFile } = await stored.numbers();
   if (lastSepaFile === before.lastSepaFile) return result;
   await removeDurably(join(stored.directory, ACCOUNTS_DIRECTORY, "sepa", `${lastSepaFile}.json`));
   throw new TreasuryError("TREASURER_UNRECONCILED");

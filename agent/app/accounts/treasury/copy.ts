@@ -73,7 +73,8 @@ export async function hasCopy(
   copy: Hash | null,
   readers: readonly Uint8Array[],
 ): Promise<boolean> {
-  const [manifest, names] = [await readManifest(files), new Set(await files.names())];
+  const manifest = await readManifest(files);
+  const names = new Set(await files.names());
   if (manifest?.index !== copy || manifest.readers !== hashOf(encode(readers))) return false;
   return names.has(manifest.index) && manifest.blocks.every(({ digest }) => names.has(digest));
 }
@@ -88,7 +89,8 @@ export async function packCopy(
   pieces: readonly Piece[],
   readers: readonly Uint8Array[],
 ): Promise<Hash | "too-large" | "changed"> {
-  const [wanted, names] = [new Set(pieces.map(({ id }) => id)), new Set(await files.names())];
+  const wanted = new Set(pieces.map(({ id }) => id));
+  const names = new Set(await files.names());
   const blocks = ((await readManifest(files))?.blocks ?? []).filter(
     (one) => one.isFull && names.has(one.digest) && one.pieces.every((id) => wanted.has(id)),
   );
@@ -103,7 +105,8 @@ export async function packCopy(
     const content = encode(read.map((one) => [one.path, one.offset, one.content]));
     const block = await packing.pack(content, key, COPY_PURPOSE);
     if (block === null) return "too-large";
-    const [digest, isFull] = [hashOf(block), group !== groups.at(-1)];
+    const digest = hashOf(block);
+    const isFull = group !== groups.at(-1);
     blocks.push({ digest, bytes: block.length, key, isFull, pieces: group.map(({ id }) => id) });
     if (!fitsCopy(blocks)) return "too-large";
     await files.write(digest, block);

@@ -15,7 +15,8 @@ export function revisionsOf(accounts: StoredAccounts, store: CopyStore): Treasur
     const known = await readKnownRevisions(accounts.directory);
     if (known === null) return null;
     // The numbers are read first, so that the copy has every bill and SEPA file that the revision counts.
-    const [numbers, pieces] = [await accounts.numbers(), await accounts.pieces()];
+    const numbers = await accounts.numbers();
+    const pieces = await accounts.pieces();
     const isChanged = newest === null || digestOf(known, newest.number, pieces) !== newest.digest;
     if (newest !== null) {
       const hasNewNumber = numbers.lastBill > newest.lastBill || numbers.lastSepaFile > newest.lastSepaFile;

@@ -76,7 +76,8 @@ export async function takeOver(
   if (ledger !== "current")
     throw new TreasuryError("BOOKS_BEHIND", { why: "this gateway lacks the newest blocks" });
   if (isHandoverWaiting) throw new TreasuryError("TREASURER_WAITING");
-  const [own, newest] = [storedAccountsOf(street), treasurer?.revisions[0]];
+  const own = storedAccountsOf(street);
+  const newest = treasurer?.revisions[0];
   if (newest !== undefined && treasurer?.gateway === self && (await continues(own, newest))) return null;
   const incoming = new StoredAccounts(join(own.directory, INCOMING), own.chainId);
   try {
@@ -151,7 +152,8 @@ function continues(own: StoredAccounts, revision: AccountsRevision): Promise<boo
 async function install(dataDirectory: string, movesTo: string | null): Promise<void> {
   if (movesTo !== null) await makeDirectoryDurably(join(dataDirectory, movesTo));
   for (const name of [ACCOUNTS_DIRECTORY, BILL_FILE_NAME]) {
-    const [from, to] = [join(dataDirectory, INCOMING, name), join(dataDirectory, name)];
+    const from = join(dataDirectory, INCOMING, name);
+    const to = join(dataDirectory, name);
     if (movesTo !== null && existsSync(to)) await rename(to, join(dataDirectory, movesTo, name));
     await rm(to, { recursive: true, force: true });
     if (existsSync(from)) await rename(from, to);

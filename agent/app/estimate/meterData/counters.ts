@@ -49,7 +49,9 @@ export function differencesOf(column: Column, slots: Slots, isReadAtEnd: boolean
   const values = column.values.map(() => Number.NaN);
   for (const [index, { row, lengthMs }] of slots.entries()) {
     const from = isReadAtEnd ? index - 1 : index;
-    const [earlier, later, step] = [slots[from], slots[from + 1], stepAfter(from)];
+    const earlier = slots[from];
+    const later = slots[from + 1];
+    const step = stepAfter(from);
     if (earlier === undefined || earlier.startMs + earlier.lengthMs !== later?.startMs) continue;
     // Some portals write 0 for a reading that they lack.
     const isFromNothing =

@@ -68,7 +68,8 @@ function gridOf(
   const sampleAt = below.findIndex((cells) => cells.some((cell) => /^[-\d]/.test(cell)));
   function* rows(): Generator<Row> {
     for (let at = headerAt + 1; at < lines.length; ) {
-      const [line, text] = [at + 1, lines[at] ?? ""];
+      const line = at + 1;
+      const text = lines[at] ?? "";
       const row = QUOTE_OR_SPACE.test(text)
         ? cellsOf(lines, at, separator)
         : { cells: text.split(separator), lineCount: 1 };
@@ -100,7 +101,8 @@ function readNamed(table: Table, options: ReadOptions): MeterFile {
 }
 
 function checkHeadings({ path, headerLine, headings, layout }: Table, named: NamedColumns | null): void {
-  const [place, { columns }] = [{ path, line: headerLine }, layout];
+  const place = { path, line: headerLine };
+  const { columns } = layout;
   if (columns.length > MAX_REGISTERS) throw tooMany(path, `${MAX_REGISTERS} columns of energy`);
   for (const name of named === null ? [] : namesOf(named)) {
     const found = columnsNamed(headings, name).map((at) => `#${at + 1} ${quoted(headings[at] ?? "")}`);

@@ -115,7 +115,8 @@ function nameOfFile(path: string, all: readonly NamedFile[]): string {
     basename(one, extname(one))
       .replace(DIRECTION_WORD, "")
       .replace(/^[\s_.-]+/, "");
-  const [stem, folder] = [stemOf(path), dirname(resolve(path))];
+  const stem = stemOf(path);
+  const folder = dirname(resolve(path));
   const isShared = all.some(
     ({ name, file }) => name === null && stemOf(file.path) === stem && dirname(resolve(file.path)) !== folder,
   );

@@ -245,7 +245,9 @@ function esb(find: Find): Layout {
 }
 
 function pge(headings: readonly string[], find: Find): Layout {
-  const [importAt, usageAt, unitAt] = [find(/^importkwh$/), find(/^usage$/), find(/^units$/)];
+  const importAt = find(/^importkwh$/);
+  const usageAt = find(/^usage$/);
+  const unitAt = find(/^units$/);
   const quantityOf = ([unitText = ""]: readonly string[]) => {
     const unit = unitNamed(unitText);
     return unit && ({ heading: "USAGE", flow: "net", unit } as const);

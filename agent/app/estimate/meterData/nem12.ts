@@ -81,11 +81,9 @@ function headerOf(
   { streams, units, ignored }: Parsed,
 ): Header | null {
   const [, nmi = "", , , suffixText = "", , , unitText = "", minutes = ""] = cells;
-  const [suffix, unit, lengthMs] = [
-    suffixText.toUpperCase(),
-    unitNamed(unitText),
-    Number(minutes) * MINUTE_MS,
-  ];
+  const suffix = suffixText.toUpperCase();
+  const unit = unitNamed(unitText);
+  const lengthMs = Number(minutes) * MINUTE_MS;
   if (!isNem12Channel(cells) || HOUR_MS % lengthMs !== 0)
     throw invalidData(place, "the 200 record has no channel suffix or no valid interval length", AGAIN);
   if (FLOW_OF[suffix.charAt(0)] === undefined) {
@@ -111,7 +109,8 @@ function addDay(
   const date = (cells[1] ?? "").replace(/^(\d{4})(\d\d)(\d\d)$/, "$1-$2-$3");
   if (!/^(199|20\d)\d-\d\d-/.test(date) || !isDate(date))
     throw invalidData(place, `${quoted(cells[1] ?? "")} is not a date such as 20260131`, AGAIN);
-  const [count, qualityAt] = [DAY_MS / lengthMs, cells.findIndex((cell) => QUALITY.test(cell))];
+  const count = DAY_MS / lengthMs;
+  const qualityAt = cells.findIndex((cell) => QUALITY.test(cell));
   if (qualityAt !== count + 2)
     throw invalidData(
       place,

@@ -192,7 +192,8 @@ function isEmpty({ values }: Column): boolean {
 function timeNotes(table: Table, marks: Marks, timed: Timed | undefined): readonly (string | false)[] {
   if (timed === undefined || timed.counters.length > 0 || !isOwnTable(table)) return [];
   const { timestamps, timeline } = timed;
-  const [first, last] = [timeline.slots[0], timeline.slots.at(-1)];
+  const first = timeline.slots[0];
+  const last = timeline.slots.at(-1);
   const [fromMs, toMs] = [first, last].map(
     (slot) => ((timestamps[slot?.row ?? -1]?.minuteOfDay ?? 1) * MINUTE_MS) % DAY_MS,
   );

@@ -33,7 +33,8 @@ export function resample(
   intervalMs: number,
   spare?: Float64Array,
 ): Series {
-  const [first, last] = [slots[0], slots.at(-1)];
+  const first = slots[0];
+  const last = slots.at(-1);
   if (first === undefined || last === undefined) return { from: 0, to: 0, milliWh: new Float64Array() };
   const from = Math.floor(first.startMs / intervalMs);
   const to = Math.ceil((last.startMs + last.lengthMs) / intervalMs);
@@ -94,7 +95,8 @@ export function totalOf({ milliWh }: Series): number {
 /** Removes the intervals without data from both ends. */
 function trimmed({ from, milliWh }: Series): Series {
   const hasData = (value: number) => !Number.isNaN(value);
-  const [first, end] = [Math.max(0, milliWh.findIndex(hasData)), milliWh.findLastIndex(hasData) + 1];
+  const first = Math.max(0, milliWh.findIndex(hasData));
+  const end = milliWh.findLastIndex(hasData) + 1;
   return { from: from + first, to: from + end, milliWh: milliWh.subarray(first, end) };
 }
 

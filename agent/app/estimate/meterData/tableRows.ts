@@ -75,7 +75,9 @@ export function tableRows(table: Table, timeColumns: TimeColumns, unit: Unit | u
   const { path, layout } = table;
   const numbers = numberReader(path);
   const { groups, groupOf } = grouping(table, unit);
-  const [times, dates, skipped] = [[] as RowTime[], new Map<string, number>(), new Set<number>()];
+  const times = [] as RowTime[];
+  const dates = new Map<string, number>();
+  const skipped = new Set<number>();
   const endsInValue = layout.columns.some(({ at }) => at === table.headings.length - 1);
   let estimated = 0;
   for (const { row, time } of timedRows(table, timeColumns, skipped)) {
@@ -88,7 +90,8 @@ export function tableRows(table: Table, timeColumns: TimeColumns, unit: Unit | u
       );
     if (!dates.has(time.date)) dates.set(time.date, line);
     if (dates.size > MAX_DATES) throw tooMany(path, `${MAX_DATES} different dates`);
-    const [group, status] = [groupOf(row), cells[layout.statusAt ?? -1] ?? ""];
+    const group = groupOf(row);
+    const status = cells[layout.statusAt ?? -1] ?? "";
     if (group === null) skipped.add(line);
     const hasSubstitute = group ? addValues(group, row, status, numbers) : false;
     if (hasSubstitute || ESTIMATED.test(status)) estimated += 1;
@@ -104,7 +107,8 @@ export function tableRows(table: Table, timeColumns: TimeColumns, unit: Unit | u
 /** Yields the rows that are readings, and adds the lines of remarks, totals and titles to `skipped`. */
 function* timedRows(table: Table, timeColumns: TimeColumns, skipped: Set<number>) {
   const { path, layout } = table;
-  const [dates, usedAt] = [new Set<string>(), [...layout.timeAt, ...layout.columns.map(({ at }) => at)]];
+  const dates = new Set<string>();
+  const usedAt = [...layout.timeAt, ...layout.columns.map(({ at }) => at)];
   // A row with values and no time is a total or a title if it is last or before a header, and an error elsewhere.
   let withoutTime: EstimateError | undefined;
   for (const row of table.rows()) {
@@ -176,7 +180,8 @@ function enlarged(values: Float64Array): Float64Array {
 function grouping(table: Table, givenUnit: Unit | undefined) {
   const { at: registerAt = [], meterAt = -1 } = table.layout.registers ?? {};
   const groups: Group[] = [];
-  const [byCells, byQuantity] = [new Map<string, Group | null>(), new Map<string, Group>()];
+  const byCells = new Map<string, Group | null>();
+  const byQuantity = new Map<string, Group>();
   const groupOf = (row: Row): Group | null | undefined => {
     const meter = row.cells[meterAt] ?? "";
     const written = `${meter}\n${registerAt.map((at) => row.cells[at])}`.toLowerCase();

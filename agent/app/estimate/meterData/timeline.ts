@@ -94,7 +94,8 @@ function placed(
   return walls.flatMap((_, index) => {
     const row = isNewestFirst ? walls.length - 1 - index : index;
     if (timestamps[row]?.lengthMinutes === DAY_MINUTES) return [];
-    const [wallMs, offsetMinutes] = [walls[row] ?? 0, timestamps[row]?.offsetMinutes ?? null];
+    const wallMs = walls[row] ?? 0;
+    const offsetMinutes = timestamps[row]?.offsetMinutes ?? null;
     if (offsetMinutes !== null)
       return { row, atMs: wallMs - offsetMinutes * MINUTE_MS, isSkipped: false, isSecond: false };
     const { first, second, isSkipped = false } = zone.instantsOf(wallMs - shiftMs);
@@ -131,7 +132,8 @@ function clashError(
   [one, other]: readonly [Placed, Placed],
 ) {
   const lineOf = ({ row }: Placed) => rows.timestamps[row]?.line ?? 1;
-  const [place, time] = [{ path, line: lineOf(other) }, wallText(walls[other.row])];
+  const place = { path, line: lineOf(other) };
+  const time = wallText(walls[other.row]);
   return other.isSkipped
     ? invalidData(
         place,

@@ -17,9 +17,11 @@ export type Bar = {
 export function barChart(bars: readonly Bar[], unit: string, description: string, locale = "en"): Child {
   const extents = (sign: number) =>
     bars.map(({ parts }) => parts.reduce((sum, { value }) => sum + Math.max(0, sign * value), 0));
-  const [highest, lowest] = [Math.max(0, ...extents(1)), -Math.max(0, ...extents(-1))];
+  const highest = Math.max(0, ...extents(1));
+  const lowest = -Math.max(0, ...extents(-1));
   const step = roundStep((highest - lowest) / MAX_STEPS);
-  const [first, last] = [Math.floor(lowest / step), Math.max(1, Math.ceil(highest / step))];
+  const first = Math.floor(lowest / step);
+  const last = Math.max(1, Math.ceil(highest / step));
   const heightOf = (value: number) => (100 * (value - first * step)) / ((last - first) * step);
   const lines = Array.from({ length: last - first + 1 }, (_, at) => (first + at) * step).map((value) =>
     h(
@@ -43,7 +45,8 @@ export function barChart(bars: readonly Bar[], unit: string, description: string
 
 /** Returns a horizontal bar for a table cell. `range` holds the lowest and the highest value of the column. */
 export function cellBar(value: number, range: readonly number[]): Child {
-  const [lowest, highest] = [Math.min(0, ...range), Math.max(0, ...range)];
+  const lowest = Math.min(0, ...range);
+  const highest = Math.max(0, ...range);
   const percent = (part: number) => ((100 * part) / (highest - lowest || 1)).toFixed(2);
   const style = `margin-left:${percent(Math.min(0, value) - lowest)}%;width:${percent(Math.abs(value))}%`;
   return h("i", { class: value < 0 ? "loss" : "saving", style });

@@ -95,11 +95,9 @@ function homesSection(view: EstimateView, money: MoneyFormat): Child {
 function averageDaySection({ hours, intervals, intervalSeconds, sharedWh, deficitWh }: EstimateView): Child {
   const days = Math.max(1, (intervals * intervalSeconds) / 86_400);
   const bars = hours.map((hour): Bar => {
-    const [local, supplier, spare] = [
-      hour.sharedWh,
-      hour.deficitWh - hour.sharedWh,
-      hour.excessWh - hour.sharedWh,
-    ];
+    const local = hour.sharedWh;
+    const supplier = hour.deficitWh - hour.sharedWh;
+    const spare = hour.excessWh - hour.sharedWh;
     return {
       label: hour.hour % 6 === 0 ? `${hour.hour}:00` : "",
       title: `${hour.hour}:00: ${kwhText(local / days)} kWh shared, ${kwhText(supplier / days)} kWh from the supplier, ${kwhText(spare / days)} kWh to the grid`,

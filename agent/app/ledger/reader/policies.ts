@@ -38,7 +38,8 @@ async function between(
   earlier: LedgerState,
   later: LedgerState,
 ): Promise<readonly Policy[]> {
-  const [last, [next]] = [policiesOf(earlier).at(-1), policiesOf(later)];
+  const last = policiesOf(earlier).at(-1);
+  const [next] = policiesOf(later);
   if (next === undefined || next.version <= (last?.version ?? 0) + 1 || !isNeeded(last, next)) return [];
   const above = snapshotAbove(height(Math.floor((earlier.height + later.height) / 2)));
   const middle = await (above < later.height

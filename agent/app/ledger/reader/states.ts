@@ -62,7 +62,8 @@ export async function firstState(ledger: Ledger, extent: LedgerExtent | null): P
  * @throws AppError as {@link firstState}
  */
 export async function certifiedBase(source: StateSource, base: Height): Promise<CertifiedState> {
-  const [stored, state] = [await source.block(base), await source.history.stateAfter(base)];
+  const stored = await source.block(base);
+  const state = await source.history.stateAfter(base);
   if (stored === null || state === null) throw missingBaseError(source, base);
   return { ...stored, state };
 }

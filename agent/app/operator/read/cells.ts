@@ -10,7 +10,9 @@ import { quoted, type Reading } from "./reading.ts";
 
 export const QUARTER_HOUR_MS = 15 * MINUTE_MS;
 export const MILLI_WH_PER_KWH = 1_000_000;
-export const [MEASURED, ESTIMATED, PROVISIONAL] = [0, 1, 2];
+export const MEASURED = 0;
+export const ESTIMATED = 1;
+export const PROVISIONAL = 2;
 
 /** One GWh. The bound keeps sums exact, and refuses a metering point's number in a column of energy. */
 const MAX_MILLI_WH = 1e12;
@@ -71,7 +73,9 @@ export function qualityOf(text: string | undefined = "", line: number, reading: 
 
 /** Returns a parser for months, days and times. A time without an offset is local to `timeZone`. */
 export function timeReader(timeZone: string, reading: Reading): (text: string, line: number) => FileTime {
-  const [local, known, readDotted] = [new LocalTime(timeZone), new Map<string, FileTime>(), dateReader([])];
+  const local = new LocalTime(timeZone);
+  const known = new Map<string, FileTime>();
+  const readDotted = dateReader([]);
   const offsetMs = (atMs: number) => local.offsetMinutesAt(atMs) * MINUTE_MS;
   const parse = (text: string, line: number): FileTime => {
     const plain = normalisedCell(text)

@@ -58,7 +58,8 @@ async function readEda(
   rows: AsyncIterable<SheetRow>,
   reading: Reading,
 ): Promise<readonly PointSeries[]> {
-  const [above, timeOf] = [[header], timeReader(EDA_TIME_ZONE, reading)];
+  const above = [header];
+  const timeOf = timeReader(EDA_TIME_ZONE, reading);
   const headings: Headings = (label) =>
     above.find(({ values }) => plainHeading(values[0] ?? "").startsWith(label));
   let table: { readonly points: readonly Point[]; readonly series: SeriesRows } | undefined;
@@ -85,13 +86,17 @@ async function readEda(
 }
 
 function pointsOf({ line, values: ids }: SheetRow, headings: Headings, reading: Reading): readonly Point[] {
-  const [codes, directions] = [headings("metercode"), headings("energydirection")];
-  const [holders, lengths] = [headings("name"), headings("meteringinterval")];
+  const codes = headings("metercode");
+  const directions = headings("energydirection");
+  const holders = headings("name");
+  const lengths = headings("meteringinterval");
   if (codes === undefined || directions === undefined)
     throw reading.invalid(line, 'the heading row "Metercode" or "Energy direction" is missing');
   const points = new Map<string, Point>();
   for (let at = 1; at < Math.max(ids.length, codes.values.length); at += 1) {
-    const [id = "", code = "", length = ""] = [ids[at], codes.values[at], lengths?.values[at]];
+    const id = ids[at] ?? "";
+    const code = codes.values[at] ?? "";
+    const length = lengths?.values[at] ?? "";
     if (/^(MM|TOTAL)$/i.test(id) || id + code === "") continue;
     const point = pointOf(id, line, reading);
     const direction = EDA_DIRECTIONS.get(plainHeading(directions.values[at] ?? ""));
@@ -130,7 +135,8 @@ function valuesOf(
     if (column.hasQuality) quality = Math.max(quality, qualityOf(values[column.at + 1], line, reading));
     return milliWh;
   };
-  const [metered, stated] = [read(columns.metered), read(columns.eligible)];
+  const metered = read(columns.metered);
+  const stated = read(columns.eligible);
   const eligible = Number.isNaN(stated) && !(hasFactors && columns.eligible) ? metered : stated;
   let shared = direction === "consumption" ? read(columns.bought) : eligible - read(columns.eligibleUnsold);
   // The older column refers to the whole export, so it says nothing about a point that takes part with less.

@@ -36,7 +36,8 @@ async function readReport(
   rows: AsyncIterable<SheetRow>,
   reading: Reading,
 ): Promise<readonly PointSeries[]> {
-  const [headings, timeOf] = [header.values.map(plainHeading), timeReader(EDA_TIME_ZONE, reading)];
+  const headings = header.values.map(plainHeading);
+  const timeOf = timeReader(EDA_TIME_ZONE, reading);
   const points = new Map<string, SeriesRows>();
   for await (const { line, values } of rows) {
     const cell = (column: keyof typeof HEADINGS) =>
@@ -51,7 +52,8 @@ async function readReport(
     if (direction === undefined)
       throw reading.invalid(line, `${quoted(cell("direction"))} is not a direction`);
     const [first = "", last = ""] = cell("period").split(/\p{Pd}/u);
-    const [from, to] = [timeOf(first, line), timeOf(laterDate(timeOf(last, line).date, 1), line)];
+    const from = timeOf(first, line);
+    const to = timeOf(laterDate(timeOf(last, line).date, 1), line);
     if (to.atMs <= from.atMs) throw reading.invalid(line, "the row does not end after it begins");
     const quality = cell("quality")
       .split(",")

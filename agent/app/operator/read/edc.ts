@@ -34,7 +34,8 @@ async function readEdc(
   rows: AsyncIterable<SheetRow>,
   reading: Reading,
 ): Promise<readonly PointSeries[]> {
-  const [points, timeOf] = [pointsOf(header, reading), timeReader("Europe/Prague", reading)];
+  const points = pointsOf(header, reading);
+  const timeOf = timeReader("Europe/Prague", reading);
   const times = TIME_HEADINGS.map((heading) => header.values.map(plainHeading).indexOf(heading));
   const series = new SeriesRows(
     points.map(({ name }) => name),
@@ -50,7 +51,8 @@ async function readEdc(
     }
     if (values.slice(header.values.length).some((value) => value !== ""))
       throw reading.invalid(line, "the row has more cells than the header");
-    const [start, end] = [clockOf(from), clockOf(to)];
+    const start = clockOf(from);
+    const end = clockOf(to);
     const time = timeOf(`${date} ${start}`, line);
     if (!LENGTHS.includes((minutesOf(end) - minutesOf(start) + MINUTES_PER_DAY) % MINUTES_PER_DAY))
       throw reading.invalid(

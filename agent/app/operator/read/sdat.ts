@@ -22,7 +22,9 @@ const CONDITIONS = new Map([
   ["56", ESTIMATED],
   ["21", PROVISIONAL],
 ]);
-const [CANCELLATION, REPLACEMENT, ORIGINAL] = ["1", "5", "9"];
+const CANCELLATION = "1";
+const REPLACEMENT = "5";
+const ORIGINAL = "9";
 
 export type SdatDocument = { readonly name: string; readonly bytes: Uint8Array };
 type Message = {
@@ -97,10 +99,8 @@ function* messageOf({ name, bytes }: SdatDocument, whole: Reading): Pausable<Mes
     seen.qualities.push(CONDITIONS.get(condition) ?? PROVISIONAL);
   };
   const MeteringData = (element: XmlElement) => {
-    const [startMs, endMs] = [
-      instantAt(element, "Interval/StartDateTime"),
-      instantAt(element, "Interval/EndDateTime"),
-    ];
+    const startMs = instantAt(element, "Interval/StartDateTime");
+    const endMs = instantAt(element, "Interval/EndDateTime");
     blocks.push(blockOf(element, { startMs, endMs, ...seen }, reading));
     seen = noObservations();
   };
@@ -131,7 +131,8 @@ function blockOf(
   const consumer = textAt(element, "ConsumptionMeteringPoint/VSENationalID");
   const point = pointOf(consumer || textAt(element, "ProductionMeteringPoint/VSENationalID"), line, reading);
   const [id] = elementsAt(element, "Product/ID");
-  const [code, unit] = [(id?.children[0] ?? id)?.text.trim() ?? "", textAt(element, "Product/MeasureUnit")];
+  const code = (id?.children[0] ?? id)?.text.trim() ?? "";
+  const unit = textAt(element, "Product/MeasureUnit");
   const product = PRODUCTS.get(code) ?? null;
   if (!PRODUCTS.has(code)) reading.warn(`The product ${quoted(code)} was not read`, `point ${point}`);
   if (product !== null && unit.toUpperCase() !== "KWH")
@@ -160,7 +161,8 @@ function seriesOf(blocks: readonly DatedBlock[], reading: Reading): PointSeries 
   reading.reserve(length);
   const createdMs = new Float64Array(length);
   const valuesOf = (product: Block["product"]) => {
-    const [energy, quality] = [new Float64Array(length).fill(Number.NaN), new Uint8Array(length)];
+    const energy = new Float64Array(length).fill(Number.NaN);
+    const quality = new Uint8Array(length);
     for (const block of blocks.filter((one) => one.product === product))
       for (const [at, place] of block.places.entries()) {
         const index = (block.startMs - startMs) / stepMs + place;
@@ -170,7 +172,8 @@ function seriesOf(blocks: readonly DatedBlock[], reading: Reading): PointSeries 
       }
     return { energy, quality };
   };
-  const [metered, shared] = [valuesOf("metered"), valuesOf("shared")];
+  const metered = valuesOf("metered");
+  const shared = valuesOf("shared");
   return {
     point,
     direction,

@@ -128,7 +128,8 @@ export class SeriesRows {
   /** Returns the edges of all intervals, and the interval of each row. */
   #intervals(): { readonly edgesMs: Float64Array; readonly places: readonly number[] } {
     const sorted = [...this.#rows.entries()].sort(([, one], [, other]) => one.startMs - other.startMs);
-    const [edges, places]: [number[], number[]] = [[], this.#rows.map(() => 0)];
+    const edges: number[] = [];
+    const places: number[] = this.#rows.map(() => 0);
     for (const [at, [row, { line, startMs, endMs }]] of sorted.entries()) {
       places[row] = edges.push(startMs) - 1;
       const next = sorted[at + 1]?.[1];

@@ -100,7 +100,8 @@ function* intervalReader(
     const intervalAt = (_: unknown, step: number): Interval => {
       const atMs = steps.fromMs + step * steps.stepMs;
       const column = (rows: readonly number[][]) => rows.map((row) => row[step] ?? Number.NaN);
-      const [official, read] = [column(shared), column(readings)];
+      const official = column(shared);
+      const read = column(readings);
       const lacks = (values: readonly number[]) =>
         memberships.some(({ fromMs, toMs }, at) => fromMs <= atMs && atMs < toMs && Number.isNaN(values[at]));
       const known = (values: readonly number[]) => values.map((value) => value || 0);
@@ -126,7 +127,8 @@ function recomputer({ series, scheme, shares = [] }: AllocationInput) {
   }));
   const allocate = allocatorOf(scheme, points, { shares });
   return (readings: readonly number[]): readonly number[] => {
-    const [imports, exports] = [points.map(() => 0), points.map(() => 0)];
+    const imports = points.map(() => 0);
+    const exports = points.map(() => 0);
     for (const [one, { at, isBuyer }] of places.entries())
       (isBuyer ? imports : exports)[at] = Math.max(0, readings[one] ?? 0);
     const { bought, sold } = allocate({ imports, exports });
@@ -138,7 +140,8 @@ function recomputer({ series, scheme, shares = [] }: AllocationInput) {
 function membershipOf({ edgesMs, shared, metered }: PointSeries): TimeSpan {
   const hasValue = (value: number, at: number) =>
     !Number.isNaN(value) || !Number.isNaN(metered?.[at] ?? Number.NaN);
-  const [first, last] = [shared.findIndex(hasValue), shared.findLastIndex(hasValue)];
+  const first = shared.findIndex(hasValue);
+  const last = shared.findLastIndex(hasValue);
   return { fromMs: edgesMs[first] ?? Infinity, toMs: edgesMs[last + 1] ?? 0 };
 }
 
@@ -180,7 +183,8 @@ function findingOf(
 ): AllocationFinding {
   const sums = (key: "official" | "expected") =>
     series.map((_, at) => total(intervals.map((interval) => interval[key]?.[at] ?? 0)));
-  const [official, expected] = [sums("official"), sums("expected")];
+  const official = sums("official");
+  const expected = sums("expected");
   const [bought, sold] = sidesOf(series, official);
   const isRecomputed = intervals.every((interval) => interval.expected !== null);
   const points = series.map(({ point, direction }, at) => ({

@@ -97,7 +97,8 @@ function officialHours(series: readonly PointSeries[], steps: Steps): OfficialHo
       rows.length === 0 ? Number.NaN : total(rows.map((row) => row[hour] ?? Number.NaN)),
     );
   };
-  const [imports, exports] = [sumOf("consumption"), sumOf("generation")];
+  const imports = sumOf("consumption");
+  const exports = sumOf("generation");
   // The quality of a measured value has the index 0.
   const marks = series.map(({ edgesMs, quality }) => sumsIn(steps, edgesMs, quality));
   return {
@@ -131,10 +132,8 @@ function worthFinder({ series, priceAt }: ReadingsInput, steps: Steps): (cell: C
     (key): Hours => ({ imports: totalsOf("consumption", key), exports: totalsOf("generation", key) }),
   );
   return ({ hour, side, official, signed }) => {
-    const [own = 0, opposite = 0] = [
-      metered?.[side][hour],
-      metered?.[side === "imports" ? "exports" : "imports"][hour],
-    ];
+    const own = metered?.[side][hour] ?? 0;
+    const opposite = metered?.[side === "imports" ? "exports" : "imports"][hour] ?? 0;
     const difference = Math.abs(official - signed);
     const milliWh = own > 0 ? (difference * (shared?.[side][hour] ?? 0)) / own : difference;
     return worthAt(priceAt, steps.fromMs + hour * HOUR_MS, Math.min(milliWh, opposite));

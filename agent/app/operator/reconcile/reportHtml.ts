@@ -22,7 +22,8 @@ export function reconciliationHtml(
 ): string {
   const formats = formatsOf(view, language);
   const { texts, kwh, money, dates } = formats;
-  const [first, last] = [view.days[0], view.days.at(-1)];
+  const first = view.days[0];
+  const last = view.days.at(-1);
   const title = [texts.title, community, first && last && dates(first.date, last.date)]
     .filter(Boolean)
     .join(", ");

@@ -69,7 +69,8 @@ export async function readSignedReadings(
     .filter(({ keys }) => keys.size > 0);
   const reaching = (atMs: number) =>
     heightReaching(source, { height: head.height, base: base.height }, Math.floor(atMs / intervalMs));
-  const [first, last] = [await reaching(steps.fromMs), await reaching(period.toMs + LATE_MS)];
+  const first = await reaching(steps.fromMs);
+  const last = await reaching(period.toMs + LATE_MS);
   for await (const { block } of readBlocks(source, first, Math.min(last, head.height))) {
     const { intervals, late } = block.body;
     for (const { reading } of [

@@ -56,7 +56,8 @@ export function sumsIn(steps: Steps, edgesMs: Float64Array, values: ArrayLike<nu
 }
 
 function firstEdgeFrom(edgesMs: Float64Array, fromMs: number): number {
-  let [low, high] = [0, edgesMs.length];
+  let low = 0;
+  let high = edgesMs.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if ((edgesMs[middle] ?? 0) < fromMs) low = middle + 1;

@@ -19,7 +19,8 @@ export function allocateFixedShares(
   shares: readonly IndexedShare[],
   { rounds, stepMilliWh }: Rounds,
 ): Allocation {
-  const [bought, sold] = [imports.map(() => 0), exports.map(() => 0)];
+  const bought = imports.map(() => 0);
+  const sold = exports.map(() => 0);
   for (let round = 0; round < rounds; round += 1) {
     const left = exports.map((milliWh, seller) => milliWh - (sold[seller] ?? 0));
     for (const { buyer, seller, ppm } of shares) {

@@ -20,7 +20,8 @@ export type Allocation = { readonly bought: readonly number[]; readonly sold: re
  */
 export function allocateProportionally(flows: Flows, factorsPpm: readonly number[] = []): Allocation {
   const eligible = (all: readonly number[]) => all.map((one, at) => partOf(one, factorsPpm[at] ?? WHOLE_PPM));
-  const [imports, exports] = [eligible(flows.imports), eligible(flows.exports)];
+  const imports = eligible(flows.imports);
+  const exports = eligible(flows.exports);
   const shared = Math.min(total(imports), total(exports));
   return { bought: divided(shared, imports), sold: divided(shared, exports) };
 }

@@ -92,10 +92,8 @@ function entriesOf(
   const seen = new Set<string>();
   const entries = rows.map((row) => {
     const { cells } = row;
-    const [buyer, seller] = [
-      nameIn(row, "home"),
-      column === "factor" || cells.seller === "" ? null : nameIn(row, "seller"),
-    ];
+    const buyer = nameIn(row, "home");
+    const seller = column === "factor" || cells.seller === "" ? null : nameIn(row, "seller");
     const ppm = Math.round(Number(PERCENTAGE.exec(cells[column])?.[1]?.replace(",", ".")) * PPM_PER_PERCENT);
     if (!(ppm <= WHOLE_PPM))
       refuse(row, column, "is not a percentage from 0 to 100", "write a value such as 12.5 %");

@@ -75,7 +75,8 @@ function unitIn(heading: string): PriceUnit | null {
 export function statedUnit(table: PriceTable, at: number): PriceUnit | null {
   const { path, headings, titles, rows } = table;
   const inHeading = unitIn(headings[at] ?? "");
-  const [unitAt, seen] = [inHeading === null ? unitColumn(headings, at) : -1, new Set<string>()];
+  const unitAt = inHeading === null ? unitColumn(headings, at) : -1;
+  const seen = new Set<string>();
   let unit = inHeading;
   for (const { line, cells } of rows) {
     const text = `${cells[unitAt] ?? ""} ${suffixOf(cells[at])}`;
@@ -172,7 +173,8 @@ function likeliest(
 
 function named(numeric: readonly number[], headings: readonly string[], wanted: string): readonly number[] {
   if (/^#?\d+$/.test(wanted)) return numeric.filter((at) => at + 1 === Number(wanted.replace("#", "")));
-  const [part, plain] = [plainHeading(wanted), headings.map(plainHeading)];
+  const part = plainHeading(wanted);
+  const plain = headings.map(plainHeading);
   const matches = [
     numeric.filter((at) => plain[at] === part),
     numeric.filter((at) => plain[at]?.startsWith(part)),

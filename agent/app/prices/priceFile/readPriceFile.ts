@@ -123,7 +123,8 @@ function sizeFault(
   const sizes = prices
     .map(({ price }) => (price < 0n ? -price : price))
     .sort((one, other) => Number(one - other));
-  const [median = 0n, highest = 0n] = [sizes[sizes.length >> 1], sizes.at(-1)];
+  const median = sizes[sizes.length >> 1] ?? 0n;
+  const highest = sizes.at(-1) ?? 0n;
   const isHigh = median > usualPrice * IMPLAUSIBLE.above;
   if (usualPrice <= 0n || !(isHigh || highest * IMPLAUSIBLE.below < usualPrice)) return null;
   const read = `${isHigh ? `about ${shortCoins(median)}` : `at most ${shortCoins(highest)}`} ${currency}/kWh`;

@@ -141,7 +141,8 @@ function hasTimeAndPrice(cells: readonly string[]): boolean {
 }
 
 function headingsOf(above: Labels["titles"], sample: readonly string[]): readonly string[] | null {
-  const [names, last] = [above.at(-2), above.at(-1)];
+  const names = above.at(-2);
+  const last = above.at(-1);
   if (last === undefined) return null;
   // Energy-Charts puts the units in a second row, whose cell above the times is empty.
   const timeAt = sample.findIndex(isDated);

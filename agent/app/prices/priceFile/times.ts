@@ -44,7 +44,8 @@ function pricesOf(table: PriceTable, rows: readonly PlacedRow[], marks: Marks): 
   const days = rows.map(({ wallMs }) => Math.floor((wallMs + next) / DAY_MS));
   const steps = stepsByDay(days, distances);
   return rows.flatMap(({ row, atMs, price }, at) => {
-    const [statedMs, distanceMs = Number.NaN] = [(row.time.lengthMinutes ?? 0) * MINUTE_MS, distances[at]];
+    const statedMs = (row.time.lengthMinutes ?? 0) * MINUTE_MS;
+    const distanceMs = distances[at] ?? Number.NaN;
     const stepMs =
       statedMs === 0 || statedMs > distanceMs ? (steps.get(days[at] ?? 0) ?? Number.NaN) : statedMs;
     if (!STEP_MINUTES.includes(stepMs / MINUTE_MS)) throw stepFault(table.path, row.line, stepMs);

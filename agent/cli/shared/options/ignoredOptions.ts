@@ -97,7 +97,8 @@ export function warnOfIgnoredOptions(program: Command, warn: (text: string) => v
   };
   listen(program);
   program.hook("preAction", (_, command) => {
-    const [path, given] = [pathOf(command), typed.splice(0)];
+    const path = pathOf(command);
+    const given = typed.splice(0);
     const values = command.optsWithGlobals();
     const repeated = groupsOf(given, GROUPED_BY[path]).flatMap((group) => overridden(group, values));
     for (const text of [...repeated, ...outOfMode(path, given)]) warn(escapeControls(text));

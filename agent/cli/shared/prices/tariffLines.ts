@@ -197,7 +197,8 @@ function weekLines(
   // Only older price steps can change this often, and the list would hide everything else.
   if (week.length > MAX_WEEKLY_PRICES) {
     const prices = week.map((entry) => entry[name]);
-    const [lowest, highest] = [least(...prices), greatest(...prices)];
+    const lowest = least(...prices);
+    const highest = greatest(...prices);
     return [lowest === highest ? priceText(lowest) : `${shortCoins(lowest)} to ${priceText(highest)}`];
   }
   const days = DAY_NAMES.map((_, day) => dayLines(week, day, (entry) => priceText(entry[name])));

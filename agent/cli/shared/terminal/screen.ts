@@ -12,7 +12,9 @@ const LEAVE = "\u001b[?25h\u001b[?1049l";
  *
  * @source ECMA-48, CUP, EL and ED
  */
-const [HOME, CLEAR_LINE, CLEAR_BELOW] = ["\u001b[H", "\u001b[K", "\u001b[J"];
+const HOME = "\u001b[H";
+const CLEAR_LINE = "\u001b[K";
+const CLEAR_BELOW = "\u001b[J";
 /** The size assumed for a serial console, which reports none. */
 const USUAL = { columns: 80, rows: 24 };
 

@@ -1,7 +1,8 @@
 /** One line on stderr that a command overwrites while it works, and that never stays on the screen. */
 
 /** Moves to the first column, and erases to the end of the line. @source ECMA-48, CR and EL */
-const [RETURN, ERASE] = ["\r", "\u001b[K"];
+const RETURN = "\r";
+const ERASE = "\u001b[K";
 /** The width of a serial console, which reports no size. */
 const DEFAULT_COLUMNS = 80;
 /** A terminal echoes Ctrl-C as `^C`. If that wrapped, the line above could not be erased. */

@@ -61,7 +61,8 @@ function endOfFlatArray(encoded: Uint8Array, start: number): number | null {
 function endOfItem(encoded: Uint8Array, at: number): number | null {
   const head = encoded[at];
   if (head === undefined) return null;
-  const [major, short] = [head >> 5, head & 31];
+  const major = head >> 5;
+  const short = head & 31;
   if (short > 27 || (major > 3 && major !== 7)) return null;
   const argumentEnd = at + 1 + (short < 24 ? 0 : 2 ** (short - 24));
   const argument =

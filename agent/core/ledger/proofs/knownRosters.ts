@@ -86,7 +86,8 @@ export function validateDecision(
 ): Verdict<Decision, HeaderRefusal> {
   const placed = validateEpoch(context, header);
   if (placed.kind !== "accept") return placed;
-  const [head, end] = [blockHash(header), epochEndAt(context, header.height)];
+  const head = blockHash(header);
+  const end = epochEndAt(context, header.height);
   if (end !== null && end !== head) return reject("RECOVERED_OTHERWISE", `height ${header.height}`);
   if (end !== null && certificate.length === 0) return accept({ kind: "recovery" });
   const { voters } = contextFromRosters(context, rosters, header.height);
@@ -105,7 +106,8 @@ export function certificateOf(context: LedgerContext, at: Height, stored: Uint8A
 
 function knownBefore(context: LedgerContext, rosters: KnownRosters, at: Height): KnownVoters {
   const epoch = epochAt(context.epochs, at);
-  const [base, last] = [baseHeight(epoch), rosters.findLast((known) => known.height < at)];
+  const base = baseHeight(epoch);
+  const last = rosters.findLast((known) => known.height < at);
   if (last !== undefined && last.height > base) return last;
   return { height: base, roster: epoch.recovery?.roster ?? NO_DELTA, pendingChange: null, rosterChanges: 0 };
 }

@@ -183,7 +183,8 @@ function tradeIn({ settled, places }: Part, { section, place }: LineRef): Part {
     trades: all.trades.filter((_, index) => index === trade),
     residuals: all.residuals.filter((_, index) => index === residual),
   });
-  const [empty, { outcome, settlement }] = [bare(settled.interval), settled];
+  const empty = bare(settled.interval);
+  const { outcome, settlement } = settled;
   return {
     settled: {
       ...empty,

@@ -91,7 +91,8 @@ export function openArchive(
   const archive = decoded.value;
   const prove = (end: CertifiedState | null) =>
     end === null ? accept(genesisState(context)) : proveState(context, end, end.state);
-  const [opening, closing] = [prove(archive.opening), prove(archive.closing)];
+  const opening = prove(archive.opening);
+  const closing = prove(archive.closing);
   if (opening.kind !== "accept") return opening;
   if (closing.kind !== "accept") return closing;
   const inclusionProofs: InclusionProof[] = [];

@@ -71,10 +71,8 @@ export function isDisconnectionDue(
   state: LedgerState,
   { point, interval }: Omit<DisconnectionOrder, "max">,
 ): boolean {
-  const [terms, watch] = [
-    disconnectionTermsAt(state, interval),
-    state.cuts?.watched.find((one) => one.point === point),
-  ];
+  const terms = disconnectionTermsAt(state, interval);
+  const watch = state.cuts?.watched.find((one) => one.point === point);
   if (terms === undefined || watch?.stage !== "warned" || isProtectedFromDisconnection(state, point))
     return false;
   return (

@@ -93,7 +93,8 @@ function shownGroups(
   const consumers =
     producers.length > 0 ? [membersOf(positions.filter(({ consumed }) => consumed > 0n))] : [];
   const generation = all(producers, selfUsers, ...consumers) && isRestShared;
-  const [sellers, buyers] = [trades.map(({ from }) => from), trades.map(({ to }) => to)];
+  const sellers = trades.map(({ from }) => from);
+  const buyers = trades.map(({ to }) => to);
   const trade = all(sellers, buyers) && isRestShared;
   const { answer = null, promised = null, deliveries = [], dispatches = [] } = grid ?? {};
   const devices = membersOf(deliveries);
@@ -166,7 +167,8 @@ function membersOf(entries: readonly { readonly member: MemberId }[]): Contribut
 function homesOf(members: Members): Homes {
   const known = homesByRoster.get(members);
   if (known !== undefined) return known;
-  const [all, households] = [new Set<MemberId>(), new Set<MemberId>()];
+  const all = new Set<MemberId>();
+  const households = new Set<MemberId>();
   const generatorsByFuel = new Map<Provenance, MemberId[]>();
   for (const [id, { point, meters }] of members) {
     if ((point?.kind ?? "flat") === "flat") all.add(id);

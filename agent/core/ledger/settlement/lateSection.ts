@@ -117,7 +117,8 @@ export function coverGap(
 
 /** Compares two late readings by member id, then by time. */
 export function byMemberAndTime(left: SignedReading, right: SignedReading): number {
-  const [one, other] = [left.reading, right.reading];
+  const one = left.reading;
+  const other = right.reading;
   if (one.member !== other.member) return one.member < other.member ? -1 : 1;
   return one.interval - other.interval;
 }

@@ -262,7 +262,8 @@ function energiesOf({ positions, missing, trades }: IntervalOutcome): ReadonlyMa
   for (const { member, reason } of missing)
     energies.set(member, { ...NO_ENERGY, isQuarantined: reason === QUARANTINED });
   for (const { from, to, wh: traded } of trades) {
-    const [seller, buyer] = [energies.get(from), energies.get(to)];
+    const seller = energies.get(from);
+    const buyer = energies.get(to);
     if (seller !== undefined) seller.sold += traded;
     if (buyer !== undefined) buyer.bought += traded;
   }

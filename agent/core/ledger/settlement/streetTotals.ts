@@ -92,7 +92,8 @@ export function streetTotals(
 /** Computes the sums that need only the interval's own facts. */
 export function intervalSums({ outcome, compliance, settlement }: IntervalFacts): IntervalSums {
   const { positions, trades, orders, missing, signal } = outcome;
-  const [baseLoad, fedIn] = [residual(outcome, "bought"), residual(outcome, "fed-in")];
+  const baseLoad = residual(outcome, "bought");
+  const fedIn = residual(outcome, "fed-in");
   const isIslanded = baseLoad === 0n && fedIn === 0n;
   return {
     policyVersion: settlement?.policyVersion ?? null,
@@ -190,7 +191,8 @@ export function excessesByFuel(
 ): ReadonlyMap<MemberId, FuelAmounts> {
   const contents = new Map(readings.map(({ reading }) => [reading.member, reading.content]));
   const excesses = outcome.positions.flatMap(({ member, position }) => {
-    const [content, household] = [contents.get(member), households.get(member)];
+    const content = contents.get(member);
+    const household = households.get(member);
     if (position <= 0n || content?.kind !== "measured" || household === undefined) return [];
     // The house's excess comes from no generation meter, so its fuel is undeclared.
     if (member === MAIN_METERING_POINT) return [[member, [[UNDECLARED, position]] as FuelAmounts] as const];

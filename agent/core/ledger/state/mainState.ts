@@ -95,7 +95,8 @@ export function takeAdvanced(
     const shared = Math.min(one.open, Math.min(one.to, covered.to) - Math.max(one.from, covered.from) + 1);
     if (shared <= 0) return [one];
     const part = (amount: Wh) => wh((amount * BigInt(shared)) / BigInt(one.open));
-    const [generated, consumed] = [part(one.generated), part(one.consumed)];
+    const generated = part(one.generated);
+    const consumed = part(one.consumed);
     taken = energySum(taken, { generated, consumed });
     const rest = { generated: wh(one.generated - generated), consumed: wh(one.consumed - consumed) };
     return shared === one.open ? [] : [{ ...one, ...rest, open: one.open - shared }];

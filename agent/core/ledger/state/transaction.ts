@@ -111,7 +111,8 @@ export function transactionProtocolVersion({ transaction: { signer, content } }:
 
 /** Compares two transactions in block order: by signer, then by sequence number. */
 export function transactionOrder(left: SignedTransaction, right: SignedTransaction): number {
-  const [first, second] = [left.transaction, right.transaction];
+  const first = left.transaction;
+  const second = right.transaction;
   if (first.signer !== second.signer) return first.signer < second.signer ? -1 : 1;
   return first.sequence - second.sequence;
 }

@@ -63,7 +63,8 @@ function withPolicy(
   regulatorKey: Uint8Array,
   signed: SignedPolicy,
 ): Effect {
-  const [{ genesis }, { policy }] = [context, signed];
+  const { genesis } = context;
+  const { policy } = signed;
   const after = deployPolicy(context, state, signed, { regulatorKey, boundTo: chainIdOf(genesis) });
   if (after.kind !== "accept") return after;
   const deployed = state.policies.map((one) => one.policy);

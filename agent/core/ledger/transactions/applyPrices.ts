@@ -26,7 +26,8 @@ export function applyPrices(
   signer: TransactionSigner,
   series: PriceSeries,
 ): Verdict<LedgerState, PricesRefusal> {
-  const [earliest, end] = [state.nextInterval + POLICY_LEAD_INTERVALS, seriesEnd(series)];
+  const earliest = state.nextInterval + POLICY_LEAD_INTERVALS;
+  const end = seriesEnd(series);
   if (series.from < earliest)
     return reject(
       "PRICES_PAST",

@@ -26,7 +26,8 @@ export type RegionLinkRefusal = "REGION_LINK_CONSENT" | "REGION_LINK_KEY";
 
 /** Returns true if a link delegates to a Regulator key that is not delegated at present. */
 export function needsConsent(state: RegionFacts, link: RegionLink | null): boolean {
-  const [wanted, current] = [delegatesIn(link), delegatesOf(state)];
+  const wanted = delegatesIn(link);
+  const current = delegatesOf(state);
   return wanted !== null && (current === null || !equalBytes(current.regulatorKey, wanted.regulatorKey));
 }
 
@@ -36,7 +37,8 @@ export function applyRegionLink(
   state: LedgerState,
   { link, consent }: ContentOf<"region">,
 ): Verdict<LedgerState, RegionLinkRefusal> {
-  const [delegates, consents] = [delegatesIn(link), state.region?.consents ?? []];
+  const delegates = delegatesIn(link);
+  const consents = state.region?.consents ?? [];
   const linked = accept({ ...state, region: { link, consents } });
   if (delegates === null) return linked;
   const { gridAdminKey, regulatorKey } = delegates;

@@ -27,7 +27,8 @@ export const NO_LOAD: BlockLoad = { count: 0, bytes: 0, others: 0 };
  * delegate's transactions follow them, and get the room that they leave.
  */
 export function withinOneBlock(listed: readonly SignedTransaction[]): readonly SignedTransaction[] {
-  let [load, withDelegated] = [NO_LOAD, NO_LOAD];
+  let load = NO_LOAD;
+  let withDelegated = NO_LOAD;
   return listed.filter((signed) => {
     const { signer, content } = signed.transaction;
     if (isMemberSigner(signer)) return true;

@@ -33,7 +33,9 @@ export function packed(numbers: Iterable<number>): Uint8Array {
 
 /** Adds the encoded numbers to `sums`, place by place. */
 export function addPacked(sums: Float64Array, bytes: Uint8Array): void {
-  let [place, value, scale] = [0, 0, 1];
+  let place = 0;
+  let value = 0;
+  let scale = 1;
   for (let at = 0; at < bytes.length; at++) {
     const byte = bytes[at] ?? 0;
     if (byte >= BASE) {

@@ -107,7 +107,8 @@ function addTargets(
 
 function addPrices(sums: Sums, totals: StoredTotals, { floor, cap }: Policy): void {
   if (totals.price === null || totals.traded === null || totals.traded === 0) return;
-  const [price, traded] = [BigInt(totals.price), BigInt(totals.traded)];
+  const price = BigInt(totals.price);
+  const traded = BigInt(totals.traded);
   include(sums, "priced_wh", traded);
   include(sums, "price_by_wh", price * traded);
   include(sums, "floor_by_wh", floor * traded);

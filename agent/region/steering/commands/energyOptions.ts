@@ -50,7 +50,8 @@ export function energyTermsOf(
       "use the format '2027-01-04 18:00' or 2027-01-04T18:00+01:00",
     );
   };
-  const [fromMs, toMs] = [instant("from"), instant("to")];
+  const fromMs = instant("from");
+  const toMs = instant("to");
   if (!isPeriod(fromMs, toMs))
     throw usageError("the period is invalid", "set --to after --from, and at most 7 days later");
   return {

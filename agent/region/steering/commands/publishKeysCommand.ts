@@ -44,7 +44,8 @@ async function publicKeysOf(flags: SigningFlags, dependencies: RegionDependencie
   const given = (flags.regulatorKey ?? []).map((key) =>
     publicKeyOption("--regulator-key", key, "regulator-key"),
   );
-  const [[admin], regulators] = [admins, [...own.map(({ publicKey }) => publicKey), ...given]];
+  const [admin] = admins;
+  const regulators = [...own.map(({ publicKey }) => publicKey), ...given];
   if (admin === undefined || admins.length > 1 || regulators.length > 1)
     throw usageError(
       "a region publishes one key of its GridAdmin and one of its Regulator",

@@ -94,8 +94,14 @@ export async function sessionOf(
   // One key may have both roles. Entering a passphrase takes time, so the clock is read afterwards.
   const all = [...own, ...admins];
   return {
-    ...{ service: remoteSteering(api), settings, selection: { areas, streets }, regulatorKeys },
-    ...{ signers: all, admins: all, verify: nodeVerifier().verify, nowMs: dependencies.now() },
+    service: remoteSteering(api),
+    settings,
+    selection: { areas, streets },
+    regulatorKeys,
+    signers: all,
+    admins: all,
+    verify: nodeVerifier().verify,
+    nowMs: dependencies.now(),
   };
 }
 

@@ -105,7 +105,8 @@ function amountsOf(
   const amounts: Partial<Record<Fuel, number>> = {};
   for (const entry of values.flatMap((value) => value.split(","))) {
     const [name, text = "", ...rest] = entry.split("=").map((part) => part.trim());
-    const [fuel, amount] = [fuels.find((one) => one === name), read(text)];
+    const fuel = fuels.find((one) => one === name);
+    const amount = read(text);
     if (fuel === undefined || amount === null || rest.length > 0)
       throw usageError(`${option} ${JSON.stringify(entry)} is not valid`, fix);
     if (amounts[fuel] !== undefined) throw usageError(`${option} names ${fuel} twice`, "name each fuel once");

@@ -59,7 +59,8 @@ export async function collectStreets<Planned extends object>(
   terms: DeploymentTerms,
   planFor: (target: Target, facts: ReadyStreet) => Planned | Omission,
 ): Promise<Collected<Planned>> {
-  const [planned, leftOut]: [(Target & Planned)[], LeftOut[]] = [[], []];
+  const planned: (Target & Planned)[] = [];
+  const leftOut: LeftOut[] = [];
   const served = { streets: 0, energyWh: 0 };
   let deployment: number | null = null;
   const read = async (after: string | null) => {

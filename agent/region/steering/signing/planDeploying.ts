@@ -56,7 +56,8 @@ export type Deployed = Omit<DeployPlan, "planned"> & { readonly streets: number 
 /** Collects what waits for the GridAdmin's signature in the selected streets. */
 export async function planDeploying(session: Session): Promise<DeployPlan> {
   const { service, selection, settings } = session;
-  const [planned, leftOut]: [StreetDraft[], LeftOut[]] = [[], []];
+  const planned: StreetDraft[] = [];
+  const leftOut: LeftOut[] = [];
   for await (const one of everyStreet((after) => service.undeployed({ selection, after }))) {
     const draft = draftOf(session, one);
     if ("reason" in draft) leftOut.push({ street: one.street, name: one.name, ...draft });
@@ -82,7 +83,8 @@ export async function submitDeploying({ service }: Session, plan: DeployPlan): P
   const failed: LeftOut[] = [];
   for (const batch of batchesOf(plan.planned, MAX_BATCH))
     failed.push(...(await service.deploy({ streets: await Promise.all(batch.map(signStreet)) })).leftOut);
-  const [streets, leftOut] = [plan.planned.length - failed.length, [...plan.leftOut, ...failed]];
+  const streets = plan.planned.length - failed.length;
+  const leftOut = [...plan.leftOut, ...failed];
   if (streets === 0 && leftOut.length > 0) throw noStreetError(leftOut);
   return { streets, shown: plan.shown, leftOut };
 }

@@ -39,10 +39,8 @@ export async function planShares(
     session,
     terms,
     ({ identity: { intervalMs } }, { ability }) => {
-      const [period, earliest] = [
-        intervalsWithin(terms, intervalMs),
-        earliestInterval(session.nowMs, intervalMs),
-      ];
+      const period = intervalsWithin(terms, intervalMs);
+      const earliest = earliestInterval(session.nowMs, intervalMs);
       if (period === null || ability === null) return omitted("no-interval");
       if (period.from >= earliest) return { period, ability };
       return omitted("too-soon", `the earliest start is ${localText(time, earliest * intervalMs)}`);
@@ -92,7 +90,8 @@ function sumLines(
   terms: SharedTerms,
   plan: Pick<Plan, "planned" | "served">,
 ): string[] {
-  const [nowWh, { served }] = [plannedEnergy(plan), plan];
+  const nowWh = plannedEnergy(plan);
+  const { served } = plan;
   const lackingWh = terms.energyWh - nowWh - served.energyWh;
   const lines = [`${kwhText(nowWh)} kWh are divided among ${streetCount(plan.planned.length)}`];
   if (served.streets > 0) lines.push(`${kwhText(served.energyWh)} kWh were signed before`);

@@ -121,7 +121,8 @@ function derive({ settings }: Session, request: TariffRequest, street: TariffStr
 /** Returns true if the newest policy already applies at the start, and has the same terms. */
 function changesNothing({ policy, before }: TariffPlan): boolean {
   if (before?.tariff === undefined || before.version !== policy.version - 1) return false;
-  const [zero, tariff] = [intervalIndex(0), before.tariff];
+  const zero = intervalIndex(0);
+  const tariff = before.tariff;
   const hashOf = (one: Policy, own: typeof tariff) =>
     policyHash({ ...one, version: 0, from: zero, to: zero, tariff: { ...own, offsets: tariff.offsets } });
   const isRunning = before.from <= policy.from && policy.from < before.to;

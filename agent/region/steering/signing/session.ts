@@ -35,7 +35,9 @@ type Page<Street> = { readonly streets: readonly Street[]; readonly next: string
 export async function* everyStreet<Street extends { readonly street: string }>(
   read: (after: string | null) => Promise<Page<Street>>,
 ): AsyncGenerator<Street> {
-  let [after, last, count]: [string | null, string, number] = [null, "", 0];
+  let after: string | null = null;
+  let last: string = "";
+  let count: number = 0;
   do {
     const page: Page<Street> = await read(after);
     for (const one of page.streets) {

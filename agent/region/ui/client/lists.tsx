@@ -32,7 +32,8 @@ export function Pager(props: Paging & { readonly title: string }): VNode | null 
   const { title, total, name = "page", limit = PAGE_ROWS } = props;
   const { offset } = pageQuery(name, limit);
   if (offset === 0 && total <= limit) return null;
-  const [page, last] = [offset / limit + 1, Math.max(1, Math.ceil(total / limit))];
+  const page = offset / limit + 1;
+  const last = Math.max(1, Math.ceil(total / limit));
   const link = (to: number) => linkWith({ page: parameter("page"), [name]: to === 1 ? "" : String(to) });
   const shown = t.list.rows(
     count(Math.min(total, offset + 1)),
@@ -56,7 +57,8 @@ export function SearchField(): VNode {
     if (document.activeElement?.id !== "search") typed.value = null;
   }, [hash.value]);
   const onInput = (event: Event) => {
-    const [text, before] = [(event.target as HTMLInputElement).value, location.hash];
+    const text = (event.target as HTMLInputElement).value;
+    const before = location.hash;
     const search = () => location.hash === before && location.replace(linkWith({ search: text.trim() }));
     typed.value = text;
     clearTimeout(timer.current);

@@ -31,7 +31,8 @@ export function daysLater(date: string, days: number): string {
  */
 export function periodOf(unit: Unit, date: string): Period {
   const at = new Date(date);
-  const [year, month] = [at.getUTCFullYear(), at.getUTCMonth()];
+  const year = at.getUTCFullYear();
+  const month = at.getUTCMonth();
   const monday = daysLater(date, -((at.getUTCDay() + 6) % 7));
   const bounds = {
     twoDays: [date, daysLater(date, 2)],

@@ -40,7 +40,8 @@ export function BankImport({ accounts }: AccountsProps): VNode {
 
 function ImportForm({ accounts, onDone }: AccountsProps & { onDone(): void }): VNode {
   const actions = useContext(Actions);
-  const [open, refusal] = [actions.reviewOf("import"), actions.refusal.value];
+  const open = actions.reviewOf("import");
+  const refusal = actions.refusal.value;
   const file = useSignal<File | null>(null);
   const request = useSignal(FIRST);
   const edited = useSignal<readonly string[]>([]);

@@ -252,7 +252,8 @@ function allocationText(allocation: NonNullable<BillsPreview["allocation"]>): st
 function checkText({ bills, check: { billedCents, ledgerCents, billRoundingCents } }: BillsPreview): string {
   const total = (sign: number) =>
     bills.reduce((sum, { totalCents }) => sum + Math.max(0, sign * totalCents), 0);
-  const [charged, credited] = [total(1), total(-1)];
+  const charged = total(1);
+  const credited = total(-1);
   const missing = ledgerCents + billRoundingCents - billedCents;
   const texts = [
     credited > 0 && latestAccounts.value?.kind === "street"

@@ -7,7 +7,9 @@ import { accountText, dayText, homeText, lastDayText, t } from "../messages.ts";
 
 export function CounterNotice(warning: CounterWarning): VNode {
   const { name, accounts, role, cause, factor, days, isOngoing, adjusted, toAdjust } = warning;
-  const [texts, meter, first] = [t.counters, t.counters.meters[role], dayText(days.from)];
+  const texts = t.counters;
+  const meter = t.counters.meters[role];
+  const first = dayText(days.from);
   return (
     <div class="notice bad">
       <p>

@@ -16,7 +16,8 @@ import { refresh, rights } from "../session.ts";
 const SUBMISSION_PORT = 587;
 
 export function MailServer({ accounts: { mailServer: stored } }: AccountsProps): VNode {
-  const [actions, texts] = [useContext(Actions), t.mail.server];
+  const actions = useContext(Actions);
+  const texts = t.mail.server;
   const { host = "", port = SUBMISSION_PORT, security = "auto", user = "", from = "" } = stored ?? {};
   const saved = { host, port: `${port}`, security, user, from, mailPassword: "" };
   const { values, bind, reset } = useChangeFields({ ...saved, password: "" });

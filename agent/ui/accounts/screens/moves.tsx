@@ -14,7 +14,8 @@ import { accountText, dayText, money, t } from "../messages.ts";
 
 type TenancyProps = AccountsProps & Pick<Fields<"flat" | "who" | "day">, "bind">;
 
-const [NEW, VACANT] = ["new", "vacant"];
+const NEW = "new";
+const VACANT = "vacant";
 const ACCOUNT_DIGITS = 4;
 
 export function MoveForm({ accounts }: AccountsProps): VNode {

@@ -17,7 +17,8 @@ const WH_DIGITS = 3;
 
 export function Operator({ accounts: { settled } }: ScreenProps): VNode {
   const actions = useContext(Actions);
-  const [open, texts] = [actions.reviewOf("operator-file"), t.community.operator];
+  const open = actions.reviewOf("operator-file");
+  const texts = t.community.operator;
   const [isImported, setImported] = useState(false);
   const choose = (file: File | null) => {
     setImported(false);
@@ -42,10 +43,8 @@ export function Operator({ accounts: { settled } }: ScreenProps): VNode {
 
 function Preview({ open, onDone }: { readonly open: OpenReview<"operator-file">; onDone(): void }): VNode {
   const actions = useContext(Actions);
-  const [{ files, changes, faults, doubts, changedBills, check, notes }, texts] = [
-    open.preview,
-    t.community.operator,
-  ];
+  const { files, changes, faults, doubts, changedBills, check, notes } = open.preview;
+  const texts = t.community.operator;
   const canForce =
     !open.change.isForced && files.some(({ keptDays, repeats }) => keptDays > 0 || repeats !== null);
   return (

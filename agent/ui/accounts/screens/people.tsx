@@ -106,7 +106,8 @@ function TaxFields({
   earlierTax,
 }: Pick<AccountState, "earlierTax"> & { entry(id: keyof Recipient): FieldProps }): VNode {
   const nameOf = (status: string) => t.people.statuses[status || "private"] ?? status;
-  const [status, from] = [entry("taxStatus"), entry("taxFrom")];
+  const status = entry("taxStatus");
+  const from = entry("taxFrom");
   const options = ["", "exempt", "taxable"].map((one) => [one, nameOf(one)] as const);
   // The day of the previous status would apply the new one to periods that are already billed.
   const onChange = (value: string) => {

@@ -11,7 +11,9 @@ import type { Bucket } from "../queries.ts";
 import { energyOf, type Side, sharesOf } from "../sums.ts";
 import { type ChartSelection, GridLines, slider } from "./grid.tsx";
 
-const [HEIGHT, ABOVE, BELOW] = [300, 16, 28];
+const HEIGHT = 300;
+const ABOVE = 16;
+const BELOW = 28;
 const BAR_SHARE = 0.74;
 const MAX_TICKS = 7;
 
@@ -27,7 +29,8 @@ type Props = ChartSelection & {
 /** The user selects a bar by clicking it or with the arrow keys. */
 export function Bars({ buckets, labelOf, ...selection }: Props): VNode {
   const most = (side: Side) => Math.max(...buckets.map(({ sums }) => energyOf(sums, side)));
-  const [up, down] = [Math.max(most("used"), 10), most("given")];
+  const up = Math.max(most("used"), 10);
+  const down = most("given");
   const scale = (HEIGHT - ABOVE - BELOW) / (up + down);
   const axes = { scale, zero: ABOVE + up * scale, slot: 100 / buckets.length };
   const step = tickStep(up + down, MAX_TICKS);

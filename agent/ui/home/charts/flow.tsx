@@ -9,10 +9,17 @@ import { percent } from "../../shared/format.ts";
 import { power, t } from "../messages.ts";
 import type { Origin } from "../origin.ts";
 
-const [WIDTH, HEIGHT, TOP, FOOT, MARGIN] = [390, 262, 58, 204, 20];
+const WIDTH = 390;
+const HEIGHT = 262;
+const TOP = 58;
+const FOOT = 204;
+const MARGIN = 20;
 /** The lower edge of the grid's band, and the point at which the export divides. */
-const [BOTTOM, FORK] = [146, 215];
-const [WIDEST, THINNEST, GAP] = [66, 3, 2];
+const BOTTOM = 146;
+const FORK = 215;
+const WIDEST = 66;
+const THINNEST = 3;
+const GAP = 2;
 /** Below this power, the bands are drawn narrower than full width. */
 const FULL_W = 600;
 
@@ -63,13 +70,16 @@ function layoutOf({ generatedW, consumedW, spareW, origin, isIsland }: Props) {
           { source: isIsland ? "street" : "grid", width: part(100 - origin.percent), edge: BOTTOM, side: -1 },
         ]
       : [{ source: "street", width: part(100), edge: (TOP + BOTTOM) / 2, side: 0 }];
-  const [own, crossing] = [wide(ownW), lanes.reduce((sum, lane) => sum + lane.width, 0)];
+  const own = wide(ownW);
+  const crossing = lanes.reduce((sum, lane) => sum + lane.width, 0);
   const [out, into] = spareW > 0 ? [crossing, 0] : [0, crossing];
   const left = (WIDTH - own - into) / 2;
   const outer = lanes.map(({ source, width, edge, side }, at): Band => {
-    const [y, offset] = [edge + (side * width) / 2, at === 0 ? width / 2 : crossing - width / 2];
+    const y = edge + (side * width) / 2;
+    const offset = at === 0 ? width / 2 : crossing - width / 2;
     if (spareW < 0) return { source, width, d: bend(WIDTH, y, left + own + GAP * (at + 1) + offset, width) };
-    const [from, middle] = [TOP + offset, FORK + 55];
+    const from = TOP + offset;
+    const middle = FORK + 55;
     return {
       source,
       width,

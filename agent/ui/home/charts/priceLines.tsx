@@ -8,7 +8,9 @@ import type { PriceDay } from "../dayPrices.ts";
 import { t } from "../messages.ts";
 import { type ChartSelection, GridLines, slider } from "./grid.tsx";
 
-const [HEIGHT, ABOVE, BELOW] = [170, 10, 26];
+const HEIGHT = 170;
+const ABOVE = 10;
+const BELOW = 26;
 const MAX_TICKS = 5;
 const LABEL_EVERY_HOURS = 6;
 /** The least range of the axis in micro-coins, so that it has a scale even if all prices are zero. */
@@ -20,7 +22,8 @@ type Props = ChartSelection & Readonly<{ day: PriceDay; names: readonly PriceNam
 export function PriceLines(props: Props): VNode {
   const { day, names } = props;
   const values = day.steps.flatMap((step) => names.map((name) => Number(step[name])));
-  const [low, high] = [Math.min(0, ...values), Math.max(LEAST_RANGE, ...values)];
+  const low = Math.min(0, ...values);
+  const high = Math.max(LEAST_RANGE, ...values);
   const y = (micro: number) => ABOVE + ((high - micro) * (HEIGHT - ABOVE - BELOW)) / (high - low);
   const x = (ms: number) => (100 * (ms - day.fromMs)) / (day.toMs - day.fromMs);
   const lines = names.map((name) => {

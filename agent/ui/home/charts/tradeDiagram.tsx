@@ -8,7 +8,11 @@ import { t } from "../messages.ts";
 import { total } from "../sums.ts";
 import { nameLines } from "./nameLines.ts";
 
-const [WIDTH, SIDE, GAP, LEAST, RIBBONS] = [350, 104, 10, 48, 110];
+const WIDTH = 350;
+const SIDE = 104;
+const GAP = 10;
+const LEAST = 48;
+const RIBBONS = 110;
 const LINE_HEIGHT = 16;
 /** The maximum number of nodes on each side. The smallest homes are combined into one node. */
 const MAX_HOMES = 5;
@@ -27,14 +31,17 @@ type End = {
 export function TradeDiagram({ homes, pairs, own }: StreetView & { readonly own: string }): VNode {
   if (pairs.length === 0) return <p class="quiet">{t.neighbours.noTrade}</p>;
   const scale = RIBBONS / total(homes.map(({ gaveWh }) => gaveWh));
-  const [givers, takers] = [endsOf(homes, "gaveWh", own, scale), endsOf(homes, "gotWh", own, scale)];
+  const givers = endsOf(homes, "gaveWh", own, scale);
+  const takers = endsOf(homes, "gotWh", own, scale);
   const endOf = (ends: readonly End[], name: string) => ends.find((end) => end.name === name) ?? ends.at(-1);
   const ribbon = (giver: End, taker: End) => {
     const between = pairs.filter(
       ({ from, to }) => endOf(givers, from) === giver && endOf(takers, to) === taker,
     );
     const width = total(between.map(({ wh }) => wh)) * scale;
-    const [from, to, middle] = [giver.nextY, taker.nextY, WIDTH / 2];
+    const from = giver.nextY;
+    const to = taker.nextY;
+    const middle = WIDTH / 2;
     giver.nextY += width;
     taker.nextY += width;
     const d = `M${SIDE} ${from}C${middle} ${from} ${middle} ${to} ${WIDTH - SIDE} ${to}v${width}C${middle} ${to + width} ${middle} ${from + width} ${SIDE} ${from + width}z`;

@@ -19,7 +19,8 @@ const CURRENT_PASSWORD = { type: "password", autocomplete: "current-password" } 
 const timeText = dateText({ dateStyle: "medium", timeStyle: "short" });
 
 export function Access(): VNode {
-  const [texts, action] = [laterTexts.access, useAction()];
+  const texts = laterTexts.access;
+  const action = useAction();
   const [view, setView] = useState<AccessView | null>(null);
   const load = async () => {
     const answer = await askHousehold<AccessView>("/page/v1/owner/access");

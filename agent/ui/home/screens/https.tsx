@@ -21,7 +21,8 @@ const MAX_FILE_BYTES = 8_192;
 const dayText = dateText({ dateStyle: "long" });
 
 export function Https({ isInUse, isRequired, certificate, onChanged }: Props): VNode {
-  const [texts, action] = [laterTexts.access.https, useAction()];
+  const texts = laterTexts.access.https;
+  const action = useAction();
   const [files, setFiles] = useState<Readonly<Record<string, File | null>>>({});
   const send = async (route: string, body: object) => {
     const fault = faultOf(await act(`https/${route}`, body), texts.refusals);

@@ -9,7 +9,9 @@ export function cpuMs(): number {
 
 export async function timeOf(work: () => unknown) {
   const mainMs = () => Number.parseInt(readFileSync("/proc/thread-self/schedstat", "latin1"), 10) / 1e6;
-  const [cpu, main, wall] = [cpuMs(), mainMs(), performance.now()];
+  const cpu = cpuMs();
+  const main = mainMs();
+  const wall = performance.now();
   await work();
   return { cpuMs: cpuMs() - cpu, mainMs: mainMs() - main, wallMs: performance.now() - wall };
 }

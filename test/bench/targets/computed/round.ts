@@ -38,7 +38,8 @@ export async function wholeRound(size: Size): Promise<readonly Omit<Figure, "id"
       times.signatures.push(signaturesAloneMs());
     }
   });
-  const [ourMs, revmMs] = [warmMedian(times.ours), warmMedian(times.revm)];
+  const ourMs = warmMedian(times.ours);
+  const revmMs = warmMedian(times.revm);
   const signaturesMs = warmMedian(times.signatures);
   const trafficMs = warmMedian(await trafficRoundsMs(asGateway(context), entries.slice(0, run.withTraffic)));
   const facts = [

@@ -14,7 +14,8 @@ import { intervalIndex, wh } from "../../../../agent/core/units.ts";
 import { paperStreet } from "../../paperMembers.ts";
 import { energyOf } from "./signedChain.ts";
 
-const [SOURCES, INSTALLED] = ["test/bench/evm", "dist/evm"];
+const SOURCES = "test/bench/evm";
+const INSTALLED = "dist/evm";
 const COMPARED_ROUNDS = 2;
 
 /**

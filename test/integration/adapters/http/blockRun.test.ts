@@ -59,7 +59,8 @@ test("a run is bounded in size, also where large blocks follow a small one, and 
 
 test("an agent of an older release is asked for a run once, and then for single blocks", () =>
   withTemporaryDirectory(async (directory) => {
-    const [view, asked] = [new FakeAgentView(2), [] as string[]];
+    const view = new FakeAgentView(2);
+    const asked = [] as string[];
     const older = createServer(async ({ url = "" }, response) => {
       asked.push(url.replace("/api/v1/", ""));
       const at = /blocks\/(\d+)$/.exec(url)?.[1];

@@ -38,7 +38,8 @@ test("change in place, each in its own sector, and are not written when they sta
     const holds = await openActuatorHolds(path);
     const names = ["/dev/ttyUSB0 1", "/dev/Zähler 2", "/dev/ttyUSB0 3"];
     for (const name of names) await holds.of(name).keep(HOLD);
-    const [{ ino }, before] = [await stat(path), await readFile(path)];
+    const { ino } = await stat(path);
+    const before = await readFile(path);
     const limited = { ...HOLD, liftsItself: true, shownPermille: 405 };
     await holds.of(names[1]!).keep(limited);
     const after = await readFile(path);

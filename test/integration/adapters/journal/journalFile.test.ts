@@ -293,7 +293,8 @@ test("two records that share a sync never count as damage, wherever they lie and
   let shared = 0;
   for (let fill = 0; fill < SECTOR_BYTES; fill += 1) {
     const written = Buffer.concat([encodeHeader("test", 4_096, 1)], 4_096);
-    let [durable, syncs] = [Buffer.from(written), 0];
+    let durable = Buffer.from(written);
+    let syncs = 0;
     const file = {
       write: async (bytes: Buffer, _: number, __: number, at: number) => ({
         bytesWritten: bytes.copy(written, at),

@@ -22,7 +22,9 @@ async function untilSeen(neighbourhood: Neighbourhood, names: readonly string[])
 }
 
 test("each is seen by the other until it says goodbye", async () => {
-  const [first, second, third] = [join(), join(), join()];
+  const first = join();
+  const second = join();
+  const third = join();
   try {
     first.announce(HAUS1);
     second.announce(HAUS2);

@@ -79,7 +79,9 @@ test("a webhook gets JSON, and its text has no markup that a chat service would 
 });
 
 test("a redirect, a refusal, silence and a closed port are failures that do not reveal the URL", async () => {
-  const [moved, refused, silent] = [await sent(302), await sent(403), await sent(null, { timeoutMs: 50 })];
+  const moved = await sent(302);
+  const refused = await sent(403);
+  const silent = await sent(null, { timeoutMs: 50 });
   assert.equal(
     [moved.why, moved.received.length, refused.why, silent.why, await refused.channel.send(MESSAGE)],
     [

@@ -18,7 +18,8 @@ const linesOf = async (path: string) =>
 padded(
   "grows twice in a day of readings of 1 kB, and has each of them",
   withFile(async (path) => {
-    const [lines, sizes] = [Array.from({ length: 96 }, (_, at) => `${at}`.padEnd(999, "x")), new Set()];
+    const lines = Array.from({ length: 96 }, (_, at) => `${at}`.padEnd(999, "x"));
+    const sizes = new Set();
     for (const line of lines) {
       await append(path, line, 4_194_304);
       sizes.add((await stat(path)).size);

@@ -44,8 +44,10 @@ const test = suite("starts that end before a block");
 /** Gives the test a ledger whose blocks are in a table file, and a function that runs one start on it. */
 function withLedger(use: (ledger: string, start: () => Promise<string>) => Promise<void>): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
-    const [ledger, program] = [join(directory, "ledger"), join(directory, "start.mjs")];
-    const [store, chain] = [await openStore(ledger, async () => false), new ChainBuilder(testContext(4))];
+    const ledger = join(directory, "ledger");
+    const program = join(directory, "start.mjs");
+    const store = await openStore(ledger, async () => false);
+    const chain = new ChainBuilder(testContext(4));
     for (let at = 0; at < BLOCKS; at++) await store.commit(chain.settle([{}]), encodeState(chain.state));
     await store.close();
     // The next opening moves the log into a table.

@@ -25,7 +25,9 @@ type World = {
 
 const withFiveBlocks = (use: (world: World) => Promise<void>) => () =>
   withTemporaryDirectory(async (parent) => {
-    const [directory, copy, update] = [join(parent, "ledger"), join(parent, "copy"), { isProved: true }];
+    const directory = join(parent, "ledger");
+    const copy = join(parent, "copy");
+    const update = { isProved: true };
     const store = await openStore(directory, async () => update.isProved);
     for (let at = 1; at <= 5; at += 1) await store.commit(storedBlock(at), stateAfter(at));
     const killed = () => cp(directory, copy, { recursive: true }).then(() => copy);

@@ -192,7 +192,8 @@ test(
         .split(/^(?=[\da-f]+-)/m)
         .filter((one) => one.includes(directory))
         .map((one) => /^Rss:.*$/m.exec(one)?.[0]);
-    const [before, readBefore] = [await mapped(), store.blocksRead];
+    const before = await mapped();
+    const readBefore = store.blocksRead;
     assert.equal(await store.blocks(height(2), 3, true), [storedBlock(2), large, storedBlock(4)]);
     assert.equal([await mapped(), store.blocksRead], [before, readBefore + 3]);
     await failsWith(() => store.blocks(height(8), 3, true), "STORE_DAMAGED");

@@ -81,11 +81,11 @@ test("a message arrives once, from its author, and plain gossipsub accepts it", 
 
 test("display names have their own protocol, and an older release that refuses it stays connected", () =>
   inScene(ALL_LINKS, async ({ street, publish, sendersOf }) => {
-    const [a, b, plain] = [street.gateway("a"), street.gateway("b"), street.gateway("plain")];
-    const [digest, records] = [
-      new Uint8Array(32).fill(7),
-      new Uint8Array(MAX_DISPLAY_NAME_RECORDS_BYTES).fill(9),
-    ];
+    const a = street.gateway("a");
+    const b = street.gateway("b");
+    const plain = street.gateway("plain");
+    const digest = new Uint8Array(32).fill(7);
+    const records = new Uint8Array(MAX_DISPLAY_NAME_RECORDS_BYTES).fill(9);
     const limits = { timeoutMs: 120_000, maxAnswerBytes: records.length };
     const ask = async (peerId: string) => a.transport.displayNameChannel?.ask(peerId, digest, limits);
     const asked: PeerRequest[] = [];
@@ -109,7 +109,8 @@ test("display names have their own protocol, and an older release that refuses i
 
 test("a surplus note reaches a gateway of this release, and is not sent to an older one", () =>
   inScene(ALL_LINKS, async ({ street, publish, sendersOf }) => {
-    const [topic, b] = [street.gateway("a").transport.surplusTopic!, street.gateway("b")];
+    const topic = street.gateway("a").transport.surplusTopic!;
+    const b = street.gateway("b");
     const notes: string[] = [];
     b.transport.surplusTopic?.serve(async (bytes) => {
       notes.push(new TextDecoder().decode(bytes));

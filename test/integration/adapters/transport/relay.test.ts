@@ -64,7 +64,8 @@ type Scene = { readonly transport: Libp2pTransport; readonly log: ReturnType<typ
 
 test("two members that are not publicly reachable gossip through it", async () => {
   await withRelay({ members: [ANNA, BERT] }, async (relay, gateway) => {
-    const [anna, bert] = [gateway(1, [BERT]), gateway(2, [ANNA])];
+    const anna = gateway(1, [BERT]);
+    const bert = gateway(2, [ANNA]);
     const heard: string[] = [];
     await anna.transport.start(() => accept(null));
     await bert.transport.start(({ bytes }) => accept(heard.push(new TextDecoder().decode(bytes))));
@@ -116,7 +117,8 @@ test("a reservation that was renewed twice outlasts the two hours of its first r
     return term.signal;
   };
   await withRelay({ members: [ANNA, BERT] }, async (_relay, gateway) => {
-    const [anna, bert] = [gateway(1, []), gateway(2, [ANNA])];
+    const anna = gateway(1, []);
+    const bert = gateway(2, [ANNA]);
     for (let taken = 0; taken < 3; taken += 1) {
       await anna.transport.stop();
       await anna.transport.start(() => accept(null));

@@ -17,7 +17,8 @@ import { seedOf } from "../../../support/network/transportStreet.ts";
 import { withoutPasses } from "../../../support/network/withoutPasses.ts";
 
 const test = suite("routes");
-const [ANNA, BERT] = [peerIdOf(seedOf(1)), peerIdOf(seedOf(2))];
+const ANNA = peerIdOf(seedOf(1));
+const BERT = peerIdOf(seedOf(2));
 const WORKING = [{ name: "ours", members: [ANNA, BERT] }];
 /** This relay gives both gateways a reservation, but treats them as members of different streets. */
 const MUTE = [ANNA, BERT].map((peerId) => ({ name: peerId, members: [peerId] }));

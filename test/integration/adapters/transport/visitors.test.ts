@@ -30,7 +30,10 @@ import { FakeClock } from "../../../support/fakes/fakeClock.ts";
 import { seedOf } from "../../../support/network/transportStreet.ts";
 
 const test = suite("visitors");
-const [ANNA, BERT, VISITOR, STRANGER] = [1, 2, 3, 4];
+const ANNA = 1;
+const BERT = 2;
+const VISITOR = 3;
+const STRANGER = 4;
 const id = (index: number) => peerIdOf(seedOf(index));
 const ADMIN = new Uint8Array(32).fill(7);
 const UNTIL_SECONDS = 4_000_000_000;
@@ -65,7 +68,12 @@ async function gateway(index: number, relays: readonly string[] = []) {
   const clock = new FakeClock();
   const reception = new GatewayVisitorAccess(relays, { ...MODULES, clock });
   const transport = createTransport({
-    ...{ ...MODULES, secretKey: seedOf(index), listen: LISTEN, relays, visitorAccess: reception, roster: [] },
+    ...MODULES,
+    secretKey: seedOf(index),
+    listen: LISTEN,
+    relays,
+    visitorAccess: reception,
+    roster: [],
     topicPrefix: "edso/1/test",
     onFault: (error) => assert.unreachable(String(error)),
   });
@@ -152,7 +160,8 @@ test("a relay refuses a visitor that has used its daily byte quota", async () =>
 
 test("a relay keeps the GridAdmin's passes across a restart, except forged or expired ones and those for a member", async () => {
   const options = { ...registerOptions(), clock: new FakeClock() };
-  const [before, after] = [new RelayRegister(options), new RelayRegister(options)];
+  const before = new RelayRegister(options);
+  const after = new RelayRegister(options);
   const show = (...passes: Pass[]) =>
     before.answer({ peerId: id(ANNA), bytes: encode(passes.map(cborPass)) });
   await before.open();

@@ -152,10 +152,8 @@ export function accessLogTests(test: RegionTest): void {
     }));
 
   test("a street is logged if it is alone in a quarter hour of the supplier's report", async (region) => {
-    const [streets, supplier] = [
-      [await addedStreet(region, "a"), await addedStreet(region, "b")],
-      await loginAs(region, "supplier"),
-    ];
+    const streets = [await addedStreet(region, "a"), await addedStreet(region, "b")];
+    const supplier = await loginAs(region, "supplier");
     const logged = async (hours: number, uploading: number) => {
       await runUntil(region, TEST_START_MS + hours * HOUR_MS, ...streets.slice(0, uploading));
       await recomputePending(region);
@@ -171,7 +169,8 @@ export function accessLogTests(test: RegionTest): void {
        select id, chain_id, 'street-' || id, 'area-' || id % 100, mode, interval_ms, started_at, '', epoch, added_at, '', ''
        from street, generate_series(1, 10000) as id`,
     );
-    const [supplier, admin] = [await loginAs(region, "supplier"), await loginAs(region, "grid-admin")];
+    const supplier = await loginAs(region, "supplier");
+    const admin = await loginAs(region, "grid-admin");
     const times = { from: "2027-03-02T16:00:00.000Z", to: "2027-03-02T17:00:00.000Z" };
     for (const page of [0, 1, 0, 2, 3, 4])
       await logDeploymentAccess(

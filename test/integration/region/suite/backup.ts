@@ -59,7 +59,8 @@ function restoreTests(test: RegionTest): void {
   test("a restore has every row, the streets send the later ones, and later logins are lost", (region) =>
     withTemporaryDirectory(async (directory) => {
       const { database, clock } = region;
-      const [street, former] = [await addedStreet(region, "birch-road"), await loginAs(region, "supplier")];
+      const street = await addedStreet(region, "birch-road");
+      const former = await loginAs(region, "supplier");
       await database.query("update street set name = $1", ['a "b", (c)\\\n✓']);
       const upload = async (hours: number) => {
         clock.nowMs += hours * HOUR_MS;
@@ -68,8 +69,10 @@ function restoreTests(test: RegionTest): void {
         return (await contentOf(database)).street_interval;
       };
       await upload(2);
-      const [saved, file] = [await contentOf(database), await save(region, directory)];
-      const [complete, later] = [await upload(1), await loginAs(region, "regulator")];
+      const saved = await contentOf(database);
+      const file = await save(region, directory);
+      const complete = await upload(1);
+      const later = await loginAs(region, "regulator");
       await removeLogin(region, former.login.name);
       await failsWith(() => restoreBackup(database, file), "REGION_EXISTS");
 

@@ -149,7 +149,8 @@ export function delegationTests(register: RegionTest): void {
   test("a street's own policy cancels the waiting ones that would undo it, and a cancellation ends the lag", async (world) => {
     const oak = await delegatedStreet(world);
     for (const price of ["0.34", "0.36"]) await world.sign("regulator", prices(price));
-    const [before, from] = [newest(oak), intervalIndex(oak.state.nextInterval + 3)];
+    const before = newest(oak);
+    const from = intervalIndex(oak.state.nextInterval + 3);
     const tariff = { ...before.tariff!, offsets: [{ from, minutes: 0 }] };
     await submitOwn(oak, {
       kind: "policy",
@@ -182,7 +183,8 @@ export function delegationTests(register: RegionTest): void {
       (await world.run("grid-admin", `${prices("0.37")} ${ADMIN} --yes`)).error,
       "DEPLOYMENT_NO_STREET",
     );
-    const [before, from] = [newest(oak), intervalIndex(oak.state.nextInterval + 3)];
+    const before = newest(oak);
+    const from = intervalIndex(oak.state.nextInterval + 3);
     const tariff = { ...before.tariff!, offsets: [{ from, minutes: 0 }] };
     await submitOwn(oak, {
       kind: "policy",
@@ -205,13 +207,12 @@ async function withAgents(world: SteeredRegion): Promise<void> {
     pending.push(receipt);
     return { kind: "answered", answer: await receipt } as const;
   };
-  const [link, publicGenesis] = [
-    { url: "", post },
-    async (): Promise<Uint8Array> => encodeGenesis(street.genesis),
-  ];
+  const link = { url: "", post };
+  const publicGenesis = async (): Promise<Uint8Array> => encodeGenesis(street.genesis);
   const access = { publicGenesis, link, linkTo: async () => link };
   const street: MemoryStreet = new MemoryStreet({
-    ...{ gateways: 4, intervalMs: 60_000 },
+    gateways: 4,
+    intervalMs: 60_000,
     policiesFrom: (first) => [signedByRegulator(weeklyPolicy(first, { supplierPaidBy: "homes" }))],
     moreModules: () => ({ region: access }),
   });

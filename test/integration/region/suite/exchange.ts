@@ -48,11 +48,9 @@ async function northOf(region: TestRegion) {
     const policy = simulatedPolicy(TEST_SETTINGS, START_MS, intervalMs);
     return addedStreet(region, name, area, { assets: { ...HOMES, hydroW }, intervalMs, policy, ...more });
   };
-  const [mill, oak, elm] = [
-    await add("mill", 24_000),
-    await add("oak", 0),
-    await add("elm", 0, { intervalMs: 3_600_000 }),
-  ];
+  const mill = await add("mill", 24_000);
+  const oak = await add("oak", 0);
+  const elm = await add("elm", 0, { intervalMs: 3_600_000 });
   const regulator = await loginAs(region, "regulator");
   assert.is((await regulator.post(`${NORTH}/terms`, MARCH_TERMS)).status, 200);
   const statement = async (month: string, area = "north") =>
@@ -73,7 +71,8 @@ export function exchangeTests(test: RegionTest): void {
     await settleAt("2027-04-04 23:59");
     assert.is((await statement("2027-03")).state, "provisional");
     await settleAt("2027-04-05");
-    const [march, oakFile] = [await statement("2027-03"), (await file(oak, "2027-03")).text];
+    const march = await statement("2027-03");
+    const oakFile = (await file(oak, "2027-03")).text;
     assert.equal([march.state, march.streets.map(({ name }) => name)], ["closed", ["elm", "mill", "oak"]]);
     assert.is(march.streets[0]?.lines[0]?.missingQuarterHours, 24);
     elm.settleUntil(END_MS);
@@ -284,10 +283,8 @@ export function exchangeTests(test: RegionTest): void {
 
   test("terms are refused if they are invalid, too late or from another party", async (region) => {
     const { oak, regulator, settleAt } = await northOf(region);
-    const [supplier, other] = [
-      await loginAs(region, "supplier"),
-      await loginAs(region, "regulator", ["south"]),
-    ];
+    const supplier = await loginAs(region, "supplier");
+    const other = await loginAs(region, "regulator", ["south"]);
     const refusal = async (changes: object, party = regulator, path = NORTH) =>
       (await party.post(`${path}/terms`, { ...MARCH_TERMS, ...changes })).code;
     for (const changes of [

@@ -81,7 +81,8 @@ async function playMarch(world: SteeredRegion): Promise<MonthFacts> {
   await world.sign("regulator", `name-supplier ${SUPPLIER_KEY} --area north --keys @regulator ${ADMIN}`);
   await world.pass(8);
   await settleAt(world, "2027-03-10 06:00");
-  const [period, fromMs] = [world.period(4, 8, HOUR_MS), BERLIN.instantOf("2027-03-10 10:00")];
+  const period = world.period(4, 8, HOUR_MS);
+  const fromMs = BERLIN.instantOf("2027-03-10 10:00");
   const prices = "--sells 0.21 --buys 0.12";
   await world.sign(
     "supplier",
@@ -132,7 +133,8 @@ export function exchangeTermsTests(register: RegionTest): void {
   test("a month with rewards, a deficit, four tariffs and a change of terms equals statements.py", async (world) => {
     if (!hasPrograms("the independent month of the exchange", "/usr/bin/python3")) return;
     const facts = await playMarch(world);
-    const [march, expected] = [await statementOf(world), independentMonth(facts)];
+    const march = await statementOf(world);
+    const expected = independentMonth(facts);
     assert.equal(
       [march.state, settledFor("2027-03", march), march.gridOperatorMicroCoins, march.supplierMicroCoins],
       ["closed", expected.streets, expected.gridOperator, expected.supplier],
@@ -177,7 +179,8 @@ export function exchangeTermsTests(register: RegionTest): void {
     assert.match(later.error, /^warning: .* do not apply to streets with signed prices: homes, mill\./);
     assert.equal((await statementOf(world)).streets, before.streets);
     const back = "--from 2027-03 --price 0.12 --network-charge 0.04";
-    const [[effect], declined] = [await effectOf(back), await set(back, ["n"])];
+    const [effect] = await effectOf(back);
+    const declined = await set(back, ["n"]);
     assert.match(declined.out, /homes( +-?\d+\.\d\d){3}\n[\s\S]*the grid operator +0\.00 +[1-9]/);
     assert.equal([declined.code, (await statementOf(world)).streets], ["CLI_USAGE", before.streets]);
     assert.is((await set(back, ["y"])).exit, 0);
@@ -206,10 +209,8 @@ export function exchangeTermsTests(register: RegionTest): void {
   test("a policy that arrives after its month has closed corrects the month", async (world) => {
     const { region } = world;
     region.clock.nowMs = BERLIN.instantOf("2027-03-31 18:00");
-    const [mill, homes] = [
-      await add(world, "mill", { hydroW: 22_000 }, 60),
-      await add(world, "homes", {}, 60),
-    ];
+    const mill = await add(world, "mill", { hydroW: 22_000 }, 60);
+    const homes = await add(world, "homes", {}, 60);
     await region.database.query("delete from street_policy where street_id = $1", [
       streetIdOf(homes.chainId),
     ]);

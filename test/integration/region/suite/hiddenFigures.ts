@@ -36,7 +36,8 @@ import { calculatedFigures } from "../../../support/region/reportFigures.ts";
 import { TEST_SETTINGS, TEST_START_MS, type TestRegion } from "../../../support/region/testRegion.ts";
 import { secretKeyOf } from "../../../support/streets/memoryStreet.ts";
 
-const [QUARTER_MS, HOUR_MS] = [900_000, 3_600_000];
+const QUARTER_MS = 900_000;
+const HOUR_MS = 3_600_000;
 const ALL: Login = { name: "test", role: "regulator", areas: null };
 const DAY = { from: "2027-03-01", to: "2027-03-02" };
 const ALWAYS = { generationPermille: 1_000, tradePermille: 1_000, curtailmentPermille: 1_000 };
@@ -69,12 +70,16 @@ async function realStreet(region: TestRegion, intervalMs: number, contracts = CO
   );
   const chain = new ChainBuilder(ledgerContext(genesis, verify));
   const { id } = await addStreet(region, { genesis: encodeGenesis(genesis), area: "north" });
-  const [{ roster }, key] = [chain.context, secretKeyOf("dep1")];
+  const { roster } = chain.context;
+  const key = secretKeyOf("dep1");
   const upload = async (...intervals: readonly Interval[]) => {
     for (const interval of intervals) chain.settle([interval]);
     region.clock.nowMs = chain.state.nextInterval * intervalMs;
     const body = encodeUploadBody({
-      ...{ chainId: roster.chainId, genesis: null, rosterHistory: [], certificate: chain.headCertificate! },
+      chainId: roster.chainId,
+      genesis: null,
+      rosterHistory: [],
+      certificate: chain.headCertificate!,
       // With the consent of all members, an older block is uploaded as release 0.2.0 uploads it.
       blocks: chain.blocks
         .slice(-intervals.length)
@@ -100,16 +105,19 @@ function assertOnlyFlows(
 ): void {
   const { mix, co2: _, ...others } = figures!;
   assert.equal(others, {
-    ...{
-      generatedWh: fedInWh,
-      consumedWh: baseLoadWh,
-      tradedWh: 0,
-      baseLoadWh,
-      fedInWh,
-      uncoveredWh: 0,
-      unsoldWh: 0,
-    },
-    ...{ curtailedWh: 0, orders: 0, complied: 0, exceeded: 0, hidden: ALWAYS, prices: null },
+    generatedWh: fedInWh,
+    consumedWh: baseLoadWh,
+    tradedWh: 0,
+    baseLoadWh,
+    fedInWh,
+    uncoveredWh: 0,
+    unsoldWh: 0,
+    curtailedWh: 0,
+    orders: 0,
+    complied: 0,
+    exceeded: 0,
+    hidden: ALWAYS,
+    prices: null,
   });
   const whOf = (...fuels: string[]) =>
     mix.reduce((sum, one) => sum + (fuels.includes(one.fuel) ? one.wh : 0), 0);
@@ -199,7 +207,8 @@ export function hiddenFigureTests(test: RegionTest): void {
       fedInWh: own().sum("fedIn"),
     });
     const { total, intervals } = await upload({ ...SIX, dep1: [0, 333], dep6: "silent" });
-    const [{ mix, sum }, figures] = [own(), total.figures!];
+    const { mix, sum } = own();
+    const figures = total.figures!;
     assert.ok(sum("curtailed") > 0);
     assert.equal(
       [figures.generatedWh, figures.tradedWh, figures.curtailedWh, figures.mix, figures.hidden.tradePermille],

@@ -193,13 +193,19 @@ async function recovers(region: TestRegion) {
   const naming = successionOf(chain.context, 1, "grid-admin", "grid-admin", "next");
   decide(chain, 1, naming);
   decide(chain, 2, successionOf(chain.context, 2, "grid-admin", "next", "next"), "next");
-  const [base, kept] = [chain.state, totalsOf(chain)];
+  const base = chain.state;
+  const kept = totalsOf(chain);
   const head = { height: base.height, hash: base.head, stateRoot: kept[1]?.header.stateRoot ?? base.head };
   const lost = [memberNamed(chain.context, "dep5").id];
   chain.settle([FIVE, FIVE, FIVE]);
   await send(region, chain, "dep1");
   const recovery: RecoveryBody = {
-    ...{ epoch: 1, previous: STREET.chainId, head, prepared: null, reporters: [], lost },
+    epoch: 1,
+    previous: STREET.chainId,
+    head,
+    prepared: null,
+    reporters: [],
+    lost,
     roster: { ...NO_DELTA, removed: lost },
     isProven: false,
   };
@@ -276,10 +282,13 @@ async function takesEarlierEpoch(region: TestRegion) {
 async function uploadStored(region: TestRegion, data: string) {
   const genesis = new Uint8Array(readFileSync(join(data, "genesis.cbor")));
   const context = chainContext(accepted(openGenesisFile(genesis, verify)), verify);
-  const [{ intervalMs }, { chainId }] = [context.genesis, context.voters];
+  const { intervalMs } = context.genesis;
+  const { chainId } = context.voters;
   const store = await openStore(join(data, "ledger"));
-  const [blocks, rosterHistory]: [BlockTotals[], Uint8Array[]] = [[], []];
-  let [state, certificate]: [LedgerState, Uint8Array] = [genesisState(context), new Uint8Array()];
+  const blocks: BlockTotals[] = [];
+  const rosterHistory: Uint8Array[] = [];
+  let state: LedgerState = genesisState(context);
+  let certificate: Uint8Array = new Uint8Array();
   for (
     let entry = await store.block(height(1));
     entry !== null;

@@ -26,7 +26,9 @@ import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { calculatedFigures, calculatedLoad } from "../../../support/region/reportFigures.ts";
 import { TEST_SETTINGS, TEST_START_MS, type TestRegion } from "../../../support/region/testRegion.ts";
 
-const [MINUTE_MS, HOUR_MS, DAY_MS] = [60_000, 3_600_000, 86_400_000];
+const MINUTE_MS = 60_000;
+const HOUR_MS = 3_600_000;
+const DAY_MS = 86_400_000;
 const ALL: Login = { name: "test", role: "regulator", areas: null };
 const MARCH = { from: "2027-03-01", to: "2027-04-01" };
 const BY_TIME = [
@@ -54,13 +56,11 @@ function startingAt(fromMs: number, intervalMs = 900_000, changes = {}) {
 function changePolicy(street: SimulatedStreet, fromMs: number): void {
   const usual = simulatedPolicy(TEST_SETTINGS, fromMs);
   const signed = signPolicy({
-    ...{
-      ...usual,
-      microgridId: street.plan.name,
-      version: 2,
-      cap: pricePerKwh(230_000n),
-      feedInLimit: wh(1_000n),
-    },
+    ...usual,
+    microgridId: street.plan.name,
+    version: 2,
+    cap: pricePerKwh(230_000n),
+    feedInLimit: wh(1_000n),
     carbon: { ...usual.carbon, grams: [["grid-mix", 251]] },
     tariff: { ...usual.tariff!, mix: BY_TIME },
   });
@@ -137,7 +137,8 @@ export function reportSumTests(test: RegionTest): void {
     });
 
   test("the time before a street existed is not missing", async (region) => {
-    const [first, lateMs] = [await addedStreet(region, "a"), TEST_START_MS + 33 * HOUR_MS];
+    const first = await addedStreet(region, "a");
+    const lateMs = TEST_START_MS + 33 * HOUR_MS;
     const late = await addedStreet(region, "b", "south", startingAt(lateMs));
     await runUntil(region, TEST_START_MS + 2 * DAY_MS, first, late);
     await recomputePending(region);
@@ -195,10 +196,8 @@ export function reportSumTests(test: RegionTest): void {
 
   test("sums outlive their intervals, and still follow a street that moves or is removed", async (region) => {
     const hourly = startingAt(TEST_START_MS, HOUR_MS);
-    const [stays, moves] = [
-      await addedStreet(region, "a", "north", hourly),
-      await addedStreet(region, "b", "north", hourly),
-    ];
+    const stays = await addedStreet(region, "a", "north", hourly);
+    const moves = await addedStreet(region, "b", "north", hourly);
     await runUntil(region, TEST_START_MS + 30 * HOUR_MS, stays, moves);
     await recomputePending(region);
     // The first hour of 1 March lies in February's partition, so the first drop leaves a part of that day.

@@ -14,7 +14,8 @@ import { regionCommand } from "../../../support/region/regionCli.ts";
 import type { RegionTest } from "../../../support/region/regionSuite.ts";
 import { TEST_SETTINGS, TEST_START_MS, type TestRegion } from "../../../support/region/testRegion.ts";
 
-const [HOUR_MS, DAY_MS] = [3_600_000, 86_400_000];
+const HOUR_MS = 3_600_000;
+const DAY_MS = 86_400_000;
 const HOURLY = { intervalMs: HOUR_MS, policy: simulatedPolicy(TEST_SETTINGS, TEST_START_MS, HOUR_MS) };
 const REASON = "Complaint 17 about prices";
 
@@ -57,10 +58,8 @@ export function reportTests(test: RegionTest): void {
   });
 
   test("a forecast uses only earlier days, and its stated error is that of the forecasts that were shown", async (region) => {
-    const [street, supplier] = [
-      await addedStreet(region, "oak", "north", HOURLY),
-      await loginAs(region, "supplier"),
-    ];
+    const street = await addedStreet(region, "oak", "north", HOURLY);
+    const supplier = await loginAs(region, "supplier");
     const get = async (query = "") => (await supplier.get<SupplierReport>(`/reports/supplier${query}`)).body;
     const shown = { sameDay: [] as number[], nextDay: [] as number[] };
     for (let day = 3; day <= 11; day++) {
@@ -98,11 +97,10 @@ export function reportTests(test: RegionTest): void {
 
   test("a login gets only its own reports and areas, and bad input is named", async (region) => {
     const { oak, ash } = await threeStreets(region);
-    const [north, all] = [await loginAs(region, "regulator", ["north"]), await loginAs(region, "regulator")];
-    const [supplier, admin] = [
-      await loginAs(region, "supplier", ["north"]),
-      await loginAs(region, "grid-admin"),
-    ];
+    const north = await loginAs(region, "regulator", ["north"]);
+    const all = await loginAs(region, "regulator");
+    const supplier = await loginAs(region, "supplier", ["north"]);
+    const admin = await loginAs(region, "grid-admin");
     assert.equal((await north.get<RegulatorReport>("/reports/regulator")).body.areas, ["north"]);
     for (const [caller, path, code] of [
       [north, "regulator.csv?area=north,south", "REGION_AREA_FORBIDDEN"],
@@ -132,11 +130,10 @@ export function reportTests(test: RegionTest): void {
 
   test("every look at one street is logged, also through an area that has no other", async (region) => {
     const { oak } = await threeStreets(region);
-    const [regulator, supplier] = [await loginAs(region, "regulator"), await loginAs(region, "supplier")];
-    const [admin, north] = [
-      await loginAs(region, "grid-admin"),
-      await loginAs(region, "grid-admin", ["north"]),
-    ];
+    const regulator = await loginAs(region, "regulator");
+    const supplier = await loginAs(region, "supplier");
+    const admin = await loginAs(region, "grid-admin");
+    const north = await loginAs(region, "grid-admin", ["north"]);
     const logged = async (query = "") =>
       (await regulator.get<RegulatorReport>(`/reports/regulator${query}`)).body.loggedAreas;
     assert.equal(
@@ -168,7 +165,8 @@ export function reportTests(test: RegionTest): void {
 
   test("the commands print what the routes send, and users' text stays text", async (region) => {
     const { oak } = await threeStreets(region);
-    const [regulator, supplier] = [await loginAs(region, "regulator"), await loginAs(region, "supplier")];
+    const regulator = await loginAs(region, "regulator");
+    const supplier = await loginAs(region, "supplier");
     const admin = await loginAs(region, "grid-admin");
     await admin.patch(`/streets/${oak}`, { name: "=1+1" });
     await regionCommand(region, regulator, [

@@ -38,11 +38,15 @@ const MINUTE_MS = 60_000;
 
 /** Has dep1 upload its ledger, and returns the failure with the service's epoch and height. */
 async function upload(region: Region, genesis: Uint8Array, disk: StoreDisk) {
-  const [file, state] = [openGenesisFile(genesis, region.verify), readState(disk.state)];
+  const file = openGenesisFile(genesis, region.verify);
+  const state = readState(disk.state);
   assert.ok(file.kind === "accept" && state.kind === "accept");
   const modules = { context: chainContext(file.value, region.verify), logger: region.log };
   const builder = new UploadBuilder({
-    ...{ ...modules, ledger: { state: state.value }, store: memoryStore(disk), signer: signerOf("dep1") },
+    ...modules,
+    ledger: { state: state.value },
+    store: memoryStore(disk),
+    signer: signerOf("dep1"),
     clock: systemClock({ trust: "assume" }),
     region: { publicGenesis: async () => publicGenesisFile(file.value) },
     stopped: new AbortController().signal,
@@ -72,8 +76,10 @@ export function senderTests(test: RegionTest): void {
 }
 
 async function outlasts(region: TestRegion) {
-  const [pending, failed]: [Promise<unknown>[], Set<string>] = [[], new Set()];
-  const [informed, repeatedPolicies]: [Set<string>, number[]] = [new Set(), []];
+  const pending: Promise<unknown>[] = [];
+  const failed: Set<string> = new Set();
+  const informed: Set<string> = new Set();
+  const repeatedPolicies: number[] = [];
   let isDown = false;
   const post = async (name: string, bytes: Uint8Array): Promise<PostResult> => {
     if (isDown) failed.add(name);
@@ -90,7 +96,8 @@ async function outlasts(region: TestRegion) {
   };
   const publicGenesis = async () => encodeGenesis(street.genesis);
   const street: MemoryStreet = new MemoryStreet({
-    ...{ gateways: 5, intervalMs: MINUTE_MS },
+    gateways: 5,
+    intervalMs: MINUTE_MS,
     policiesFrom: (first) => [signPolicy(testPolicy(first))],
     moreModules: (name) => {
       const link = { url: "", post: post.bind(null, name) };
@@ -134,8 +141,10 @@ async function outlasts(region: TestRegion) {
 /** A site that starts from an old copy of its card settles the time since then again, in fewer blocks. */
 async function revealsFork(region: TestRegion) {
   const genesis = testGenesis([testEnrolment("dep1")]);
-  const [file, context] = [encodeGenesis(genesis), ledgerContext(genesis, region.verify)];
-  const [original, copy] = [new ChainBuilder(context), new ChainBuilder(context)];
+  const file = encodeGenesis(genesis);
+  const context = ledgerContext(genesis, region.verify);
+  const original = new ChainBuilder(context);
+  const copy = new ChainBuilder(context);
   const diskOf = ({ entries, state }: ChainBuilder) => ({ blocks: entries, state: encodeState(state) });
   // The search for the first differing block takes more than one upload.
   while (original.entries.length < 252) original.settle([{}]);
@@ -159,7 +168,8 @@ async function postsFiles(region: TestRegion) {
   const send: Send = async (outgoing) =>
     ++requests < 8 ? { status: 429, type: "", retryAfter: "0", bytes } : sendTo(region)(outgoing);
   await withTemporaryDirectory(async (directory) => {
-    const [file, answer] = [join(directory, "upload"), join(directory, "answer")];
+    const file = join(directory, "upload");
+    const answer = join(directory, "answer");
     await writeFile(file, await street.sign(await street.uploadFrom(1)));
     const run = () => regionCommand(region, { token: "" }, ["upload", file, "--answer", answer], { send });
     assert.match((await run()).error, "post this file and the following ones again");

@@ -86,7 +86,10 @@ async function realStreet({ region }: SteeredRegion) {
     const { block } = chain.blocks.at(-1)!;
     const blocks = [{ height: block.header.height, transactions: block.body.transactions }];
     const body = encodeUploadBody({
-      ...{ chainId, genesis: null, rosterHistory: [], certificate: chain.headCertificate! },
+      chainId,
+      genesis: null,
+      rosterHistory: [],
+      certificate: chain.headCertificate!,
       blocks: [blockTotalsOf(block, chain.context.roster)],
       status: streetStatusOf({ state: chain.state, oldest: 1, blocks, heldPolicies: [], refused: [] }),
     });
@@ -111,7 +114,8 @@ export function steeringFeedInTests(register: RegionTest): void {
     const small = await world.add("small", { assets: { ...ASSETS, hydroW: 30_000 } });
     await world.add("dark", { assets: ASSETS });
     await world.add("island", { mode: "islanded" });
-    const [stopped, forked] = [await world.add("stopped"), await world.add("forked")];
+    const stopped = await world.add("stopped");
+    const forked = await world.add("forked");
     await world.pass(1);
     const twin = forked.fork();
     await world.pass(1);
@@ -125,8 +129,12 @@ export function steeringFeedInTests(register: RegionTest): void {
     const out = await world.sign("regulator", `${REQUEST} ${world.period(6, 10)} --energy 60.001kWh`);
     assert.match(out, "the supplier pays at most 21.00035 EUR");
     assert.equal(await world.states(3), {
-      ...{ dark: "left-out no-deficit", forked: "left-out forked", island: "left-out islanded" },
-      ...{ large: "waiting", small: "waiting", stopped: "left-out stopped" },
+      dark: "left-out no-deficit",
+      forked: "left-out forked",
+      island: "left-out islanded",
+      large: "waiting",
+      small: "waiting",
+      stopped: "left-out stopped",
     });
     await world.pass(8);
     const half = await report(world, 3);
@@ -161,7 +169,8 @@ export function steeringFeedInTests(register: RegionTest): void {
     const [, from = "", , to = ""] = world.period(-2, -1).split(" ");
     const { streets } = await localSteering(world.region, world.logins.regulator.login).candidates({
       terms: { kind: "feed-in", from, to, energyWh: 1, priceMicroPerKwh: "1" },
-      ...{ selection: { areas: ["north"], streets: [] }, after: null },
+      selection: { areas: ["north"], streets: [] },
+      after: null,
     });
     assert.equal(
       streets.map((one) => one.kind === "left-out" && one.reason),
@@ -242,9 +251,14 @@ export function steeringFeedInTests(register: RegionTest): void {
     await world.add("oak");
     await world.pass(1);
     const session = {
-      ...{ service: localSteering(region, logins.regulator.login), settings: region.settings, verify },
-      ...{ selection: { areas: ["north"], streets: [] }, nowMs: region.now() },
-      ...{ signers: [PARTIES.regulator], admins: [], regulatorKeys: [] },
+      service: localSteering(region, logins.regulator.login),
+      settings: region.settings,
+      verify,
+      selection: { areas: ["north"], streets: [] },
+      nowMs: region.now(),
+      signers: [PARTIES.regulator],
+      admins: [],
+      regulatorKeys: [],
     };
     const [, from = "", , to = ""] = world.period(6, 8).split(" ");
     const terms = { kind: "feed-in", from, to, energyWh: 900, priceMicroPerKwh: "350000" } as const;
@@ -281,8 +295,16 @@ export function steeringFeedInTests(register: RegionTest): void {
     );
     // The homes export 240 Wh in each interval, which earn 0.35 less the supplier's 0.05. Their promise is hidden.
     assert.equal((await report(world, 4)).sum, {
-      ...{ askedWh: 901, provenWh: 601, promisedWh: 0, deliveredWh: 480, rewardsMicro: "144000" },
-      ...{ unknownWh: 0, withheldWh: 300, replacedWh: 0, rewardsHiddenWh: 0, promiseUnknownWh: 601 },
+      askedWh: 901,
+      provenWh: 601,
+      promisedWh: 0,
+      deliveredWh: 480,
+      rewardsMicro: "144000",
+      unknownWh: 0,
+      withheldWh: 300,
+      replacedWh: 0,
+      rewardsHiddenWh: 0,
+      promiseUnknownWh: 601,
     });
     assert.match(
       (await world.run("regulator", "delivery 4")).out,
@@ -301,12 +323,14 @@ export function steeringFeedInTests(register: RegionTest): void {
       `prices --area north --fee 0.004 --from 2027-03-02 --keys @regulator ${ADMIN}`,
     );
     const recovery = signRecovery({
-      ...{
-        epoch: 1,
-        previous: chainId,
-        head: { height: state.height, hash: state.head, stateRoot: ZERO_HASH },
-      },
-      ...{ prepared: null, roster: NO_DELTA, reporters: [], lost: [], isProven: false },
+      epoch: 1,
+      previous: chainId,
+      head: { height: state.height, hash: state.head, stateRoot: ZERO_HASH },
+      prepared: null,
+      roster: NO_DELTA,
+      reporters: [],
+      lost: [],
+      isProven: false,
     });
     const file = { genesis, recoveries: [recovery], adopted: null };
     await addStreet(world.region, { genesis: encodeGenesisFile(file), area: "north" });

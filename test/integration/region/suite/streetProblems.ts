@@ -64,7 +64,8 @@ async function ledgerStreet(world: SteeredRegion, protocolVersion: number) {
     NAMES.map((name) => testEnrolment(name)),
     changes,
   );
-  const [chain, chainId] = [new ChainBuilder(ledgerContext(genesis, verify)), chainIdOf(genesis.body)];
+  const chain = new ChainBuilder(ledgerContext(genesis, verify));
+  const chainId = chainIdOf(genesis.body);
   region.clock.nowMs = genesis.body.firstInterval * QUARTER_HOUR_MS;
   await addStreet(region, { genesis: encodeGenesis(genesis), area: "north" });
   return async (intervals: number, homes: Record<string, Did>) => {
@@ -72,7 +73,10 @@ async function ledgerStreet(world: SteeredRegion, protocolVersion: number) {
     const { block } = chain.blocks.at(-1)!;
     region.clock.nowMs = chain.state.nextInterval * QUARTER_HOUR_MS;
     const body = encodeUploadBody({
-      ...{ chainId, genesis: null, rosterHistory: [], blocks: [blockTotalsOf(block, chain.context.roster)] },
+      chainId,
+      genesis: null,
+      rosterHistory: [],
+      blocks: [blockTotalsOf(block, chain.context.roster)],
       certificate: chain.headCertificate!,
       status: streetStatusOf({ state: chain.state, oldest: 1, blocks: [], heldPolicies: [], refused: [] }),
     });
@@ -202,10 +206,8 @@ async function moves(world: SteeredRegion) {
     `request-feed-in --street oak ${world.period(8, 12)} --energy 1kWh --price 0.35 ${KEYS}`,
   );
   await world.sign("regulator", `prices --area north --fee 0.003 ${KEYS}`);
-  const [north, south] = [
-    await loginAs(region, "regulator", ["north"]),
-    await loginAs(region, "regulator", ["south"]),
-  ];
+  const north = await loginAs(region, "regulator", ["north"]);
+  const south = await loginAs(region, "regulator", ["south"]);
   const listed = async (party: Party, query = "") =>
     (await party.get<DeploymentList>(`/deployments${query}`)).body.deployments.map(
       ({ id, areas, streets }) => `${id} ${areas} ${streets.waiting}`,

@@ -37,7 +37,8 @@ async function adds(region: TestRegion) {
     return sendTo(region)(outgoing);
   };
   await withTemporaryDirectory(async (directory) => {
-    const [good, bad] = [join(directory, "good"), join(directory, "bad")];
+    const good = join(directory, "good");
+    const bad = join(directory, "bad");
     await Promise.all([writeFile(good, full), writeFile(bad, encodeGenesis(forged))]);
     const run = await regionCommand(region, admin, ["street", "add", "--area", "north", good, bad, good], {
       send,
@@ -56,10 +57,8 @@ async function adds(region: TestRegion) {
 
 async function lists(region: TestRegion) {
   const policy = simulatedPolicy({ ...TEST_SETTINGS, currency: "CHF" }, TEST_START_MS);
-  const [swiss, birch] = [
-    await addedStreet(region, "alder", "south", { policy }),
-    await addedStreet(region, "birch"),
-  ];
+  const swiss = await addedStreet(region, "alder", "south", { policy });
+  const birch = await addedStreet(region, "birch");
   await runUntil(
     region,
     TEST_START_MS + 10_000,
@@ -98,15 +97,15 @@ async function lists(region: TestRegion) {
 }
 
 async function changes(region: TestRegion) {
-  const [birch, elm] = [await addedStreet(region, "birch"), await addedStreet(region, "elm", "south")];
+  const birch = await addedStreet(region, "birch");
+  const elm = await addedStreet(region, "elm", "south");
   await runUntil(region, TEST_START_MS + HOUR_MS, birch, elm);
-  const [admin, local] = [
-    await loginAs(region, "grid-admin"),
-    await loginAs(region, "grid-admin", ["north"]),
-  ];
+  const admin = await loginAs(region, "grid-admin");
+  const local = await loginAs(region, "grid-admin", ["north"]);
   const street = async (party: typeof admin, ...words: string[]) =>
     (await regionCommand(region, party, ["street", ...words])).code;
-  const [id, path] = [birch.chainId.slice(0, 13), `/streets/${elm.chainId.slice(0, 13)}`];
+  const id = birch.chainId.slice(0, 13);
+  const path = `/streets/${elm.chainId.slice(0, 13)}`;
   const refused = [
     local.get(path),
     local.delete(path),

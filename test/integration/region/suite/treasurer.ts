@@ -39,16 +39,18 @@ export function treasurerTests(test: RegionTest): void {
 }
 
 async function followGuide(region: TestRegion, oak: BilledStreet, directory: string): Promise<void> {
-  const [file, march] = [join(directory, "oak-road.json"), join(directory, "march.json")];
+  const file = join(directory, "oak-road.json");
+  const march = join(directory, "march.json");
   const streetFiles = await uploadBoth(region, oak, directory);
   const replaced: Record<string, readonly string[]> = {
-    ...{ "/tmp/oak-road.json": [file], "march.json": [march], "streets/*": streetFiles },
-    ...{ "--admin-key": ["--admin-keys"], "/var/lib/edso/admin.key": [keys("grid-admin"), "--yes"] },
+    "/tmp/oak-road.json": [file],
+    "march.json": [march],
+    "streets/*": streetFiles,
+    "--admin-key": ["--admin-keys"],
+    "/var/lib/edso/admin.key": [keys("grid-admin"), "--yes"],
   };
-  const [regulator, onGateway] = [
-    await loginAs(region, "regulator"),
-    await oak.serve(join(directory, "gateway")),
-  ];
+  const regulator = await loginAs(region, "regulator");
+  const onGateway = await oak.serve(join(directory, "gateway"));
   const fees = () => headStateOf(oak.street.gateway("dep1").storeDisk).money.accounts.get("fees") ?? 0n;
   const before = fees();
   const page = PARTS.map(guideText).join("\n");
@@ -101,7 +103,8 @@ async function uploadBoth(
     assets: { households: 20, solarW: 0, windW: 0, hydroW: 10_000, biogasW: 0, reserveW: 0 },
     policy: simulatedPolicy(TEST_SETTINGS, region.now()),
   });
-  const [genesis, upload] = [encodeGenesis(oak.street.genesis), await uploadOf(oak)];
+  const genesis = encodeGenesis(oak.street.genesis);
+  const upload = await uploadOf(oak);
   await addStreet(region, { genesis, area: "north", name: "oak-road" });
   await runUntil(region, BERLIN.instantOf("2027-04-01 02:00"), mill);
   assert.is((await receiveUpload(region, upload)).result, "stored");

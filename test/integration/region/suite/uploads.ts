@@ -131,7 +131,8 @@ async function refusesInvalid(region: TestRegion) {
 }
 
 async function asksForMissing(region: TestRegion) {
-  const [street, admin] = [await streetWith(region, 8), await loginAs(region, "grid-admin")];
+  const street = await streetWith(region, 8);
+  const admin = await loginAs(region, "grid-admin");
   const show = async () =>
     (await regionCommand(region, admin, ["street", "show", "birch-road", "--json"])).json<Street>();
   const first = await street.sign(await street.uploadFrom(1, 5));
@@ -162,7 +163,8 @@ async function acceptsOldGap(region: TestRegion) {
 }
 
 async function resolvesFork(region: TestRegion) {
-  const [street, admin] = [await streetWith(region, 5), await loginAs(region, "grid-admin")];
+  const street = await streetWith(region, 5);
+  const admin = await loginAs(region, "grid-admin");
   const fork = (...words: string[]) =>
     regionCommand(region, admin, ["street", "fork", "birch-road", ...words]);
   const other = street.fork();
@@ -251,7 +253,8 @@ async function retains(region: TestRegion) {
 }
 
 async function limitsFlood(region: TestRegion) {
-  const [street, other] = [await streetWith(region, 2), await streetWith(region, 2, "elm-road")];
+  const street = await streetWith(region, 2);
+  const other = await streetWith(region, 2, "elm-road");
   const probe = await street.sign(await street.uploadFrom(3));
   for (let sent = 0; sent < RATES.gateway.burst; sent++) assert.is((await post(region, probe))[0], 200);
   assert.equal(await post(region, probe), [429, "UPLOAD_TOO_FREQUENT", null]);

@@ -48,7 +48,8 @@ export function testShortRuns(tests: readonly ShortRunTest[]): void {
 }
 
 async function check(test: ShortRunTest, bundle: TestBundle, directory: string): Promise<void> {
-  const [files, scratch] = [join(directory, "files"), join(directory, "tmp")];
+  const files = join(directory, "files");
+  const scratch = join(directory, "tmp");
   await Promise.all(
     [files, scratch, join(tmpdir(), TSX_CACHE)].map((path) => mkdir(path, { recursive: true })),
   );

@@ -227,7 +227,9 @@ export const INTERVALS: Samples<SettledInterval> = {
   }),
   "settlement of a community": withSettlement({
     supplier: {
-      ...{ supplierSells: pricePerKwh(269n), supplierBuys: pricePerKwh(270n), paidBy: "homes" },
+      supplierSells: pricePerKwh(269n),
+      supplierBuys: pricePerKwh(270n),
+      paidBy: "homes",
       community: { isRegistered: false, networkCharge: pricePerKwh(271n) },
     },
   }),

@@ -46,12 +46,16 @@ export class Agents {
 
   /** Returns the agent of a gateway. It has no queue of changes, and settles a block whenever a command waits for one. */
   of(gateway: Gateway): LocalApi {
-    const [ledger, self] = [this.#ledger, gateway.member];
+    const ledger = this.#ledger;
+    const self = gateway.member;
     const { context, store } = ledger;
     const noRoute = () => Promise.reject(new AgentError("API_REFUSED", { apiCode: "API_NO_SUCH_ROUTE" }));
     const agent: Partial<LocalApi> = {
       ...ledgerHistory(store, ledger.statements),
-      ...{ block: store.block, changes: noRoute, submitChanges: noRoute, votes: noRoute },
+      block: store.block,
+      changes: noRoute,
+      submitChanges: noRoute,
+      votes: noRoute,
       blocks: (range) => blockRun(store, range),
       tariff: async () => tariffView(context, ledger.state),
       charter: async () => {
@@ -75,7 +79,9 @@ export class Agents {
       copyBlock: async (digest) => this.#copy.get(digest) ?? null,
     };
     const status = async () => ({
-      ...{ now: new Date(Date.now()).toISOString(), settlement: {}, sync: { behindBy: 0 } },
+      now: new Date(Date.now()).toISOString(),
+      settlement: {},
+      sync: { behindBy: 0 },
       ledger: { ...ledger.state, base: store.base },
     });
     return { ...agent, status } as unknown as LocalApi;
@@ -91,7 +97,8 @@ export class Agents {
   }
 
   #treasurer(self: MemberId): TreasurerView {
-    let [{ state, context, waiting }, isHandoverWaiting] = [this.#ledger, false];
+    let { state, context, waiting } = this.#ledger;
+    let isHandoverWaiting = false;
     for (const { transaction } of waiting.filter((one) => one.transaction.content.kind === "treasurer")) {
       const effect = effectOf(contextOfNext(context, state), state, transaction);
       if (effect.kind === "accept") state = effect.value;
@@ -107,7 +114,8 @@ export class Agents {
   }
 
   async #record(gateway: Gateway): Promise<void> {
-    const [{ context, state, waiting }, { member, directory }] = [this.#ledger, gateway];
+    const { context, state, waiting } = this.#ledger;
+    const { member, directory } = gateway;
     const { treasurer, isHandoverWaiting } = this.#treasurer(member);
     const isNumbersOnly =
       waiting.filter(({ transaction }) => transaction.signer === member).length >= MAX_WAITING_REVISIONS;
@@ -123,7 +131,8 @@ export class Agents {
       files,
       packing: PACKING,
     });
-    const [newest, readers] = [treasurer?.revisions[0] ?? null, gridAdminKeys(context.genesis, state)];
+    const newest = treasurer?.revisions[0] ?? null;
+    const readers = gridAdminKeys(context.genesis, state);
     const revision = await nextRevision({ newest, readers, isNumbersOnly });
     if (revision !== null) this.#ledger.submit({ kind: "treasurer", gateway: member, revision }, member);
   }

@@ -103,7 +103,8 @@ export class Bank {
   }
 
   #order(xml: string, kind: "debit" | "payout", date: string): Payment | null {
-    const [endToEndId, cents] = [textOf(xml, "EndToEndId"), centsOf(textOf(xml, "InstdAmt"))];
+    const endToEndId = textOf(xml, "EndToEndId");
+    const cents = centsOf(textOf(xml, "InstdAmt"));
     const party = this.#parties.find((one) => ibanOf(one) === textOf(xml, "IBAN"));
     if (!this.#isNew(endToEndId)) return null;
     if (party === undefined || !(cents > 0) || (kind === "debit" && !party.hasMandate)) {
@@ -116,7 +117,8 @@ export class Bank {
 
   /** A debtor may take a debit back for eight weeks. Former households do so more often. */
   #mayReturn(order: Payment): void {
-    const [draw, { to }] = [this.#draw, order.party];
+    const draw = this.#draw;
+    const { to } = order.party;
     const isLeaving = to !== null && Date.parse(order.date) > Date.parse(to) - 30 * DAY_MS;
     if (
       !draw.chance(isLeaving ? 0.4 : 0.1) ||

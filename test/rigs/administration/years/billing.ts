@@ -59,7 +59,9 @@ export async function correct(world: World): Promise<void> {
 export async function adjust(world: World): Promise<void> {
   const { draw, audit, periods } = world;
   const party = draw.one(world.parties.filter(({ account }) => audit.billsOf(account).length > 0));
-  const [from, cents, isCredit] = [periods.at(-1)?.to, draw.whole(1, 5_000), draw.chance(0.5)];
+  const from = periods.at(-1)?.to;
+  const cents = draw.whole(1, 5_000);
+  const isCredit = draw.chance(0.5);
   if (party === undefined || from === undefined) return;
   const amount = [isCredit ? "--credit" : "--charge", decimal(cents)];
   // Every second one corrects the last billed day, and has that day's tax rate.
@@ -138,14 +140,16 @@ async function issue(
 
 /** A party pays what its newest bill asks for, unless it makes a mistake. Nobody pays in the last week of a month. */
 function payByTransfer({ draw, plan, bank, audit, parties, today }: World, party: Party): void {
-  const [bill, { currency }] = [audit.billsOf(party.account).at(-1), termsOn(plan, today)];
+  const bill = audit.billsOf(party.account).at(-1);
+  const { currency } = termsOn(plan, today);
   if (bill === undefined || (party.hasMandate && currency === "EUR")) return;
   const asked = (bill.paymentsSince ?? []).reduce((sum, { cents }) => sum + cents, bill.figures.dueCents);
   const cents =
     totalIn(currency, [{ currency: bill.style.currency ?? "", micro: asked * MICRO_PER_CENT }]) /
     MICRO_PER_CENT;
   if (cents <= 0) return;
-  const [date, reference] = [addDays(today, draw.whole(0, 15)), bill.terms?.reference ?? ""];
+  const date = addDays(today, draw.whole(0, 15));
+  const reference = bill.terms?.reference ?? "";
   const pay = (amount: number, text = reference, day = date) => bank.transfer(day, party, amount, text);
   const neighbour = audit.billsOf(draw.one(parties)?.account ?? "")[0]?.terms?.reference;
   const mistakes = [
@@ -162,6 +166,7 @@ function payByTransfer({ draw, plan, bank, audit, parties, today }: World, party
 
 /** A former household without a mandate pays what is still open of its earlier bills. */
 function remind({ audit, bank, today }: World, party: Party): void {
-  const [cents, bill] = [audit.openCents(party, "EUR"), audit.billsOf(party.account).at(-1)];
+  const cents = audit.openCents(party, "EUR");
+  const bill = audit.billsOf(party.account).at(-1);
   if (cents > 0 && !party.hasMandate) bank.transfer(today, party, cents, bill?.terms?.reference ?? "");
 }

@@ -11,10 +11,8 @@ export async function checkOpenItems(world: World): Promise<ReadonlyMap<string, 
   const view = (await command(world, ["books", "items", "--json"]))?.json() as OpenItemsView | undefined;
   const balances = new Map(view?.accounts.map(({ account, balanceCents }) => [account, balanceCents]));
   for (const party of world.parties) {
-    const [stated, open] = [
-      balances.get(party.account) ?? 0,
-      world.audit.openCents(party, termsOn(world.plan, world.today).currency),
-    ];
+    const stated = balances.get(party.account) ?? 0;
+    const open = world.audit.openCents(party, termsOn(world.plan, world.today).currency);
     if (stated !== open)
       world.report(
         "books",
@@ -30,7 +28,8 @@ export async function checkBooks(world: World): Promise<void> {
   const review = await attempt(world, ["books", "review", "--json"]);
   if (review.exit !== 0 || (review.json().findings as unknown[]).length > 0)
     report("books", `the review says ${review.out}${review.error}`);
-  const [items, path] = [await checkOpenItems(world), join(world.directory, "accounts.journal")];
+  const items = await checkOpenItems(world);
+  const path = join(world.directory, "accounts.journal");
   if ((await command(world, ["books", "journal", "--out", path])) === null) return;
   const hledger = (...args: readonly string[]) =>
     spawnSync("hledger", ["-f", path, ...args], { encoding: "utf8" });

@@ -39,8 +39,11 @@ export async function loadIdentity(directory: string): Promise<Identity> {
 export function typedPrices({ supplierSells, supplierBuys, trade, fee, standing }: Terms) {
   const typed = (micro: number) => `${micro / 1e6}`;
   return {
-    ...{ supplierSells: typed(supplierSells), supplierBuys: typed(supplierBuys) },
-    ...{ trade: typed(trade), fee: typed(fee), ...(standing > 0 && { standingCharge: typed(standing) }) },
+    supplierSells: typed(supplierSells),
+    supplierBuys: typed(supplierBuys),
+    trade: typed(trade),
+    fee: typed(fee),
+    ...(standing > 0 && { standingCharge: typed(standing) }),
   };
 }
 
@@ -48,7 +51,11 @@ export async function enrolmentOf(name: string, key: string, hasMeters = true): 
   const { sign, ...identity } = identityOf(key);
   const body: EnrolmentBody = {
     ...identity,
-    ...{ microgridId: NAME, name, addresses: [], connectionRatingW: RATING_W, area: "street" },
+    microgridId: NAME,
+    name,
+    addresses: [],
+    connectionRatingW: RATING_W,
+    area: "street",
     meters: hasMeters ? metersOf(key) : [],
   };
   return { body, signature: await sign(enrolmentSignBytes(body)) };
@@ -56,7 +63,9 @@ export async function enrolmentOf(name: string, key: string, hasMeters = true): 
 
 /** A site begins two blocks early, in which its metering points become active. */
 export async function genesisOf(plan: Plan, seed: number, protocolVersion: number): Promise<Genesis> {
-  const [admin, isSite, terms] = [identityOf(ADMIN), plan.kind === "site", termsOn(plan, FIRST_DAY)];
+  const admin = identityOf(ADMIN);
+  const isSite = plan.kind === "site";
+  const terms = termsOn(plan, FIRST_DAY);
   const earliest = intervalIndex(startOf(plan, FIRST_DAY) - (isSite ? 2 : 0));
   const planned = euroPolicy(
     { ...typedPrices(terms), currency: terms.currency, timeZone: terms.zone, supplierPaidBy: "street" },
@@ -64,8 +73,14 @@ export async function genesisOf(plan: Plan, seed: number, protocolVersion: numbe
   );
   const policy = { ...planned, keepDays: plan.keepDays };
   const body: GenesisBody = {
-    ...{ microgridId: NAME, gridAdminKey: admin.publicKey, regulatorKey: admin.publicKey },
-    ...{ intervalMs: INTERVAL_MS, timeLapse: 1, firstInterval: earliest, mode: "grid-tied", termMax: 96 },
+    microgridId: NAME,
+    gridAdminKey: admin.publicKey,
+    regulatorKey: admin.publicKey,
+    intervalMs: INTERVAL_MS,
+    timeLapse: 1,
+    firstInterval: earliest,
+    mode: "grid-tied",
+    termMax: 96,
     seed: hashBytes(hashOf(Buffer.from(`${seed}`))),
     members: await Promise.all(
       (isSite ? ["gateway"] : HOME_NAMES).map((name) => enrolmentOf(name, name, !isSite)),

@@ -69,7 +69,8 @@ export class Homes implements Meters {
     if (this.#unread === null || blockEnd <= this.#unread.outage.arrives) return [];
     const { outage, member, start, end } = this.#unread;
     this.#unread = null;
-    const [generated, consumed] = [Number(end[0] - start[0]), Number(end[1] - start[1])];
+    const generated = Number(end[0] - start[0]);
+    const consumed = Number(end[1] - start[1]);
     const dated = this.#plan.kind === "site" ? outage.to - 1 : first;
     this.#oracle.settleLate(dated, { home: outage.home, generated, consumed, isSilent: true });
     const meters = ([0, 1] as const).map((meter) => ({
@@ -84,7 +85,8 @@ export class Homes implements Meters {
 
   /** The sun does not shine during an outage on a site, so the house buys the silent flat's energy from the supplier. */
   #flows(homes: readonly number[], outage: Outage | undefined): readonly Flow[] {
-    const [draw, { kind, isByRegisters }] = [this.#draw, this.#plan];
+    const draw = this.#draw;
+    const { kind, isByRegisters } = this.#plan;
     const used = HOME_NAMES.map(() => draw.whole(500, 4_000));
     const isDark = isByRegisters || (kind === "site" && outage !== undefined);
     const seller = draw.chance(0.4) && !isDark ? draw.one(SOLAR_HOMES) : undefined;
@@ -105,7 +107,8 @@ export class Homes implements Meters {
   }
 
   #mainReading(member: MemberId, imported: number): StatedReading["content"] {
-    const [consumed, generated] = [Math.max(0, imported), Math.max(0, -imported)];
+    const consumed = Math.max(0, imported);
+    const generated = Math.max(0, -imported);
     const [start, end] = this.#count(member, consumed, generated);
     const meters = [{ meter: 0, start: start.map(wh), end: end.map(wh), resolutionMilliWh: 63 }];
     return measuredFrom([0n, 0n], [generated, consumed], { meters, framesHash: ZERO_HASH });

@@ -17,7 +17,8 @@ export async function importStatement(world: World): Promise<void> {
   const { currency } = termsOn(plan, today);
   const since = plan.terms.find((terms) => terms.currency === currency)?.from ?? today;
   const wanted = addDays(world.importedTo, draw.chance(0.5) ? -draw.whole(1, 21) : 0);
-  const [from, format] = [wanted.localeCompare(since) > 0 ? wanted : since, draw.one(FORMATS)];
+  const from = wanted.localeCompare(since) > 0 ? wanted : since;
+  const format = draw.one(FORMATS);
   const entries = bank.entries(from, today);
   if (entries.length === 0 || format === undefined) return;
   const path = join(world.directory, `statement-${today}.${format.name}`);

@@ -75,7 +75,8 @@ export class Oracle {
       all.reduce((sum, flow) => sum + flow.consumed - flow.generated, 0);
     for (const flow of read) {
       const { home, consumed, generated } = flow;
-      const [fedIn, price] = [-imported(read), seller ? terms.trade + terms.fee : terms.supplierSells];
+      const fedIn = -imported(read);
+      const price = seller ? terms.trade + terms.fee : terms.supplierSells;
       if (flow !== seller) this.#buy(interval, home, consumed, price);
       else
         this.#charge(
@@ -112,7 +113,8 @@ export class Oracle {
    * @returns the total of the supplier's invoice for the period, in cents
    */
   invoice(from: string, to: string, surchargeCents: number): number {
-    const [first, end] = [startOf(this.#plan, from), startOf(this.#plan, to)];
+    const first = startOf(this.#plan, from);
+    const end = startOf(this.#plan, to);
     const isIn = ({ interval }: { readonly interval: number }) => first <= interval && interval < end;
     const supplied = totalIn(this.#termsAt(first).currency, this.#supplied.filter(isIn));
     const cents = Math.round(supplied / MICRO_PER_CENT) + surchargeCents;
@@ -174,7 +176,8 @@ export class Oracle {
     isSale: boolean,
     taxAt = interval,
   ): void {
-    const [{ currency }, { taxPercent }] = [this.#termsAt(interval), this.#termsAt(taxAt)];
+    const { currency } = this.#termsAt(interval);
+    const { taxPercent } = this.#termsAt(taxAt);
     if (micro !== 0)
       this.charges.push({
         account,

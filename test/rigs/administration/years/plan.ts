@@ -80,8 +80,14 @@ export function drawPlan(draw: Draw, kind: Kind, months: number, without: readon
     ...drawRoutine(draw, months, terms, has),
   ];
   const features: Partial<Record<Event["kind"], Feature>> = {
-    ...{ move: "moves", outage: "late-energy", invoice: "invoices", correction: "corrections" },
-    ...{ adjustment: "adjustments", backup: "dead-card", "dead-card": "dead-card", deputy: "deputy" },
+    move: "moves",
+    outage: "late-energy",
+    invoice: "invoices",
+    correction: "corrections",
+    adjustment: "adjustments",
+    backup: "dead-card",
+    "dead-card": "dead-card",
+    deputy: "deputy",
   };
   return {
     kind,
@@ -109,8 +115,13 @@ function drawTerms(draw: Draw, kind: Kind, months: number, has: Plan["has"]): re
     const unit = currency === "EUR" ? 1_000 : 1_000 * CROWNS_PER_EURO;
     const price = (least: number, most: number) => unit * draw.whole(least, most);
     return {
-      ...{ currency, supplierSells: price(280, 360), supplierBuys: price(60, 90), trade: price(150, 220) },
-      ...{ fee: price(0, 9), standing: kind === "site" ? 30 * price(5, 9) : 0, fixedPrice: price(250, 380) },
+      currency,
+      supplierSells: price(280, 360),
+      supplierBuys: price(60, 90),
+      trade: price(150, 220),
+      fee: price(0, 9),
+      standing: kind === "site" ? 30 * price(5, 9) : 0,
+      fixedPrice: price(250, 380),
       memberFee: has("member-fee") ? 10 * price(100, 300) : 0,
     };
   };
@@ -123,19 +134,18 @@ function drawTerms(draw: Draw, kind: Kind, months: number, has: Plan["has"]): re
   if (draw.chance(0.6) && has("currency")) changes.set(draw.whole(2, Math.floor(months / 3)), "currency");
   let last: Terms = {
     ...pricesIn([...changes.values()].includes("currency") ? "CZK" : "EUR"),
-    ...{
-      from: FIRST_DAY,
-      change: "start",
-      zone: ZONES[draw.whole(0, kind === "community" ? 0 : 1)] as Zone,
-      taxPercent: 10,
-    },
+    from: FIRST_DAY,
+    change: "start",
+    zone: ZONES[draw.whole(0, kind === "community" ? 0 : 1)] as Zone,
+    taxPercent: 10,
   };
   const terms = [last];
   for (const [month, change] of [...changes].sort(([one], [other]) => one - other)) {
     const isMidMonth = (change === "prices" || change === "tax") && draw.chance(0.3);
     last = {
       ...last,
-      ...{ from: dayOf(month, isMidMonth ? 16 : 1), change },
+      from: dayOf(month, isMidMonth ? 16 : 1),
+      change,
       ...(change === "prices" && pricesIn(last.currency)),
       ...(change === "currency" && pricesIn("EUR")),
       ...(change === "tax" && { taxPercent: last.taxPercent + draw.whole(1, 5) }),
@@ -154,7 +164,8 @@ function drawIncidents(draw: Draw, kind: Kind, months: number, terms: readonly T
     changesIn(from, to).every((one) => !changes.includes(one.change));
   for (let month = 0; month < months - 1; month += 1) {
     const first = dayOf(month, draw.whole(12, 22));
-    const [until, later] = [addDays(first, draw.whole(2, 4)), addDays(first, draw.whole(6, 18))];
+    const until = addDays(first, draw.whole(2, 4));
+    const later = addDays(first, draw.whole(6, 18));
     if (draw.chance(0.2)) {
       const on =
         kind === "site" && draw.chance(0.5) && keeps(first, later, "currency", "time-zone")
@@ -164,11 +175,14 @@ function drawIncidents(draw: Draw, kind: Kind, months: number, terms: readonly T
       events.push({ kind: "move", on, home: draw.whole(OFFICERS, HOMES - 1), first, vacantDays });
     } else if (draw.chance(0.35) && changesIn(addDays(first, -1), later).length === 0)
       events.push({ kind: "outage", on: first, home: draw.whole(0, HOMES - 1), until, arrives: later });
-    const [from, to, on] = [dayOf(month - 2), dayOf(month + 1), dayOf(month + 2, 11)];
+    const from = dayOf(month - 2);
+    const to = dayOf(month + 1);
+    const on = dayOf(month + 2, 11);
     if (kind === "site" && month % 3 === 2 && on < dayOf(months) && keeps(from, on, "currency"))
       events.push({ kind: "invoice", on, from, to });
   }
-  const [lost, handedOver] = [draw.whole(2, months - 1), draw.whole(2, months - 1)];
+  const lost = draw.whole(2, months - 1);
+  const handedOver = draw.whole(2, months - 1);
   // The backup is of the gateway that has the accounts when its card dies.
   const saved = draw.whole(Math.max(lost - 3, handedOver <= lost ? handedOver : 1), lost);
   if (kind === "street")
@@ -192,7 +206,8 @@ function drawRoutine(
   // The treasurer imports the last statement in crowns while the accounts are still in crowns.
   if (lastCrowns !== undefined) events.push({ kind: "statement", on: addDays(lastCrowns, -2) });
   for (let month = 1; month <= months + CALM_MONTHS; month += 1) {
-    const [isCalm, on] = [month >= months, dayOf(month, draw.whole(2, 5))];
+    const isCalm = month >= months;
+    const on = dayOf(month, draw.whole(2, 5));
     if (!isCalm && draw.chance(0.08) && has("skipped-months")) continue;
     if (isCalm || draw.chance(0.8)) events.push({ kind: "statement", on });
     events.push({ kind: "bills", on, to: dayOf(month) });

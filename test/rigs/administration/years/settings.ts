@@ -23,12 +23,17 @@ export async function writeBillSettings(world: World, upTo = FIRST_DAY): Promise
         sellerPrice: one.trade / 1e6,
       }),
       ...(isByRegisters && { price: one.fixedPrice / 1e6 }),
-      ...{ taxPercent: { usual: one.taxPercent }, memberFee: one.memberFee / 1e6 },
+      taxPercent: { usual: one.taxPercent },
+      memberFee: one.memberFee / 1e6,
     }));
   const settings = {
     issuer: "Elm Street Energy\n1 Elm Street, 12345 Exampletown",
-    ...{ iban: OWN_IBAN, creditorId: "DE98ZZZ09999999999", taxNumber: "DE123456789" },
-    ...{ basis: isByRegisters ? "registers" : "intervals", ...first, changes },
+    iban: OWN_IBAN,
+    creditorId: "DE98ZZZ09999999999",
+    taxNumber: "DE123456789",
+    basis: isByRegisters ? "registers" : "intervals",
+    ...first,
+    changes,
     ...(world.kind === "community" && { currency: termsOn(world.plan, upTo).currency }),
   };
   await writeFile(join(treasurerOf(world).directory, "bill.yaml"), JSON.stringify(settings));

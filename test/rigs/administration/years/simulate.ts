@@ -17,7 +17,8 @@ export async function simulate(
   stopsAt: (check: Check) => boolean,
 ): Promise<readonly Finding[]> {
   const world = await createWorld(options);
-  const [{ now }, { lines, widthOf }] = [Date, PdfWriter.prototype];
+  const { now } = Date;
+  const { lines, widthOf } = PdfWriter.prototype;
   // Commands read the system clock. Each takes a second, because a SEPA file's message id contains the time.
   const morningMs = () => (world.operator ? Date.parse(world.today) + INTERVAL_MS : world.ledger.nowMs);
   Date.now = () => morningMs() + 1_000 * (world.commands % 10_000);

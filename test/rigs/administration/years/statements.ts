@@ -64,10 +64,8 @@ ${entries.join("\n")}</Stmt></BkToCstmrStmt></Document>`;
 
 function mt940(statement: Statement): string {
   const short = (date: string) => date.slice(2).replaceAll("-", "");
-  const [mark, size] = [
-    (cents: number) => (cents < 0 ? "D" : "C"),
-    (cents: number) => decimal(Math.abs(cents), ","),
-  ];
+  const mark = (cents: number) => (cents < 0 ? "D" : "C");
+  const size = (cents: number) => decimal(Math.abs(cents), ",");
   const balance = (date: string, cents: number) =>
     `${mark(cents)}${short(date)}${statement.currency}${size(cents)}`;
   const entries = statement.entries.flatMap((entry) => {

@@ -62,13 +62,15 @@ export async function createWorld(options: Options): Promise<World> {
   // Each part has its own random numbers, so that a change to edso's output alters as little of a seed as possible.
   const drawOf = (part: number) => drawFrom(4 * seed + part);
   const plan = drawPlan(drawOf(0), kind, options.months, options.without);
-  const [draw, findings] = [drawOf(1), [] as Finding[]];
+  const draw = drawOf(1);
+  const findings = [] as Finding[];
   const parties = drawParties(draw, plan);
   const report: Report = (check, detail) => {
     findings.push({ date: world.today, check, detail });
     options.onEvent("finding", `${check}: ${detail}`);
   };
-  const [oracle, bank] = [new Oracle(plan, parties), new Bank(drawOf(2), plan, parties, report)];
+  const oracle = new Oracle(plan, parties);
+  const bank = new Bank(drawOf(2), plan, parties, report);
   const genesis = await genesisOf(plan, seed, options.protocolVersion);
   const ledger = new Ledger(genesis, new Homes(drawOf(3), plan, oracle));
   const gateways: Gateway[] = [];
@@ -81,15 +83,22 @@ export async function createWorld(options: Options): Promise<World> {
     ledger.submit({ kind: "roster", change: { kind: "points", gateway, listed: sitePoints(), retired: [] } });
   const world: World = {
     ...options,
-    ...{ draw, plan, parties, oracle, bank, ledger, findings, report, gateways, agents: new Agents(ledger) },
-    ...{
-      audit: new Audit(oracle, bank, report),
-      today: FIRST_DAY,
-      importedTo: FIRST_DAY,
-      periods: [],
-      commands: 0,
-      operator: kind === "community" ? new Operator() : null,
-    },
+    draw,
+    plan,
+    parties,
+    oracle,
+    bank,
+    ledger,
+    findings,
+    report,
+    gateways,
+    agents: new Agents(ledger),
+    audit: new Audit(oracle, bank, report),
+    today: FIRST_DAY,
+    importedTo: FIRST_DAY,
+    periods: [],
+    commands: 0,
+    operator: kind === "community" ? new Operator() : null,
   };
   if (kind === "community") await command(world, ["community", "init", "--scheme", "cz"]);
   return world;
@@ -109,7 +118,9 @@ export async function attempt(
   const run = await world.edso(
     args.toSpliced(args.includes("--") ? args.indexOf("--") : args.length, 0, "--data", gateway.directory),
     {
-      ...{ verify, loadIdentity, answers: "y" },
+      verify,
+      loadIdentity,
+      answers: "y",
       agentClient: () => world.agents.of(gateway),
       readerTools: async () => ({ packing: PACKING }) as ReaderTools,
       openStore: async () => memoryStore(),
@@ -146,7 +157,10 @@ function drawParties(draw: Draw, { events }: Plan): readonly Party[] {
   return arrivals.map(({ home, from }, index) => ({
     account: `${index + 1}`.padStart(4, "0"),
     name: `${NAMES[Math.floor(index / NAMES.length) % NAMES.length]}a ${NAMES[index % NAMES.length]}`,
-    ...{ home, from, to: moves.find((move) => move.home === home && move.first > from)?.first ?? null },
-    ...{ hasMandate: draw.chance(0.6), isBusiness: draw.chance(0.4) },
+    home,
+    from,
+    to: moves.find((move) => move.home === home && move.first > from)?.first ?? null,
+    hasMandate: draw.chance(0.6),
+    isBusiness: draw.chance(0.4),
   }));
 }

@@ -54,10 +54,8 @@ export class SimulatedMeter {
   /** The registers that the meter's role is settled on, as the display shows them. */
   display(): number[] {
     this.#home.update();
-    const [inWh, outWh] = [
-      this.#shown("inWh"),
-      this.installed.kind === "import-only" ? 0 : this.#shown("outWh"),
-    ];
+    const inWh = this.#shown("inWh");
+    const outWh = this.installed.kind === "import-only" ? 0 : this.#shown("outWh");
     return { grid: [inWh, outWh], consumption: [inWh], generation: [outWh] }[this.installed.role];
   }
 

@@ -13,7 +13,9 @@ export type Party = { readonly home: ObservedHome; readonly booking: TimelyBooki
 export function* checkBookedEnergy(street: ObservedStreet, home: ObservedHome): Generator<Finding> {
   const end = Math.min(street.intervals, home.truth.length);
   const bookings = home.bookings.filter(({ from }) => from < end).sort((one, other) => one.from - other.from);
-  let [next, since, driftWh] = [0, 0, 0];
+  let next = 0;
+  let since = 0;
+  let driftWh = 0;
   for (const { from, to, netWh } of bookings) {
     if (from < next)
       yield finding(street, home, "booked-twice", [from, to], "another booking covers this time");
@@ -67,7 +69,8 @@ export function* checkPaidEnergy(
   });
   const isIsland = street.plan.mode === "islanded";
   for (const [place, { home, booking }] of parties.entries()) {
-    const [openWh, positionWh] = [open[place]!, positionOf(booking)];
+    const openWh = open[place]!;
+    const positionWh = positionOf(booking);
     // An island has no supplier, so a part of a position can remain without a counterpart.
     const isPart = openWh * positionWh >= 0 && Math.abs(openWh) <= Math.abs(positionWh);
     if (isIsland ? !isPart : openWh !== 0)

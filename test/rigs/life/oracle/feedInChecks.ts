@@ -14,7 +14,8 @@ type Step = {
 export function* checkFeedIn(street: ObservedStreet): Generator<Finding> {
   const limitWh = street.plan.feedInLimitWh;
   if (limitWh === null) return;
-  const [overshoots, shortfalls] = [inARow(), inARow()];
+  const overshoots = inARow();
+  const shortfalls = inARow();
   for (let at = ORDER_DELAY; at < street.intervals; at += 1) {
     const step = undisturbedStep(street, at);
     if (step === null) continue;

@@ -40,13 +40,15 @@ export class Building {
     const minutes = Math.max(0, atMs - this.#firstMs) / MINUTE_MS;
     while (this.#minutes < minutes) this.#simulateMinute();
     const totals = this.#totals.get(name)!;
-    const [before, after] = [totals[Math.floor(minutes)]!, totals[Math.ceil(minutes)]!];
+    const before = totals[Math.floor(minutes)]!;
+    const after = totals[Math.ceil(minutes)]!;
     const between = (way: keyof Energy) => before[way] + (after[way] - before[way]) * (minutes % 1);
     return { inWh: between("inWh"), outWh: between("outWh") };
   }
 
   energyIn(name: string, { fromMs, toMs }: Span): Energy {
-    const [start, end] = [this.totalAt(name, fromMs), this.totalAt(name, toMs)];
+    const start = this.totalAt(name, fromMs);
+    const end = this.totalAt(name, toMs);
     return { inWh: end.inWh - start.inWh, outWh: end.outWh - start.outWh };
   }
 
@@ -63,7 +65,8 @@ export class Building {
     );
     const watts = isDark ? new Map<string, number>() : this.#wattsAt(atMs);
     for (const [name, totals] of this.#totals) {
-      const [{ inWh, outWh }, netWh] = [totals.at(-1)!, (watts.get(name) ?? 0) / 60];
+      const { inWh, outWh } = totals.at(-1)!;
+      const netWh = (watts.get(name) ?? 0) / 60;
       totals.push({ inWh: inWh + Math.max(0, netWh), outWh: outWh + Math.max(0, -netWh) });
     }
     this.#minutes += 1;

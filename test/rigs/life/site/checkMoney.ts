@@ -126,7 +126,8 @@ function supplierRange(truth: Truth, span: Span): Range {
     return wh * prices[at]![wh > 0 ? "supplierSells" : "supplierBuys"];
   });
   const all = prices.flatMap(({ supplierSells, supplierBuys }) => [supplierSells, supplierBuys]);
-  const [lowest, highest] = [Math.min(...all), Math.max(...all)];
+  const lowest = Math.min(...all);
+  const highest = Math.max(...all);
   const { inWh, outWh } = truth.building.energyIn("main", span);
   // The carry at each end of the span holds up to one tolerance of every meter.
   const tolerance = 2 * truth.siteToleranceWh(span) * Math.max(highest, -lowest);

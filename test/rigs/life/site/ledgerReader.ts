@@ -129,7 +129,8 @@ export class LedgerReader {
     const point = this.#names.get(reading.member);
     if (point === undefined) return;
     if (correction.against === "supplier") {
-      const [wh, cost] = [Number(late.wh), -Number(late.amount)];
+      const wh = Number(late.wh);
+      const cost = -Number(late.amount);
       this.#supplier.push({ ...spanOf(late.from, late.to), wh, cost });
     }
     if (reading.member === MAIN_METERING_POINT) return;

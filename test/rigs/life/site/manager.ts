@@ -135,7 +135,8 @@ export class Manager {
   async sign(): Promise<void> {
     const state = this.#site.agent?.ledger.state;
     if (state === undefined) return;
-    const [last, sequence] = [this.#last, lastSequence(state, GRID_ADMIN)];
+    const last = this.#last;
+    const sequence = lastSequence(state, GRID_ADMIN);
     if (last !== null && sequence < last.sequence) {
       if (state.height <= last.height + 1) return;
       this.lost.push(`${last.content.kind} transaction, accepted at ${timeText(last.atMs)}`);

@@ -6,7 +6,8 @@ export type Range = { readonly low: number; readonly high: number; readonly tole
 
 /** Returns one violation if the figure is outside the range by more than its tolerance, and none otherwise. */
 export function outside(check: string, what: string, figure: number, range: Range): readonly Violation[] {
-  const [low, high] = [range.low - range.tolerance, range.high + range.tolerance];
+  const low = range.low - range.tolerance;
+  const high = range.high + range.tolerance;
   if (low <= figure && figure <= high) return [];
   return [{ check, detail: `${what}: ${figure}, expected ${Math.ceil(low)} to ${Math.floor(high)}` }];
 }

@@ -116,7 +116,8 @@ class SiteRun {
   }
 
   #actionsOf(incident: Incident): readonly Action[] {
-    const [first, last] = [incident.fromMs, incident.toMs];
+    const first = incident.fromMs;
+    const last = incident.toMs;
     switch (incident.kind) {
       case "power-cut":
         return [
@@ -178,7 +179,8 @@ class SiteRun {
   }
 
   #look(isMiddle: boolean): void {
-    const [atMs, reader] = [this.#nowMs, this.#reader];
+    const atMs = this.#nowMs;
+    const reader = this.#reader;
     this.building.totalAt("main", atMs);
     reader.readNewBlocks(atMs);
     const { closedUntilMs, prunedUntilMs } = reader;

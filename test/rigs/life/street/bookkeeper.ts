@@ -76,12 +76,12 @@ function timelyBooking(
 ): TimelyBooking {
   const own = <Entry extends { readonly member: MemberId }>(entries: readonly Entry[]) =>
     entries.filter((entry) => entry.member === member);
-  const [residuals, arrears, rewards] = [own(outcome.residuals), own(adjustments), own(grid?.rewards ?? [])];
+  const residuals = own(outcome.residuals);
+  const arrears = own(adjustments);
+  const rewards = own(grid?.rewards ?? []);
   const arrearsWh = total(arrears, ({ generated, consumed }) => generated - consumed);
-  const [arrearsMoney, reward] = [
-    total(arrears, ({ amount }) => amount),
-    total(rewards, ({ amount }) => amount),
-  ];
+  const arrearsMoney = total(arrears, ({ amount }) => amount);
+  const reward = total(rewards, ({ amount }) => amount);
   return {
     kind: "timely",
     from: at,

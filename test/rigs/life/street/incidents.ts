@@ -105,7 +105,8 @@ async function troubleMeter({ meter, wait }: Scene, trouble: SimulatedMeter["tro
  */
 async function wrongClock({ street, household, wait }: Scene, error: ClockError): Promise<void> {
   const { clockError, truth, home } = household;
-  const [fromMs, offMs] = [street.clock.nowMs(), Math.abs(error.offsetMs)];
+  const fromMs = street.clock.nowMs();
+  const offMs = Math.abs(error.offsetMs);
   const exportedWh = () => {
     home.update();
     return home.counters.connection.outWh;

@@ -76,7 +76,8 @@ export function silences({ days, startHour }: StreetPlan): Incident[] {
 
 export async function playCall(street: Street, { atHour, hours, wh }: Call): Promise<void> {
   await street.until(atHour - CALL_NOTICE_HOURS);
-  const [from, to] = [intervalIndex(intervalOf(atHour)), intervalIndex(intervalOf(atHour + hours))];
+  const from = intervalIndex(intervalOf(atHour));
+  const to = intervalIndex(intervalOf(atHour + hours));
   const spans = [{ from, to, wh: energyWh(wh), price: price(CALL_PRICE) }];
   await street.ledger.administer(() => {
     const word = { kind: "call", spans, number: gridOf(street.ledger.state).words.regulator + 1 } as const;

@@ -50,7 +50,8 @@ export class TruthRecorder {
     if (!this.#home.isSunUp && this.#meters.every(({ installed }) => installed.kind === "inverter"))
       this.#noteAsleep(nowMs);
     const grid = this.#meters.filter(({ installed }) => installed.role === "grid");
-    const [before, counted] = [this.#counted, this.#count(grid)];
+    const before = this.#counted;
+    const counted = this.#count(grid);
     this.#counted = counted;
     // A grid meter knows what crossed the connection, whatever the other meters say.
     const deciding = grid.length > 0 ? grid : this.#meters;

@@ -27,7 +27,8 @@ export class UnreadOutput {
     const areLoadsRead = this.#meters.every(
       (meter) => generation.includes(meter) || answers.get(meter) !== null,
     );
-    let [lateWh, lostWh] = [0, 0];
+    let lateWh = 0;
+    let lostWh = 0;
     for (const meter of generation) {
       const { outWh } = this.#home.counters[meter.installed.place];
       const statedWh = this.#statedWh.get(meter);

@@ -104,7 +104,8 @@ export const METER_KINDS: readonly MeterKind[] = [
 function sender(baudRate: number, telegram: (registers: Registers) => Buffer) {
   return async (registers: Registers): Promise<ConnectedMeter> => {
     const tty = await SimulatedTty.open(() => {});
-    let [isHeard, periods] = [false, 0];
+    let isHeard = false;
+    let periods = 0;
     const timer = setInterval(async () => {
       // Asking for the baud rate starts a process, which is too costly for every telegram.
       if (periods++ % (isHeard ? 16 : 4) === 0) isHeard = (await tty.baudRate()) === baudRate;

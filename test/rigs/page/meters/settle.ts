@@ -26,7 +26,9 @@ export const LIMIT_MS = 240_000;
 const SHORT_INTERVALS = ["--interval-seconds", "6", "--time-lapse", "150"];
 /** Time for the agent to start or to wake up before a full hour. */
 const LEAD_MS = 30_000;
-const [STEPS, STEP_WH, STEP_MS] = [13, 7, 1_000];
+const STEPS = 13;
+const STEP_WH = 7;
+const STEP_MS = 1_000;
 const HOURLY_WH = 1_230;
 
 export async function settle(home: Home): Promise<Settled> {
@@ -97,7 +99,8 @@ async function countAnHour(
 }
 
 async function untilMeasured(data: string, agent: EdsoProcess): Promise<void> {
-  const [client, endsAtMs] = [agentClient(join(data, "agent.sock")), performance.now() + LIMIT_MS];
+  const client = agentClient(join(data, "agent.sock"));
+  const endsAtMs = performance.now() + LIMIT_MS;
   for (;;) {
     await agent.logged("block.committed", agent.named("block.committed").length + 1, LIMIT_MS);
     const intervals = await client.intervals(agent.named("block.committed").at(-1)?.height as never);
@@ -110,7 +113,8 @@ async function untilMeasured(data: string, agent: EdsoProcess): Promise<void> {
 async function settledWh({ kind, data }: Home): Promise<number> {
   const { stdout, stderr } = await edso("statement", "--data", data, "--json");
   const { generated, lateGenerated, consumed, lateConsumed } = JSON.parse(stdout || stderr).energyWh;
-  const [importWh, exportWh] = [consumed + lateConsumed, generated + lateGenerated];
+  const importWh = consumed + lateConsumed;
+  const exportWh = generated + lateGenerated;
   assert.is(kind.counts === "importWh" ? exportWh : importWh, 0);
   return { importWh, exportWh }[kind.counts];
 }

@@ -124,10 +124,8 @@ export class GridBook {
     const made = tradeFuels(settled, (member) => this.#modules.present().members.get(member)!);
     for (const [index, { from, to, wh }] of settled.outcome.trades.entries()) {
       if (!this.#conditions.has(to)) continue;
-      const [{ fuels, area }, seller] = [
-        this.#conditions.get(to)!,
-        this.#modules.present().members.get(from)!,
-      ];
+      const { fuels, area } = this.#conditions.get(to)!;
+      const seller = this.#modules.present().members.get(from)!;
       // Without a settlement a block does not say which fuels a trade took, so the seller must have had enough.
       const taken = settled.settlement === null ? excessFuels(settled, from, seller) : made[index]!;
       const meeting = taken.filter(([one]) => fuels.some((fuel) => fuel === one));

@@ -61,7 +61,8 @@ export function lateAmount(
     const mayBeFree = facts.edition >= 3 && (facts.isIslanded || each.includes(undefined));
     return mayBeFree || prices.length === 0 ? [...prices, 0n] : prices;
   };
-  const [high, low] = [highest(...pricesFrom(from, asked)), lowest(...pricesFrom(since, offered))];
+  const high = highest(...pricesFrom(from, asked));
+  const low = lowest(...pricesFrom(since, offered));
   const change = (energy: bigint) => (energy < 0n ? -up(-energy * high, 1_000n) : down(energy * low, 1_000n));
   return change(generated - met) + change(met - consumed);
 }
@@ -87,13 +88,15 @@ export function ratedLate(facts: PriceFacts, energy: LateEnergy, rated: bigint) 
   const uncarried = [generated - BigInt(earns.length) * rated, consumed - BigInt(costs.length) * rated];
   const resultAt = (met: bigint) => filled(earns, generated - met) - filled(costs, consumed - met);
   // The result is convex in the netted energy, so bisection finds its first minimum.
-  let [met, high] = [lowest(most, highest(energy.met, ...uncarried)), most];
+  let met = lowest(most, highest(energy.met, ...uncarried));
+  let high = most;
   while (met < high) {
     const middle = down(met + high, 2n);
     if (resultAt(middle + 1n) < resultAt(middle)) met = middle + 1n;
     else high = middle;
   }
-  const [sold, bought] = [generated - met, consumed - met];
+  const sold = generated - met;
+  const bought = consumed - met;
   const earned = sold === 0n ? 0n : down(sold * down(filled(earns, sold), sold), 1_000n);
   const paid = bought === 0n ? 0n : up(bought * up(filled(costs, bought), bought), 1_000n);
   return { amount: earned - paid, met };

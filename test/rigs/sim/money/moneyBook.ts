@@ -245,7 +245,8 @@ export class MoneyBook {
     feePerKwh: bigint,
   ): readonly unknown[] {
     const grams = fuels.reduce((total, [fuel, part]) => total + part * gramsOf(policy, fuel), 0n);
-    const [paid, received] = [up(wh * price, 1_000n), down(wh * price, 1_000n)];
+    const paid = up(wh * price, 1_000n);
+    const received = down(wh * price, 1_000n);
     const fee = up(wh * feePerKwh, 1_000n);
     const carbon = up(grams * policy.carbon.rate, 1_000_000n);
     this.#move(to, "fees", fee);

@@ -63,7 +63,8 @@ export class PriceBook {
   /** Checks what an interval with a policy records about the supplier, and returns the errors. */
   enterInterval({ interval, settlement, outcome }: SettledInterval, step: PriceStep): readonly string[] {
     const { counts } = this.#modules;
-    const [{ policy }, payer] = [termsAt(this.facts, interval)!, this.payerAt(interval)];
+    const { policy } = termsAt(this.facts, interval)!;
+    const payer = this.payerAt(interval);
     counts["intervals with weekly prices"] += Number(policy.prices.length === 0);
     counts["intervals with dated prices"] += Number(
       marketPrice(policy, this.#series, interval) !== undefined,

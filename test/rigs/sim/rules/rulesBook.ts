@@ -112,7 +112,8 @@ export class RulesBook {
 
   /** Simulated Byzantine members only submit real, recent contradictions of their own. */
   #proves(evidence: Evidence, nextInterval: number): boolean {
-    const [offender, place] = [offenderOf(evidence), offencePlace(evidence)];
+    const offender = offenderOf(evidence);
+    const place = offencePlace(evidence);
     const latest = 1 + (evidence.kind === "votes" ? this.#height : nextInterval);
     const key = `${offender}/${evidence.kind}`;
     const known = this.#offences.get(key) ?? 0;

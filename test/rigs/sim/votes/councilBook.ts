@@ -240,7 +240,8 @@ export class CouncilBook {
   }
 
   #needed({ motion, by }: Ballot): number {
-    const [all, [part, whole]] = [this.#households.length, this.#constitution!.share];
+    const all = this.#households.length;
+    const [part, whole] = this.#constitution!.share;
     const others = this.#households.filter((id) => id !== memberIn(motion)).length;
     const isEndOfKey = ["stop", "revoke", "rekey"].includes(
       motion.kind === "roster" ? motion.change.kind : motion.kind,

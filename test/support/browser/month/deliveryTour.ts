@@ -104,7 +104,8 @@ async function startBilledStreet(directory: string): Promise<Street> {
   const street = new BilledStreet({ from: "2026-03-30", until: `${MONTH.today} 00:00` });
   street.treasuries.deliversBills = true;
   await street.start();
-  const [data, homeData] = [join(directory, "data"), join(directory, "home")];
+  const data = join(directory, "data");
+  const homeData = join(directory, "home");
   await mkdir(homeData);
   const edso = await street.serve(data);
   await street.serve(homeData, "dep2");
@@ -128,7 +129,9 @@ async function startBilledStreet(directory: string): Promise<Street> {
   await street.street.clock.advance(4_000);
   const gatewayAt = async (at: string): Promise<MonthGateway> => ({
     ...(await startPage(at)),
-    ...{ directory, agent: agentClient(join(at, "agent.sock")), nextBlock: () => street.nextBlock() },
+    directory,
+    agent: agentClient(join(at, "agent.sock")),
+    nextBlock: () => street.nextBlock(),
   });
   const [treasurer, home] = await Promise.all([gatewayAt(data), gatewayAt(homeData)]);
   return {

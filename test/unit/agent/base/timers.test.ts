@@ -20,7 +20,8 @@ test.after.each(() => {
 });
 
 test("callbacks that are due in the same millisecond share a timer, and run in the order of asking", async () => {
-  const [before, calls] = [armedTimers(), [] as string[]];
+  const before = armedTimers();
+  const calls = [] as string[];
   const again = () => calls.push("again");
   after(1.2, () => calls.push("first"));
   after(1.9, again);
@@ -33,7 +34,8 @@ test("callbacks that are due in the same millisecond share a timer, and run in t
 
 test("cancelling one callback keeps the others, and cancelling the last frees the timer", () => {
   const before = armedTimers();
-  const [one, other] = [after(5, () => {}), after(5, () => {})];
+  const one = after(5, () => {});
+  const other = after(5, () => {});
   one();
   assert.is(armedTimers() - before, 1);
   other();

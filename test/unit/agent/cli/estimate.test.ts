@@ -104,7 +104,8 @@ test("prices may have a decimal comma or a unit, and the trade price may be half
 test("a policy's currency is used, and who pays the supplier does not change the costs", async () => {
   const inEuros = (payer: string) =>
     `${POLICY.replace("creditLimit: 100", "creditLimit: 0.9")}currency: EUR\nsupplierPaidBy: ${payer}\n`;
-  const [homes, street] = [await withPolicy(inEuros("homes")), await withPolicy(inEuros("street"))];
+  const homes = await withPolicy(inEuros("homes"));
+  const street = await withPolicy(inEuros("street"));
   assert.is(homes.currency, "EUR");
   for (const view of [homes, street]) assert.equal(costs(view), costs(await withPolicy(POLICY)));
   assert.not.match(homes.warnings.join(), "credit limit");

@@ -78,10 +78,8 @@ test("fractions of a Wh add up over the period", async () => {
 
 test("Czechia and Spain give equal shares unless a file gives others", async () => {
   // b gets 1000 + 0 in Czechia, where a takes the other half, and half of the hour's net 500 in Spain.
-  const [czech, spanish] = [
-    await estimateOf(METERS, "--scheme", "cz"),
-    await estimateOf(METERS, "--scheme", "es"),
-  ];
+  const czech = await estimateOf(METERS, "--scheme", "cz");
+  const spanish = await estimateOf(METERS, "--scheme", "es");
   assert.equal([trades(czech), czech.currency], ["a +1000 -2000, b +1000 -0", "CZK"]);
   assert.equal([trades(spanish), spanish.intervalSeconds], ["a +0 -250, b +250 -0", 3_600]);
   assert.match(spanish.assumptions.join(), "has the same share");

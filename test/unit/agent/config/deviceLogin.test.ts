@@ -24,7 +24,8 @@ test("is read as it was written", () =>
 
 test("fits into a backup", () =>
   withTemporaryDirectory(async (directory) => {
-    const [file, keys] = [join(directory, "edso.yaml"), join(directory, "keys")];
+    const file = join(directory, "edso.yaml");
+    const keys = join(directory, "keys");
     await mkdir(keys);
     await writeFile(file, `name: dep1\ndataDirectory: .\n${LINES}`);
     await addMeterKey(keys, { user: null, secret: "t".repeat(2048), certificate: "ab".repeat(32) });

@@ -39,7 +39,8 @@ files("writers that run at the same time leave one complete file and no temporar
 
 files("a temporary file that a power cut left behind does not reach the new file", () =>
   withTemporaryDirectory(async (directory) => {
-    const [path, temporary] = [join(directory, "file"), join(directory, "file.new")];
+    const path = join(directory, "file");
+    const temporary = join(directory, "file.new");
     await writeFile(temporary, "the longer half of an earlier write");
     await replaceDurably(path, "new", { temporary });
     assert.is(await readFile(path, "utf8"), "new");
@@ -49,7 +50,8 @@ files("a temporary file that a power cut left behind does not reach the new file
 
 files("a write that fails keeps the previous content", () =>
   withTemporaryDirectory(async (directory) => {
-    const [path, temporary] = [join(directory, "file"), join(directory, "file.new")];
+    const path = join(directory, "file");
+    const temporary = join(directory, "file.new");
     await writeFile(path, "old");
     await mkdir(temporary);
     const failure = await replaceDurably(path, "new", { temporary }).catch((error) => error);

@@ -61,8 +61,11 @@ test("yields the blocks before one that cannot be read", async () => {
 });
 
 test("a cached or anticipated signature check validates nothing else", async () => {
-  const [secret, other] = [new Uint8Array(32).fill(1), new Uint8Array(32).fill(2)];
-  const [key, signature, verify] = [publicKeyOf(secret), signMessage(secret, secret), batchVerify()];
+  const secret = new Uint8Array(32).fill(1);
+  const other = new Uint8Array(32).fill(2);
+  const key = publicKeyOf(secret);
+  const signature = signMessage(secret, secret);
+  const verify = batchVerify();
   assert.is(verify(key, secret, signature), true);
   assert.is(verify(publicKeyOf(other), secret, signature), false);
   const judged = verify.together(() => {

@@ -4,7 +4,8 @@ import * as assert from "uvu/assert";
 import { firstBlockReaching } from "../../../../agent/history/storedBlocks.ts";
 
 const test = suite("block search");
-const [LOW, FIRST_INTERVAL] = [10, 1_000];
+const LOW = 10;
+const FIRST_INTERVAL = 1_000;
 
 /** Returns a ledger whose blocks, from height LOW on, settle the given numbers of intervals. */
 function ledgerOf(lengths: readonly number[]) {

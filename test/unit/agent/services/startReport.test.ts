@@ -10,8 +10,11 @@ import { FakeClock } from "../../../support/fakes/fakeClock.ts";
 const test = suite("the report of a start");
 
 function watched() {
-  const [clock, logger, stop] = [new FakeClock(), eventLog(), new AbortController()];
-  const [news, notes] = [[] as ServiceNotification[], [] as (string | null)[]];
+  const clock = new FakeClock();
+  const logger = eventLog();
+  const stop = new AbortController();
+  const news = [] as ServiceNotification[];
+  const notes = [] as (string | null)[];
   const manager = { notify: (one: ServiceNotification) => void news.push(one) };
   const keepNote = async (line: string | null) => void notes.push(line);
   const run = (start: (progress: StartProgress) => Promise<void>) =>

@@ -20,7 +20,8 @@ const messages = await import("../../../../agent/ui/home/messages.ts");
 await messages.loadTexts();
 const texts = messages.t.best;
 
-const [QUARTER_MS, HOUR_MS] = [900_000, 3_600_000];
+const QUARTER_MS = 900_000;
+const HOUR_MS = 3_600_000;
 /** 08:20 in Vienna. */
 const NOW_MS = Date.parse("2027-05-03T06:20Z");
 const RUNNING = Math.floor(NOW_MS / QUARTER_MS);

@@ -183,11 +183,16 @@ function screenOf(one: Case) {
     isCurrent: true,
   };
   const live = {
-    ...{ nowMs: NOW_MS, todayMs: NOW_MS, seconds: 0, power },
+    nowMs: NOW_MS,
+    todayMs: NOW_MS,
+    seconds: 0,
+    power,
     street: { id: "oak-road", mode, intervalMs: QUARTER_MS, firstInterval: 0, timeLapse: 1 },
     health: [{ part: "books", state: one.hasFault ? "bad" : "well", causes: [] }],
     home: {
-      ...{ sharing, supplierPaidBy: sharing === "joint" ? "street" : "homes", orders: [] },
+      sharing,
+      supplierPaidBy: sharing === "joint" ? "street" : "homes",
+      orders: [],
       surplus: { unclaimedW: one.signalW },
       account: { balance: one.hasCredit ? "0" : "-5000000", creditLimit: "5000000" },
     },

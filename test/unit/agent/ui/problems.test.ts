@@ -53,7 +53,8 @@ test("every health code has a cause and an action in English and in German, with
   );
   for (const kind of HEALTH_CODES.map(kindOf))
     for (const field of ["title", "means", "action"] as const) {
-      const [english, german] = [enHealth.problems[kind][field], deHealth.problems[kind][field]];
+      const english = enHealth.problems[kind][field];
+      const german = deHealth.problems[kind][field];
       assert.ok(english !== "" && german !== "" && english !== german, `${kind} ${field}`);
       assert.not.match(english + german, /edso|`|[A-Z]{2}_[A-Z]|\.yaml|docs\//);
     }

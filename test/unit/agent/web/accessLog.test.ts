@@ -11,8 +11,10 @@ const MINUTES_A_DAY = 1_440;
 
 test("an open dashboard costs one write a day, a new client is written sooner, and a stop writes the rest", () =>
   withTemporaryDirectory(async (directory) => {
-    const [files, realNow] = [new OwnerFiles(directory, randomBytes), performance.now];
-    const [write, writtenAt] = [files.write.bind(files), [] as number[]];
+    const files = new OwnerFiles(directory, randomBytes);
+    const realNow = performance.now;
+    const write = files.write.bind(files);
+    const writtenAt = [] as number[];
     let minute = 0;
     files.write = async () => void writtenAt.push(minute);
     performance.now = () => minute * 60_000;

@@ -7,7 +7,8 @@ import { meanPowers } from "../../../../agent/core/forecast/meanPower.ts";
 import { streetBalanceWh } from "../../../../agent/core/ledger/reports/streetBalance.ts";
 import { intervalIndex } from "../../../../agent/core/units.ts";
 
-const [HOUR_MS, QUARTER_MS] = [3_600_000, 900_000];
+const HOUR_MS = 3_600_000;
+const QUARTER_MS = 900_000;
 const TIMING = { intervalMs: QUARTER_MS, timeLapse: 1, firstInterval: intervalIndex(0) };
 
 const test = suite("the forecast");
@@ -86,7 +87,8 @@ for (const [change, end] of [
   });
 
 test("it begins with the current hour if the ledger is behind, and with the ledger's end if the clock is", () => {
-  const [end, balances] = [Date.parse("2027-05-01T06:00Z"), sunnyUntil("2027-05-01T06:00Z", 200)];
+  const end = Date.parse("2027-05-01T06:00Z");
+  const balances = sunnyUntil("2027-05-01T06:00Z", 200);
   const [ahead, behind] = [end + 4.5 * HOUR_MS, 0].map((nowMs) => forecastOf(balances, TIMING, nowMs));
   assert.equal(ahead?.hours[0], { fromMs: end + 4 * HOUR_MS, toMs: end + 5 * HOUR_MS, spareW: 4_000 });
   assert.equal(

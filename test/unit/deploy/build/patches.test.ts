@@ -115,7 +115,8 @@ test("a server answers as it does with Node's classes, without loading Node's fe
         console.log(JSON.stringify({ answers, loaded }));
         server.close();
       });`;
-    const [stdin, outfile] = [{ contents, resolveDir: import.meta.dirname }, join(directory, "server.cjs")];
+    const stdin = { contents, resolveDir: import.meta.dirname };
+    const outfile = join(directory, "server.cjs");
     const served = async (applied: typeof patches.WITHOUT_FETCH) => {
       await withPatches(applied, (plugins) =>
         build({ stdin, bundle: true, platform: "node", outfile, plugins }),
@@ -124,7 +125,8 @@ test("a server answers as it does with Node's classes, without loading Node's fe
         execFileSync(process.execPath, [outfile], { cwd: directory, encoding: "utf8", env: {} }),
       );
     };
-    const [own, patched] = [await served([]), await served(patches.WITHOUT_FETCH)];
+    const own = await served([]);
+    const patched = await served(patches.WITHOUT_FETCH);
     assert.equal([patched, own.loaded.length], [{ answers: own.answers, loaded: [] }, 3]);
     assert.equal(
       own.answers.map(([status]: number[]) => status),

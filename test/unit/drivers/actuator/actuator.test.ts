@@ -94,7 +94,8 @@ test("the hold is stored before anything is written, and dropped after the resto
 test("repeating a limit with the same end leaves its hold unchanged", async () => {
   for (const { actuator, holds, clock } of [inverter(), relay(false)]) {
     await actuator.limit({ limitPermille: 405, holdS: 900 });
-    const [hold, from] = [actuator.hold(), holds.kept.length];
+    const hold = actuator.hold();
+    const from = holds.kept.length;
     for (clock.nowMs = 30_400; clock.nowMs < 900_000; clock.nowMs += 30_000)
       await actuator.limit({ limitPermille: 405, holdS: Math.ceil((900_000 - clock.nowMs) / 1000) });
     assert.equal(

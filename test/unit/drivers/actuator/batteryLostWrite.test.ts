@@ -9,7 +9,10 @@ import { memoryHolds } from "../../../support/fakes/actuatorHolds.ts";
 
 /** The first register of model 124, and the offsets of its points. @source sunspec/models, model_124.json */
 const MODEL = 40_070;
-const [MODE, RESERVE, OUT_RATE, IN_RATE] = [5, 7, 12, 13];
+const MODE = 5;
+const RESERVE = 7;
+const OUT_RATE = 12;
+const IN_RATE = 13;
 const IDLE = {
   2: [5_000],
   5: [0],

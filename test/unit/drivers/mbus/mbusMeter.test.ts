@@ -86,7 +86,8 @@ async function counters(meter: Meter) {
 
 test("the first sample reads all telegrams, and later ones only those that they need", async () => {
   const { meter, sent } = busOf([electricityMeter("gavazzi", 3, "10000003", FIXED)]);
-  const [home, flat] = [meter(3), meter(10_000_003, { use: "import-only" })];
+  const home = meter(3);
+  const flat = meter(10_000_003, { use: "import-only" });
   for (const requests of ["40 7b 5b 7b 5b", "40 7b 5b 7b"])
     assert.equal([await counters(home), sent()], [[5_000, 300], requests]);
   assert.equal([await counters(flat), sent()], [[5_000, 300], "select 7b 5b 7b 5b"]);
@@ -137,10 +138,8 @@ test("a meter that always announces more is read once around, and an endless log
 });
 
 test("a replaced meter is read by its own layout and gives its own number", async () => {
-  const [old, next] = [
-    electricityMeter("standard", 1, "10000001", FIXED),
-    electricityMeter("abb", 1, "20000002", FIXED),
-  ];
+  const old = electricityMeter("standard", 1, "10000001", FIXED);
+  const next = electricityMeter("abb", 1, "20000002", FIXED);
   const one = busOf([old, next]).meter(1, { invert: true });
   next.isOff = true;
   assert.equal([await counters(one), await one.meterSerial()], [[300, 5_000], "10000001"]);

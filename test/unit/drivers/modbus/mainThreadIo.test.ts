@@ -37,7 +37,8 @@ test("reads what has arrived itself, and leaves empty reads, failures and closed
 
 test("writes itself, and leaves a write that fails to the library", () =>
   withTemporaryDirectory(async (directory) => {
-    const [fd, inPool] = [openSync(join(directory, "line"), "w"), [] as string[]];
+    const fd = openSync(join(directory, "line"), "w");
+    const inPool = [] as string[];
     const write = async (buffer: Buffer) => void inPool.push(`${buffer}`);
     const port: OpenPort = { fd, poller: new EventEmitter(), read: () => Promise.reject(IN_POOL), write };
     useMainThread(port);

@@ -7,7 +7,9 @@ import { CHAIN, simulatedLimiter } from "../../../../drivers/simulator/limiter.t
 
 /** Model 123 follows model 1 of 66 registers. The offsets are worked out from the models. */
 const CONTROLS = CHAIN + 70;
-const [LIMIT, REVERT, ENABLE] = [CONTROLS + 5, CONTROLS + 7, CONTROLS + 9];
+const LIMIT = CONTROLS + 5;
+const REVERT = CONTROLS + 7;
+const ENABLE = CONTROLS + 9;
 /** A virtual minute is a second. */
 const TIME = { startedAtMs: unixMs(0), startMinute: 540, timeLapse: 60 };
 

@@ -201,7 +201,8 @@ lists("a power list is shown without counters, and the brief list of import powe
 });
 
 lists("a meter that sends its counters often is not taken for an hourly one", () => {
-  const [counters, power] = [framed(DLMS_LISTS.kaifaCounters(VALUES)), framed(DLMS_LISTS.kaifaPower(VALUES))];
+  const counters = framed(DLMS_LISTS.kaifaCounters(VALUES));
+  const power = framed(DLMS_LISTS.kaifaPower(VALUES));
   assert.is(hear(Buffer.concat([power, counters, counters, power])).at(-1), "no-counter");
 });
 
@@ -241,8 +242,9 @@ function hear(
   format: TelegramFormat = "dlms",
   pieceBytes = 4_096,
 ): unknown[] {
-  const [selector, heard] = [new TelegramSelector(format, key), [] as unknown[]];
-  for (let [from, to] = [0, 0]; to < stream.length; ) {
+  const selector = new TelegramSelector(format, key);
+  const heard = [] as unknown[];
+  for (let from = 0, to = 0; to < stream.length; ) {
     to += pieceBytes;
     for (
       let found = findTelegram(stream.subarray(from, to), key);

@@ -31,9 +31,18 @@ const test = suite("drivers/telegram/formats");
 
 test("a Linky producer's frame gives both counters, and its apparent power is not an active power", () => {
   assert.equal(read(linkyStandard({ importWh: 11_604_109, exportWh: 671_631, apparentVa: 900, phases: 3 })), {
-    ...{ activeEnergyImport: 11_604_109, activeEnergyExport: 671_631, apparentPower: 900 },
-    ...{ apparentPowerL1: 300, apparentPowerL2: 300, apparentPowerL3: 300 },
-    ...{ voltageL1: 231, voltageL2: 231, voltageL3: 231, currentL1: 2, currentL2: 2, currentL3: 2 },
+    activeEnergyImport: 11_604_109,
+    activeEnergyExport: 671_631,
+    apparentPower: 900,
+    apparentPowerL1: 300,
+    apparentPowerL2: 300,
+    apparentPowerL3: 300,
+    voltageL1: 231,
+    voltageL2: 231,
+    voltageL3: 231,
+    currentL1: 2,
+    currentL2: 2,
+    currentL3: 2,
   });
 });
 

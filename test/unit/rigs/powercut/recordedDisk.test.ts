@@ -82,7 +82,8 @@ recorded("a cut changes neither the disk nor an earlier image", () => {
 });
 
 recorded("the same seed cuts the same", () => {
-  const [one, other] = [cut(written(), "torn", 7), cut(written(), "torn", 7)];
+  const one = cut(written(), "torn", 7);
+  const other = cut(written(), "torn", 7);
   assert.equal(on(one.pages).read(0, SIZE), on(other.pages).read(0, SIZE));
   assert.equal([one.unflushedWrites, one.unflushedSectors], [2, (2 * PAGE_BYTES) / SECTOR_BYTES]);
 });

@@ -54,7 +54,8 @@ test("is not empty: on some seeds changes take effect, and others have none", ()
 test("applies a change from two heights after its block, with its quorum and its number of Byzantine voters", () => {
   const book = bookOf();
   assert.equal(book.enter(7, [settled(revoke("dep1"), null)]), []);
-  const [before, after] = [book.at(8), book.at(9)];
+  const before = book.at(8);
+  const after = book.at(9);
   assert.equal([before.voters.length, before.quorum, before.liars], [4, 3, 1]);
   assert.equal([after.voters.length, after.quorum, after.liars], [3, 2, 0]);
   assert.is(after.members.has(id("dep1")), false);

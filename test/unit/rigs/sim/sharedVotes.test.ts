@@ -35,7 +35,9 @@ function assertSame(kept: Keeper, expected: Keeper, rounds: number): void {
 
 function drawnVote(random: () => number, rounds: number) {
   const pick = <T>(items: readonly T[]): T => items[Math.floor(random() * items.length)]!;
-  const [voter, at, hash] = [pick(VOTERS), Math.floor(random() * rounds), pick(HASHES)];
+  const voter = pick(VOTERS);
+  const at = Math.floor(random() * rounds);
+  const hash = pick(HASHES);
   return pick([
     prepareBy(voter, at, hash),
     commitBy(voter, at, hash),

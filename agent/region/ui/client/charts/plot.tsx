@@ -7,9 +7,12 @@ import { nowMs } from "../session.ts";
 import { localTime, time } from "../times.ts";
 import { areaPath, type Chart, type Column, type Extents, extentsOf, linePath } from "./series.ts";
 
-const [HEIGHT, ABOVE, BELOW] = [220, 28, 36];
+const HEIGHT = 220;
+const ABOVE = 28;
+const BELOW = 36;
 /** The strip below the plot that marks incomplete columns. */
-const [STRIP_GAP, STRIP_HEIGHT] = [6, 4];
+const STRIP_GAP = 6;
+const STRIP_HEIGHT = 4;
 const PIXELS_PER_TICK = 36;
 const DAY_MS = 86_400_000;
 
@@ -22,7 +25,8 @@ export function Plot({ chart, chosen, ...attributes }: Props): VNode {
   const { columns, series, height = HEIGHT } = chart;
   const extents = extentsOf(series);
   const scale = scaleOf([...extents, ...series.map(({ range = [] }) => range)], height);
-  const [bottom, whole] = [ABOVE + height, ABOVE + height + BELOW];
+  const bottom = ABOVE + height;
+  const whole = ABOVE + height + BELOW;
   const marks = (isMarked: (column: Column, at: number) => boolean, from = ABOVE, to = bottom) => {
     const marked: Extents = columns.map((column, at) => (isMarked(column, at) ? [from, to] : null));
     return areaPath(marked, (y) => y, false);
@@ -67,7 +71,8 @@ function scaleOf(extents: readonly Extents[], height: number): Scale {
   const least = values.reduce((one, other) => Math.min(one, other), 0);
   const most = values.reduce((one, other) => Math.max(one, other), least === 0 ? 1 : 0);
   const step = Math.max(1, tickStep(most - least, Math.floor(height / PIXELS_PER_TICK)));
-  const [low, high] = [Math.floor(least / step) * step, Math.ceil(most / step) * step];
+  const low = Math.floor(least / step) * step;
+  const high = Math.ceil(most / step) * step;
   const y = (value: number) => Math.round(10 * (ABOVE + ((high - value) * height) / (high - low))) / 10;
   return { low, high, step, y };
 }
@@ -121,7 +126,8 @@ function TimeAxis({ columns, y }: AxisProps): VNode {
 
 function labelOf({ fromMs, toMs }: Column, days: number): string | null {
   const local = localTime.textOf(fromMs);
-  const [day, { minuteOfDay }] = [Number(local.slice(8, 10)), localTime.at(fromMs)];
+  const day = Number(local.slice(8, 10));
+  const { minuteOfDay } = localTime.at(fromMs);
   const isDay = toMs - fromMs > DAY_MS / 2;
   if (!isDay && days < 0.3) return minuteOfDay % 30 === 0 ? time("clock", fromMs) : null;
   if (!isDay && days < 1.5) return minuteOfDay % 180 === 0 ? time("clock", fromMs) : null;

@@ -77,7 +77,8 @@ export function linePath({ shape, values, isDown }: Series, place: (value: numbe
   const y = (value: number) => place(isDown ? -value : value);
   const parts = values.map((value, at) => {
     if (value === null) return "";
-    const [isFirst, isLast] = [(values[at - 1] ?? null) === null, (values[at + 1] ?? null) === null];
+    const isFirst = (values[at - 1] ?? null) === null;
+    const isLast = (values[at + 1] ?? null) === null;
     if (shape === "line" && !(isFirst && isLast)) return `${isFirst ? "M" : "L"}${at + 0.5} ${y(value)}`;
     return `${isFirst ? `M${at} ` : "V"}${y(value)}h1`;
   });

@@ -16,7 +16,9 @@ import { daysText, spanText } from "../times.ts";
 
 export function AccessLogScreen({ view }: ScreenProps): VNode {
   // The log is paged by the number of an entry, so that new entries do not shift the pages.
-  const [area, entry, before] = [parameter("area"), parameter("entry"), parameter("page")];
+  const area = parameter("area");
+  const entry = parameter("entry");
+  const before = parameter("page");
   const download = withQuery("reports/access.csv", { area, entry, separator: SEPARATOR });
   return (
     <>

@@ -113,7 +113,8 @@ function StatesBar(deployment: Deployment): VNode {
   const whole = Math.max(1, addressed(deployment));
   let reached = 0;
   const parts = STATES.filter((state) => state !== "left-out").map((state) => {
-    const [x, width] = [reached, (100 * deployment.streets[state]) / whole];
+    const x = reached;
+    const width = (100 * deployment.streets[state]) / whole;
     reached += width;
     return <rect class={TONES[state]} x={`${x}%`} width={`${width}%`} height="100%" />;
   });

@@ -169,7 +169,8 @@ function Charts({ figures, days, columns }: ChartProps): VNode {
 function priceSeries(days: readonly DayFigures[]): readonly Series[] {
   const values = (name: PriceName) => days.map(({ figures }) => priceOf(figures, name));
   const range = days.map(({ figures }) => {
-    const [low, high] = [priceOf(figures, "lowestMicroPerKwh"), priceOf(figures, "highestMicroPerKwh")];
+    const low = priceOf(figures, "lowestMicroPerKwh");
+    const high = priceOf(figures, "highestMicroPerKwh");
     return low === null || high === null ? null : ([low, high] as const);
   });
   return [

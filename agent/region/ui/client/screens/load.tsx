@@ -158,7 +158,8 @@ function ForecastErrors({ forecastError }: SupplierReport): VNode {
   ];
   const day = (date: string) => time("date", localTime.instantOf(date));
   const note = t.load.errorNote(day(forecastError.from), day(daysLater(forecastError.to, -1)));
-  const [title, isKnown] = [t.load.errorTitle, rows.some(({ error }) => error !== null)];
+  const title = t.load.errorTitle;
+  const isKnown = rows.some(({ error }) => error !== null);
   return (
     <Section id="forecast-error" title={title} download={async () => csvRowsOf(columns, rows)}>
       {isKnown && <p class="quiet">{note}</p>}

@@ -91,7 +91,8 @@ test("polls only with consent, renews no claim for a silent evcc, and reports it
   const clock = new FakeClock();
   const calls: unknown[] = [];
   const demand = { minW: 1_380, maxW: 3_680, powerW: 0 };
-  let [claims, answer]: [boolean, EvccAnswer] = [false, { kind: "read", demand }];
+  let claims: boolean = false;
+  let answer: EvccAnswer = { kind: "read", demand };
   const advice = () => surplusAdvice({ consent: { claims, sharesPower: false } });
   const noted = (call: unknown) => calls.push(call) && advice();
   const service = new EvccClaims({

@@ -30,7 +30,8 @@ const test = suite("the money counter");
 
 test("cost and compensation include the home's own supplier, at 0.20, 0.32 and 0.08 a kWh", () =>
   withTemporaryDirectory(async (directory) => {
-    const [seller, buyer] = [counterOf(directory, "a"), counterOf(directory, "b")];
+    const seller = counterOf(directory, "a");
+    const buyer = counterOf(directory, "b");
     assert.equal(
       [await seller(0), await buyer(0)],
       [

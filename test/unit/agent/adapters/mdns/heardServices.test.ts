@@ -4,7 +4,8 @@ import * as assert from "uvu/assert";
 import { HeardServices } from "../../../../../agent/adapters/mdns/heardServices.ts";
 
 const test = suite("services heard by mDNS");
-const [SERVICE, ADDRESS] = ["_hwenergy._tcp", "192.168.1.20"];
+const SERVICE = "_hwenergy._tcp";
+const ADDRESS = "192.168.1.20";
 
 function recordsOf(instance: string, address = ADDRESS) {
   const name = `${instance}.${SERVICE}.local`;
@@ -17,7 +18,8 @@ function recordsOf(instance: string, address = ADDRESS) {
 }
 
 test("asks for the records that did not come with a name, and joins the responses", () => {
-  const [heard, [pointer, ...others]] = [new HeardServices([SERVICE]), recordsOf("p1meter-334455")];
+  const heard = new HeardServices([SERVICE]);
+  const [pointer, ...others] = recordsOf("p1meter-334455");
   const asked = () => heard.questions().map(({ type }) => type);
   heard.add({ answers: [pointer] }, ADDRESS);
   assert.equal([heard.services(), asked()], [[], ["PTR", "SRV", "TXT"]]);
@@ -28,7 +30,8 @@ test("asks for the records that did not come with a name, and joins the response
 });
 
 test("a goodbye withdraws only the sender's own service", () => {
-  const [heard, answers] = [new HeardServices([SERVICE]), recordsOf("meter")];
+  const heard = new HeardServices([SERVICE]);
+  const answers = recordsOf("meter");
   heard.add({ answers }, ADDRESS);
   const goodbye = { answers: answers.map((one) => ({ ...one, ttl: 0 })) };
   heard.add(goodbye, "192.168.1.66");

@@ -10,7 +10,8 @@ const test = suite("member search");
 function network() {
   const clock = new FakeClock();
   const wire = new EventEmitter();
-  const [found, sent]: [string[], string[]] = [[], []];
+  const found: string[] = [];
+  const sent: string[] = [];
   const join = (selfPeerId: string, first: string, wanted: readonly string[] = []) => {
     let address = first;
     const send = (event: string) => (packet: unknown) => {

@@ -34,7 +34,8 @@ test("keys are a prefix and a fixed width", () => {
 
 test("the range of history entries above a height covers exactly the higher heights", () => {
   const isIn = (above: number, at: number) => {
-    const [{ gte, lt }, key] = [changesAbove(height(above)), changeKey(height(at))];
+    const { gte, lt } = changesAbove(height(above));
+    const key = changeKey(height(at));
     return Buffer.compare(gte, key) <= 0 && Buffer.compare(key, lt) < 0;
   };
   assert.equal(

@@ -12,7 +12,8 @@ const test = suite("scan copies");
 test("removes the old copies of ended processes, and follows no link", () =>
   withTemporaryDirectory(async (folder) => {
     const nowMs = Date.now() + 3_600_000;
-    const [young, link] = [`edso-scan-${ENDED}-young0`, `edso-scan-${ENDED}-link00`];
+    const young = `edso-scan-${ENDED}-young0`;
+    const link = `edso-scan-${ENDED}-link00`;
     const abandoned = [`edso-scan-${ENDED}-killed`, `edso-scan-${process.pid}-former`];
     const kept = [young, `edso-scan-${process.ppid}-living`, "ledger"];
     for (const name of [...abandoned, ...kept]) await mkdir(join(folder, name));

@@ -15,7 +15,8 @@ const test = suite("the health file");
 test("passes errors and warnings on to status.txt, but no notes", () =>
   withTemporaryDirectory(async (root) => {
     mkdirSync(join(root, "run/edso"), { recursive: true });
-    const [path, clock] = [join(root, "run/edso/health.json"), new FakeClock()];
+    const path = join(root, "run/edso/health.json");
+    const clock = new FakeClock();
     const health = healthWith(["error", "DISK_READ_ONLY"], ["info", "VOTE_DUE"]);
     const view = { status: async () => ({ ...statusAt(1), health }), onHealthChange: () => () => {} };
     const stop = keepHealthFile(path, view, { clock, logger: eventLog() });
@@ -29,7 +30,8 @@ test("passes errors and warnings on to status.txt, but no notes", () =>
 
 test("takes up a fault that has changed although nothing began or ended", () =>
   withTemporaryDirectory(async (root) => {
-    const [path, clock] = [join(root, "health.json"), new FakeClock()];
+    const path = join(root, "health.json");
+    const clock = new FakeClock();
     let health = healthWith(["warning", "DRIVER_PORT_GONE"]);
     const view = { status: async () => ({ ...statusAt(1), health }), onHealthChange: () => () => {} };
     const stop = keepHealthFile(path, view, { clock, logger: eventLog() });

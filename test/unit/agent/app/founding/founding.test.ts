@@ -254,7 +254,8 @@ test("a used code cannot be used again", () =>
 test("a founder that vanishes is replaced by another one", () =>
   onNetwork(async ({ add }) => {
     const vanishing = await add("haus1");
-    const [second, third] = [await add("haus2"), await add("haus3")];
+    const second = await add("haus2");
+    const third = await add("haus3");
     await confirm(vanishing, second);
     await confirm(vanishing, third);
     await vanishing.stop();
@@ -269,7 +270,9 @@ test("a founder that vanishes is replaced by another one", () =>
 
 test("a founder learns before it signs that a neighbour has joined another founder", () =>
   onNetwork(async ({ add }) => {
-    const [first, second, third] = [await add("haus1"), await add("haus2"), await add("haus3")];
+    const first = await add("haus1");
+    const second = await add("haus2");
+    const third = await add("haus3");
     const fourth = await add("haus4");
     await confirm(first, third);
     await confirm(first, fourth);
@@ -285,8 +288,10 @@ test("a founder learns before it signs that a neighbour has joined another found
 
 test("when two gateways found a street at once, neither accepts the other until one gives up", () =>
   onNetwork(async ({ add }) => {
-    const [first, second] = [await add("haus1"), await add("haus2")];
-    const [third, fourth] = [await add("haus3"), await add("haus4")];
+    const first = await add("haus1");
+    const second = await add("haus2");
+    const third = await add("haus3");
+    const fourth = await add("haus4");
     await confirm(first, third);
     await confirm(second, fourth, "other");
     await failsWith(() => confirm(first, second), "FOUNDING_REFUSED");
@@ -300,7 +305,8 @@ test("when two gateways found a street at once, neither accepts the other until 
 test("a neighbour that is off when the street begins gets the genesis once it is back", () =>
   onNetwork(async ({ add, board }) => {
     const founder = await add("haus1");
-    const [second, third] = [await add("haus2"), await add("haus3")];
+    const second = await add("haus2");
+    const third = await add("haus3");
     await confirm(founder, second);
     await confirm(founder, third);
     await third.stop();
@@ -345,7 +351,8 @@ test("two gateways of one name are told apart by address, and only one gets into
 
 test("only the founder can deliver a genesis, and only that of its street", () =>
   onNetwork(async ({ add }) => {
-    const [founder, neighbour] = [await add("haus1"), await add("haus2")];
+    const founder = await add("haus1");
+    const neighbour = await add("haus2");
     const other = await add("haus3");
     await confirm(other, await add("haus4"), "other");
     await other.running.founding.createStreet({ ...LINDENWEG, microgridId: "other" }, PASSPHRASE);
@@ -454,7 +461,9 @@ test("a consent covers no wider terms and no other Regulator, and a later home i
       openAdmin: async () => admin,
       agent: agent as unknown as FoundingOptions["agent"],
     });
-    const [neighbour, late, { founding }] = [await add("haus2"), await add("haus3"), founder.running];
+    const neighbour = await add("haus2");
+    const late = await add("haus3");
+    const { founding } = founder.running;
     await confirm(founder, neighbour);
     const records = { keepers: null, copies: 3, inquiryDays: 30 };
     const create = () => founding.createStreet({ ...LINDENWEG, records, regulatorKey: PUBLIC_KEY }, "");
@@ -492,7 +501,8 @@ test("a consent covers no wider terms and no other Regulator, and a later home i
 
 test("nothing is founded without a household, under two names or with no interval", () =>
   onNetwork(async ({ add, board, parent }) => {
-    const [founder, neighbour] = [await add("haus1"), await add("haus2")];
+    const founder = await add("haus1");
+    const neighbour = await add("haus2");
     const { founding } = founder.running;
     await confirm(founder, neighbour);
     await failsWith(

@@ -54,7 +54,8 @@ test("a grid meter gives its two registers, other homes their own meters, and a 
 });
 
 test("late readings and earlier keys count, and pruned blocks are reported", async () => {
-  const [disk, { context }] = [await agedLedger(), agedStreet()];
+  const disk = await agedLedger();
+  const { context } = agedStreet();
   const measured = async (from: StoreDisk, first: number, end: number) => {
     const { texts, prunedHours } = await hoursOf(from, context, ["dep5"], first, end);
     return [texts[0]?.replace(/\d+\/\d+/g, "x"), prunedHours];

@@ -239,7 +239,8 @@ test(
     const { directory, file, config, start } = gateway;
     const record = join(directory, "settings-change.json");
     await config("set log.level debug");
-    const [changed, waiting] = [textOf(file), textOf(record)];
+    const changed = textOf(file);
+    const waiting = textOf(record);
     await start(failsOnDebug);
     const undone = textOf(record);
     for (const [text, stored] of [

@@ -49,7 +49,9 @@ async function abstentionIn(data: string) {
 
 test("restores a pruned ledger with its statements, and a gateway with neighbours does not vote at first", () =>
   withTemporaryDirectory(async (root) => {
-    const [data, file, back] = [join(root, "dep1"), join(root, "dep1.backup"), join(root, "back")];
+    const data = join(root, "dep1");
+    const file = join(root, "dep1.backup");
+    const back = join(root, "back");
     await unpack("prunedLedger", data);
     await REAL_DISK.createKeys(join(data, "keys"));
     const made = await run(["backup", "--full", "--data", data, "--out", file]);
@@ -66,7 +68,9 @@ test("restores a pruned ledger with its statements, and a gateway with neighbour
 
 test("restores a site's files byte for byte, lets its only gateway vote, and refuses a wrong or damaged file", () =>
   withTemporaryDirectory(async (root) => {
-    const [data, file, back] = [join(root, "site"), join(root, "site.backup"), join(root, "back")];
+    const data = join(root, "site");
+    const file = join(root, "site.backup");
+    const back = join(root, "back");
     await unpack("site", data);
     await mkdir(join(data, "accounts/bills"));
     await writeFile(join(data, "accounts/bills/empty.json"), "");

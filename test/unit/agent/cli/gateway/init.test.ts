@@ -69,7 +69,8 @@ init("refuses addresses that cannot be dialled, before anything is created", asy
 
 init("an undiallable address that an older release enrolled is kept out of the genesis", () =>
   withTemporaryDirectory(async (root) => {
-    const [data, file] = [join(root, "dep1"), join(root, "older.cbor")];
+    const data = join(root, "dep1");
+    const file = join(root, "older.cbor");
     await edso(initArgs("dep1", data));
     const body = { ...(await enrolled(data)).body, addresses: ["192.0.2.7:4001"] };
     const signature = await identityOf(join(data, "keys")).sign(enrolmentSignBytes(body));

@@ -51,8 +51,10 @@ test("init refuses --separate-feed-in where no meter has the role consumption", 
     assert.match(run.error, /no meter has the role consumption.*CLI_USAGE/s);
   }));
 
-const [A, B] = ["/dev/ttyUSB0", "/dev/ttyUSB1"];
-const [GRID, PLANT] = ["--meter grid:sml:1:one", "--meter generation:sml:1:two:solar"];
+const A = "/dev/ttyUSB0";
+const B = "/dev/ttyUSB1";
+const GRID = "--meter grid:sml:1:one";
+const PLANT = "--meter generation:sml:1:two:solar";
 const KEYS = `${"0f".repeat(16)}\n${"a1".repeat(16)}\n`;
 
 /** Runs `init`, and returns its result with a line of text for each configured bus. */
@@ -111,7 +113,8 @@ test("init copies a meter's keys to a file that only the gateway can read and th
     await writeFile(join(root, "letter"), KEYS.toUpperCase());
     const options = `--line ${A} ${PLANT} --line ${B} --meter grid:p1:1:one --key-file ${join(root, "letter")}`;
     const { config, out, error } = await linesAfter(root, options);
-    const [file, yaml] = [join(root, "a/keys/meter-2.key"), join(root, "a/edso.yaml")];
+    const file = join(root, "a/keys/meter-2.key");
+    const yaml = join(root, "a/edso.yaml");
     assert.equal(
       config?.lines.map(({ keyFile }) => keyFile),
       [undefined, file],

@@ -220,7 +220,8 @@ verify("reports a block that is missing, swapped or above the head, and a wrong 
     const above = copyOf(agreed);
     const swapped = copyOf(agreed);
     const other = copyOf(agreed);
-    const [first, second] = [swapped.blocks[0], swapped.blocks[1]];
+    const first = swapped.blocks[0];
+    const second = swapped.blocks[1];
     if (first === undefined || second === undefined) return assert.unreachable();
     swapped.blocks[1] = { ...first, height: height(2) };
     other.state[other.state.length - 1] = (other.state.at(-1) ?? 0) ^ 1;

@@ -105,7 +105,8 @@ compiling("becomes as many policies as fit a transaction each, one after the oth
 });
 
 compiling("takes lists by member in the order of addresses, and by fuel in that of the format", () => {
-  const [one, other] = [testMember(0), testMember(1)];
+  const one = testMember(0);
+  const other = testMember(1);
   const policy = compiled({
     creditLimits: `{ ${one}: 5, ${other}: "0.000001" }`,
     connectionRatingsW: `{ ${other}: 4000, ${one}: 5000 }`,

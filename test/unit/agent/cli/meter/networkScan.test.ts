@@ -69,7 +69,8 @@ test("prefers a name under .local only if it resolves to the device", async () =
 });
 
 test("a web UI or a gateway that listens only on loopback does not search", () => {
-  const [own, all] = ["/ip4/127.0.0.1/tcp/4001", "/ip4/0.0.0.0/tcp/4001"];
+  const own = "/ip4/127.0.0.1/tcp/4001";
+  const all = "/ip4/0.0.0.0/tcp/4001";
   assert.ok(isOnLoopback("127.0.0.1", [all]) && isOnLoopback(null, [own]));
   assert.not(isOnLoopback(null, []) || isOnLoopback("192.168.1.2", [own, all]));
 });
@@ -86,7 +87,8 @@ test("prints a name as text, and says where to switch a local API on", async () 
 });
 
 test("lists the channels of a device, or says why it has none", async () => {
-  const [port, certificate] = ["http://192.168.1.20", null];
+  const port = "http://192.168.1.20";
+  const certificate = null;
   const run = (identity: HttpIdentity, ...flags: string[]) =>
     edso(["meter", "scan", "--port", port, ...flags], { identifyDevice: async () => identity });
   const meters = [1, 2].map((unitId) => ({ definition: "http-shelly-em", unitId, meterSerial: "08F9E0" }));

@@ -258,7 +258,8 @@ async function exported(change: (block: Uint8Array) => Uint8Array = (block) => b
 
 const ofExport = async (blocks: Uint8Array, ...args: readonly string[]) =>
   withTemporaryDirectory(async (root) => {
-    const [file, genesis] = [join(root, "street.cbor"), join(root, "genesis.cbor")];
+    const file = join(root, "street.cbor");
+    const genesis = join(root, "genesis.cbor");
     await writeFile(file, blocks);
     await writeFile(genesis, encodeGenesis(agreed.street.genesis));
     return edso(["regulator", "report", "--blocks", file, "--genesis", genesis, ...args]);

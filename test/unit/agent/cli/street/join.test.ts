@@ -49,7 +49,8 @@ test("prints an invitation and the result of joining as JSON", () =>
           answers: "a passphrase",
         })
       ).json();
-    const [key, file] = [join(root, "admin.sealed"), join(root, "invitation.txt")];
+    const key = join(root, "admin.sealed");
+    const file = join(root, "invitation.txt");
     await writeFile(join(root, "edso.yaml"), "dataDirectory: .\n");
     await writeFile(key, "sealed");
     assert.equal(await street("invite", "cora", "--admin-key", key, "--out", file), {

@@ -97,7 +97,8 @@ test("checks and shows prices before the passphrase, and every home gets them fr
 test("a street with a right of inquiry needs a separate Regulator, and is signed only once each home has accepted it", () =>
   withNeighbour(async ({ root, neighbour, street }) => {
     await street(["confirm", "haus2", await neighbour.code(), "--street", "lindenweg"]);
-    const [file, regulator] = [join(root, "admin.sealed"), toHex(keyOf("regulator"))];
+    const file = join(root, "admin.sealed");
+    const regulator = toHex(keyOf("regulator"));
     const create = (options: string) =>
       street(["begin", ...`--street lindenweg --mode islanded --admin-key ${file} ${options}`.split(" ")], {
         answers: PASSPHRASE,
@@ -153,7 +154,8 @@ test("prints JSON for a script", () =>
 test("`edso admin unseal` makes a keys directory of the sealed key", () =>
   withNeighbour(async ({ root, neighbour, street }) => {
     await street(["confirm", "haus2", await neighbour.code(), "--street", "lindenweg"]);
-    const [file, out] = [join(root, "admin.sealed"), join(root, "admin")];
+    const file = join(root, "admin.sealed");
+    const out = join(root, "admin");
     await street(["begin", "--street", "lindenweg", "--admin-key", file, "--mode", "islanded"], {
       answers: PASSPHRASE,
     });
@@ -171,7 +173,8 @@ test("`edso admin unseal` makes a keys directory of the sealed key", () =>
 
 test("`edso admin seal` makes the sealed key of a keys directory, for its owner alone and over no other file", () =>
   withTemporaryDirectory(async (root) => {
-    const [keys, out] = [join(root, "next"), join(root, "next.sealed")];
+    const keys = join(root, "next");
+    const out = join(root, "next.sealed");
     await createKeys(keys);
     const sealAdminKeys: CliOverrides["sealAdminKeys"] = async (directory, passphrase) =>
       sealAdminKey(await loadKeys(directory), passphrase);

@@ -5,10 +5,8 @@ import { plannedTariff } from "../../../../../agent/cli/shared/prices/priceOptio
 import { EURO_REQUEST, NEW_STREET } from "../../../../support/ledger/testTariff.ts";
 
 test("an islanded street refuses a choice of who pays the supplier", () => {
-  const [request, street] = [
-    { ...EURO_REQUEST, trade: "0.25" },
-    { ...NEW_STREET, mode: "islanded" },
-  ] as const;
+  const request = { ...EURO_REQUEST, trade: "0.25" } as const;
+  const street = { ...NEW_STREET, mode: "islanded" } as const;
   assert.is(plannedTariff(request, street, { env: {} }).kind, "planned");
   assert.throws(
     () => plannedTariff({ ...request, supplierPaidBy: "homes" }, street, { env: {} }),

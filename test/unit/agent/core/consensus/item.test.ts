@@ -117,7 +117,8 @@ items("are found in a list by signer, kind and position", () => {
 
 items("are mandatory only when an online honest voter holds them, for 1 to 200 voters", () => {
   for (let voters = 1; voters <= 200; voters += 1) {
-    const [f, q] = [maxFaulty(voters), quorum(voters)];
+    const f = maxFaulty(voters);
+    const q = quorum(voters);
     assert.ok(namedThreshold(voters) > f, `${voters}: one that names is honest`);
     // The voters outside an online honest quorum are too few to make an item mandatory that no voter in the quorum
     // holds.

@@ -66,7 +66,8 @@ test("returns nothing to a peer that holds the same votes", () => {
 });
 
 test("a peer that receives the missing votes holds the same votes and acts on them", () => {
-  const [ahead, behind] = [observer(), observer()];
+  const ahead = observer();
+  const behind = observer();
   ahead.receive(proposalBy("v1", 0, A), prepareBy("v2", 0, A.blockHash), prepareBy("v3", 0, A.blockHash));
   behind.receive(prepareBy("v3", 0, A.blockHash));
   behind.receive(...missingVotes(ahead.state, votesHeld(behind.state), NOTHING));

@@ -22,7 +22,8 @@ const dated = (from: number, changes: Partial<Bylaws>) => ({
   from: intervalIndex(from),
   bylaws: { ...NO_BYLAWS, ...changes },
 });
-const [EQUAL, AUCTION] = [dated(10, { split: "equal" }), dated(20, { pricing: "auction" })];
+const EQUAL = dated(10, { split: "equal" });
+const AUCTION = dated(20, { pricing: "auction" });
 const POLICY = testPolicy(0, {
   prices: [testStep(0), testStep(50, { trade: 250_000n, supplierSells: 350_000n })],
   split: "pro-rata",

@@ -86,9 +86,19 @@ function fileOf(flows: readonly Flow[], place: number): StatementFile {
   const own = settledQuarterHour(flows[place] ?? { kind: "missing" }, match.exchanged[place] ?? []);
   const line = { month: "2027-03", kind: "month", ...figuresOf(tallyOf([own], 0, MONTH), 6) } as const;
   const statement = {
-    ...{ area: "north", month: "2027-03", currency: "EUR", timeZone: "UTC", closesAt: "", closedAt: "" },
-    ...{ streetId: "", chainId: "", name: "oak", lines: [line], amountMicroCoins: line.amountMicroCoins },
-    ...{ terms: TERMS, termsOfMonth: [TERMS] },
+    area: "north",
+    month: "2027-03",
+    currency: "EUR",
+    timeZone: "UTC",
+    closesAt: "",
+    closedAt: "",
+    streetId: "",
+    chainId: "",
+    name: "oak",
+    lines: [line],
+    amountMicroCoins: line.amountMicroCoins,
+    terms: TERMS,
+    termsOfMonth: [TERMS],
   };
   return {
     schema: STATEMENT_FILE_SCHEMAS[1],
@@ -120,7 +130,8 @@ test("the example of the reference is matched as it says", () => {
 });
 
 test("rewarded energy is not offered, and a street takes no part at a price that is worse than its own", () => {
-  const [roofs, homes] = [flow({ solar: 1_215 }), flow({}, 1_434)];
+  const roofs = flow({ solar: 1_215 });
+  const homes = flow({}, 1_434);
   const charged = { ...PRICES, networkChargeMicroCoinsPerKwh: "40000" };
   const unknown = { ...PRICES, supplierSellsMicroCoinsPerKwh: null, supplierBuysMicroCoinsPerKwh: null };
   assert.equal(
@@ -228,7 +239,8 @@ test("the feed-in has the fuels that the members sold, and never the supplier's"
 });
 
 test("other interval lengths are spread or summed, and a quarter hour counts only if it is whole", () => {
-  const [feeding, drawing] = [totals(0, 0, 10, { solar: 10 }), totals(0, 7, 0, { "grid-mix": 7 })];
+  const feeding = totals(0, 0, 10, { solar: 10 });
+  const drawing = totals(0, 7, 0, { "grid-mix": 7 });
   assert.equal(
     flowsOf(60, [feeding], 4),
     [2, 3, 2, 3].map((solar) => flow({ solar })),

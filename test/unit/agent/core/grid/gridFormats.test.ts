@@ -96,10 +96,8 @@ test("devices are listed by member, then fuel, then action, and differ in any of
   ];
   assert.equal(devices.toReversed().sort(byDevice), devices);
   assert.equal(devices.toSorted(byDevice), devices);
-  const [solar, wind] = [
-    { ...dispatchOf(A, "run", 1), fuel: "solar" },
-    { ...dispatchOf(A, "run", 1), fuel: "wind" },
-  ] as const;
+  const solar = { ...dispatchOf(A, "run", 1), fuel: "solar" } as const;
+  const wind = { ...dispatchOf(A, "run", 1), fuel: "wind" } as const;
   assert.equal([byDevice(solar, wind) < 0, byDevice(wind, solar) > 0, byDevice(wind, wind)], [true, true, 0]);
   assert.equal(
     [solar, wind, { ...solar, member: B }, { ...solar, action: "charge" } as const].map((other) =>

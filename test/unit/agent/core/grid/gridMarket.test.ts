@@ -46,7 +46,8 @@ test("a request is met from excess, then by the cheapest offer, as block, statem
     ["sun", 24_000n, 81_000n],
     ["store", 48_000n, 162_000n],
   ] as const) {
-    const [id, keys] = [street.idOf(name), new Set([street.idOf(name)])];
+    const id = street.idOf(name);
+    const keys = new Set([street.idOf(name)]);
     const lines = statementLines(block, keys, supplierFuelIn(book));
     assert.equal(lines.map(changeOf), [market, reward]);
     assert.is(balanceOf(state.money, id) - balanceOf(before, id), market + reward);

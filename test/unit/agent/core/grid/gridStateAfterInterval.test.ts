@@ -117,7 +117,8 @@ test("an interval checks the dispatches that an earlier block planned for it", (
 test("an interval counts totals down, and drops what has ended or belongs to nobody", () => {
   const dear = (member: MemberId, changes: Partial<StandingOffer>) =>
     offerOf(member, "discharge", 50, 999_000, changes);
-  const [running, next] = [dear(C, { to: at(14), total: inWh(1) }), standing(13, 4)];
+  const running = dear(C, { to: at(14), total: inWh(1) });
+  const next = standing(13, 4);
   const { grid } = market([30, 30, -60, 0], {
     offers: [
       dear(A, { total: inWh(100) }),

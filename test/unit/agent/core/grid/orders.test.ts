@@ -32,7 +32,8 @@ function obeying(street: GridStreet, name: string, wantedWh: number): number {
 function sunnyDay(street: GridStreet, storeUses: () => number): readonly number[] {
   street.offer("store", "charge", { wh: 2_000, price: 400_000 }).pass();
   return Array.from({ length: 8 }, () => {
-    const [made, used] = [obeying(street, "roof", 2_700), storeUses()];
+    const made = obeying(street, "roof", 2_700);
+    const used = storeUses();
     street.pass({ roof: [made, 0], store: [0, used] });
     return made - used;
   });
@@ -53,7 +54,8 @@ for (const [what, policy, prepare] of [
   });
 
 test("a charge offer that is never fulfilled lifts the feed-in limit under version 4 only, and bars its member", () => {
-  const [old, now] = [limited(4, 1_000), limited(5, 1_000)];
+  const old = limited(4, 1_000);
+  const now = limited(5, 1_000);
   assert.equal(
     sunnyDay(old, () => 0),
     Array(8).fill(2_700),

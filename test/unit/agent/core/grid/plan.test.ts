@@ -111,12 +111,10 @@ test("a feed-in request dispatches no device when nothing would leave the street
 
 test("under a fuel mix a generator runs only for a fuel below its target, unless there is a request or no grid", () => {
   const offers = [offerOf(A, "run", 10, 100), offerOf(B, "discharge", 10, 200)];
-  const [ahead, both] = [
-    { mix: mixWanting("battery") },
-    [
-      [A, 10],
-      [B, 10],
-    ],
+  const ahead = { mix: mixWanting("battery") };
+  const both = [
+    [A, 10],
+    [B, 10],
   ];
   assert.equal(asked(-50, offers, { mix: mixWanting("solar") }), [[B, 10]]);
   assert.equal(asked(-50, offers, { mix: mixWanting("diesel") }), both);

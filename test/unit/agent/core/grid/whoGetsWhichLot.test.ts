@@ -88,7 +88,8 @@ test("critical buyers are served first, those beyond their credit last, and the 
 });
 
 test("a mix splits equally only where the supplier's energy is fossil and the street has chosen no split", () => {
-  const [homes, mix] = [[{ solar: 20 }, -10, -30], mixWanting()];
+  const homes = [{ solar: 20 }, -10, -30];
+  const mix = mixWanting();
   assert.is(trade(homes, { mix }), "AB 10 solar, AC 10 solar");
   for (const terms of [
     { street: ISLAND },
@@ -127,7 +128,8 @@ test("on an island a buyer with a source restriction chooses first, and buys the
 
 test("the narrower source restriction chooses first, but after a critical buyer", () => {
   const homes = [{ wind: 10 }, { solar: 10 }, -10, -10];
-  const [wide, narrow] = [only(["solar", "wind"]), only(["wind"])];
+  const wide = only(["solar", "wind"]);
+  const narrow = only(["wind"]);
   assert.is(trade(homes, conditions(wide, narrow)), "AD 10 wind, BC 10 solar");
   assert.is(trade(homes, conditions(only([], "north"), wide)), "AD 10 wind");
   assert.is(trade(homes, conditions(narrow, only(["wind"], "north"))), "AD 10 wind");
@@ -189,7 +191,8 @@ test("a buyer with a preference chooses first in an auction and under a fuel mix
 });
 
 test("under a mix fossil energy goes to the largest deficit first, and to critical buyers last", () => {
-  const [homes, mix] = [[{ solar: 10 }, { diesel: 10 }, -8, -12], mixWanting("solar")];
+  const homes = [{ solar: 10 }, { diesel: 10 }, -8, -12];
+  const mix = mixWanting("solar");
   assert.is(trade(homes, { mix }), "BD 10 diesel, AC 8 solar, AD 2 solar");
   assert.is(trade(homes, { mix, critical: new Set([D]) }), "BC 8 diesel, BD 2 diesel, AD 10 solar");
   assert.is(trade(homes), "AC 8 solar, AD 2 solar, BD 10 diesel");

@@ -260,7 +260,10 @@ function saidBy(
 const dearest = pricePerKwh(MAX_PRICE);
 const DEAREST = {
   prices: [{ from: FIRST_INTERVAL, trade: dearest, supplierSells: dearest, supplierBuys: dearest }],
-  ...{ cap: dearest, fee: dearest, feedInLimit: wh(0n), creditLimit: microCoins(MAX_COINS) },
+  cap: dearest,
+  fee: dearest,
+  feedInLimit: wh(0n),
+  creditLimit: microCoins(MAX_COINS),
   carbon: { grams: [["grid-mix", 100_000]], rate: dearest },
 } as const;
 

@@ -39,7 +39,9 @@ const policy = (
       ...changes,
     }),
   );
-const [FIRST, SECOND, THIRD] = [policy(1, 10, 20), policy(2, 30, 40), policy(3, 40, 50)];
+const FIRST = policy(1, 10, 20);
+const SECOND = policy(2, 30, 40);
+const THIRD = policy(3, 40, 50);
 const shown = ({ version, from, to, prices }: Policy) =>
   `v${version} ${from}-${to} ${prices.map((step) => `${step.trade}@${step.from}`).join(" ")}`;
 const over = (deployed: readonly SignedPolicy[], from: number, to: number, intervalMs = HOUR_MS) =>

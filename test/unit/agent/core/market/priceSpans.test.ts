@@ -60,7 +60,8 @@ test("an interval across two prices weights them by time", () => {
 test("packing, clipping and overlaying keep the price of every interval", () => {
   for (let seed = 1; seed <= 20; seed += 1) {
     const random = seededRandom(seed);
-    const [older, newer] = [drawnSpans(random), spansWithin(drawnSpans(random), { from: 41, to: 303 })];
+    const older = drawnSpans(random);
+    const newer = spansWithin(drawnSpans(random), { from: 41, to: 303 });
     const expected = new Map([...byInterval(older), ...byInterval(newer)]);
     const series = [older, newer].flatMap((spans) => seriesOfSpans(spans, 15 * MINUTE_MS));
     assert.equal([newer[0]!.from >= 41, newer.at(-1)!.to <= 303], [true, true], `seed ${seed}`);

@@ -28,12 +28,14 @@ function settled(
   mode: GenesisBody["mode"] = "grid-tied",
 ) {
   const prices = hours.map(([sells, buys], at) => {
-    const [supplierSells, supplierBuys] = [BigInt(sells * CENT), BigInt(buys * CENT)];
+    const supplierSells = BigInt(sells * CENT);
+    const supplierBuys = BigInt(buys * CENT);
     return testStep(at, { supplierSells, supplierBuys, trade: supplierBuys });
   });
   const free = pricePerKwh(0n);
   const policy = testPolicy(0, { prices, fee: free, carbon: { grams: [], rate: free } });
-  const [from, to] = [intervalIndex(0), intervalIndex(hours.length - 1)];
+  const from = intervalIndex(0);
+  const to = intervalIndex(hours.length - 1);
   return settleRatedLate(
     (first, last) => policiesOver([{ policy }], first, last, 3_600_000),
     mode,

@@ -18,8 +18,11 @@ import { datedTerms, testSeries, weekEntry, weeklyPolicy } from "../../../../sup
 import { testMember } from "../../../../support/market/marketCases.ts";
 import { propertySeed } from "../../../../support/runner/propertySeed.ts";
 
-const [MINUTE_MS, QUARTER_MS, HOUR_MS] = [60_000, 900_000, 3_600_000];
-const [ANNA, BEN] = [testMember(1), testMember(2)];
+const MINUTE_MS = 60_000;
+const QUARTER_MS = 900_000;
+const HOUR_MS = 3_600_000;
+const ANNA = testMember(1);
+const BEN = testMember(2);
 /** Monday, 2027-01-04 at 00:00 UTC, in hours. */
 const MONDAY = Date.UTC(2027, 0, 4) / HOUR_MS;
 /** Neighbours trade at 0.10 on Monday until 06:00, and at 0.20 for the rest of the week. */
@@ -52,7 +55,8 @@ weekly("repeat every week from Monday at 00:00 local time", () => {
 weekly("apply twice in the hour that a clock change repeats, and not in the hour that it skips", () => {
   const sunday = 6 * 1_440;
   const week = [weekEntry(0), weekEntry(sunday + 120, { trade: 1n }), weekEntry(sunday + 180)];
-  const [from, to] = [Date.UTC(2027, 0, 1) / QUARTER_MS, Date.UTC(2028, 0, 1) / QUARTER_MS];
+  const from = Date.UTC(2027, 0, 1) / QUARTER_MS;
+  const to = Date.UTC(2028, 0, 1) / QUARTER_MS;
   const offsets = utcOffsets(new LocalTime("Europe/Vienna"), { from: at(from), to: at(to) }, QUARTER_MS);
   const policy = weeklyPolicy(from, { week, offsets }, { to: at(to) });
   const cheapQuarters = (month: number, day: number) => {

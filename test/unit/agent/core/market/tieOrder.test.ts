@@ -44,7 +44,9 @@ drawn("refuses a member that is listed twice", () => {
 drawn.run();
 
 const turning = suite("rotated tie order");
-const [A, B, C] = [testMember(0), testMember(1), testMember(2)];
+const A = testMember(0);
+const B = testMember(1);
+const C = testMember(2);
 
 for (const { interval, is } of [
   { interval: 0, is: [A, B, C] },

@@ -52,7 +52,8 @@ test("is refused with a changed byte in its enclosure", async () => {
 
 test("leads to the same block with and without the plaintext names", async () => {
   const file = await aliasedGenesis();
-  const [inside, outside] = [readBy(file, "dep1"), readBy(file, "regulator")];
+  const inside = readBy(file, "dep1");
+  const outside = readBy(file, "regulator");
   const transactions = [
     testEnrolment("dep3"),
     aliased(DIRECTORY_KEY, testEnrolment("dep3", undefined, { name: "dep1" })),
@@ -75,7 +76,8 @@ test("leads to the same block with and without the plaintext names", async () =>
 test("an enrolment without its signature is accepted nowhere else", () => {
   const enrolled = aliased(DIRECTORY_KEY, testEnrolment("dep3"));
   assert.is(outcomeOf(validateEnrolment(enrolled, verify)), "reject ENROLMENT_FORM");
-  const [plain, older] = [testContext(2), testContext(2, { contracts: contractsOf(3) })];
+  const plain = testContext(2);
+  const older = testContext(2, { contracts: contractsOf(3) });
   assert.equal(nextWith(new ChainBuilder(plain), [byAdmin(plain, 1, admission(enrolled))]), [
     "ENROLMENT_FORM",
   ]);

@@ -19,11 +19,9 @@ import { meterOf, RegisterChain } from "../../../../support/ledger/registerChain
 
 const test = suite("more meters with the same key");
 
-const [LOAD, GRID, ROOF] = [
-  meterOf("load", "consumption"),
-  meterOf("load", "grid"),
-  meterOf("roof", "generation"),
-];
+const LOAD = meterOf("load", "consumption");
+const GRID = meterOf("load", "grid");
+const ROOF = meterOf("roof", "generation");
 const before = testEnrolment("home", [], { meters: [LOAD] });
 const member = enrolledMember(before.body);
 const changeTo = (meters: readonly EnrolledMeter[], other: Partial<EnrolmentBody> = {}) =>
@@ -87,7 +85,8 @@ test("holds a swap back while it is pending, because it would restore the old se
 });
 
 test("makes a waiting reading with the former meters useless, so that a catch-up reading takes its place", () => {
-  const [street, twin] = [new RegisterChain([before]), new RegisterChain([before])];
+  const street = new RegisterChain([before]);
+  const twin = new RegisterChain([before]);
   for (const one of [street, twin]) one.pass();
   const [waiting] = twin.pass({ load: 10 }).body.intervals[0]!.readings;
   const isUseless = () => canNeverBeSettled(street.chain.context, street.chain.state, waiting!);

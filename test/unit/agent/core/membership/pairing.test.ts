@@ -42,7 +42,8 @@ function run(
   shown: ShortCode,
   [id, one, other]: readonly [Uint8Array, Uint8Array, Uint8Array],
 ) {
-  const [asks, answers] = [beginRun(typed, id, one), beginRun(shown, id, other)];
+  const asks = beginRun(typed, id, one);
+  const answers = beginRun(shown, id, other);
   const founder = { share: asks.share, data: founderData(FOUNDER) };
   const neighbour = { share: answers.share, data: partyData(NEIGHBOUR) };
   const said = { sessionId: id, founder, neighbour };

@@ -44,7 +44,8 @@ test("may begin elsewhere only in version 5, unread, and without an advance", ()
 });
 
 test("a gap that ends at a generator never read states no generation", () => {
-  const [from, to] = [FIRST_INTERVAL, intervalIndex(FIRST_INTERVAL + 3)];
+  const from = FIRST_INTERVAL;
+  const to = intervalIndex(FIRST_INTERVAL + 3);
   const gaps = [{ from, to, before: edge([5_000n], 7n), after: edge(NEVER_READ, 57n), swaps: [] }];
   const [span] = pendingCatchUps(member, { edge: null, gaps, swaps: [] }, [], { believedWh: wh(25_000n) });
   assert.equal(

@@ -42,13 +42,11 @@ for (const [street, all, groups, fuels] of [
 
 test("an interval with too many missing homes is hidden, and a rare fuel is undeclared all day", async () => {
   const day = Array.from({ length: 24 }, (_, hour) => ({
-    ...{
-      startMs: hour * HOUR_MS,
-      height: hour + 1,
-      isPublic: false,
-      policy: null,
-      fuels: [["biogas", wh(30n)]],
-    },
+    startMs: hour * HOUR_MS,
+    height: hour + 1,
+    isPublic: false,
+    policy: null,
+    fuels: [["biogas", wh(30n)]],
     totals: { generated: 50, traded: 20, fed_in: 10, base_load: 0, measured: 6, missing: hour === 0 ? 2 : 1 },
   })) as unknown as readonly StoredInterval[];
   const terms = { fromMs: 0, untilMs: 24 * HOUR_MS, intervalMs: HOUR_MS };

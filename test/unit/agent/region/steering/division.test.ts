@@ -55,7 +55,8 @@ test("shares add up exactly, and stay within every limit", () => {
       trialWh: below(20),
       limitWh: below(80),
     }));
-    const [energy, isDeficit] = [below(400), seed % 2 === 0];
+    const energy = below(400);
+    const isDeficit = seed % 2 === 0;
     const most = abilities.map((one) =>
       isDeficit ? one.limitWh : Math.min(one.limitWh, one.expectedWh + one.trialWh),
     );

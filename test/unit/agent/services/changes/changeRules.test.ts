@@ -11,7 +11,8 @@ import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts
 
 const test = suite("a refused change");
 
-const [account, at] = [accountNumbered(1), intervalIndex(1)];
+const account = accountNumbered(1);
+const at = intervalIndex(1);
 const paid = (amount: bigint) =>
   ({ kind: "book", reason: "payment", from: "cash", to: account, amount: microCoins(amount), at }) as const;
 const bill = (content: number) =>

@@ -5,7 +5,8 @@ import { steadyClock } from "../../../../../agent/services/consensus/steadyClock
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("steady clock");
-const [INTERVAL_MS, DAY_MS] = [900_000, 86_400_000];
+const INTERVAL_MS = 900_000;
+const DAY_MS = 86_400_000;
 
 function world() {
   const own = new FakeClock();

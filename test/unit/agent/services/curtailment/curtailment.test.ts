@@ -231,7 +231,8 @@ type WorldOptions = {
 function world({ limits = "consumption", waiting = [], held = false }: WorldOptions = {}) {
   const clock = new FakeClock();
   const now = clock.nowMs() / INTERVAL_MS;
-  const [generation, consumption] = [counterMeter(clock, "generation"), counterMeter(clock, "consumption")];
+  const generation = counterMeter(clock, "generation");
+  const consumption = counterMeter(clock, "consumption");
   const before = { before: [1000], endsAtMs: clock.nowMs(), liftsItself: false };
   const actuator: FakeActuator = fakeActuator(clock, held ? before : null);
   const log = eventLog();

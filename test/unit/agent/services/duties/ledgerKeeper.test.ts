@@ -8,10 +8,14 @@ import { MemoryStreet } from "../../../../support/streets/memoryStreet.ts";
 const test = suite("the ledger's keeper");
 
 test("measures the free space at every check, and the ledger's files only after a block", async () => {
-  const [{ context }, clock] = [new MemoryStreet({ gateways: 1 }), new FakeClock()];
-  const [ledger, counts] = [{ state: genesisState(context) }, { space: 0, files: 0 }];
+  const { context } = new MemoryStreet({ gateways: 1 });
+  const clock = new FakeClock();
+  const ledger = { state: genesisState(context) };
+  const counts = { space: 0, files: 0 };
   const keeper = new LedgerKeeper({
-    ...{ context, clock, ledger },
+    context,
+    clock,
+    ledger,
     store: { base: 0, sizeBytes: async () => ++counts.files },
     disk: { status: async () => ({ freeBytes: ++counts.space }) },
   } as never);

@@ -175,7 +175,9 @@ test("no offer is signed while an earlier one waits, or when it would take the l
 });
 
 test("held devices are released with the generators first, and one failure stops no other release", async () => {
-  const [battery, generator, idle] = [scriptedBattery(), scriptedGenerator(), scriptedGenerator()];
+  const battery = scriptedBattery();
+  const generator = scriptedGenerator();
+  const idle = scriptedGenerator();
   const logger = eventLog();
   for (const { driver } of [battery, generator])
     Object.assign(driver, { held: true, calls: idle.driver.calls });

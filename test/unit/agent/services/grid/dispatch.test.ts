@@ -10,7 +10,13 @@ import { BATTERY, BatteryHome } from "../../../../support/streets/batteryHome.ts
 
 const test = suite("dispatch");
 /** Offsets of smdx_00124.xml, and two for the model's head. */
-const [MODE, RESERVE, CHARGE, OUT, IN, REVERT, GRID] = [5, 7, 8, 12, 13, 15, 17];
+const MODE = 5;
+const RESERVE = 7;
+const CHARGE = 8;
+const OUT = 12;
+const IN = 13;
+const REVERT = 15;
+const GRID = 17;
 const UNTOUCHED = [0, 0, 10_000, 10_000, 0, 0];
 const controls = (home: BatteryHome) =>
   [MODE, RESERVE, OUT, IN, REVERT, GRID].map((offset) => home.at(offset));

@@ -144,7 +144,9 @@ function withFlippedSignature(stored: StoredBlock): Uint8Array {
 
 /** Throws the damage that the start finds, or the audit in the second after it. */
 async function startAndAudit(disk: StoreDisk): Promise<void> {
-  const [store, clock, found] = [memoryStore(disk), new FakeClock(), [] as unknown[]];
+  const store = memoryStore(disk);
+  const clock = new FakeClock();
+  const found = [] as unknown[];
   const { ledger, log } = service(disk, undefined, store);
   await ledger.start();
   new LedgerAudit({ context, store, clock, logger: log, onDamage: (error) => found.push(error) }).start(

@@ -118,7 +118,9 @@ const audit = suite("the audit of a ledger");
 const WORK_MS = 500;
 
 async function audited(on: StoreDisk) {
-  const [clock, logger, store] = [new FakeClock(), eventLog(), memoryStore(on)];
+  const clock = new FakeClock();
+  const logger = eventLog();
+  const store = memoryStore(on);
   const { unaudited } = await openChain({ context, store });
   const damages: unknown[] = [];
   const onDamage = (error: unknown) => damages.push(error);

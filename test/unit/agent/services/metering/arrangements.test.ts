@@ -129,10 +129,8 @@ const EXPORTING: Flows = [0, [0, 750]];
 behind(
   "a battery that feeds the grid after dark is sold in time, without a fuel; version 4 sells nothing",
   async () => {
-    const [old, street] = [
-      new MeteredStreet({ a: ["solar", "grid"] }, rules(4)),
-      new MeteredStreet({ a: ["solar", "grid"] }),
-    ];
+    const old = new MeteredStreet({ a: ["solar", "grid"] }, rules(4));
+    const street = new MeteredStreet({ a: ["solar", "grid"] });
     for (const one of [old, street]) await (await one.start()).pass(3, { a: EXPORTING });
     assert.equal(old.traded("a"), ["0/0", "0/0", "0/0"]);
     assert.equal(street.traded("a"), ["750/0", "750/0", "750/0"]);

@@ -36,7 +36,8 @@ function signThree(outbox: Outbox) {
 const test = suite("own readings");
 
 test("simultaneous readings reach the outbox together, and none is returned before it is stored", async () => {
-  const [outbox, events] = [memoryOutbox(), [] as string[]];
+  const outbox = memoryOutbox();
+  const events = [] as string[];
   const append: Outbox["append"] = async (entry) => {
     events.push("append");
     await new Promise(setImmediate);

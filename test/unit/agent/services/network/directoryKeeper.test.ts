@@ -18,7 +18,8 @@ const ledgerOf = (next: LedgerContext) => ({ next, state: genesisState(next) });
 /** `dep2` has lost its directory, and asks `dep1`, which knows one name too many. */
 async function asking(isAnswered: boolean) {
   const file = await aliasedGenesis();
-  const [knowing, own] = [readBy(file, "dep1"), readBy(file, "nobody")];
+  const knowing = readBy(file, "dep1");
+  const own = readBy(file, "nobody");
   knowing.genesis.directory!.learn(["unasked"]);
   const seen = { asked: 0, kept: [] as readonly string[] };
   const clock = new FakeClock();

@@ -15,7 +15,8 @@ import { DisplayNameSharing } from "../../../../../agent/services/network/displa
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("sharing of display names");
-const [MINUTE, HOUR] = [60_000, 3_600_000];
+const MINUTE = 60_000;
+const HOUR = 3_600_000;
 const chainId = hashOf(Uint8Array.of(1));
 const { verify } = nodeVerifier();
 const logger = { debug: () => {}, info: () => {}, warn: assert.unreachable, error: () => {} };
@@ -44,7 +45,11 @@ class Street {
     const linked = () =>
       this.links.filter((link) => link.includes(name)).map((link) => link.replace(name, ""));
     const sharing = new DisplayNameSharing({
-      ...{ chainId, verify, logger, clock: this.clock, self: MEMBERS[name].id },
+      chainId,
+      verify,
+      logger,
+      clock: this.clock,
+      self: MEMBERS[name].id,
       members: () => this.members,
       signer: { sign: async (message) => signMessage(MEMBERS[name].secret, message) },
       refusals: { note: (code) => void this.refused.push(code) },
@@ -76,7 +81,9 @@ class Street {
 
 test("a name, its change and its removal reach a home without a direct link, and then all is quiet", async () => {
   const street = new Street();
-  const [, , c] = [street.start("a"), street.start("b"), street.start("c")];
+  street.start("a");
+  street.start("b");
+  const c = street.start("c");
   await street.clock.advance(MINUTE);
   assert.equal([street.requests, street.writes], [0, 0]);
   for (const name of ["No. 1 Oak Road", "Дом 1", ""]) {
@@ -93,7 +100,8 @@ test("a name, its change and its removal reach a home without a direct link, and
 test("names outlast a restart without neighbours, and a lost disk, but not a home's removal", async () => {
   const street = new Street();
   Object.assign(street.own, { a: "Mill", b: "Forge" });
-  const [a, b] = [street.start("a"), street.start("b")];
+  const a = street.start("a");
+  const b = street.start("b");
   await street.clock.advance(MINUTE);
   street.own.a = "Old Mill";
   await street.clock.advance(MINUTE);
@@ -110,7 +118,8 @@ test("names outlast a restart without neighbours, and a lost disk, but not a hom
 
 test("a home that lost its records can still change its name", async () => {
   const street = new Street();
-  const [a, b] = [street.start("a"), street.start("b")];
+  const a = street.start("a");
+  const b = street.start("b");
   for (const name of ["One", "Two"]) {
     street.own.a = name;
     await street.clock.advance(MINUTE);

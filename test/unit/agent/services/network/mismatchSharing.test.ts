@@ -22,7 +22,9 @@ import { mismatchSharing } from "../../../../../agent/services/network/mismatchS
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("sharing of mismatch reports");
-const [MINUTE, QUARTER, HOUR] = [60_000, 900_000, 3_600_000];
+const MINUTE = 60_000;
+const QUARTER = 900_000;
+const HOUR = 3_600_000;
 const chainId = hashOf(Uint8Array.of(1));
 const { verify } = nodeVerifier();
 const NOTHING = encodeKeptReports({ reports: [], former: [] });
@@ -36,9 +38,15 @@ const MEMBERS = { a: memberOf("a"), b: memberOf("b"), c: memberOf("c") };
 type Name = keyof typeof MEMBERS;
 
 const OPEN: CounterMismatch = {
-  ...{ point: null, meter: 0, role: "grid", serial: "SERIAL-1", cause: { kind: "scale", factor: 0.1013 } },
-  ...{ sinceMs: 10 * QUARTER + 1, untilMs: null },
-  ...{ counted: { importWh: 500, exportWh: 0 }, implied: { importWh: 5_250, exportWh: 0 } },
+  point: null,
+  meter: 0,
+  role: "grid",
+  serial: "SERIAL-1",
+  cause: { kind: "scale", factor: 0.1013 },
+  sinceMs: 10 * QUARTER + 1,
+  untilMs: null,
+  counted: { importWh: 500, exportWh: 0 },
+  implied: { importWh: 5_250, exportWh: 0 },
 };
 const REPORTED: MismatchPeriod = {
   point: null,
@@ -67,7 +75,11 @@ class Street {
     const linked = () =>
       this.links.filter((link) => link.includes(name)).map((link) => link.replace(name, ""));
     const sharing = mismatchSharing({
-      ...{ chainId, verify, clock: this.clock, self: MEMBERS[name].id, intervalMs: QUARTER },
+      chainId,
+      verify,
+      clock: this.clock,
+      self: MEMBERS[name].id,
+      intervalMs: QUARTER,
       members: () => this.members,
       mismatches: () => this.own[name] ?? [],
       signer: { sign: async (message) => signMessage(MEMBERS[name].secret, message) },
@@ -141,7 +153,8 @@ test("a period outlasts the loss of the home's disk and the home's removal, and 
   for (const event of ["lost disk", "removal"]) {
     const street = new Street();
     street.own.a = [OPEN];
-    const [a, b] = [street.start("a"), street.start("b")];
+    const a = street.start("a");
+    const b = street.start("b");
     await street.clock.advance(3 * HOUR + MINUTE);
     await Promise.all([a.stop(), b.stop()]);
     [street.own.a, street.disks.a] = [[], NOTHING];

@@ -14,7 +14,8 @@ import { withTemporaryDirectory } from "../../../../support/base/temporaryDirect
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 
 const test = suite("sharing of the street's name");
-const [MINUTE, HOUR] = [60_000, 3_600_000];
+const MINUTE = 60_000;
+const HOUR = 3_600_000;
 
 /** Three gateways, of which a and c reach each other only through b. */
 class Street {
@@ -28,7 +29,9 @@ class Street {
     const linked = () =>
       this.links.filter((link) => link.includes(name)).map((link) => link.replace(name, ""));
     const sharing = new StreetNameSharing({
-      ...{ microgridId: "muehlweg", clock: this.clock, streetNameStore: store },
+      microgridId: "muehlweg",
+      clock: this.clock,
+      streetNameStore: store,
       logger: { warn: assert.unreachable },
       transport: {
         peers: () => linked().map((peerId) => ({ peerId, connected: true, addresses: [] })),
@@ -59,7 +62,9 @@ class Street {
 
 test("the name reaches a home without a direct link and a restored gateway, and then all is quiet", async () => {
   const street = new Street();
-  const [, , c] = [street.start("a"), street.start("b"), street.start("c")];
+  street.start("a");
+  street.start("b");
+  const c = street.start("c");
   await street.clock.advance(MINUTE);
   assert.equal([c.name, street.requests], [null, 0]);
   street.disks.a = "Mühlweg";
@@ -85,7 +90,8 @@ test("a release without the protocol is told three times", async () => {
 
 test("a gateway stores only the first valid name, and ignores a file of another street", () =>
   withTemporaryDirectory(async (parent) => {
-    const [street, directory] = [new Street(), join(parent, "data")];
+    const street = new Street();
+    const directory = join(parent, "data");
     await mkdir(directory);
     await keepStreetName(directory, "Oak Road");
     const gateway = street.start("a", displayNameFiles(directory).street);

@@ -101,7 +101,8 @@ test("a fault is sent once when it has lasted, and once when it has ended", asyn
 
 test("a vote and low credit are sent at once and have no end, and other information is not sent", async () => {
   const { pass } = await gateway();
-  const [vote, credit] = [fault("VOTE_DUE", "4", "info"), fault("CREDIT_LOW", null, "warning")];
+  const vote = fault("VOTE_DUE", "4", "info");
+  const credit = fault("CREDIT_LOW", null, "warning");
   assert.equal(await pass(1, vote, credit), ["2 reminders"]);
   assert.equal(await pass(600, vote, credit, fault("METER_ASLEEP", "generation", "info")), []);
   assert.equal([await pass(60), await pass(1, credit)], [[], ["1 reminder"]]);

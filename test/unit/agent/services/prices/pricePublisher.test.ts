@@ -103,7 +103,8 @@ test("drops the queue when dated prices end, but not while the ledger is catchin
 });
 
 test("signs nothing while the clock is not trusted, or the street has made no block for hours", async () => {
-  const [untrusted, stalled] = [await publisher(), await publisher()];
+  const untrusted = await publisher();
+  const stalled = await publisher();
   untrusted.clock.setTrust("unsynchronised");
   await stalled.clock.advance(3 * 3_600_000);
   for (const gateway of [untrusted, stalled])
@@ -113,7 +114,9 @@ test("signs nothing while the clock is not trusted, or the street has made no bl
 test("reports a ledger that is full instead of signing in vain", async () => {
   const gateway = await publisher();
   const series = Array.from({ length: MAX_SERIES }, (_, index) => ({
-    ...{ publisher: gateway.self, step: 1, prices: [pricePerKwh(1n)] },
+    publisher: gateway.self,
+    step: 1,
+    prices: [pricePerKwh(1n)],
     from: intervalIndex(FIRST - 1 - index),
   }));
   gateway.state = { ...gateway.state, series };

@@ -15,7 +15,9 @@ async function settled(
   last: number,
   run: (hour: number, signal: AbortSignal) => ReturnType<SummaryScheduleModules["run"]>,
 ) {
-  const [clock, events, state] = [new FakeClock(), [] as string[], { nextInterval: intervalIndex(0) }];
+  const clock = new FakeClock();
+  const events = [] as string[];
+  const state = { nextInterval: intervalIndex(0) };
   const log = (event: string) => void events.push(`${state.nextInterval - 1} ${event}`);
   const schedule = new SummarySchedule({
     ledger: { state },

@@ -18,7 +18,8 @@ import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
 const test = suite("the advisor of the surplus signal");
 
 const TIMING = surplusTiming({ intervalMs: 900_000, timeLapse: 1 });
-const [SELF, ROOF] = [memberIdFromBytes(new Uint8Array(20)), memberIdFromBytes(new Uint8Array(20).fill(1))];
+const SELF = memberIdFromBytes(new Uint8Array(20));
+const ROOF = memberIdFromBytes(new Uint8Array(20).fill(1));
 const HEATER = { device: "heater", minW: 2_000, maxW: 2_000, powerW: 0 };
 const HEATING = { ...HEATER, powerW: 2_000 };
 
@@ -56,7 +57,8 @@ class Home {
       if (!this.isLedgerStuck && advisor.settled.interval !== ended) advisor.settled.add(ended, powers);
       for (const claim of claims) advisor.claims.place(claim, this.atMs);
       advisor.measure(gridW, now);
-      const [advice, due] = [advisor.advise(now), advisor.dueNote(now)];
+      const advice = advisor.advise(now);
+      const due = advisor.dueNote(now);
       due?.onSent();
       if (due) this.sent.push(due.note);
       if (left <= 10) return advice;
@@ -277,10 +279,8 @@ async function metersOf(...placed: readonly (readonly [MeteredMeter["role"], str
       point !== "",
     ),
   );
-  const [meters, pointMeters] = [
-    all.filter(({ point }) => point === ""),
-    all.filter(({ point }) => point !== ""),
-  ];
+  const meters = all.filter(({ point }) => point === "");
+  const pointMeters = all.filter(({ point }) => point !== "");
   const power = new MeterPower(TIMING, { meters, pointMeters, clock });
   const after = async (seconds: number, ...drawing: readonly string[]) => {
     await clock.advance(seconds * 1_000);

@@ -43,7 +43,8 @@ function scene(direction: "inbound" | "outbound", socket?: Duplex, links = 3) {
 
 test("the dialling side pings three times a minute, and the other side never while those pings arrive", async () => {
   const socket = new Duplex({ read: () => {}, write: () => {} });
-  const [dialling, dialled] = [scene("outbound"), scene("inbound", socket)];
+  const dialling = scene("outbound");
+  const dialled = scene("inbound", socket);
   await dialling.clock.advance(121_000);
   for (let ping = 0; ping < 6; ping += 1) {
     await dialled.clock.advance(20_200);

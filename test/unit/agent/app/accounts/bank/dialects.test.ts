@@ -13,7 +13,8 @@ import {
   transactionOf,
 } from "../../../../../support/accounts/bankFiles.ts";
 
-const [ONE, FIVE] = [referenceOf("0001"), referenceOf("0005")];
+const ONE = referenceOf("0001");
+const FIVE = referenceOf("0005");
 const BOTH = ["payment 0001 61.50", "payment 0005 41.25"];
 const ZEROS = "0".repeat(16);
 const amount = (text: string) => `<Amt Ccy="EUR">${text}</Amt>`;

@@ -18,7 +18,8 @@ import {
 
 const test = suite("reading bank files");
 const RETURNED = ["payment 0001 61.50", "bounced 0001 -61.50"];
-const [CAMT, MT940] = [bankFile("camt053.xml").toString(), bankFile("mt940.sta").toString()];
+const CAMT = bankFile("camt053.xml").toString();
+const MT940 = bankFile("mt940.sta").toString();
 
 const withSigns = (heading: string, credit: string, debit: string) =>
   `Date;Details;Amount;${heading}\n2026-12-15;Power 0001;61.50;${credit}\n2026-12-21;Power 0001;61.50;${debit}`;

@@ -40,36 +40,39 @@ const CODE =
 
 function billOf(changes: Partial<BillDocument> = {}, changed: Partial<BillSettings> = {}): BillDocument {
   const settings = { ...SETTINGS, ...changed };
-  const [cents, reference] = [194_970, "RF18539007547034"];
+  const cents = 194_970;
+  const reference = "RF18539007547034";
   return {
-    ...{
-      number: "7",
-      replaces: null,
-      issuedMs: ISSUED_MS,
-      fromMs: Date.UTC(2026, 2),
-      toMs: Date.UTC(2026, 3),
-    },
-    ...{
-      isInternal: false,
-      origin: "gruenau",
-      account: "0003",
-      reference,
-      letter: LETTER,
-      checkText: "",
-      marks: [],
-    },
-    ...{
-      places: [],
-      meters: [],
-      gapWh: 0,
-      billedWh: 0,
-      comparison: null,
-      months: [],
-      taxes: [],
-      taxDetails: null,
-    },
-    ...{ roundingCents: 0, totalCents: cents, openingCents: 0, balanceRoundingCents: 0, dueCents: cents },
-    ...{ follows: null, isCarriedForward: false, converted: null, payments: [], paymentsSince: [] },
+    number: "7",
+    replaces: null,
+    issuedMs: ISSUED_MS,
+    fromMs: Date.UTC(2026, 2),
+    toMs: Date.UTC(2026, 3),
+    isInternal: false,
+    origin: "gruenau",
+    account: "0003",
+    reference,
+    letter: LETTER,
+    checkText: "",
+    marks: [],
+    places: [],
+    meters: [],
+    gapWh: 0,
+    billedWh: 0,
+    comparison: null,
+    months: [],
+    taxes: [],
+    taxDetails: null,
+    roundingCents: 0,
+    totalCents: cents,
+    openingCents: 0,
+    balanceRoundingCents: 0,
+    dueCents: cents,
+    follows: null,
+    isCarriedForward: false,
+    converted: null,
+    payments: [],
+    paymentsSince: [],
     lines: [{ label: "Energy", note: "", quantity: null, price: null, cents, taxPercent: 0 }],
     style: { language: "de", currency: settings.currency, digits: 2, timeZone: "UTC" },
     terms: paymentTermsOf(settings, undefined, reference, ISSUED_MS),
@@ -158,7 +161,8 @@ if (hasPrograms("the text of a payment part", "pdftotext"))
   });
 
 test("an export lets the event loop turn within each bill, and reports its progress", async () => {
-  const [bills, reports] = [[billOf(), billOf({ dueCents: 100 })], [] as number[]];
+  const bills = [billOf(), billOf({ dueCents: 100 })];
+  const reports = [] as number[];
   await billPdf(bills.slice(1));
   const turns = await turnsDuring(() => billExports(bills, {}, ";", [], (done) => reports.push(done)));
   // Each bill is drawn twice.

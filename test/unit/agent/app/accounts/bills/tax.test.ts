@@ -42,13 +42,19 @@ function line(
 }
 
 function billOf(lines: Line[], details: Partial<Bill["taxDetails"]> = {}): Bill {
-  const [totalCents, style] = [
-    centsIn(lines),
-    { language: "en", currency: "EUR", digits: 2, timeZone: "UTC" } as const,
-  ];
+  const totalCents = centsIn(lines);
+  const style = { language: "en", currency: "EUR", digits: 2, timeZone: "UTC" } as const;
   return {
-    ...{ schema: "edso.bill/1", number: 7, corrects: null, issuedMs: Date.UTC(2026, 3, 2), salt: "", style },
-    ...{ site: "oak-road", isStreet: true, account: "0003", taxDetails: { ...DETAILS, ...details } },
+    schema: "edso.bill/1",
+    number: 7,
+    corrects: null,
+    issuedMs: Date.UTC(2026, 3, 2),
+    salt: "",
+    style,
+    site: "oak-road",
+    isStreet: true,
+    account: "0003",
+    taxDetails: { ...DETAILS, ...details },
     letter: {
       issuer: "Oak Road Energy",
       name: "Household 3",
@@ -57,22 +63,21 @@ function billOf(lines: Line[], details: Partial<Bill["taxDetails"]> = {}): Bill 
     },
     ledger: { chainId: "ab".repeat(32), height: 1, blockHash: "cd".repeat(32) },
     figures: {
-      ...{
-        fromMs: Date.UTC(2026, 2),
-        toMs: Date.UTC(2026, 3),
-        stays: [],
-        meters: [],
-        months: [],
-        payments: [],
-      },
-      ...{
-        meteredWh: 0,
-        gapWh: 0,
-        roundingCents: 0,
-        openingCents: 0,
-        dueMicroCoins: `${totalCents * 10_000}`,
-      },
-      ...{ lines, totalCents, dueCents: totalCents, taxes: taxesOf(lines, style) },
+      fromMs: Date.UTC(2026, 2),
+      toMs: Date.UTC(2026, 3),
+      stays: [],
+      meters: [],
+      months: [],
+      payments: [],
+      meteredWh: 0,
+      gapWh: 0,
+      roundingCents: 0,
+      openingCents: 0,
+      dueMicroCoins: `${totalCents * 10_000}`,
+      lines,
+      totalCents,
+      dueCents: totalCents,
+      taxes: taxesOf(lines, style),
     },
   };
 }
@@ -126,7 +131,8 @@ test("a tenant's late energy is divided by direction, and so is its energy at a 
     { kind: "tariff", at: 2, wh: 0n, amount: 600_000n },
     { kind: "metered", at: 2, wh: 500n, amount: 0n },
   ];
-  const [genesis, time] = [{ intervalMs: 900_000, firstInterval: 0 }, new LocalTime("UTC")];
+  const genesis = { intervalMs: 900_000, firstInterval: 0 };
+  const time = new LocalTime("UTC");
   const siteAccounts = {
     genesis,
     time,
@@ -245,7 +251,8 @@ test("a preview warns of each missing detail, and of each setting without effect
     const recipients = { "0003": { ...NO_BANK_DETAILS, taxStatus: "taxable", taxFrom } };
     return taxWarnings([bill], parseBillSettings(yaml, "bill.yaml", null) as BillSettings, recipients);
   };
-  const [plain, sale] = [billOf([PURCHASE]), line("sold", -1_000, -10, 0, SALE)];
+  const plain = billOf([PURCHASE]);
+  const sale = line("sold", -1_000, -10, 0, SALE);
   assert.equal([warnings(plain), warnings(billOf([PURCHASE, sale]))], [[], []]);
   const cases = [
     [warnings(billOf([PURCHASE], { issuerNumber: "" })), "`taxNumber`"],

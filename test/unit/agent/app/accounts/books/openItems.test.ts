@@ -16,8 +16,13 @@ const TERMS = { settings: { changes: [] }, round: centsOf, today: "2027-03-01", 
 const END_MS = Date.parse("2027-02-01");
 
 const movement = (kind: Movement["kind"], cents: number, date = "2027-02-02"): Movement => ({
-  ...{ id: `${kind} ${cents} ${date}`, account: "0001", kind, date, height: 0 },
-  ...{ atMs: Date.parse(date), amount: BigInt(cents) * 10_000n },
+  id: `${kind} ${cents} ${date}`,
+  account: "0001",
+  kind,
+  date,
+  height: 0,
+  atMs: Date.parse(date),
+  amount: BigInt(cents) * 10_000n,
 });
 const order = (endToEndId: string, kind = "debit") =>
   ({

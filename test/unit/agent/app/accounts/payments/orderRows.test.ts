@@ -7,8 +7,13 @@ import { csvOf, outcomes, paid, planOf, referenceOf } from "../../../../../suppo
 const ID = "DEBITS-1-20261201-080000";
 const idOf = (account: string) => `${referenceOf(account)}-D1-1`;
 const order = (account: string, cents: number, day: number) => ({
-  ...{ account, cents, date: `2026-12-${day}`, endToEndId: idOf(account), text: referenceOf(account) },
-  ...{ party: { name: "" }, mandate: {} },
+  account,
+  cents,
+  date: `2026-12-${day}`,
+  endToEndId: idOf(account),
+  text: referenceOf(account),
+  party: { name: "" },
+  mandate: {},
 });
 const ORDERS = [order("0001", 1_000, 15), order("0005", 2_000, 15), order("0006", 3_000, 22)];
 const recorded = (cancelled = "") => {

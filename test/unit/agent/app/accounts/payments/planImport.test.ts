@@ -86,7 +86,8 @@ test("a returned debit has bounced, and the bank's fee is apart", () => {
 });
 
 test("a fee that the file does not state needs an answer, and the row is then recognised again", () => {
-  const [file, earlier] = [csvOf("20;;Rücklastschrift 0001;-58"), [paid("0001", 10, 55)]];
+  const file = csvOf("20;;Rücklastschrift 0001;-58");
+  const earlier = [paid("0001", 10, 55)];
   assert.equal(outcomes(file, { earlier }), ["question return-with-fee 0001"]);
   const answers = { [`${planOf(file).rows[0]?.id}`]: "0001" };
   assert.equal(outcomes(file, { earlier, answers }), ["bounced 0001 -55 fee 3"]);
@@ -119,7 +120,8 @@ test("one statement gives the same payments in five formats, and none of them is
 
 test("overlapping files book only what is new, also of two equal payments on one day", () => {
   const rows = ["15;;Strom 0001;20", "15;;Strom 0001;20", "16;;Strom 0001;20"];
-  const [first, second] = [planOf(csvOf(...rows.slice(0, 1))), planOf(csvOf("14;;Other;1", ...rows))];
+  const first = planOf(csvOf(...rows.slice(0, 1)));
+  const second = planOf(csvOf("14;;Other;1", ...rows));
   assert.is(second.rows[1]?.id, first.rows[0]?.id);
   assert.is(new Set(second.rows.map(({ id }) => id)).size, 4);
   assert.equal(outcomes(csvOf(...rows), { earlier: first.bookings }), [
@@ -169,7 +171,8 @@ test("rows that an older release booked are not booked again, even where it book
 test("an answer overrides a match, and the row is never booked to a second account", () => {
   const file = csvOf("15;Anybody;Strom 0001;20");
   const id = `${planOf(file).rows[0]?.id}`;
-  const [answers, earlier] = [{ [id]: "0005" }, [paid("0005", 15, 20)]];
+  const answers = { [id]: "0005" };
+  const earlier = [paid("0005", 15, 20)];
   assert.equal(outcomes(file, { answers }), ["payment 0005 20"]);
   assert.is.not(planOf(file, { answers }).digest, planOf(file).digest);
   assert.equal(outcomes(file, { keptAnswers: { [id]: "skip" } }), ["skipped answer"]);
@@ -182,7 +185,8 @@ test("an answer overrides a match, and the row is never booked to a second accou
 });
 
 test("another account's statement and another currency are refused", () => {
-  const [entry, other] = [entryOf("5", transactionOf(RF)), "DE02120300000000202051"];
+  const entry = entryOf("5", transactionOf(RF));
+  const other = "DE02120300000000202051";
   for (const file of [
     camtOf(entry, other),
     `IBAN;${other}\n${csvOf("15;;Strom 0001;5")}`,

@@ -15,7 +15,9 @@ test("an option takes precedence over the environment, and that over the service
 });
 
 test("the administrator's configuration takes precedence over the gateway's generated one", () => {
-  const [written, made, none] = ["/etc/edso/edso.yaml", "/var/lib/edso/edso.yaml", "/etc/edso/edso.yaml"];
+  const written = "/etc/edso/edso.yaml";
+  const made = "/var/lib/edso/edso.yaml";
+  const none = "/etc/edso/edso.yaml";
   const there = (...paths: readonly string[]) => configPath({}, {}, (path) => paths.includes(String(path)));
   assert.equal([there(written, made), there(written), there(made), there()], [written, written, made, none]);
   assert.is(configPath({}, {}), existsSync(made) && !existsSync(written) ? made : written);

@@ -71,7 +71,7 @@ right("records the new term after a recall, and the signers of the mandate", () 
     blocksInTerm: 1,
     mandate: { kind: "recall", height: height(2), round: round(1), signedBy: ids.slice(0, 3) },
   });
-  const [before] = [state.office];
+  const before = state.office;
   assert.equal(before?.mandate, { kind: "genesis", height: height(1), round: null, signedBy: [] });
 });
 

@@ -172,7 +172,8 @@ const withField = (header: Uint8Array, place: number, value: Cbor): Uint8Array =
   const raw = decode(header, (fields) => fields as Cbor[], 512);
   return raw.kind === "accept" ? encode(raw.value.with(place, value)) : wrong(raw.code);
 };
-const [HEIGHT, STATE_ROOT] = [3, 11];
+const HEIGHT = 3;
+const STATE_ROOT = 11;
 const first = entries[0]!;
 const second = entries[1]!;
 const afterFirst = reached([first]);

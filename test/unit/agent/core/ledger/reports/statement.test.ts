@@ -109,10 +109,8 @@ for (const mode of ["islanded", "grid-tied"] as const)
         whole.lines.reduce((sum, { line }) => sum + changeOf(line), 0n),
         held,
       );
-      const [early, late] = [
-        statement(chain, name, { ...all, to: middle }),
-        statement(chain, name, { ...all, from: middle }),
-      ];
+      const early = statement(chain, name, { ...all, to: middle });
+      const late = statement(chain, name, { ...all, from: middle });
       assert.is(early.closing, late.opening);
       assert.is(late.closing, held);
       assert.is(early.lines.length + late.lines.length, whole.lines.length);

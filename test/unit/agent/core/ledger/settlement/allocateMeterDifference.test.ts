@@ -79,7 +79,8 @@ function site(gap?: MeterDifferenceRule, ratingW = 20_000) {
   const shown = new Map<string, readonly Wh[]>();
   const roster = () => contextOfNext(chain.context, chain.state).roster;
   const reading = (member: RosterMember, netWh: number) => {
-    const [consumed, generated] = [energyWh(Math.max(0, netWh)), energyWh(Math.max(0, -netWh))];
+    const consumed = energyWh(Math.max(0, netWh));
+    const generated = energyWh(Math.max(0, -netWh));
     const start = shown.get(member.name) ?? Array(expectedRegisters(member)[0]).fill(0n);
     const end = start.map((value, place) => wh(value + (place === 0 ? consumed : generated)));
     shown.set(member.name, end);

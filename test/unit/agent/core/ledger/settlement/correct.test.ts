@@ -81,7 +81,8 @@ for (const [did, coins, seen] of [
   [[4_000_000, 100], -32_000, [0n, 4_000_000n, 0n]],
 ] as const)
   test(`${did[0]} Wh generated and ${did[1]} consumed come to ${coins}, in time and late`, () => {
-    const [timely, late] = [chainOf(), chainOf()];
+    const timely = chainOf();
+    const late = chainOf();
     appendValidated(timely, timely.assemble([{ dep1: did }]));
     late.settle([{}]);
     appendValidated(late, late.assembleOf([[]], 0, [], late.readings(at(0), { dep1: did })));

@@ -61,7 +61,8 @@ const late = (
   changes: Partial<LedgerState> = {},
   genesis: Partial<GenesisBody> = {},
 ) => {
-  const [{ reading }, member] = [readingOf(id, content, { interval: at(960) }), STREET.roster.byId.get(id)!];
+  const { reading } = readingOf(id, content, { interval: at(960) });
+  const member = STREET.roster.byId.get(id)!;
   return lateCorrection({ ...STREET.genesis, ...genesis }, stateWith(STREET, changes), {
     reading,
     member,
@@ -155,7 +156,8 @@ test("an entry moves its amount between the member and its counterparty, unless 
 test("an entry moves no coin when its amount or an account would leave 64 bits", () => {
   const book = (amount: bigint, { money }: Pick<LedgerState, "money">) =>
     postCorrection(money, correctionWith({ amount: inMicroCoins(amount), policyVersion: 1 }));
-  const [full, indebted] = [holding([A, MAX_COINS]), holding([A, -5], ["supplier", 5])];
+  const full = holding([A, MAX_COINS]);
+  const indebted = holding([A, -5], ["supplier", 5]);
   assert.equal(book(5n, indebted).money, NO_MONEY);
   assert.equal(book(1n, full), { ...full, correction: correctionWith() });
   assert.equal(book(MAX_COINS + 1n, indebted), { ...indebted, correction: correctionWith() });

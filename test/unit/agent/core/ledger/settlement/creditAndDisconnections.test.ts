@@ -42,7 +42,8 @@ import { A, B, C, D, inMicroCoins, inWh } from "../../../../../support/market/pl
 
 const test = suite("credit and disconnections");
 const SITE = contextWith([sitePoint(A), sitePoint(B), household(D)]);
-const [TENANT, OTHER] = [accountNumbered(1), accountNumbered(2)];
+const TENANT = accountNumbered(1);
+const OTHER = accountNumbered(2);
 /** Disconnections begin between 06:00 and 14:00, and end at 18:00. */
 const TERMS: DisconnectionTerms = {
   by: "rule",
@@ -221,7 +222,8 @@ test("a warning and its signature stand until the tenant has paid all that the b
 });
 
 test("a street without tenants gets no record of disconnections", () => {
-  const [state, intervals] = [stateWith(SITE), [intervalWith()]];
+  const state = stateWith(SITE);
+  const intervals = [intervalWith()];
   assert.equal(orderDisconnections(SITE, state, intervals), { state, intervals });
 });
 

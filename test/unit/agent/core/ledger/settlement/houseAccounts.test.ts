@@ -74,7 +74,8 @@ const run = (
 
 /** The house has this position, at 7 micro-coins a Wh. */
 function interval(position: number, ...silent: MemberId[]): SettledInterval {
-  const [generated, consumed] = [inWh(Math.max(position, 0)), inWh(Math.max(-position, 0))];
+  const generated = inWh(Math.max(position, 0));
+  const consumed = inWh(Math.max(-position, 0));
   const entry = {
     price: perKwh(7_000),
     amount: inMicroCoins(7 * Math.abs(position)),
@@ -146,7 +147,8 @@ test("it records nothing without its main meter, before version 5, or where sile
 });
 
 test("consecutive intervals of one point add up to a run, within 64 bits", () => {
-  const [earlier, other] = [run(960, 961), run(965, 969, [1, 1], B)];
+  const earlier = run(960, 961);
+  const other = run(965, 969, [1, 1], B);
   assert.equal(recorded(interval(-2, A), [earlier, run(965, 969, [10, 20, 30, 40]), other]), [
     earlier,
     run(965, 970, [12, 34, 30, 40]),
@@ -173,7 +175,8 @@ test("a run is kept while its energy can still be stated late, and a point has a
 
 test("a point's late price is that of its own runs, and an island always has its own supply", () => {
   const priceOf = (covers: readonly HouseCover[], genesis: Partial<GenesisBody> = {}) => {
-    const [{ reading }, member] = [readingOf(C, measured([0, 1_000]), { interval: at(960) }), sitePoint(C)];
+    const { reading } = readingOf(C, measured([0, 1_000]), { interval: at(960) });
+    const member = sitePoint(C);
     const covering = { reading, member, piece: pieceOf(reading, member, null)! };
     return lateCorrection(
       { ...SITE.genesis, ...genesis },

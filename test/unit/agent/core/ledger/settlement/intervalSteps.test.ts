@@ -43,7 +43,8 @@ import { A, B, C, D, inMicroCoins, inWh, perKwh } from "../../../../../support/m
 const test = suite("the steps of an interval");
 const at = intervalIndex;
 const HOMES = [household(A), household(B), household(C)];
-const [TIED, ISLAND] = [contextWith(HOMES), contextWith(HOMES, { mode: "islanded" })];
+const TIED = contextWith(HOMES);
+const ISLAND = contextWith(HOMES, { mode: "islanded" });
 const CRITICAL = { council: { ...newCouncil({ share: [1, 2], period: 4 }), critical: [B] } };
 const NO_RECORD: GridRecord = {
   tariff: null,
@@ -82,7 +83,8 @@ test("a street gets a grid state only when it splits equally, has a critical mem
 });
 
 test("a member that the GridAdmin has named is settled exactly like one that the households voted critical", () => {
-  const [readings, inDebt] = [netReadings(20, -15, -15), holding([B, -1_000_000_000])];
+  const readings = netReadings(20, -15, -15);
+  const inDebt = holding([B, -1_000_000_000]);
   for (const context of [TIED, ISLAND]) {
     const named = settled(readings, { ...inDebt, namedCritical: [B] }, {}, context);
     assert.equal(bought(named), [
@@ -267,7 +269,8 @@ test("a member's excess is unknown when its generator was not read and it has no
 
 test("a catch-up reading is netted only up to the policy's netting hours", () => {
   const met = (hours: number, policy: Partial<Policy> = {}) => {
-    const [from, edge] = [at(961 - hours), { registers: [], carry: inWh(0), met: inWh(10) }];
+    const from = at(961 - hours);
+    const edge = { registers: [], carry: inWh(0), met: inWh(10) };
     const gap = { from, to: at(960), before: edge, after: edge, swaps: [] };
     const { reading } = readingOf(
       A,

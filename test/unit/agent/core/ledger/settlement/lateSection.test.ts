@@ -261,7 +261,8 @@ judging("add up to the difference of the registers", () => {
   ];
   for (const pattern of patterns) {
     const chain = new ChainBuilder(context);
-    let [generated, consumed] = [START, START];
+    let generated = START;
+    let consumed = START;
     const first: bigint[] = [];
     for (const [steps, did] of pattern.entries()) {
       const moved = typeof did === "string" ? ([11, 13] as const) : did;

@@ -95,11 +95,9 @@ test("a reading is open for late settlement in a gap, and over when no later blo
     [isOpenLate, canNeverBeSettled].map((check) =>
       check(REAL, state, readingOf(member, content, { interval: at(interval) })),
     );
-  const [open, over, neither] = [
-    [true, false],
-    [false, true],
-    [false, false],
-  ];
+  const open = [true, false];
+  const over = [false, true];
+  const neither = [false, false];
   assert.equal(
     [standing(960), standing(969), standing(960, SILENT), standing(970)],
     [open, over, over, neither],

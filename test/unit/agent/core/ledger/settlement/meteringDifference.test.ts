@@ -188,7 +188,8 @@ test("what was bought while the main meter was silent is remembered as long as i
   );
 });
 
-const [TENANT, FORMER] = [accountNumbered(1), accountNumbered(2)];
+const TENANT = accountNumbered(1);
+const FORMER = accountNumbered(2);
 const FLATS = contextWith([sitePoint(A), sitePoint(C, "plant")]);
 const tenancy = (account: SiteAccount, from: number) => ({
   point: A,

@@ -84,7 +84,8 @@ test("is settled for a point that is listed again with one more meter", () => {
 });
 
 test("keeps swaps with their meter, and the carry and the unread time with a generator", () => {
-  const [from, to] = [intervalIndex(7), intervalIndex(9)];
+  const from = intervalIndex(7);
+  const to = intervalIndex(9);
   const before = { registers: [[wh(1n)], [wh(2n), wh(3n)]], carry: wh(-4n), met: wh(5n), unreadSince: from };
   const swap = { interval: to, meter: 1, oldEnd: [wh(6n), wh(7n)], newStart: [wh(8n), wh(9n)] };
   const ofRoof = { interval: to, meter: 0, oldEnd: [wh(10n)], newStart: [wh(11n)] };

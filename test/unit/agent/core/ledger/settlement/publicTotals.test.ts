@@ -16,10 +16,8 @@ type Energy = readonly [number, number];
 const times = <Item>(count: number, item: Item): Item[] => Array(count).fill(item);
 const byName = <Item>(items: readonly Item[]) =>
   Object.fromEntries(items.map((item, place) => [`dep${place + 1}`, item]));
-const [SELLER, BUYER]: readonly [Energy, Energy] = [
-  [900, 100],
-  [0, 200],
-];
+const SELLER: Energy = [900, 100];
+const BUYER: Energy = [0, 200];
 
 function shownOf(energies: readonly Energy[], fuels: readonly Fuel[] = times(energies.length, "solar")) {
   return publicTotalsOf(new GridStreet(byName(fuels)).pass(byName(energies)))!;

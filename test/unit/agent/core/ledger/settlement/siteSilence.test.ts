@@ -132,7 +132,8 @@ test("is weighted by time across recorded runs and a tariff that repeats", () =>
   // One interval in four costs 600 and the others 200. The policy ends at 4 and repeats from then on.
   const prices = [testStep(0, { trade: 600_000n, supplierSells: 700_000n }), testStep(1)];
   const deployed = [{ policy: testPolicy(0, { to: intervalIndex(4), prices }) }];
-  const [from, to] = [intervalIndex(2), intervalIndex(41)];
+  const from = intervalIndex(2);
+  const to = intervalIndex(41);
   const late = { generated: 100n, consumed: 1_000n, since: from, from, to };
   const nothing = { boughtWh: wh(0n), paid: microCoins(0n), soldWh: wh(0n), earned: microCoins(0n) };
   const run = (first: number, last: number) => ({

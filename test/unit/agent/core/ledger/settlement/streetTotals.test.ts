@@ -24,17 +24,22 @@ const chainOf = (edition: number) =>
 
 test("are what three households did, while the fourth was silent", () => {
   assert.equal(chainOf(2).assemble([DID]).block.body.intervals[0]?.totals, {
-    ...{ policyVersion: 1, price: policy.prices[0]?.trade, measured: 3, missing: 1, trades: 2 },
-    ...{
-      generated: 1_000n,
-      consumed: 1_200n,
-      traded: 700n,
-      baseLoad: 200n,
-      fedIn: 0n,
-      uncovered: 0n,
-      unsold: 0n,
-    },
-    ...{ curtailed: 0n, orders: 0, complied: 0, exceeded: 0 },
+    policyVersion: 1,
+    price: policy.prices[0]?.trade,
+    measured: 3,
+    missing: 1,
+    trades: 2,
+    generated: 1_000n,
+    consumed: 1_200n,
+    traded: 700n,
+    baseLoad: 200n,
+    fedIn: 0n,
+    uncovered: 0n,
+    unsold: 0n,
+    curtailed: 0n,
+    orders: 0,
+    complied: 0,
+    exceeded: 0,
     fuels: [
       ["solar", 700n],
       ["grid-mix", 200n],
@@ -66,7 +71,8 @@ test("are proven by a path in which all facts of households are one hash", () =>
       return path;
     });
   };
-  const [one, other] = [pathsOf(DID), pathsOf({ dep4: DID.dep1, dep3: DID.dep2, dep2: DID.dep3 })];
+  const one = pathsOf(DID);
+  const other = pathsOf({ dep4: DID.dep1, dep3: DID.dep2, dep2: DID.dep3 });
   assert.not.equal(one, other);
   assert.equal(
     one.map((path) => path.slice(0, -1)),

@@ -104,8 +104,10 @@ payer("of late energy follows the policy of the energy's interval, not that of i
       { ...first, to: intervalIndex(FIRST + 1) },
       weeklyPolicy(FIRST + 1, { supplierPaidBy: tariff.supplierPaidBy }, { version: 2 }),
     ]);
-  const [direct, joint] = [changing(HOMES, STREET), changing(STREET, HOMES)];
-  const [ofHome, ofStreet] = [withLateKwh(direct), withLateKwh(joint)];
+  const direct = changing(HOMES, STREET);
+  const joint = changing(STREET, HOMES);
+  const ofHome = withLateKwh(direct);
+  const ofStreet = withLateKwh(joint);
   assert.equal([ofHome.isDirect, ofHome.amount, ofHome.prices.consumed], [true, 0n, 320_000n]);
   assert.equal([ofStreet.isDirect, ofStreet.amount], [undefined, -320_000n]);
   assert.equal([balances(direct)[1], balances(joint)[1]], [0n, -320_000n]);
@@ -116,7 +118,8 @@ payer("of late energy follows the policy of the energy's interval, not that of i
 });
 
 payer("leaves the largest direct correction within its size bound", () => {
-  const [most, price] = [wh(MAX_WH), pricePerKwh(MAX_PRICE)];
+  const most = wh(MAX_WH);
+  const price = pricePerKwh(MAX_PRICE);
   const since = intervalIndex(Number.MAX_SAFE_INTEGER);
   const largest = correctionWith({
     generated: most,

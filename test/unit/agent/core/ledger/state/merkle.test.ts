@@ -55,7 +55,8 @@ tree("prefixes leaves with 0x00 and nodes with 0x01", () => {
 });
 
 tree("does not take an inner node for a leaf", () => {
-  const [a, b] = [new TextEncoder().encode("a"), new TextEncoder().encode("b")];
+  const a = new TextEncoder().encode("a");
+  const b = new TextEncoder().encode("b");
   const node = Buffer.concat(
     [a, b].map((leaf) =>
       createHash("sha256")

@@ -333,7 +333,8 @@ test("its transactions get the room that the GridAdmin leaves, are never owed, a
   const all = [...own, street.signed(content, 1), street.signed(content, 2)];
   assert.equal(withinOneBlock(all), all.slice(0, 4));
   assert.equal(requirableTransactions(street.next, street.state, all), own);
-  const [held, { roster }] = [transactionsHeld(all, street.state.sequences), street.next];
+  const held = transactionsHeld(all, street.state.sequences);
+  const { roster } = street.next;
   assert.equal(
     [...transactionsHeldDecoder(roster)(cborTransactionsHeld(held, roster))],
     [

@@ -27,7 +27,8 @@ import { signPolicy } from "../../../../../support/ledger/testPolicy.ts";
 import { datedTerms, testSeries, weeklyPolicy } from "../../../../../support/ledger/weeklyPolicy.ts";
 
 const context = testContext(3);
-const [dep1, dep2] = [memberNamed(context, "dep1").id, memberNamed(context, "dep2").id];
+const dep1 = memberNamed(context, "dep1").id;
+const dep2 = memberNamed(context, "dep2").id;
 /** dep1 publishes for the first ten intervals, and dep2 for those after them. */
 const before: LedgerState = {
   ...genesisState(context),

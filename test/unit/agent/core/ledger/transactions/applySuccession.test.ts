@@ -169,7 +169,8 @@ test("a recovery is valid when the holder or the named successor signed it, but 
     );
   };
   const lineTo = (by: string, key: string) => [successionOf(context, 1, "grid-admin", by, key).deed];
-  const [named, taken] = [after(NAMING), after(NAMING, takeOver(2))];
+  const named = after(NAMING);
+  const taken = after(NAMING, takeOver(2));
   assert.is(recovered(named, "grid-admin", []), "accept");
   assert.is(recovered(named, "heir", lineTo("grid-admin", "heir")), "accept");
   assert.is(recovered(taken, "heir", lineTo("grid-admin", "heir")), "accept");

@@ -21,7 +21,11 @@ const revision = (by: string, number: number, gateway = by): Word => [
 const payment = (gateway?: string): Word => [
   GRID_ADMIN,
   {
-    ...{ kind: "payment", account: homeId("dep3"), amount: microCoins(1n), reason: "paid", booksBack: null },
+    kind: "payment",
+    account: homeId("dep3"),
+    amount: microCoins(1n),
+    reason: "paid",
+    booksBack: null,
     ...(gateway && { gateway: homeId(gateway) }),
   },
 ];

@@ -139,7 +139,8 @@ test("the GridAdmin's stop takes over an open proposal of the same stop and give
 test("the GridAdmin stops one key at a time, or fewer than a third of them", () => {
   const stopAfter = (homes: number, earlier: Council["stops"]) =>
     codeOf(act(GRID_ADMIN, propose(about("stop", 1)), { stops: earlier }, streetOf(homes)));
-  const [one, two] = [stops({ 2: "provisional" }), stops({ 2: "provisional", 3: "provisional" })];
+  const one = stops({ 2: "provisional" });
+  const two = stops({ 2: "provisional", 3: "provisional" });
   assert.equal([stopAfter(2, []), stopAfter(7, one)], ["accept", "accept"]);
   assert.equal([stopAfter(6, one), stopAfter(7, two)], ["STOPS_TOO_MANY", "STOPS_TOO_MANY"]);
 });

@@ -101,7 +101,8 @@ test("a proposal that has its votes but has become impossible is void", () => {
 });
 
 test("a carried change of the roster waits for the change before it, even beyond its end", () => {
-  const [first, second] = [rosterMotion("revoke", 4), rosterMotion("revoke", 5)];
+  const first = rosterMotion("revoke", 4);
+  const second = rosterMotion("revoke", 5);
   const open = [proposal(1, first, CARRIED), proposal(2, second, CARRIED), proposal(3, feeOf(1), CARRIED)];
   const decided = decide({ open }, at(1_010));
   assert.equal(outcomes(decided), ["1 carried", "3 carried"]);

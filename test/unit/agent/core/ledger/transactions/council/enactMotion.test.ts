@@ -24,7 +24,9 @@ import {
 import { signPolicy, testPolicy } from "../../../../../../support/ledger/testPolicy.ts";
 
 const test = suite("enacting a motion");
-const [TWO, THREE, SIX] = [streetOf(2), streetOf(3), streetOf(6)];
+const TWO = streetOf(2);
+const THREE = streetOf(3);
+const SIX = streetOf(6);
 const enact = (
   motion: Motion,
   council: Partial<Council> = {},
