@@ -1,100 +1,100 @@
-/** `npm test` runs each test file in its own process, and ends with `N passed, N failed`. */
+/** `npm test` runs test files, and ends with `N passed, N failed`. */
 import "../deploy/launch/requireNode.js";
 import { readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildProgram } from "./support/processes/demoProcess.ts";
-import { recordedSeconds, recordTimes } from "./support/runner/fileTimes.ts";
+import { costLines } from "./support/runner/costTables.ts";
+import { recordCosts, recordedCosts } from "./support/runner/fileCosts.ts";
 import { findTestFiles } from "./support/runner/findTestFiles.ts";
 import { canIsolate } from "./support/runner/isolation.ts";
 import { propertySeed, SEED_VARIABLE } from "./support/runner/propertySeed.ts";
 import { closingLine, isPassed, runTests, type Totals } from "./support/runner/runTests.ts";
-import { groupOf, isQuick, planOf } from "./support/runner/testPlan.ts";
+import { planOf } from "./support/runner/testPlan.ts";
+import { groupOf, isQuick } from "./support/runner/tiers.ts";
 
-const HELP = `npm test              the quick part: every rule, service and command
-npm run test:all      every test
+const HELP = `npm test              the quick tests
 npm test -- WORD …    the files whose path contains one of the words, quick or not
 
-  --all           every test
-  --rest          every test that is not in the quick part
-  --computing     of the chosen files, only those that start no process and open no port
-  --alone         of the chosen files, only those that need an idle machine
-  --waiting       of the chosen files, only those in neither of these groups
-  --without WORD  leave out the files whose path contains the word; may be repeated
-  --record-times LOG
-                  run no test, but store the files' times from the saved output of a run
-  --help          this text
+  --commit            the tests that every commit must pass
+  --full              every test, each file in a process of its own
+  --without WORD      leave out the files whose path contains the word; may be repeated
+  --record-costs LOG  run no test, but store the files' CPU times from the saved output of --full
+  --help              this text
 
-Each file runs in a process of its own. The last line is "N passed, N failed"; the exit code
-is 0 only when something passed and nothing failed.`;
+The last line is "N passed, N failed". The exit code is 0 only when something passed and nothing failed.`;
 
 const FLAGS = {
-  all: { type: "boolean", default: false },
-  rest: { type: "boolean", default: false },
-  waiting: { type: "boolean", default: false },
-  computing: { type: "boolean", default: false },
-  alone: { type: "boolean", default: false },
+  commit: { type: "boolean", default: false },
+  full: { type: "boolean", default: false },
   without: { type: "string", multiple: true },
-  "record-times": { type: "string" },
+  "record-costs": { type: "string" },
   help: { type: "boolean", default: false },
 } as const;
 
-const TEST_DIR = relative(process.cwd(), fileURLToPath(new URL(".", import.meta.url)));
+type Choice = NonNullable<ReturnType<typeof parse>>;
 
-process.env.TESTS_BEGAN_MS = `${Date.now()}`;
+const TEST_DIR = relative(process.cwd(), fileURLToPath(new URL(".", import.meta.url)));
+const costOf = recordedCosts();
+
+// `.ci/run` sets an earlier time, so that the tests use the program that it has built.
+process.env.TESTS_BEGAN_MS ??= `${Date.now()}`;
 const interrupted = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => interrupted.abort());
 process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;
 
 async function main(args: readonly string[]): Promise<boolean> {
-  const parsed = parse(args);
-  if (parsed === null) return false;
-  const { values, positionals: words } = parsed;
-  if (values.help) {
+  const choice = parse(args);
+  if (choice === null) return false;
+  if (choice.help) {
     console.log(HELP);
     return true;
   }
-  if (values["record-times"] !== undefined) {
-    const count = recordTimes(readFileSync(values["record-times"], "utf8"));
-    console.log(`The log has the times of ${count} files.`);
+  if (choice["record-costs"] !== undefined) {
+    const count = recordCosts(readFileSync(choice["record-costs"], "utf8"));
+    console.log(`The log has the costs of ${count} files.`);
     return count > 0;
   }
   process.env[SEED_VARIABLE] = `${propertySeed("all files")}`;
-  const hasGroup = values.waiting || values.computing || values.alone;
-  const totals = await runSelected(words, (file) => {
-    const path = relative(TEST_DIR, file);
-    const source = readFileSync(file, "utf8");
-    const isOtherGroup = hasGroup && !values[groupOf(path, source)];
-    if (isOtherGroup || values.without?.some((word) => file.includes(word))) return false;
-    if (values.all || (words.length > 0 && !values.rest)) return true;
-    return isQuick(path, source) !== values.rest;
-  });
+  const totals = await runChosen(choice);
   console.log(closingLine(totals));
   return isPassed(totals);
 }
 
 function parse(args: readonly string[]) {
   try {
-    return parseArgs({ args: [...args], options: FLAGS, allowPositionals: true });
+    const { values, positionals } = parseArgs({ args: [...args], options: FLAGS, allowPositionals: true });
+    return { ...values, words: positionals };
   } catch (error) {
     console.error(`${(error as Error).message}\n\n${HELP}`);
     return null;
   }
 }
 
-async function runSelected(words: readonly string[], isWanted: (file: string) => boolean): Promise<Totals> {
+async function runChosen(choice: Choice): Promise<Totals> {
   const all = findTestFiles(TEST_DIR);
-  const unmatched = words.filter((word) => !all.some((file) => file.includes(word)));
+  const unmatched = choice.words.filter((word) => !all.some((file) => file.includes(word)));
   for (const word of unmatched) console.log(`no test file matches "${word}"`);
   if (unmatched.length > 0) return { passed: 0, failed: unmatched.length };
-  const files = all.filter((file) => words.length === 0 || words.some((word) => file.includes(word)));
-  const plan = planOf(TEST_DIR, files.filter(isWanted), {
+  const chosen = all.filter((file) => isChosen(file, choice));
+  const plan = planOf(TEST_DIR, chosen, {
     sourceOf: (file) => readFileSync(file, "utf8"),
-    secondsOf: recordedSeconds(),
+    costOf,
     canIsolate: canIsolate(),
+    mayShare: !choice.full,
   });
   // Files that start side by side would otherwise each build the program.
-  if ((plan.isolated ?? []).length > 1) await buildProgram();
-  return runTests(plan, { signal: interrupted.signal }, console.log);
+  if (plan.filter(({ needs }) => needs !== "nothing").length > 1) await buildProgram();
+  const { signal } = interrupted;
+  return runTests(plan, { signal, summary: (results) => costLines(TEST_DIR, results) }, console.log);
+}
+
+function isChosen(file: string, { words, without = [], commit, full }: Choice): boolean {
+  const path = relative(TEST_DIR, file);
+  const isNamed = (word: string) => file.includes(word);
+  if (without.some(isNamed) || (words.length > 0 && !words.some(isNamed))) return false;
+  if (full) return true;
+  if (commit) return groupOf(path).tier === "commit";
+  return words.length > 0 || isQuick(path, costOf(path));
 }

@@ -23,7 +23,7 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ (inputs.release || github.event_name == 'schedule') && 150 || 60 }}
+    timeout-minutes: ${{ inputs.release && 180 || github.event_name == 'schedule' && 90 || 40 }}
     container:
       # The script installs Debian's packages. The tests need network namespaces, FUSE and loop devices.
       image: node:24-bookworm
@@ -34,4 +34,4 @@ jobs:
           persist-credentials: false
       # The checkout belongs to the runner's user, and the package build reads the date of the commit.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run ${{ (inputs.release || github.event_name == 'schedule') && '--release' || '' }}
+      - run: .ci/run ${{ inputs.release && '--release' || github.event_name == 'schedule' && '--full' || '' }}

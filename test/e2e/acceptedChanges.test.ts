@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Accepted changes in the built program, with real processes, disks and libp2p. The intervals have a few seconds,
  * except where a test must not see a block.

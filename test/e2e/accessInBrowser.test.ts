@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the dashboard's guide to passwords in Chromium, at phone size. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";

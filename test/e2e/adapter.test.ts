@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The USB adapter of a running agent is unplugged and reconnected under another name, or lent to a scan. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 400 s
 /** An administrator invites, sets a night price and takes a home through a move, in Chromium at phone size. */
 import { readdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";

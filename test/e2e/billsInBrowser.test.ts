@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows docs/guides/month.md in Chromium, with the built program and a real SMTP server. */
 
 import { execFileSync } from "node:child_process";

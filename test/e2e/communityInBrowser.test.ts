@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows docs/guides/community.md in Chromium, with the built program and no gateway. */
 import { spawn } from "node:child_process";
 import { once } from "node:events";

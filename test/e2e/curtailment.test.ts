@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * The built program runs a street that is short of energy. All homes acknowledge their curtailment orders, and all but
  * one obey them.

@@ -1,5 +1,3 @@
-// needs an idle machine
-// time limit: 600 s
 /**
  * Seven gateways of the built program trade for ten intervals. Every ledger verifies, and one altered byte is detected.
  */

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Traces the system calls of real gateways to show that a gateway sends none of its own messages before they are
  * durable. The transport is unchanged except that its cipher is removed, so that the test can read the frames.

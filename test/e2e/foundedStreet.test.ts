@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Four households from `edso init` found a street with only their setup codes. They then elect a DSO, agree on blocks
  * and settle.

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** A site with one gateway loses its SD card, and continues from a full backup that was made while its agent ran. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

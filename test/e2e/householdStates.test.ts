@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Tests the household dashboard in difficult states on the narrowest phone, with a fake agent and invented figures. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The DSO's process is killed without warning. Another gateway takes office, and no interval is lost. */
 import { join } from "node:path";
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Sets up a gateway as an installer would, on a meter that shares no code with edso. The gateway must read and sign the
  * same values as mbpoll reads.

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Reads and searches the manual that the built program's web UI serves, in Chromium and without a network. */
 import { get } from "node:http";
 import { suite } from "uvu";

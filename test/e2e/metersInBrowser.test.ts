@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Replaces a meter, adds solar panels and replaces a gateway in Chromium, on real gateways with simulated meters. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows docs/guides/month.md in Chromium, for a street and for a site. */
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Members can read the planted names, serial numbers and areas, but these occur in nothing that outsiders receive. */
 import { copyFile, readFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 400 s
 /** A Shelly and a HomeWizard announce themselves by mDNS, are set up in Chromium, and are settled in blocks. */
 import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";

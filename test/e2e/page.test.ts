@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Two installers set up two gateways in a real browser, with simulated meters, real keys and a real founding. */
 
 import { randomBytes } from "node:crypto";

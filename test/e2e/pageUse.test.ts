@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Tests the usability of the setup wizard: small phones, gloves, a keyboard, two phones at once, no JavaScript and a
  * gateway that goes offline.

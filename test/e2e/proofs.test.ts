@@ -1,4 +1,3 @@
-// needs an idle machine
 /** A light node follows the running demo. A proof from the demo is checked in an empty directory and in Chromium. */
 
 import { execFileSync, spawn } from "node:child_process";

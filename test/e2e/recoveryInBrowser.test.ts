@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Backs up, restores and takes over in Chromium at phone size. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 400 s
 /** A site's manager connects it to a real regional service and takes that back, in Chromium at phone size. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";

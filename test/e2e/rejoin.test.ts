@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A gateway that is killed and restarted fetches the missed blocks over the network, and then keeps up. */
 import { join } from "node:path";
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The street of the first release adopts the newest protocol version while one gateway does not support it. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

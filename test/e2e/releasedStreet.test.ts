@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * A street that an earlier release stored opens intact, gives the same answers as before, and continues to agree on
  * blocks. The gateways' clock starts soon after the newest stored block, however old that is.

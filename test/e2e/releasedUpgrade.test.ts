@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The street that b4f8edfa stored continues under its protocol version, and then upgrades and changes its prices while it runs. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

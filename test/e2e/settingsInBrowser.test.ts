@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the guides to the settings in Chromium at phone size, on a gateway whose agent runs. */
 import { readFileSync } from "node:fs";
 import type { Socket } from "node:net";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Runs a site with the manual's commands: meters on terminal devices, a witness, a destroyed gateway and its successor.
  */

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Runs the commands that an installer types over SSH. Four gateways in setup mode find each other by mDNS and found a
  * street.

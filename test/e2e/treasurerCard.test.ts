@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The treasurer's SD card fails, and bills are delivered, in a street of real gateways that keeps no records. */
 import { readdir, rm, writeFile } from "node:fs/promises";
 import { test } from "uvu";

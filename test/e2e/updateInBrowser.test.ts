@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Updates from Chromium, with the real updater and dpkg in a copy of this machine's system. The test starts the updater
  * for each connection, as systemd does; the rig `systemd` uses the units themselves.

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A running street enables member voting, and its two households vote on the dashboard and by command. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** A meter that counts a tenth leads to a warning on the treasurer's gateway, in a street of real gateways. */
 import { writeFile } from "node:fs/promises";
 import { test } from "uvu";

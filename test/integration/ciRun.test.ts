@@ -12,7 +12,7 @@ const REPO = resolve(import.meta.dirname, "../..");
 const testFile = (name: string, statement = "") => `
   import { appendFileSync } from "node:fs";
   import { test } from "uvu";
-  import { propertySeed } from "../support/runner/propertySeed.ts";
+  import { propertySeed } from "${REPO}/test/support/runner/propertySeed.ts";
   const seed = propertySeed("${name}");
   appendFileSync("runs", "${name} " + seed + "\\n");
   test("${name}", () => { ${statement} });
@@ -25,11 +25,10 @@ const FILES = {
     case "$*" in
       test*) shift 3; exec "${process.execPath}" --import tsx test/run.ts "$@" ;;
       *check) exit 3 ;;
-      *sim:ci) echo '5 passed, 0 failed' ;;
+      *sim:ci*) echo "$6 passed, 0 failed" ;;
     esac`,
   "test/unit/planted.test.ts": testFile("planted", 'if (seed % 2 === 1) throw new Error("odd");'),
-  "test/unit/long.property.test.ts": testFile("long"),
-  "test/unit/idle.test.ts": `// needs an idle machine${testFile("idle")}`,
+  "test/unit/rigs/sim/seeds.test.ts": testFile("long"),
   runs: "",
 };
 
@@ -52,31 +51,35 @@ function ciRun(seed: string, ...parts: readonly string[]) {
   });
 }
 
-test("a failure that depends on the seed runs once, fails the run, hides no later part and is named last", async () => {
-  const { status, ending, output, runs } = await ciRun("7", "computing", "alone");
-  assert.is(runs, "planted 7\nlong 7\nidle 7\n", output);
+test("a failed test runs once, fails the run, hides no other part and is named last", async () => {
+  const { status, ending, output, runs } = await ciRun("7", "tests", "simulator");
+  assert.is(runs, "planted 7\n", output);
   assert.equal(ending, [
-    'failed: the step "quick tests, Node 24" exited with status 1',
+    'failed: the step "tests" exited with status 1',
     'failed: test/unit/planted.test.ts: "planted"',
-    "2 passed, 1 failed",
+    "250 passed, 1 failed",
   ]);
   assert.is(status, 1);
 });
 
-test("the same tests pass with another seed", async () => {
-  const { status, ending, output } = await ciRun("8", "computing");
-  assert.equal([status, ending], [0, ["2 passed, 0 failed"]], output);
+test("--full runs the tests of both tiers and 1,000 seeds of the simulator", async () => {
+  const { status, ending, output, runs } = await ciRun("8", "--full", "tests", "simulator");
+  assert.equal([status, ending], [0, ["1002 passed, 0 failed"]], output);
+  assert.equal(runs.trim().split("\n").sort(), ["long 8", "planted 8"]);
 });
 
-test("a run without a seed prints the one that its tests use", async () => {
-  const { output, runs } = await ciRun("", "alone");
-  assert.is(runs, `idle ${/^== EDSO_PROPERTY_SEED=(\d+)/.exec(output)?.[1]}\n`);
+test("a commit's run has a fixed seed, and --full prints the seed that it has drawn", async () => {
+  assert.is((await ciRun("", "tests")).runs, "planted 1\n");
+  const { output, runs } = await ciRun("", "--full", "tests");
+  const seed = /^== EDSO_PROPERTY_SEED=(\d+)/.exec(output)?.[1];
+  assert.is.not(seed, "1");
+  assert.match(runs, `planted ${seed}\n`);
 });
 
 test("a failed check and a rig without counts are one failure each", async () => {
-  const { status, ending } = await ciRun("8", "static", "simulator", "powercuts");
+  const { status, ending } = await ciRun("8", "--full", "static", "simulator", "powercuts");
   assert.equal(ending?.toSorted(), [
-    "5 passed, 2 failed",
+    "1000 passed, 2 failed",
     'failed: the step "lint" exited with status 3',
     'failed: the step "power cuts" printed no counts',
   ]);
@@ -85,7 +88,7 @@ test("a failed check and a rig without counts are one failure each", async () =>
 
 test("an unknown part and a malformed seed are refused", async () => {
   assert.is((await ciRun("8", "everything")).status, 64);
-  assert.is((await ciRun("eight", "alone")).status, 64);
+  assert.is((await ciRun("eight", "tests")).status, 64);
 });
 
 test.run();

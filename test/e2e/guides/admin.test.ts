@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the GridAdmin's guides on a street from `edso street create`, and on one with an older protocol version. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the guides for a site's manager on a running site with two flats and simulated meters. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the household guides as oak-1, which sells solar energy to oak-2 in a street with voting and records. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";

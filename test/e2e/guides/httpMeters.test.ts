@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Follows the guide for network meters with a mock that has a password. */
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the installer's guides with simulated meters. */
 import { readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,5 +1,3 @@
-// needs an idle machine
-// time limit: 600 s
 /** Follows the GridAdmin's guides that need several homes, in a street of four whose last gateway is off. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";

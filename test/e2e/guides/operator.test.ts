@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the operator's guides in one street of four gateways, from routine checks to a lost quorum. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";

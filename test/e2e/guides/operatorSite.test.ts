@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the guide that adds a witness to a site and replaces the site's gateway with a successor. */
 import { writeFile } from "node:fs/promises";
 import { test } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Installs the regional service from its archive, and follows the operator's guides on the embedded database. */
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the guide to the regional demo with a short history. The commands run in this process, on a fixed clock. */
 import { existsSync } from "node:fs";
 import { test } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the guide that connects a street to a region, with a real gateway and a real service on PostgreSQL. */
 import { appendFile, copyFile } from "node:fs/promises";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Follows the guides that a newcomer reads first. The test does what systemd and the other homes would do. */
 import { test } from "uvu";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";

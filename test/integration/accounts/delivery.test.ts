@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Each household fetches its own bills from the treasurer's gateway, and nobody else's. */
 
 import { randomBytes } from "node:crypto";

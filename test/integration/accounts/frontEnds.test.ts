@@ -1,4 +1,3 @@
-// time limit: 300 s
 /**
  * Does the same work on two equal ledgers with real agents, once with commands and once over HTTP, and compares
  * the transactions in their blocks and their bills.

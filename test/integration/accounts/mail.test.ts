@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Bills and reminders reach a real SMTP server once, whatever fails on the way. */
 
 import { readFile, rm, stat } from "node:fs/promises";

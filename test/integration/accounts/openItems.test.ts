@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A street's accounts after returns, moves, changed settings and pruning. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * A street's treasurer exchanges files with a bank for several months. The bank knows only the XML that it receives.
  * The clock jumps, so each month's energy is settled late.

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Bills a real ledger whose street changes its answer about sharing, by command and over HTTP. */
 
 import { readFile, writeFile } from "node:fs/promises";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** One gateway writes a street's accounts, its neighbours hold their copy, and the GridAdmin hands them over. */
 
 import { randomBytes } from "node:crypto";

@@ -1,5 +1,4 @@
 /** Proofs are written from a ledger, and checked with nothing but the genesis. */
-// time limit: 600 s
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Moves a community from a laptop to a gateway, whose ledger has the members' signed readings. */
 
 import { cp, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";

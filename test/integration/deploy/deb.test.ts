@@ -1,6 +1,4 @@
 /** Checks that the Debian package is reproducible, passes lintian, and has a valid bill of materials. */
-// time limit: 600 s
-// needs the package registry
 import { execFile } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
 import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";

@@ -1,6 +1,4 @@
 /** Tests the Debian package in a separate system, from the first install to the purge. */
-// time limit: 600 s
-// needs the package registry
 import { existsSync, lstatSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,6 +1,4 @@
 /** Installs the regional service's package into a system that is not running. The rig `region-systemd` runs its unit. */
-// time limit: 600 s
-// needs the package registry
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";

@@ -1,5 +1,4 @@
 /** `edso update` with real packages and the real dpkg, in a copy of this machine's system. */
-// time limit: 600 s
 import { once } from "node:events";
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { suite } from "uvu";

@@ -1,5 +1,4 @@
 /** Cuts the power during `edso update`. The next boot finds or restores one complete version, never a mixture. */
-// time limit: 600 s
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";

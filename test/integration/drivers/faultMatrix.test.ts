@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Injects each fault into a single meter and into one of three. No wrong value is accepted, and no reading is lost
  * after the fault.

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Scans and tests a bus. Meters of unknown speed and unit id are found and identified, and a silent bus is diagnosed.
  */

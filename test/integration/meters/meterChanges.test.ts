@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The operations on a home's meters, with bad input and an older configuration, on real gateways. */
 import { readFile } from "node:fs/promises";
 import { test } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Changes to a Shelly with two channels, on a real gateway. */
 import { readdir, writeFile } from "node:fs/promises";
 import { test } from "uvu";

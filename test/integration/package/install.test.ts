@@ -1,6 +1,4 @@
 /** Installs the npm package in an empty folder, checks its content and runs its program. */
-// time limit: 600 s
-// needs the package registry
 import { execFile } from "node:child_process";
 import { readFile } from "node:fs/promises";
 import { join, posix, resolve } from "node:path";

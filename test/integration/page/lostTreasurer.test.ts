@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The treasurer's gateway is destroyed, and the street goes on with only what setup handed over. */
 
 import { rm, writeFile } from "node:fs/promises";

@@ -1,5 +1,4 @@
 /** Tests the erasure of records, also after the blocks that registered them were pruned. */
-// time limit: 600 s
 import { createPublicKey, verify } from "node:crypto";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** An embedded database of another major version of PostgreSQL is refused unchanged, and a backup moves it. */
 import { readdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

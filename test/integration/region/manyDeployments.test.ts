@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Deploys prices and a feed-in request to more streets than one batch holds, on PostgreSQL. `EDSO_TEST_STREETS` sets
  * their number, and then the test prints how long each command took.

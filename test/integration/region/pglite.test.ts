@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Runs the suite of the regional service on the embedded database. */
 import { openPglite } from "../../../agent/region/database/pglite.ts";
 import { runRegionSuite } from "../../support/region/regionSuite.ts";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Runs the suite of the regional service on a PostgreSQL server that it starts. `EDSO_TEST_DATABASE_URL` names
  * another database instead, such as one of Citus. The suite empties every table of that database.

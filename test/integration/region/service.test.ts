@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The running service and its operator's commands: TLS, a database that fails, metrics, the lock and the unit. */
 import { execFileSync, spawnSync } from "node:child_process";
 import {

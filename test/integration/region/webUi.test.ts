@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Signs in to the region's web UI as each role in Chromium, and compares the screens with the API. */
 import { mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";

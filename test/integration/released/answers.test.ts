@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Today's commands and routes answer with every field and status that those of each release answered with. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

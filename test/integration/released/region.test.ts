@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The regional service opens the database and the backup that release 0.2.0 wrote, and answers as that release did. */
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The database of release 0.2.0 keeps its content through the migrations, and that release's gateways are served. */
 import { join } from "node:path";
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Today's gateway still offers everything that a running gateway of each release offered to commands, programs and
  * neighbours.

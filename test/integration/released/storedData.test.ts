@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The accounts, backups and regional database that release 0.3.0 stored give the answers that it gave. */
 import { join } from "node:path";
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A short run of the test of accounts over years, and the faults that it must find. */
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A short run of the administration test, and the faults that it must find. */
 
 import { suite } from "uvu";

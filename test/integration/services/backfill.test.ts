@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * A gateway has no peers for 24 simulated hours. It keeps metering and stores every reading. When it reconnects, all
  * readings are settled once, in order, with their original times. The test prints its figures.

@@ -2,7 +2,6 @@
  * A tenant without credit is warned, disconnected and reconnected. Each character of a pattern is a quarter of an hour,
  * starting at 12:15.
  */
-// time limit: 600 s
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** With a full, read-only or failing disk, metering continues. Voting stops, and resumes automatically. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Simulates a week of a street with two solar roofs, a battery and two generators, under feed-in requests and a target
  * mix.

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Tests outages of a gateway, a meter and a street. Later blocks settle all energy that missed its block, to the
  * watt-hour.

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * A gateway loses its whole disk while no block can be decided, and restarts with a slow clock. Only its neighbours
  * still have its earlier messages, and it must not sign them again.

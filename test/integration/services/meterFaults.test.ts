@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Tests what the ledger gets when a meter or the clock misbehaves: a reset, rollover, spike, stale answers, a stuck
  * counter, silence and an untrusted clock. In each case, the settled, corrected and quarantined energy adds up to the

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * A meter is swapped on a running street. A catch-up reading covers the interval of the swap on both meters. For each
  * base, the settled energy equals its last register minus its first. The same holds after an outage of the meter or the

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A gateway without NTP meters by its neighbours' time, and says so in every reading. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

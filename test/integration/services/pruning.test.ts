@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * Tests pruning: what is dropped, what a household keeps, and that a street continues when no gateway has the first
  * block.

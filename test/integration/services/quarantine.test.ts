@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * A real ledger is damaged, lost or shortened. The gateway moves it aside, fetches it from the others, and votes again.
  */

@@ -1,5 +1,4 @@
 /** A street that has permanently lost its quorum continues in a new epoch, with every reading settled once. */
-// time limit: 600 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { TransportError } from "../../../agent/adapters/transport/transportError.ts";

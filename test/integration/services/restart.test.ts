@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Gateways lose power at every step of a vote, restart from their disks, and continue to vote. */
 
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /**
  * A gateway catches up from a snapshot across changes of the voters, and from gateways that began with a snapshot
  * themselves.

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A gateway catches up from a snapshot when blocks would take too long or have been pruned. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

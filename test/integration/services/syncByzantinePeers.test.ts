@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** A gateway refuses false sync answers with a code, avoids their sender for a while, and asks other peers instead. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

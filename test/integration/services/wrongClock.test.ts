@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Clocks are wrong for a while. Afterwards every home's readings are accepted, and each watt-hour is settled once. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -16,7 +16,7 @@ import { sharedWorkPlugin } from "./sharedWorkPlugin.ts";
 import { type Failure, mergedTallies, tallyLines } from "./tally.ts";
 import { runTwins } from "./twins.ts";
 
-/** How many seeds CI runs for each commit, 1,000 in all. `.ci/run --release` runs more safety seeds. */
+/** Each mode's seeds in a run of 1,000. A shorter run keeps the proportions, and at least one seed of each mode. */
 const CI_SEEDS = {
   safety: 363,
   liveness: 200,
@@ -42,7 +42,7 @@ async function run(command: SimCommand): Promise<Totals> {
     case "seeds":
       return runAll(chunked(command.chunk), command.workers, command.lines);
     case "ci":
-      return runCi(command.workers);
+      return runCi(command.total, command.workers);
     case "campaign":
       return runCampaign(command);
     case "report":
@@ -60,12 +60,13 @@ async function run(command: SimCommand): Promise<Totals> {
   }
 }
 
-function runCi(workers: number): Promise<Totals> {
+function runCi(total: number, workers: number): Promise<Totals> {
   const from = drawnSeed();
   print(`Each mode starts at seed ${from}. ${SEED_VARIABLE}=${from} repeats this run.`);
-  const chunks = Object.entries(CI_SEEDS).flatMap(([mode, seeds]) =>
-    chunked({ mode: mode as Mode, from, to: from + seeds - 1, members: null, byzantine: null }),
-  );
+  const chunks = Object.entries(CI_SEEDS).flatMap(([mode, share]) => {
+    const to = from + Math.ceil((share * total) / 1_000) - 1;
+    return chunked({ mode: mode as Mode, from, to, members: null, byzantine: null });
+  });
   return runAll(chunks, workers).catch((error: Error) => {
     print(`failed: simulator: ${error.message}`);
     return { passed: 0, failed: 1 };

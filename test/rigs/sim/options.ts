@@ -9,7 +9,7 @@ export type SimCommand =
   | { readonly kind: "campaign"; readonly chunk: Chunk; readonly file: string; readonly workers: number }
   | { readonly kind: "report"; readonly file: string }
   | { readonly kind: "record"; readonly file: string }
-  | { readonly kind: "ci"; readonly workers: number }
+  | { readonly kind: "ci"; readonly total: number; readonly workers: number }
   | { readonly kind: "twins"; readonly rounds: number; readonly sampled: number }
   | { readonly kind: "scale"; readonly members: number; readonly heights: number }
   | { readonly kind: "bugs"; readonly pattern: string; readonly seeds: number };
@@ -17,6 +17,7 @@ export type SimCommand =
 export const USAGE = `npm run rig -- sim --seed N [--mode safety|liveness|liar|straggler|censor|recovery|grid|suspension|rules|votes|restart] [--n 4] [--byzantine 1] [--lines 60]
 npm run rig -- sim --seeds A..B [--mode …] [--n …] [--byzantine …] [--workers 2]
 npm run rig -- sim --campaign safety --seeds A..B [--n …] [--workers 2] [--file .sim/campaign.jsonl]
+npm run rig -- sim --ci [--total 1000] [--workers 2]
 npm run rig -- sim --report [--file …]
 npm run rig -- sim --record [--file …]
 npm run rig -- sim --twins [--rounds 3] [--sampled COUNT]
@@ -46,6 +47,7 @@ export function parseCommand(args: readonly string[]): SimCommand {
       record: { type: "boolean", default: false },
       report: { type: "boolean", default: false },
       ci: { type: "boolean", default: false },
+      total: { type: "string", default: "1000" },
       twins: { type: "boolean", default: false },
       sampled: { type: "string", default: "0" },
       rounds: { type: "string", default: "3" },
@@ -59,7 +61,7 @@ export function parseCommand(args: readonly string[]): SimCommand {
   const workers = whole("workers", values.workers, 1);
   if (values.report) return { kind: "report", file };
   if (values.record) return { kind: "record", file };
-  if (values.ci) return { kind: "ci", workers };
+  if (values.ci) return { kind: "ci", total: whole("total", values.total, 1), workers };
   if (values.twins)
     return {
       kind: "twins",

@@ -15,6 +15,8 @@ import { CODES_FILE, tellingCodes } from "./reachedCodes.ts";
 
 /** Test files that are ready to run. */
 export type TestBundle = {
+  /** False if some file has an error, so that the files could not be bundled together. */
+  readonly isWhole: boolean;
   /**
    * Returns the paths that Node runs for a test file: the entry point of its process, and the bundled file.
    * @throws BuildFailure if this file could not be bundled
@@ -50,6 +52,7 @@ export async function bundleTests(files: readonly string[]): Promise<TestBundle>
     return alone;
   };
   return {
+    isWhole,
     programOf: async (file) => {
       const directory = await directoryOf(file);
       return [programIn(directory, ENTRY), programIn(directory, file)];

@@ -1,13 +1,15 @@
 /** Under the runner, a test file that imports "uvu" gets this module, which wraps uvu to observe it. */
 import * as uvu from "uvu";
 import { countSuites } from "./countSuites.ts";
-import { recordTo } from "./testEvents.ts";
+import { record } from "./testEvents.ts";
 
-const reportPath = process.env.EDSO_TEST_REPORT;
-if (reportPath === undefined) throw new Error("EDSO_TEST_REPORT names no report file: run `npm test`");
-
-const counted = countSuites(uvu.suite, recordTo(reportPath));
+const counted = countSuites(uvu.suite, record);
 
 export const suite = counted.suite;
-export const test = counted.adopt(uvu.test, "");
 export const exec = uvu.exec;
+export let test = counted.adopt(uvu.test, "");
+
+/** Gives the next file a `test` of its own, so that it inherits no test or hook from the previous file. */
+export function beginFile(): void {
+  test = counted.adopt(uvu.suite(), "");
+}

@@ -5,8 +5,8 @@ import type { TestEvent } from "./testEvents.ts";
 export type ProcessEnd = {
   readonly exitCode: number | null;
   readonly signal: string | null;
-  /** The file's time limit in seconds, set only if the runner killed the process. */
-  readonly timeLimitSeconds: number | null;
+  /** The limit after which the runner killed the process, or null. */
+  readonly hang: string | null;
   /** The processes of its group that were still running. */
   readonly leftRunning: readonly number[];
   /** True when a process outside its group still has its output open. */
@@ -96,7 +96,7 @@ function leftBehind(end: ProcessEnd): string[] {
 }
 
 function earlyEnd(events: readonly TestEvent[], end: ProcessEnd): string[] {
-  if (end.timeLimitSeconds !== null) return [`killed at its time limit of ${end.timeLimitSeconds} s`];
+  if (end.hang !== null) return [`killed after ${end.hang}`];
   if (end.signal !== null) return [`killed by ${end.signal}`];
   const isExplained = events.some(({ kind }) => kind === "finished" || kind === "importFailed");
   return isExplained ? [] : [`exited with ${end.exitCode} before its tests had ended`];

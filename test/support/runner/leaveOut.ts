@@ -1,5 +1,5 @@
 /** Reports tests that this machine cannot run. They appear in the runner's output and never count as passed. */
-import { recordTo } from "./testEvents.ts";
+import { record } from "./testEvents.ts";
 
 /**
  * Reports the tests `what` as left out.
@@ -8,7 +8,6 @@ import { recordTo } from "./testEvents.ts";
  */
 export function leaveOut(what: string, reason: string): void {
   if (process.env.CI === "true") throw new Error(`${what}: ${reason}`);
-  const report = process.env.EDSO_TEST_REPORT;
-  if (report !== undefined) recordTo(report)({ kind: "leftOut", what, reason });
+  record({ kind: "leftOut", what, reason });
   console.log(`left out: ${what}: ${reason}`);
 }

@@ -13,50 +13,6 @@ export function livingProcesses(groupId: number): readonly number[] {
   });
 }
 
-/** Returns the ids of the processes that members of a group have started in groups of their own. */
-export function detachedChildren(groupId: number): readonly number[] {
-  const stats = new Map(processIds().map((pid) => [pid, readStat(pid)]));
-  return [...stats]
-    .filter(([pid, { parent, group }]) => group === pid && stats.get(parent)?.group === groupId)
-    .map(([pid]) => pid);
-}
-
-/**
- * Returns a function that tells for how long busy cores have delayed a group. Each call adds the longest wait of any of
- * the group's processes since the previous call. A short process takes its wait with it when it ends. So if the group
- * wants a core at the time of the call, the call adds at least the time in which the group had none.
- */
-export function coreDelayOf(groupId: number): () => number {
-  let totalMs = 0;
-  let before = { atMs: performance.now(), cpuMs: 0, waits: new Map<number, number>() };
-  return () => {
-    const pids = livingProcesses(groupId);
-    const stats = pids.map(readStat);
-    const waits = new Map(pids.map((pid) => [pid, waitedForCoreMs(pid)]));
-    const now = { atMs: performance.now(), cpuMs: stats.reduce((sum, { cpuMs }) => sum + cpuMs, 0), waits };
-    const withoutCoreMs = now.atMs - before.atMs - Math.max(0, now.cpuMs - before.cpuMs);
-    totalMs += Math.max(
-      0,
-      stats.some(({ wantsCore }) => wantsCore) ? withoutCoreMs : 0,
-      ...[...waits].map(([pid, ms]) => ms - (before.waits.get(pid) ?? 0)),
-    );
-    before = now;
-    return totalMs;
-  };
-}
-
-/**
- * Returns how long the main thread of a process has waited for a free core, or 0 if the kernel does not say.
- * @source /proc/PID/schedstat, field 2, in nanoseconds
- */
-function waitedForCoreMs(pid: number): number {
-  try {
-    return Number(readFileSync(`/proc/${pid}/schedstat`, "utf8").split(" ")[1]) / 1e6;
-  } catch {
-    return 0;
-  }
-}
-
 /** Returns true until the process has ended, whether or not its parent has reaped it. */
 export function isLiving(pid: number): boolean {
   return readStat(pid).isLiving;
@@ -85,16 +41,14 @@ function processIds(): readonly number[] {
 function readStat(pid: number) {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, "utf8");
-    const [state, parent, group, ...rest] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
+    const [state, _parent, group, ...rest] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return {
       isLiving: state !== "Z" && state !== "X",
-      wantsCore: state === "R",
-      parent: Number(parent),
       group: Number(group),
       cpuMs: rest.slice(8, 12).reduce((sum, ticks) => sum + 10 * Number(ticks), 0),
     };
   } catch {
-    return { isLiving: false, wantsCore: false, parent: 0, group: 0, cpuMs: 0 };
+    return { isLiving: false, group: 0, cpuMs: 0 };
   }
 }
 

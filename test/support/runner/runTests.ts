@@ -1,55 +1,65 @@
-/** Runs test files side by side or one after another, prints a line for each, and counts their tests. */
+/** Runs the jobs of a plan side by side, prints a line for each file, and counts their tests. */
 import { availableParallelism } from "node:os";
-import { bundleTests } from "./bundleTests.ts";
-import { slowestLines } from "./fileTimes.ts";
-import { canIsolate } from "./isolation.ts";
-import { type FileResult, type RunOptions, runTestFile } from "./runTestFile.ts";
-
-/** The files to run. The first three groups run concurrently. */
-export type TestPlan = {
-  /** Files that only compute. About one runs on each core. */
-  readonly parallel: readonly string[];
-  /** Lists of files that share the machine's network. Each list runs one file at a time. */
-  readonly serial: readonly (readonly string[])[];
-  /** Files that mostly wait. Several run at a time, each in a network namespace of its own. */
-  readonly isolated?: readonly string[];
-  /** Files that need an idle machine. They run one at a time after all others, and are isolated if possible. */
-  readonly alone?: readonly string[];
-};
+import { bundleTests, type TestBundle } from "./bundleTests.ts";
+import { type FileResult, type RunOptions, runTestProcess } from "./runTestProcess.ts";
+import type { Job } from "./testPlan.ts";
 
 /** The test counts. A problem of a file as a whole counts as one failure. */
 export type Totals = { readonly passed: number; readonly failed: number };
 
-/**
- * The number of files at a time. It is one more than the cores, because each file idles briefly when it starts and
- * ends. With a single core it is one.
- */
-const LANES = availableParallelism() === 1 ? 1 : availableParallelism() + 1;
-/** A waiting file uses about a third of a core. With more lanes, gateways miss their intervals. */
-const ISOLATED_LANES = 2 * availableParallelism();
+export type RunTestsOptions = RunOptions & {
+  /** Returns lines to print after the last file and before the failures. */
+  readonly summary?: (results: readonly FileResult[]) => readonly string[];
+};
+
+/** How many jobs run at a time. It is one more than the cores, because a process idles when it starts and ends. */
+const LANES = availableParallelism() + 1;
+/** Further lanes that take only jobs which wait. Such a job uses less than half of a core. */
+const WAITING_LANES = availableParallelism();
 
 /** Runs the plan, passes whole lines to `print`, and returns the totals. A run without any test counts as a failure. */
 export async function runTests(
-  plan: TestPlan,
-  options: RunOptions,
+  plan: readonly Job[],
+  options: RunTestsOptions,
   print: (line: string) => void,
 ): Promise<Totals> {
-  const files = [...plan.serial.flat(), ...(plan.isolated ?? []), ...plan.parallel, ...(plan.alone ?? [])];
+  const files = plan.flatMap((job) => job.files);
   const bundle = await bundleTests(files);
-  const run = async (file: string, isIsolated: boolean): Promise<FileResult> => {
-    const result = await runTestFile(file, bundle, { ...options, isIsolated });
-    print(describe(result));
-    return result;
-  };
+  const results: FileResult[] = [];
   try {
-    const results = await runLanes(plan, run, options.signal);
-    for (const line of slowestLines(results)) print(line);
-    const unrun = files.length - results.length;
-    if (unrun > 0) print(`interrupted: ${unrun} files did not run`);
-    return close(results, unrun, print);
+    await runInLanes(plan, async (job) => {
+      for await (const result of resultsOf(job, bundle, options)) {
+        results.push(result);
+        print(describe(result));
+      }
+    });
   } finally {
     bundle.remove();
   }
+  for (const line of options.summary?.(results) ?? []) print(line);
+  const unrun = files.length - results.length;
+  if (unrun > 0) print(`interrupted: ${unrun} files did not run`);
+  return close(results, unrun, print);
+}
+
+/** Runs the jobs in their order, as far as the lanes and the jobs' queues allow. */
+export async function runInLanes(plan: readonly Job[], run: (job: Job) => Promise<void>): Promise<void> {
+  const remaining = [...plan];
+  const busyQueues = new Set<Job["queue"]>();
+  // A lane may end while a queue still has jobs, because the lane that holds the queue takes them.
+  const lane = async (takes: (job: Job) => boolean): Promise<void> => {
+    const next = () => remaining.find((job) => takes(job) && !busyQueues.has(job.queue));
+    for (let job = next(); job !== undefined; job = next()) {
+      remaining.splice(remaining.indexOf(job), 1);
+      if (job.queue !== null) busyQueues.add(job.queue);
+      await run(job);
+      busyQueues.delete(job.queue);
+    }
+  };
+  await Promise.all([
+    ...Array.from({ length: WAITING_LANES }, () => lane(({ needs }) => needs !== "nothing")),
+    ...Array.from({ length: LANES }, () => lane(() => true)),
+  ]);
 }
 
 /** Returns true if at least one test passed and none failed. */
@@ -75,36 +85,22 @@ function close(results: readonly FileResult[], unrun: number, print: (line: stri
   return isEmpty ? { passed: 0, failed: 1 } : counted;
 }
 
-/** A serial lane takes the files of its own list, and then helps with the parallel ones. */
-async function runLanes(
-  plan: TestPlan,
-  run: (file: string, isIsolated: boolean) => Promise<FileResult>,
-  signal: AbortSignal | undefined,
-): Promise<readonly FileResult[]> {
-  const parallel = [...plan.parallel];
-  const isolated = [...(plan.isolated ?? [])];
-  const results: FileResult[] = [];
-  const lane = async (next: () => string | undefined, isIsolated: boolean): Promise<void> => {
-    for (let file = next(); file !== undefined && signal?.aborted !== true; file = next())
-      results.push(await run(file, isIsolated));
-  };
-  const own = LANES === 1 ? [plan.serial.flat()] : plan.serial.map((files) => [...files]);
-  while (own.length < LANES) own.push([]);
-  await Promise.all([
-    ...own.map((files) => lane(() => files.shift() ?? parallel.shift(), false)),
-    ...Array.from({ length: ISOLATED_LANES }, () => lane(() => isolated.shift(), true)),
-  ]);
-  const alone = [...(plan.alone ?? [])];
-  if (alone.length > 0) await lane(() => alone.shift(), canIsolate());
-  return results;
+/** Runs each file of a job once. If a process ends early, a new one takes the files that have not begun. */
+async function* resultsOf(job: Job, bundle: TestBundle, options: RunOptions): AsyncIterable<FileResult> {
+  let { files } = job;
+  while (files.length > 0 && options.signal?.aborted !== true) {
+    const results = await runTestProcess({ ...job, files }, bundle, options);
+    yield* results;
+    files = files.slice(results.length);
+  }
 }
 
 function describe(result: FileResult): string {
-  const seconds = (result.durationMs / 1000).toFixed(1);
+  const times = `${(result.durationMs / 1000).toFixed(1)} s  CPU ${(result.cpuMs / 1000).toFixed(1)} s`;
   const leftOut = result.leftOut.map((what) => `      left out: ${what}`);
   if (result.failed === 0)
-    return [`ok    ${result.file}  ${result.passed} passed  ${seconds} s`, ...leftOut].join("\n");
-  const head = `FAIL  ${result.file}  ${result.passed} passed, ${result.failed} failed  ${seconds} s`;
+    return [`ok    ${result.file}  ${result.passed} passed  ${times}`, ...leftOut].join("\n");
+  const head = `FAIL  ${result.file}  ${result.passed} passed, ${result.failed} failed  ${times}`;
   return [head, reasons(result), ...leftOut, result.output.trimEnd()]
     .filter((part) => part !== "")
     .join("\n");

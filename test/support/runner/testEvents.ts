@@ -3,6 +3,7 @@ import { appendFileSync, readFileSync } from "node:fs";
 
 /** One thing that happened in a test file. `suite` counts from 0 in order of creation. */
 export type TestEvent =
+  | { readonly kind: "began"; readonly atMs: number }
   | { readonly kind: "suite"; readonly suite: number; readonly name: string }
   | { readonly kind: "registered"; readonly suite: number; readonly test: string }
   | { readonly kind: "only"; readonly suite: number; readonly test: string }
@@ -15,15 +16,21 @@ export type TestEvent =
   | { readonly kind: "importFailed"; readonly message: string }
   | { readonly kind: "uncaught"; readonly message: string }
   | { readonly kind: "leftOut"; readonly what: string; readonly reason: string }
-  | { readonly kind: "finished"; readonly cpuMs: number }
+  | { readonly kind: "finished"; readonly atMs: number; readonly cpuMs: number }
   | { readonly kind: "openHandle"; readonly handles: readonly string[] };
 
 /** Takes one event. */
 export type RecordEvent = (event: TestEvent) => void;
 
-/** Returns a function that appends an event to the report file synchronously. */
-export function recordTo(path: string): RecordEvent {
-  return (event) => appendFileSync(path, `${JSON.stringify(event)}\n`);
+/** Names the report of the file that is running. */
+export const REPORT_VARIABLE = "EDSO_TEST_REPORT";
+/** Separates the output of two files in one process. It is a noncharacter of Unicode, which no text contains. */
+export const NEXT_FILE = "\uFDD0";
+
+/** Appends an event to the report synchronously. It does nothing if the file runs without the runner. */
+export function record(event: TestEvent): void {
+  const report = process.env[REPORT_VARIABLE];
+  if (report !== undefined) appendFileSync(report, `${JSON.stringify(event)}\n`);
 }
 
 /** Returns the events of a report file. It ignores a last line that a kill has truncated. */

@@ -1,56 +1,66 @@
-/** Decides from a test file's path and first lines whether it is quick, and beside which other files it may run. */
+/** Divides test files among processes, and puts those in the order in which they start. */
 import { relative } from "node:path";
-import { needsRegistry } from "./isolation.ts";
-import type { TestPlan } from "./runTests.ts";
-import { declaresTimeLimit, firstLines } from "./timeLimit.ts";
+import { type Group, groupOf } from "./tiers.ts";
 
-/** Folders below test/ whose files test a rule, a service, a command or the repository, and start no process. */
-const QUICK_FOLDERS =
-  /^(unit\/(agent|drivers|firmware-config|released|support|rigs\/image)\/|integration\/services\/|(unit\/)?[^/]+$)/;
-/** Matches files such as `balance.property.test.ts`, which run very many cases of rules that also have quick tests. */
-const MANY_CASES = /\.(property|street)\.test\.ts$/;
-/** Folders whose files start processes or open ports, and spend most of their time waiting. */
-const WAITING_FOLDERS = /^(e2e|contract|integration(?!\/services\/))\//;
-
-type Group = "computing" | "waiting" | "alone";
+/** The files that one process runs, one after another. */
+export type Job = {
+  readonly files: readonly string[];
+  readonly needs: Group["needs"];
+  /** True if the process gets a network namespace of its own. */
+  readonly isIsolated: boolean;
+  /** Jobs of the same queue never run at the same time. */
+  readonly queue: string | null;
+};
 
 /** What the plan depends on besides the files' paths. */
 export type PlanFacts = {
   readonly sourceOf: (file: string) => string;
-  /** Returns how many seconds the file took when it was last recorded, or 0. */
-  readonly secondsOf: (file: string) => number;
-  /** True when each file can have a network namespace of its own. */
+  /** Returns the recorded CPU time of a file in seconds, by its path from the test directory. */
+  readonly costOf: (path: string) => number;
   readonly canIsolate: boolean;
+  /** True if files that only compute may share a process, which then loads and optimises their modules once. */
+  readonly mayShare: boolean;
 };
 
-/** Returns true when `npm test` runs the file by default. `path` is relative to test/. */
-export function isQuick(path: string, source: string): boolean {
-  if (groupOf(path, source) === "alone") return false;
-  return QUICK_FOLDERS.test(path) && !MANY_CASES.test(path) && !declaresTimeLimit(source);
+/** The recorded cost of the files in one process. With more, one core would finish long after the others. */
+const SHARED_SECONDS = 25;
+/** Such a file must not meet modules that have already read the global, as a date format reads the time zone. */
+const SETS_GLOBAL = /\bglobalThis\b|\bprocess\.env\.\w+ = /;
+
+/** Returns the jobs for these files. Those that wait start first, and among them the most expensive. */
+export function planOf(testDir: string, files: readonly string[], facts: PlanFacts): readonly Job[] {
+  const pathOf = (file: string) => relative(testDir, file);
+  const costOf = (file: string) => facts.costOf(pathOf(file));
+  const canShare = (file: string) =>
+    facts.mayShare && groupOf(pathOf(file)).needs === "nothing" && !SETS_GLOBAL.test(facts.sourceOf(file));
+  const shared = batches(files.filter(canShare), costOf);
+  const single = files.filter((file) => !shared.some((batch) => batch.includes(file))).map((file) => [file]);
+  const costOfJob = (job: Job) => job.files.reduce((sum, file) => sum + costOf(file), 0);
+  const isComputing = (job: Job) => Number(job.needs === "nothing");
+  return [...shared, ...single]
+    .map((own) => jobOf(own, pathOf(own[0] ?? ""), facts.canIsolate))
+    .sort((left, right) => isComputing(left) - isComputing(right) || costOfJob(right) - costOfJob(left));
 }
 
-/** Returns the group of files with which a file runs. `path` is relative to test/. */
-export function groupOf(path: string, source: string): Group {
-  if (firstLines(source).includes("// needs an idle machine")) return "alone";
-  return WAITING_FOLDERS.test(path) ? "waiting" : "computing";
+/** Keeps the order of the files, because neighbours import the same modules. */
+function batches(files: readonly string[], costOf: (file: string) => number): readonly (readonly string[])[] {
+  const all: { files: string[]; seconds: number }[] = [];
+  for (const file of files) {
+    const last = all.at(-1);
+    if (last === undefined || last.seconds + costOf(file) > SHARED_SECONDS) {
+      all.push({ files: [file], seconds: costOf(file) });
+    } else {
+      last.files.push(file);
+      last.seconds += costOf(file);
+    }
+  }
+  return all.map((batch) => batch.files);
 }
 
-/**
- * Sorts files into lanes, the longest first. Without network namespaces the waiting files would take each other's
- * ports, so they run in two serial lanes: the end-to-end tests, and the others.
- */
-export function planOf(testDir: string, files: readonly string[], facts: PlanFacts): TestPlan {
-  const longestFirst = files.toSorted((left, right) => facts.secondsOf(right) - facts.secondsOf(left));
-  const filesOf = (group: Group): readonly string[] =>
-    longestFirst.filter((file) => groupOf(relative(testDir, file), facts.sourceOf(file)) === group);
-  const parallel = filesOf("computing");
-  const waiting = filesOf("waiting");
-  const alone = filesOf("alone");
-  const isApart = (file: string): boolean =>
-    facts.canIsolate ? needsRegistry(facts.sourceOf(file)) : relative(testDir, file).startsWith("e2e/");
-  const apart = waiting.filter(isApart);
-  const others = waiting.filter((file) => !isApart(file));
-  return facts.canIsolate
-    ? { parallel, serial: [apart], isolated: others, alone }
-    : { parallel, serial: [apart, others], alone };
+function jobOf(files: readonly string[], path: string, canIsolate: boolean): Job {
+  const { needs } = groupOf(path);
+  if (needs === "nothing") return { files, needs, isIsolated: false, queue: null };
+  if (needs === "loopback" && canIsolate) return { files, needs, isIsolated: true, queue: null };
+  // Files in the machine's network would take each other's fixed ports. Those of the two queues differ.
+  return { files, needs, isIsolated: false, queue: path.startsWith("e2e/") ? "end to end" : "integration" };
 }

@@ -419,6 +419,6 @@ export const LAYERS: readonly RegExp[] = [
   /^drivers\/(definition|definitions|reading|actuator|commissioning|modbus|mbus|http|telegram|simulator)\//,
   /^deploy\/((deployError|runTool)\.ts|install\.sh)$/,
   /^deploy\/(build|deb|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update)\//,
-  /^test\/(run|architecture\.test)\.ts$/,
+  /^test\/(run\.ts|architecture\.test\.ts|tsconfig\.json)$/,
   /^test\/(unit|vectors|contract|integration|e2e|released|rigs|case-study|bench|support)\//,
 ];

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The short runs of the rigs that start a regional service. */
 import { testShortRuns } from "./shortRuns.ts";
 

@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 
-const SPIN_MS = 30_000;
+const SPIN_MS = 600_000;
 
 const sums = suite("sums");
 sums("adds", () => assert.is(1 + 1, 2));

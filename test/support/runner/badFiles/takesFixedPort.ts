@@ -6,7 +6,6 @@ import { suite } from "uvu";
 import { until } from "../../base/until.ts";
 
 const PORT = 48_231;
-const GIVE_UP_MS = 120_000;
 /** Each run adds a letter to this file when it listens. */
 const marks = process.env.EDSO_TEST_MARKS ?? "";
 const test = suite("takes a fixed port");
@@ -16,7 +15,7 @@ test("holds the port while the other run holds it too", async () => {
   await once(server, "listening");
   try {
     appendFileSync(marks, "L");
-    await until("both runs listen", () => readFileSync(marks, "utf8").startsWith("LL"), GIVE_UP_MS);
+    await until("both runs listen", () => readFileSync(marks, "utf8").startsWith("LL"));
   } finally {
     server.close();
   }

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** The campaign of the market: each of its properties finds a bug that is planted in the sources, and its chunks add up. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,5 +1,4 @@
 /** A few planted bugs, which a few seeds show: all of them are `npm run rig -- sim --bugs`. */
-// time limit: 300 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { BUGS, catchBug } from "../../../rigs/sim/bugRunner.ts";

@@ -1,5 +1,4 @@
 /** Seeds that have shown a fault in the product or in the simulator. */
-// time limit: 300 s
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { specOf } from "../../../rigs/sim/chunk.ts";

@@ -2,7 +2,6 @@
  * Breaks each rule about protocol versions, releases and successors once, and checks that a simulated street detects
  * it.
  */
-// time limit: 600 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { SINCE } from "../../../../agent/core/membership/contracts.ts";

@@ -1,5 +1,4 @@
 /** A few seeds of every mode pass and repeat: more than that is `npm run rig -- sim`. */
-// time limit: 600 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { runChunk, specOf } from "../../../rigs/sim/chunk.ts";

@@ -1,5 +1,4 @@
 /** Sharing work between gateways changes what a seed costs, never what comes of it. */
-// time limit: 300 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { hashOf } from "../../../../agent/core/hash.ts";

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Gateways that lost their votes come back in simulated streets, and vote again only above the block that says so. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";

@@ -1,5 +1,4 @@
 /** Streets of every size that the rules treat differently pass; four gateways, and more seeds: `seeds.test.ts`. */
-// time limit: 300 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { runChunk } from "../../../rigs/sim/chunk.ts";

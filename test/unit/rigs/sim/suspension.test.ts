@@ -1,5 +1,4 @@
 /** In a simulated street, a voter that is offline for a hundred blocks loses its vote, returns, and regains it. */
-// time limit: 300 s
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { playSeed } from "../../../rigs/sim/runSeed.ts";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** The accounts of simulated sites stay correct, and the checks detect planted bugs. */
 
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 600 s
 /** Three days of a site pass the whole-life test, and each of its checks notices a wrong figure. */
 
 import { suite } from "uvu";

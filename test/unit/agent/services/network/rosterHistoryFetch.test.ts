@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Fetching a snapshot across changes of the voters, from honest and from malicious gateways. */
 
 import { suite } from "uvu";

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /**
  * Stored chains: a chain that was built verifies, and fails to verify when any byte of a block or certificate changes.
  */

@@ -1,4 +1,3 @@
-// time limit: 300 s
 /** Deriving the voters of any height from known voters and the membership history, and refusing invalid histories. */
 
 import * as fc from "fast-check";

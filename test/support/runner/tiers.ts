@@ -1,0 +1,74 @@
+/**
+ * Says to which group each test file belongs, and when each group runs. Paths are relative to test/.
+ *
+ * @source docs/contributing/testing.md, "Tiers"
+ */
+
+/** `.ci/run` runs the tier `commit`. `.ci/run --full` runs both tiers. */
+export type Tier = "commit" | "full";
+
+export type Group = {
+  readonly name: string;
+  readonly tier: Tier;
+  /**
+   * `nothing`: the files only compute. `loopback`: they start processes or open ports. `registry`: they also install
+   * packages, so they keep the machine's network.
+   */
+  readonly needs: "nothing" | "loopback" | "registry";
+  readonly files: RegExp;
+};
+
+/** The end-to-end files of every commit. Each shows something that only real processes can show. */
+export const COMMIT_JOURNEYS: readonly string[] = [
+  "e2e/foundedStreet.test.ts",
+  "e2e/killedDso.test.ts",
+  "e2e/durableFirst.test.ts",
+  "e2e/libmodbusAgent.test.ts",
+  "e2e/fullBackup.test.ts",
+  "e2e/releasedStreet.test.ts",
+  "e2e/page.test.ts",
+  "e2e/billsInBrowser.test.ts",
+];
+
+/** The first group that matches a file is its group. */
+export const GROUPS: readonly Group[] = [
+  {
+    name: "long simulations",
+    tier: "full",
+    needs: "nothing",
+    files:
+      /^unit\/rigs\/(site\/\w+Life|sim\/(seeds|sharedWork|sizes|rulesBugs|caughtBugs|suspension|complianceBook|rosterBook))\.test/,
+  },
+  { name: "computing", tier: "commit", needs: "nothing", files: /^(unit\/|integration\/services\/|[^/]+$)/ },
+  { name: "npm package", tier: "commit", needs: "registry", files: /^integration\/package\// },
+  {
+    name: "Debian packages",
+    tier: "full",
+    needs: "registry",
+    files: /^integration\/deploy\/(deb|installed|regionDeb)\.test/,
+  },
+  { name: "short runs of rigs", tier: "full", needs: "loopback", files: /^integration\/rigs\/short\// },
+  { name: "integration", tier: "commit", needs: "loopback", files: /^(integration|contract)\// },
+  { name: "journeys", tier: "commit", needs: "loopback", files: RegExp(`^(${COMMIT_JOURNEYS.join("|")})$`) },
+  { name: "other journeys and guides", tier: "full", needs: "loopback", files: /^e2e\// },
+];
+
+/** `npm test` leaves out a file that takes this much CPU time. */
+const QUICK_SECONDS = 2;
+/** `npm test` runs these whatever they cost, because almost any change can break them. */
+const ALWAYS_QUICK = /^(architecture|unit\/released\/surface|unit\/agent\/core\/releasedFormats)\.test/;
+/** The tests of the rigs and of packaging, which `npm test` leaves out because some of them need Debian's programs. */
+const NEVER_QUICK = /^unit\/(bench|case-study|deploy|rigs)\//;
+
+/** @throws RangeError if no group has the file, because no tier would run it */
+export function groupOf(path: string): Group {
+  const group = GROUPS.find(({ files }) => files.test(path));
+  if (group === undefined) throw new RangeError(`test/${path} belongs to no group in tiers.ts`);
+  return group;
+}
+
+/** Returns true if `npm test` runs the file. `cpuSeconds` is its recorded cost. */
+export function isQuick(path: string, cpuSeconds: number): boolean {
+  if (groupOf(path).needs !== "nothing" || NEVER_QUICK.test(path)) return false;
+  return cpuSeconds < QUICK_SECONDS || ALWAYS_QUICK.test(path);
+}
