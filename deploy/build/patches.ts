@@ -80,28 +80,6 @@ export const SMALL_MQTT = [
 ];
 
 /**
- * Lets zod's schemas of one kind share the set of their traits. zod gives each schema its own set, and the agent
- * and the web UI each have thousands of schemas.
- */
-export const SHARED_ZOD_TRAITS = rewrite("zod/v4/core/core.js", withSharedTraits);
-
-/** Lets all uses of a schema without options, such as `z.string().nullable()`, share one object. */
-export const SHARED_ZOD_SCHEMAS = rewrite("zod/v4/classic/schemas.js", withSharedSchemas);
-
-/**
- * Gives hono `Request`, `Response` and `Headers` from undici, the library from which Node takes them. Node's own
- * classes load the whole of `fetch`, with TLS and HTTP/2, which a gateway's servers do not use.
- */
-export const WITHOUT_FETCH = [
-  rewrite("@hono/node-server/dist/index.mjs", withUndiciClasses),
-  stub(
-    "node:http2",
-    "/@hono/node-server/",
-    "export class Http2ServerRequest {} export const constants = {};",
-  ),
-];
-
-/**
  * Embeds the files that the PDF code would read from node_modules: the fonts and a Unicode table. It also stubs
  * out the libraries for PNG images and for the shaping of Indic scripts, neither of which a bill contains.
  */
@@ -151,55 +129,6 @@ function withTlsOnDemand(source: string): string | null {
   const load = 'const tls_1 = require("tls");';
   if (!source.includes(load)) return null;
   return source.replace(load, 'const tls_1 = { connect: (options) => require("tls").connect(options) };');
-}
-
-function withSharedTraits(source: string): string | null {
-  const create = "this.traits = new Set();";
-  const add = "inst._zod.traits.add(name);";
-  if (!source.includes(create) || !source.includes(add)) return null;
-  const changed = source
-    .replace(create, "this.traits = NO_TRAITS;")
-    .replace(add, "inst._zod.traits = withTrait(inst._zod.traits, name);");
-  return `const NO_TRAITS = new Set(), largerTraits = new Map();
-    function withTrait(traits, name) {
-      if (!largerTraits.has(traits)) largerTraits.set(traits, new Map());
-      const larger = largerTraits.get(traits);
-      if (!larger.has(name)) larger.set(name, new Set(traits).add(name));
-      return larger.get(name);
-    }
-    ${changed}`;
-}
-
-function withSharedSchemas(source: string): string | null {
-  const names = ["string", "number", "int", "boolean", "never", "optional", "nullable", "array"];
-  if (!names.every((name) => source.includes(`export function ${name}(`))) return null;
-  const shared = names.map(
-    (name) => `const ${name}Schemas = new WeakMap();
-      export function ${name}(...args) {
-        const [key = ${name}, ...options] = args;
-        if (options.length > 0 || !(key === ${name} || key._zod)) return new_${name}(...args);
-        if (!${name}Schemas.has(key)) ${name}Schemas.set(key, new_${name}(...args));
-        return ${name}Schemas.get(key);
-      }`,
-  );
-  const renamed = source.replace(
-    new RegExp(`export function (${names.join("|")})\\(`, "g"),
-    "function new_$1(",
-  );
-  return [...shared, renamed].join("\n");
-}
-
-/** The server reads two classes for WebSockets at its start, which would load `fetch` too. It has replacements. */
-function withUndiciClasses(source: string): string | null {
-  const events = /globalThis\.(?:Close|Error)Event \?\? /g;
-  if (source.match(events)?.length !== 2) return null;
-  // `Request` uses a converter for bodies that the module of `Response` defines, so the order matters.
-  const classes = ["Headers", "Response", "Request"].map(
-    (name) => `import { ${name} as Undici${name} } from "undici/lib/web/fetch/${name.toLowerCase()}.js";
-      delete globalThis.${name};
-      globalThis.${name} = Undici${name};`,
-  );
-  return [...classes, source.replace(events, "")].join("\n");
 }
 
 function withEmbeddedFonts(source: string): string | null {

@@ -11,11 +11,8 @@ import { partsFile } from "./partsFile.ts";
 import {
   MANIFEST_FROM_LAUNCHER,
   SELF_CONTAINED_PDF,
-  SHARED_ZOD_SCHEMAS,
-  SHARED_ZOD_TRAITS,
   SMALL_MQTT,
   WITHOUT_COLLATOR,
-  WITHOUT_FETCH,
   WITHOUT_NOISE_WASM,
   WITHOUT_REGION,
   WITHOUT_UNUSED_MODULES,
@@ -37,10 +34,7 @@ const MEMORY_PATCHES = [
   ...WITHOUT_NOISE_WASM,
   ...WITHOUT_COLLATOR,
   ...WITHOUT_UNUSED_MODULES,
-  ...WITHOUT_FETCH,
   ...SMALL_MQTT,
-  SHARED_ZOD_TRAITS,
-  SHARED_ZOD_SCHEMAS,
 ];
 const READABLE: BuildOptions = { banner: { js: BANNER }, sourcemap: "linked", sourcesContent: false };
 
