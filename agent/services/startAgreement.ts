@@ -23,8 +23,8 @@ import { type OwnVotes, ownVotes } from "./voting/ownVotes.ts";
 import { VoteRepublisher } from "./voting/voteRepublisher.ts";
 import type { VotingRight } from "./voting/votingRight.ts";
 
-/** The dependencies of {@link startAgreement}. */
-export type AgreementModules = SharedServices & {
+/** What {@link startAgreement} needs besides the shared services. */
+export type AgreementParts = {
   readonly votingRight: VotingRight;
   readonly duties: Duties;
   readonly readingPool: ReadingPool;
@@ -40,6 +40,7 @@ export type Agreement = {
   readonly reachability: () => Reachability;
 };
 
+type AgreementModules = SharedServices & AgreementParts;
 type VotingModules = AgreementModules & {
   readonly ownVotes: OwnVotes;
   readonly roundTrips: RoundTrips;
@@ -53,7 +54,12 @@ type VotingModules = AgreementModules & {
  * @param closers receives the functions that stop the services
  * @throws TransportError
  */
-export async function startAgreement(modules: AgreementModules, closers: Closers): Promise<Agreement> {
+export async function startAgreement(
+  shared: SharedServices,
+  parts: AgreementParts,
+  closers: Closers,
+): Promise<Agreement> {
+  const modules = { ...shared, ...parts };
   const { ledger, enrolled, voteJournal, votingRight, heard, transport } = modules;
   // Consensus triggers sync, but sync is constructed later because it depends on consensus.
   const missing = signal<void>();

@@ -14,12 +14,18 @@ import type { MeteringService } from "./metering/metering.ts";
 import { MeteringPoints } from "./metering/meteringPoints.ts";
 import { watchMeter } from "./metering/meterWatch.ts";
 import { readingsByMember } from "./metering/ownReadings.ts";
-import { forgetEarly } from "./pools/forgetEarly.ts";
 import type { ReadingPool } from "./pools/readingPool.ts";
 import type { SharedServices } from "./sharedServices.ts";
 
-/** The dependencies of {@link startMetering}. */
-export type MeteringParts = SharedServices & { readonly readingPool: ReadingPool };
+/** What {@link startMetering} needs besides the shared services. */
+export type MeteringParts = {
+  readonly readingPool: ReadingPool;
+  /** Receives each reading once it is signed and stored. */
+  readonly onReading: (signed: SignedReading) => void;
+};
+
+/** The metering of the gateway's own home, and of its metering points. */
+export type Metering = { readonly metering: MeteringService; readonly points: MeteringPoints };
 
 /** Returns the modules with meters whose requests are observed, whichever service sends them. */
 export function withWatchedMeters(modules: AgentModules): AgentModules {
@@ -53,19 +59,10 @@ export function startLinePolls(modules: AgentModules, closers: Closers): void {
  *
  * @param closers receives the functions that stop the services
  */
-export function startMetering(
-  modules: MeteringParts,
-  closers: Closers,
-): { readonly metering: MeteringService; readonly points: MeteringPoints } {
-  const { ledger, self, enrolled, readingPool, publisher, refusals, profile } = modules;
-  const onReading = (signed: SignedReading) => {
-    forgetEarly(modules);
-    const pooled = readingPool.add(signed);
-    if (pooled.kind !== "accept") refusals.note(pooled.code, "reading");
-    publisher.reading(signed);
-  };
+export function startMetering(modules: SharedServices, parts: MeteringParts, closers: Closers): Metering {
+  const { ledger, self, enrolled, profile } = modules;
   const readingsOf = readingsByMember(modules);
-  const own = { ...modules, readings: readingsOf(self), readingsOf, onReading };
+  const own = { ...modules, ...parts, readings: readingsOf(self), readingsOf };
   const metering = createMetering(own, enrolled);
   const points = new MeteringPoints(own);
   const late = new LateReadings({
@@ -95,7 +92,7 @@ export function startMetering(
 
 /** Starts comparing the counters of all meters with their power. */
 export async function startCounterChecks(
-  modules: SharedServices & ReturnType<typeof startMetering>,
+  modules: SharedServices & Metering,
   closers: Closers,
 ): Promise<Pick<CounterChecks, "mismatches">> {
   const { meters, pointMeters = [], counterCheckStore: store, context, metering, points } = modules;

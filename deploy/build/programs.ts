@@ -30,12 +30,7 @@ const BANNER = [
   "const require = createBundleRequire(import.meta.url);",
 ].join("\n");
 const GATEWAY_PATCHES = [...SELF_CONTAINED_PDF, WITHOUT_REGION];
-const MEMORY_PATCHES = [
-  ...WITHOUT_NOISE_WASM,
-  ...WITHOUT_COLLATOR,
-  ...WITHOUT_UNUSED_MODULES,
-  ...SMALL_MQTT,
-];
+const MEMORY_PATCHES = [...WITHOUT_NOISE_WASM, ...WITHOUT_COLLATOR, ...WITHOUT_UNUSED_MODULES, ...SMALL_MQTT];
 const READABLE: BuildOptions = { banner: { js: BANNER }, sourcemap: "linked", sourcesContent: false };
 
 /** Builds one part for each `import()`, and one for each piece of code that several of them share. */
