@@ -1,5 +1,6 @@
 /**
- * Polyfills what libp2p needs and Node 20 lacks. Entry points import this before anything else.
+ * Polyfills what libp2p needs and Node 20 lacks. Entry points import this before anything else. So do the modules
+ * that create a libp2p node, because tests load them without an entry point.
  *
  * @source https://tc39.es/ecma262/#sec-promise.withResolvers (ECMAScript 2024)
  */

@@ -1,5 +1,4 @@
 /** The interfaces of a running gateway: its routes, commands, bus, files and network protocols. */
-import "../../agent/base/compat.ts";
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";

@@ -3,6 +3,7 @@
  * configured. There is no DHT.
  */
 
+import "../../base/compat.ts";
 import { type GossipSub, gossipsub } from "@chainsafe/libp2p-gossipsub";
 import type { MetricsRegister } from "@chainsafe/libp2p-gossipsub/metrics";
 import { type Identify, identify } from "@libp2p/identify";

@@ -2,7 +2,6 @@
  * `npm run rig -- chaos` sends SIGKILL to real gateways with simulated meters, and checks the street's invariants.
  * docs/contributing/rigs.md lists the checks. The exit code is 0 only if every check passed.
  */
-import "../../../agent/base/compat.ts";
 import { rm } from "node:fs/promises";
 import { endOfRun, exitCodeOf, runRig } from "../rig.ts";
 import { ChaosRun } from "./chaosRun.ts";

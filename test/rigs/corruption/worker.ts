@@ -2,7 +2,6 @@
  * The process that applies the damage and observes the result. If LevelDB aborts it, that is the outcome of the case.
  */
 
-import "../../../agent/base/compat.ts";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { cp, readFile, rm } from "node:fs/promises";

@@ -2,7 +2,6 @@
  * `npm run rig -- health` causes faults in a street of real gateways with 15-minute intervals, and prints how
  * many seconds each place takes to show them. With `--healthy` it causes none, and fails on any alarm.
  */
-import "../../../agent/base/compat.ts";
 import { rm } from "node:fs/promises";
 import { buildProgram, PROGRAM, removeProgram } from "../chaos/program.ts";
 import { Lab } from "../homes/lab.ts";

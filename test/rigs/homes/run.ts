@@ -2,7 +2,6 @@
  * `npm run rig -- homes` runs gateways behind home routers, and checks that the street settles every interval.
  * docs/contributing/rigs.md lists the checks. The exit code is 0 only if every check passed.
  */
-import "../../../agent/base/compat.ts";
 import { rm } from "node:fs/promises";
 import { buildProgram, PROGRAM, removeProgram } from "../chaos/program.ts";
 import { endOfRun, exitCodeOf, leftOut, runRig } from "../rig.ts";

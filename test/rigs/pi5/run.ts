@@ -2,7 +2,6 @@
  * `npm run rig -- pi-5` runs the arm64 package's files in a guest that has a Raspberry Pi 5's processor, page size and
  * kind of serial port. The guest has no systemd, so the rig sets the units' memory limits itself.
  */
-import "../../../agent/base/compat.ts";
 import { mkdirSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as assert from "uvu/assert";

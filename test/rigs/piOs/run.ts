@@ -2,7 +2,6 @@
  * `npm run rig -- pi-os` follows docs/guides/install.md in an emulated arm64 guest that resembles Raspberry Pi
  * OS Lite. docs/contributing/rigs.md lists the checks. The exit code is 0 only if every check passed.
  */
-import "../../../agent/base/compat.ts";
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { homedir, tmpdir } from "node:os";
 import { join, resolve } from "node:path";

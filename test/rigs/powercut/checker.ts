@@ -6,7 +6,6 @@ import { execFile } from "node:child_process";
 import { mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import "../../../agent/base/compat.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { rememberedVerify } from "../../support/ledger/rememberedVerify.ts";
 import type { Told } from "./acknowledged.ts";

@@ -3,7 +3,6 @@
  * docs/contributing/rigs.md lists the checks. The exit code is 0 only if every cut passed or, with a planted bug, if
  * the bug was found.
  */
-import "../../../agent/base/compat.ts";
 import { rm } from "node:fs/promises";
 import {
   addResult,

@@ -2,7 +2,6 @@
  * Measures what a note costs on real libp2p. It counts the bytes of the loopback interface in the rig's own
  * network namespace, so it includes the IP and TCP headers, the acknowledgements and gossip's control messages.
  */
-import "../../../agent/base/compat.ts";
 import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { createTransport, type Libp2pTransport } from "../../../agent/adapters/transport/libp2pTransport.ts";

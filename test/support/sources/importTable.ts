@@ -146,7 +146,7 @@ export const ROWS: readonly Row[] = [
   {
     rule: "adapters-imports",
     from: /^agent\/adapters\//,
-    may: [/^agent\/(codes|core|files|ports|api|adapters)\//, BASE, NODE, NPM],
+    may: [/^agent\/(base|codes|core|files|ports|api|adapters)\//, NODE, NPM],
   },
   {
     rule: "files-imports",

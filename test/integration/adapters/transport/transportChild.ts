@@ -3,7 +3,6 @@
  * what it receives to its parent over IPC. It publishes the parent's messages, and sends those that begin with "?" as
  * requests. It answers a request with the reversed bytes, and exits when the parent disconnects.
  */
-import "../../../../agent/base/compat.ts";
 import { createTransport } from "../../../../agent/adapters/transport/libp2pTransport.ts";
 import { accept } from "../../../../agent/core/verdict.ts";
 import type { RosterEntry } from "../../../../agent/ports/transport.ts";

@@ -1,7 +1,9 @@
 import { execFileSync } from "node:child_process";
+import { resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import "../../../../agent/base/compat.ts";
+import { readRepository } from "../../../support/sources/readRepository.ts";
 
 const COMPAT = new URL("../../../../agent/base/compat.ts", import.meta.url).href;
 
@@ -41,6 +43,18 @@ test("where it is missing it is added, not enumerable; where it exists it stays"
       "Object.defineProperty(Promise, 'withResolvers', { configurable: true, value: () => ({ promise: 'settled', resolve() {} }) });",
     ),
     ["settled", true, []],
+  );
+});
+
+test("every test and adapter that needs the function imports it, so that a file runs by itself on Node 20", () => {
+  const needing = [...readRepository(resolve(import.meta.dirname, "../../../.."))].filter(
+    ([path, source]) =>
+      /^(test|agent\/adapters)\//.test(path) && /\.withResolvers\b|\bcreateLibp2p\(/.test(source),
+  );
+  assert.ok(needing.some(([path]) => path.endsWith("/libp2pNode.ts")));
+  assert.equal(
+    needing.filter(([, source]) => !source.includes('/base/compat.ts";')).map(([path]) => path),
+    [],
   );
 });
 
