@@ -92,6 +92,8 @@ export interface MeterCatalog {
 export interface GatewayAccess {
   readonly env: Environment;
   readonly machine: Machine;
+  /** Returns the current time in Unix milliseconds. */
+  readonly nowMs: () => number;
   /** Checks the keys and the genesis, and throws the same errors that starting the agent would. */
   verifyKeys(config: Config): Promise<void>;
   agentClient(socketPath: string, options?: { readonly timeoutMs: number }): LocalApi;

@@ -40,7 +40,7 @@ export async function run(argv: readonly string[], dependencies: BaseDependencie
     dependencies.terminal.out(fullOverviewText(dependencies.terminal.columns));
     return 0;
   }
-  return runProgram(await programFor(words, dependencies), argv, dependencies.terminal);
+  return runProgram(await programFor(words, dependencies), argv, dependencies.terminal, dependencies.nowMs);
 }
 
 /**

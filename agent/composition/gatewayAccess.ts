@@ -2,9 +2,11 @@
 import type { GatewayAccess } from "../app/dependencies.ts";
 import { lazyObject } from "../cli/lazyObject.ts";
 import type { Machine } from "../ports/machine.ts";
+import { systemNowMs } from "./systemTime.ts";
 
 export const GATEWAY_ACCESS: GatewayAccess = {
   env: process.env,
+  nowMs: systemNowMs,
   machine: lazyObject(loadMachine, { journal: true, followJournal: true }),
   agentClient: (...given) =>
     lazyObject(

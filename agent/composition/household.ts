@@ -26,6 +26,7 @@ import {
 import type { PriceModules } from "../web/prices/priceModules.ts";
 import type { SiteModules } from "../web/site/siteQueries.ts";
 import { configIn } from "./founding.ts";
+import { systemNowMs } from "./systemTime.ts";
 
 /**
  * Returns the household modules of the web UI.
@@ -41,6 +42,7 @@ export function openHousehold(dataDirectory: string, configFile: string | null):
   // The directory is read again each time, because a neighbour may join while the web UI is running.
   const status = () => readDirectory(dataDirectory, street?.genesis ?? {}).then(agent.status);
   return householdModules({
+    nowMs: systemNowMs,
     totals: new TotalsFiles(dataDirectory),
     agent: { ...agent, status },
     files: new OwnerFiles(dataDirectory, randomBytes),

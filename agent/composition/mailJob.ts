@@ -6,6 +6,7 @@ import { COMMUNITY_DIRECTORY, isCommunity } from "../config/stored/communityFile
 import { mailJobRequest } from "../config/stored/mailFiles.ts";
 import { AgentError } from "../core/errors.ts";
 import type { OutboundJob } from "../ports/outbound.ts";
+import { systemNowMs } from "./systemTime.ts";
 
 export const runJob: OutboundJob = async (request, { dataDirectory, report }) => {
   const { data: asked } = mailJobRequest.safeParse(request);
@@ -13,5 +14,7 @@ export const runJob: OutboundJob = async (request, { dataDirectory, report }) =>
   // A gateway keeps a community's accounts in a folder of their own.
   const isNested = asked.isCommunity && !isCommunity(dataDirectory);
   const directory = isNested ? join(dataDirectory, COMMUNITY_DIRECTORY) : dataDirectory;
-  return "mails" in asked ? sendMails(directory, asked.mails, report) : sendTestMail(directory, asked.testIn);
+  return "mails" in asked
+    ? sendMails(directory, asked.mails, systemNowMs, report)
+    : sendTestMail(directory, asked.testIn);
 };

@@ -36,7 +36,7 @@ const dependencies: BaseDependencies = {
     const logger = (await import("../adapters/log/pinoLogger.ts")).openLogger({ level: "warn" });
     const outbound = (await outboundJobs()).outboundHere({ dataDirectory, configFile: null });
     const { serveCommunity } = await import("../web/community/communityServer.ts");
-    return serveCommunity(dataDirectory, port, { logger, outbound });
+    return serveCommunity(dataDirectory, port, { logger, outbound, nowMs: dependencies.nowMs });
   },
   offerPage: async (offer) => (await import("./offerPage.ts")).offerPage(offer),
   verifierPage: async () => (await import("../web/verifierPage.ts")).verifierPage(),
@@ -64,7 +64,11 @@ const dependencies: BaseDependencies = {
   askRegion: async (address) => (await import("../adapters/region/askIdentity.ts")).askIdentity(address),
   outputJsonSchemas: async () => (await import("../api/printed/outputs.ts")).outputJsonSchemas(),
   createDemoSite: async (plan) =>
-    (await import("../demo/site/demoSite.ts")).makeDemoSite(plan, await withMeters(dependencies)),
+    (await import("../demo/site/demoSite.ts")).makeDemoSite(
+      plan,
+      await withMeters(dependencies),
+      dependencies.nowMs,
+    ),
   startSimulatedLine: async (plan) => {
     const { startPlannedLine } = await import("../../drivers/simulator/plannedLine.ts");
     const { systemClock } = await import("../adapters/clock/systemClock.ts");

@@ -77,9 +77,9 @@ export class PageServer {
     );
     const { files } = modules.household;
     const secrets = new Secrets();
-    const sessions = new Sessions(memory.sessionKey, files);
+    const sessions = new Sessions(memory.sessionKey, files, modules.clock.nowMs);
     // The turns keep two first visitors from creating two certificates.
-    const accessLog = await AccessLog.open(files);
+    const accessLog = await AccessLog.open(files, modules.clock.nowMs);
     const turns = new Turns();
     const parts = {
       modules,

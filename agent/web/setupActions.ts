@@ -342,7 +342,8 @@ export class SetupActions {
 
   #previewOf(terms: TermsRequest | null): PricePreview | null {
     if (terms === null) return null;
-    if (!this.#previews.has(terms)) this.#previews.set(terms, previewFirstPrices(terms));
+    if (!this.#previews.has(terms))
+      this.#previews.set(terms, previewFirstPrices(terms, this.#modules.clock.nowMs()));
     return this.#previews.get(terms) ?? null;
   }
 

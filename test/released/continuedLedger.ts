@@ -28,6 +28,9 @@ import { accepted } from "./formats/vector.ts";
 export type ContinuedLedger = {
   readonly past: HistoryGateway;
   readonly agent: LocalApi;
+  nowMs(): number;
+  /** Moves the clock ahead of the ledger. */
+  wait(durationMs: number): void;
   run(words: readonly string[]): Promise<CliRun>;
 };
 
@@ -47,19 +50,22 @@ export async function withContinuedLedger(
   past.state = accepted(readState((await store.head())!.state));
   const agent = agentOver(past);
   const status = async () => ({ ...(await agent.status()), sync: { behindBy: 0 } });
+  let waitedMs = 0;
+  const nowMs = () => past.state.nextInterval * genesis.body.intervalMs + waitedMs;
+  const wait = (durationMs: number) => {
+    waitedMs += durationMs;
+  };
   const overrides = {
+    nowMs,
     verify,
     answers: "y",
     agentClient: () => ({ ...agent, status }) as LocalApi,
     loadIdentity: async (path: string) =>
       path === keys("grid-admin") ? admin : REAL_DISK.loadIdentity(path),
   };
-  const { now } = Date;
-  Date.now = () => past.state.nextInterval * genesis.body.intervalMs;
   try {
-    await use({ past, agent, run: (words) => edso([...words, "--data", data], overrides) });
+    await use({ past, agent, nowMs, wait, run: (words) => edso([...words, "--data", data], overrides) });
   } finally {
-    Date.now = now;
     await store.close();
   }
 }

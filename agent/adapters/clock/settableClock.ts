@@ -35,7 +35,7 @@ export function settableClock({
     return clock;
   };
   return {
-    nowMs: Date.now,
+    nowMs: () => Date.now(),
     isSet: async () => {
       watched ??= watch();
       return isConfirmed || (await watched).trust() !== "unsynchronised";

@@ -19,10 +19,11 @@ export type Audit = (done: Audited) => Promise<void>;
 export function auditIn(
   dataDirectory: string,
   client: Pick<AuditEntry, "address">,
+  nowMs: () => number,
   report: (entry: AuditEntry, error: unknown) => void,
 ): Audit {
   return (done) => {
-    const entry = { atMs: Date.now(), ...done, ...client };
+    const entry = { atMs: nowMs(), ...done, ...client };
     return appendAudit(dataDirectory, entry).then(
       () => report(entry, null),
       (error) => report(entry, error),

@@ -47,18 +47,25 @@ export function storedCertificate(
  * @param text the key and the certificates in any order, or null
  * @throws OwnerError `OWNER_CERTIFICATE_INVALID`
  */
-export async function replaceCertificate({ files, audit }: OwnerAccess, text: string | null): Promise<void> {
+export async function replaceCertificate(
+  { files, audit }: OwnerAccess,
+  text: string | null,
+  nowMs: number,
+): Promise<void> {
   const read = text === null ? null : readPem(text);
   if (typeof read === "string") throw new OwnerError("OWNER_CERTIFICATE_INVALID", { why: read });
-  const why = read && (await whyUnusable(read));
+  const why = read && (await whyUnusable(read, nowMs));
   if (why) throw new OwnerError("OWNER_CERTIFICATE_INVALID", { why });
   await (read === null ? files.remove(FILES.owner) : files.writeText(FILES.owner, read.pem));
   await audit({ action: "certificate-changed" });
 }
 
 /** An unusable certificate would lock out an owner who requires HTTPS. */
-async function whyUnusable({ pem, server }: Omit<Certificate, "isOwners">): Promise<string | null> {
-  if (Date.parse(server.validTo) < Date.now()) return `the certificate expired on ${server.validTo}`;
+async function whyUnusable(
+  { pem, server }: Omit<Certificate, "isOwners">,
+  nowMs: number,
+): Promise<string | null> {
+  if (Date.parse(server.validTo) < nowMs) return `the certificate expired on ${server.validTo}`;
   try {
     (await import("node:tls")).createSecureContext({ key: pem, cert: pem });
     return null;

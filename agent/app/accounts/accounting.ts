@@ -55,6 +55,7 @@ export type Accounting = (
   readonly recipients: readonly SiteAccount[];
   /** The length of the intervals in which periods are counted. */
   readonly intervalMs: number;
+  readonly nowMs: () => number;
   overview(): Promise<AccountsOverview>;
   /** Returns the prices on the ledger that name the currency and the time zone, if there are any. */
   tariff(): Promise<PolicyTariff | null>;
@@ -86,8 +87,8 @@ export type Accounting = (
 
 export type CommunityAccounting = Extract<Accounting, { kind: "community" }>;
 
-export function todayOf({ settings }: Pick<Accounting, "settings">): string {
-  return dateAt(new LocalTime(settings.timeZone), Date.now());
+export function todayOf({ settings, nowMs }: Pick<Accounting, "settings" | "nowMs">): string {
+  return dateAt(new LocalTime(settings.timeZone), nowMs());
 }
 
 /** Returns the first day whose noon is after all issued bills, or an empty string if there are none. */

@@ -27,7 +27,7 @@ export type RecipientChange = {
 const PAYMENT_FIELDS = ["holder", "iban", "bic", "mandateId", "mandateDate"] as const;
 
 export async function planRecipients(
-  { dataDirectory, change }: Accounting,
+  { dataDirectory, change, nowMs }: Accounting,
   changes: Iterable<readonly [string, RecipientChange]>,
 ): Promise<LocalPlan<{ readonly redirectsMoney: boolean }>> {
   const tenants = new Map<SiteAccount, Partial<Tenant> | null>();
@@ -49,7 +49,7 @@ export async function planRecipients(
     if (tenants.size > 0) await changeTenants(dataDirectory, tenants, randomBytes);
     const noted = redirected.map((account) => ({
       account,
-      atMs: Date.now(),
+      atMs: nowMs(),
       isNewIban: differs(account, "iban"),
     }));
     if (noted.length > 0) await addBankChanges(dataDirectory, noted);

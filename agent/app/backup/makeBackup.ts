@@ -19,6 +19,7 @@ export type BackupSource = {
   readonly config: Config;
   /** The version of edso. */
   readonly version: string;
+  readonly nowMs: () => number;
   loadIdentity(directory: string): Promise<Identity>;
 };
 
@@ -55,7 +56,7 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   const { name, dataDirectory } = config;
   await source.loadIdentity(join(dataDirectory, KEYS_DIRECTORY));
   // The state is read before the files, so that a change during the backup counts as missing from it.
-  const madeAtMs = Date.now();
+  const madeAtMs = source.nowMs();
   const state = await stateOfGateway(config);
   const files = await gatherFiles(configFile, config);
   const first = encodeContents({ name, version, madeAtMs, files });

@@ -44,6 +44,7 @@ export type Community = CommunityFile & {
   readonly version: string;
   readonly settings: BillSettings;
   readonly time: LocalTime;
+  readonly nowMs: () => number;
   /** The members' names and addresses. */
   readonly tenants: Tenants;
   readonly issued: IssuedSeries;
@@ -79,7 +80,7 @@ export async function createCommunity(
 }
 
 /** @throws CommunityError `COMMUNITY_MISSING`; ConfigError; FileError */
-export async function openCommunity(dataDirectory: string): Promise<Community> {
+export async function openCommunity(dataDirectory: string, nowMs: () => number): Promise<Community> {
   await access(dataDirectory, constants.X_OK).catch(({ code }: NodeJS.ErrnoException) => {
     if (code === "EACCES") throw new FileError("CLI_FILE_UNREADABLE", { path: dataDirectory, errno: code });
   });
@@ -98,7 +99,8 @@ export async function openCommunity(dataDirectory: string): Promise<Community> {
     payments,
     movements: movementsOf(payments),
     time,
-    settings: inCurrency(settings, formerCurrencyOn(settings, dateAt(time, Date.now()))),
+    nowMs,
+    settings: inCurrency(settings, formerCurrencyOn(settings, dateAt(time, nowMs()))),
     tenants: await readTenants(dataDirectory),
     issued: issuedSeries(dataDirectory, await readIssuedBills(dataDirectory, id), INTERVAL_MS),
     imports: await readImports(dataDirectory),

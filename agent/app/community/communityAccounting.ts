@@ -51,6 +51,7 @@ export function communityAccounting(community: Community): CommunityAccounting {
     issued,
     round: centsOf,
     intervalMs: INTERVAL_MS,
+    nowMs: community.nowMs,
     recipients: accountsOf(community),
     overview: () => overview(community),
     tariff: async () => null,
@@ -74,8 +75,8 @@ export function communityAccounting(community: Community): CommunityAccounting {
 }
 
 /** Returns the days from the first to the last that an import touches. Without imports, it is empty and begins today. */
-function importedDays({ imports, time }: Community): DaySpan {
-  const today = dayAt(time, Date.now());
+function importedDays({ imports, time, nowMs }: Community): DaySpan {
+  const today = dayAt(time, nowMs());
   const from = imports.reduce((first, one) => Math.min(first, one.from), today);
   return {
     from,
@@ -144,7 +145,7 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
   const accounts: readonly SiteAccount[] = named ? [...new Set(named)] : accounting.recipients;
   const run = await planMemberBills(
     community,
-    { ...order, accounts, nowMs: Date.now() },
+    { ...order, accounts, nowMs: community.nowMs() },
     order.accepted ?? [],
   );
   const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
@@ -197,7 +198,7 @@ async function importTerms(community: Community): Promise<ImportTerms> {
     })),
     days: [
       laterDate(dateOfDay(importedDays(community).from), -DAYS_IN_ADVANCE),
-      dateAt(community.time, Date.now()),
+      dateAt(community.time, community.nowMs()),
     ],
   };
 }

@@ -110,7 +110,15 @@ function stepsOf(
     const changes = merges.flatMap(({ point, direction, amounts }) =>
       amounts.length === 0 ? [] : { point, direction, amounts },
     );
-    const record = { number: imports.length + 1, name, hash, createdMs, from, to, importedMs: Date.now() };
+    const record = {
+      number: imports.length + 1,
+      name,
+      hash,
+      createdMs,
+      from,
+      to,
+      importedMs: community.nowMs(),
+    };
     if (changes.length > 0) imports.push(record);
     values.apply(changes, record.number);
     return { file, repeats, merges, changes, record };

@@ -118,13 +118,16 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
 }
 
 /** Requests the status, and returns it with a finding that says how the agent responded. */
-export async function askAgent({ api, genesisFile }: Config, { agentClient }: MeterAccess): Promise<Asked> {
+export async function askAgent(
+  { api, genesisFile }: Config,
+  { agentClient, nowMs }: MeterAccess,
+): Promise<Asked> {
   const { ok, fail, thrown } = findingsOf("agent");
   try {
     const status = await agentClient(api.socket, { timeoutMs: STATUS_TIMEOUT_MS }).status();
     return { status, agent: ok(`${status.name}, edso ${status.version}, ${status.participation}`) };
   } catch (error) {
-    const start = (await whileStarting(error))?.detail;
+    const start = (await whileStarting(error, nowMs()))?.detail;
     if (start !== undefined)
       return { status: null, agent: fail("AGENT_SILENT", `${start.why}`, `${start.fix}`), isStarting: true };
     if (!existsSync(genesisFile)) return { status: null, agent: fail("FOUNDING_NO_STREET") };

@@ -15,8 +15,11 @@ const GAPS: Readonly<Record<BackupGap, string>> = {
 };
 
 /** Files that cannot be read give no advice, because the checks report those. */
-export function recoveryAdvice(config: Config, { agentClient }: GatewayAccess): Promise<readonly Advice[]> {
-  return recoveryFacts(config, agentClient(config.api.socket), Date.now()).then(adviceOf, () => []);
+export function recoveryAdvice(
+  config: Config,
+  { agentClient, nowMs }: GatewayAccess,
+): Promise<readonly Advice[]> {
+  return recoveryFacts(config, agentClient(config.api.socket), nowMs()).then(adviceOf, () => []);
 }
 
 function adviceOf({ backup, gaps, lacksSpareKey }: RecoveryFacts): readonly Advice[] {

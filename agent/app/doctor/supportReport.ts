@@ -46,7 +46,7 @@ export async function gatherReport(
   });
   return {
     schema: "edso.support/1",
-    system: systemFacts(dependencies.version),
+    system: systemFacts(dependencies.version, dependencies.nowMs()),
     config: allowed(config, ALLOWED.config),
     status: allowed(status, ALLOWED.status),
     doctor: findings.map((finding) => allowed(finding, ALLOWED.doctor)),
@@ -56,9 +56,9 @@ export async function gatherReport(
 }
 
 /** Describes this computer, without anything that identifies it. */
-export function systemFacts(version: string): Facts {
+export function systemFacts(version: string, nowMs: number): Facts {
   return {
-    at: new Date().toISOString(),
+    at: new Date(nowMs).toISOString(),
     edso: version,
     node: process.version,
     kernel: release(),

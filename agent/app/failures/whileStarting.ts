@@ -11,13 +11,17 @@ const CAUSED_BY_A_START: readonly string[] = ["API_UNREACHABLE", "STORE_LOCKED"]
  *
  * @param socket the agent's socket; defaults to the one that the error names
  */
-export async function whileStarting(error: unknown, socket?: string): Promise<AgentError | null> {
+export async function whileStarting(
+  error: unknown,
+  nowMs: number,
+  socket?: string,
+): Promise<AgentError | null> {
   if (!isAgentError(error) || !CAUSED_BY_A_START.includes(error.code)) return null;
   if (error.detail.isSubmitted === true) return null;
   const socketPath = socket ?? error.detail.socketPath;
   if (typeof socketPath !== "string") return null;
   const { readStartNote } = await import("../../files/startNote.ts");
-  const starting = await readStartNote(socketPath, Date.now());
+  const starting = await readStartNote(socketPath, nowMs);
   if (starting === null) return null;
   const advice = { why: `the agent is starting: ${starting}`, fix: "wait, then run this command again" };
   return new AgentError(error.code, { ...error.detail, starting, ...advice });

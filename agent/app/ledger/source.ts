@@ -76,7 +76,7 @@ export async function openLedgerSource(
   dependencies: GatewayAccess,
 ): Promise<LedgerSource> {
   return firstThatOpens(places, order, dependencies).catch(async (error: unknown) =>
-    rethrow((await whileStarting(error, places.api.socket)) ?? error),
+    rethrow((await whileStarting(error, dependencies.nowMs(), places.api.socket)) ?? error),
   );
 }
 

@@ -137,11 +137,11 @@ class RecordsClient {
   }
 
   async #request(from: number): Promise<Answered<"allowed">> {
-    const { asked, identity } = this.#readerContext;
+    const { asked, identity, nowMs } = this.#readerContext;
     const request = {
       ...asked,
       span: { ...asked.span, from },
-      atSeconds: Math.floor(Date.now() / 1_000),
+      atSeconds: Math.floor(nowMs() / 1_000),
       nonce: randomBytes(REQUEST_NONCE_BYTES),
     };
     const answer = await this.#ask({

@@ -16,10 +16,10 @@ import type { Identity } from "../../ports/signer.ts";
  * @returns the code with which the gateway refused it, or null
  */
 export async function recordInquiry(
-  { asked, identity, street, note }: ReaderContext,
+  { asked, identity, street, note, nowMs }: ReaderContext,
   connection: ReaderConnection,
 ): Promise<string | null> {
-  const atSeconds = Math.floor(Date.now() / 1_000);
+  const atSeconds = Math.floor(nowMs() / 1_000);
   const span = { from: asked.span.from, to: Math.min(asked.span.to, dayStart(atSeconds) + DAY_SECONDS) };
   if (span.from >= span.to) return null;
   const inquiry = { owner: asked.owner, span, atSeconds };
@@ -54,6 +54,7 @@ export type ReaderContext = {
   readonly asked: Omit<AccessRequest, "atSeconds" | "nonce">;
   /** The hash that the ledger has for the one requested record, if a light node was used. */
   readonly digest: Hash | null;
+  readonly nowMs: () => number;
   /** Prints a remark on standard error, unless the output is JSON. */
   readonly note: (text: string) => void;
   /** Opens a connection, which the caller must close. */

@@ -58,7 +58,7 @@ export function withAccountsSession(
   dependencies: CliDependencies,
   work: (session: AccountsSession) => Promise<void>,
 ): Promise<void> {
-  const { terminal, env } = dependencies;
+  const { terminal, env, nowMs } = dependencies;
   const { dataDirectory } = placesOf(flags, dependencies);
   return withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const tariff = await siteTariff(source, context);
@@ -73,7 +73,7 @@ export function withAccountsSession(
     const read = await readSiteAccounts(keeper, flags, terminal);
     for (const { id, what } of queue.refused)
       terminal.error(`edso: change ${id} had no effect; see \`edso changes\`: ${escapeControls(what)}\n`);
-    const open = await openAccounts(read, queue, { keeper, agent, settings });
+    const open = await openAccounts(read, queue, { keeper, agent, settings, nowMs });
     const site = { ...open, byCashier: flags.cashierKeys !== undefined };
     const signer = async () => {
       if (source.kind !== "agent") await agent.status();

@@ -25,13 +25,13 @@ export async function communitySession(
     )
   )
     throw unsigned();
-  const accounting = communityAccounting(await openOwnCommunity(dataDirectory));
+  const accounting = communityAccounting(await openOwnCommunity(dataDirectory, dependencies.nowMs));
   return { flags, dependencies, accounting, signer: () => Promise.reject(unsigned()) };
 }
 
 /** On a gateway, only its user may work on the community, because the web UI and backups must read what is written. */
-export function openOwnCommunity(dataDirectory: string): Promise<Community> {
+export function openOwnCommunity(dataDirectory: string, nowMs: () => number): Promise<Community> {
   const gateway = gatewayOf(dataDirectory);
   if (gateway !== null) assertOwnDirectory(gateway, "COMMAND");
-  return openCommunity(dataDirectory);
+  return openCommunity(dataDirectory, nowMs);
 }

@@ -76,7 +76,9 @@ async function send(session: Session, period: Period | null, flags: Flags): Prom
   const count = flags.preview ? 0 : preview.rows.filter(({ willSend }) => willSend).length;
   if (count > 0) await confirm(session, `Send ${messagesText(count)}?`);
   const sent =
-    count > 0 ? await commit((mails, onSent) => sendMails(accounting.dataDirectory, mails, onSent)) : 0;
+    count > 0
+      ? await commit((mails, onSent) => sendMails(accounting.dataDirectory, mails, accounting.nowMs, onSent))
+      : 0;
   printLines(session, [`sent ${messagesText(sent)}`]);
   const view: MailView = { schema: "edso.mail/1", rows: [...preview.rows], sent };
   print(flags, dependencies, view, () => "");

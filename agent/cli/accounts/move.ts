@@ -52,12 +52,7 @@ export function moveCommand(dependencies: CliDependencies): Command {
             "a move needs a flat, an account and a day",
             "use FLAT --to 0031 --on 2027-07-01, or --file LIST.csv",
           );
-        const typed = typedMove(
-          session.siteAccounts,
-          { ...flags, flat },
-          optionOf,
-          dateReader([], flags.dates),
-        );
+        const typed = typedMove(session, { ...flags, flat }, optionOf, dateReader([], flags.dates));
         return move(session, typed === null ? [] : [typed]);
       }),
     );
@@ -96,11 +91,11 @@ async function move(session: AccountsSession, moves: readonly Move[]): Promise<v
 }
 
 async function movesIn(
-  { siteAccounts, dependencies }: AccountsSession,
+  session: AccountsSession,
   path: string,
   order: DateOrder | undefined,
 ): Promise<readonly Move[]> {
-  const list = parseMoveList(siteAccounts, path, await readList(path), order);
-  printColumns(dependencies.terminal, list);
+  const list = parseMoveList(session, path, await readList(path), order);
+  printColumns(session.dependencies.terminal, list);
   return list.moves;
 }

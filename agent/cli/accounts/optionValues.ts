@@ -41,7 +41,7 @@ export function namedAccount({ accounting }: Session, text: string): string {
 
 /** Parses a day in the time zone of the accounts. A time after it is ignored, as in a bank file. */
 export function dayOption({ accounting }: Session, option: string, text: string): string {
-  const context = { time: new LocalTime(accounting.settings.timeZone), nowMs: Date.now() };
+  const context = { time: new LocalTime(accounting.settings.timeZone), nowMs: accounting.nowMs() };
   return timeIn(["day"], text, context)?.date ?? optionOf(option, dateReader([])(text));
 }
 
@@ -57,8 +57,9 @@ export function periodOptions(
   flags: Readonly<Record<"from" | "to", string>>,
 ): Period {
   const accounts = calendarOf(accounting);
-  const from = optionOf("--from", intervalOf(accounts, flags.from));
-  const to = optionOf("--to", intervalOf(accounts, flags.to));
+  const nowMs = accounting.nowMs();
+  const from = optionOf("--from", intervalOf(accounts, flags.from, nowMs));
+  const to = optionOf("--to", intervalOf(accounts, flags.to, nowMs));
   if (to <= from)
     throw usageError(
       "--to must be later than --from",
@@ -71,7 +72,11 @@ function calendarOf(accounting: Accounting): Parameters<typeof intervalOf>[0] {
   if (accounting.kind !== "community")
     return accounting.kind === "site" ? accounting.site.siteAccounts : accounting.street;
   const { community, intervalMs } = accounting;
-  return { time: community.time, genesis: { intervalMs }, state: { nextInterval: Date.now() / intervalMs } };
+  return {
+    time: community.time,
+    genesis: { intervalMs },
+    state: { nextInterval: accounting.nowMs() / intervalMs },
+  };
 }
 
 export function datesOption(): Option {

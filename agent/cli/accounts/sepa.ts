@@ -84,7 +84,7 @@ function executionDay(accounting: Accounting, { on }: Flags): string | undefined
   if (on === undefined) return undefined;
   const day = timeIn(["day"], on, {
     time: new LocalTime(accounting.settings.timeZone),
-    nowMs: Date.now(),
+    nowMs: accounting.nowMs(),
   })?.date;
   if (day !== undefined && day >= todayOf(accounting)) return day;
   throw usageError("--on is not a day from today on", "use a date such as 2027-01-31, or leave --on out");

@@ -25,7 +25,7 @@ export async function withStreetSession(
   work: (session: StreetSession) => Promise<void>,
   onSite: () => Promise<void> = () => Promise.reject(new TreasuryError("BOOKS_NO_STREET")),
 ): Promise<void> {
-  const { env } = dependencies;
+  const { env, nowMs } = dependencies;
   const signer = async () => {
     const { admin } = await (await import("../admin/signing.ts")).adminOf(flags, dependencies);
     await confirm({ flags, dependencies }, "Sign this?");
@@ -37,7 +37,7 @@ export async function withStreetSession(
     if (isSite) return;
     const agent = agentOf(flags, dependencies);
     const { dataDirectory } = placesOf(flags, dependencies);
-    const modules = { ledger, agent, context, dataDirectory, env };
+    const modules = { ledger, agent, context, dataDirectory, env, nowMs };
     const street = await readStreetAccounts({
       ...modules,
       warn: (text) => warn({ flags, dependencies }, [text]),

@@ -116,13 +116,15 @@ async function signGenesis(
   flags: GenesisFlags,
   dependencies: CliDependencies,
 ): Promise<void> {
-  const timing = timingOf(flags);
+  const timing = timingOf(flags, dependencies.nowMs());
   const terms = { ...timing, ...councilInGenesis(flags, timing.intervalMs), ...recordsInGenesis(flags) };
   const protocolVersion = wholeNumber("--protocol-version", flags.rules, 1, NEWEST_PROTOCOL_VERSION);
   refuseUnusablePrices(flags, protocolVersion);
   if (existsSync(flags.out)) throw new AppError("CLI_FILE_EXISTS", { path: flags.out });
   const members = await readEnrolmentFiles(paths, flags.microgrid, dependencies.verify, protocolVersion);
-  const policies = await Promise.all((flags.policy ?? []).map((path) => readSignedPolicy(path, terms)));
+  const policies = await Promise.all(
+    (flags.policy ?? []).map((path) => readSignedPolicy(path, terms, dependencies.nowMs())),
+  );
   const street = {
     ...timing,
     microgridId: flags.microgrid,
@@ -187,6 +189,7 @@ export function encodeValidatedGenesis(genesis: Genesis, dependencies: CliDepend
 /** Parses the timing options of a genesis. */
 export function timingOf(
   flags: Pick<GenesisFlags, "intervalSeconds" | "firstInterval" | "termMax" | "timeLapse">,
+  nowMs: number,
 ): Pick<GenesisBody, "intervalMs" | "firstInterval" | "termMax" | "timeLapse"> {
   const minSeconds = INTERVAL_RANGE_MS.min / 1000;
   const maxSeconds = INTERVAL_RANGE_MS.max / 1000;
@@ -194,7 +197,7 @@ export function timingOf(
   const intervalMs = seconds * 1000;
   return {
     intervalMs,
-    firstInterval: firstIntervalOf(flags.firstInterval, intervalMs),
+    firstInterval: firstIntervalOf(flags.firstInterval, intervalMs, nowMs),
     termMax: wholeNumber("--term-max", flags.termMax, 1, MAX_TERM),
     timeLapse: wholeNumber("--time-lapse", flags.timeLapse, 1, MAX_TIME_LAPSE),
   };
@@ -204,8 +207,8 @@ export function timingOf(
  * Parses `--first-interval`. `now` means the next interval, which is the first that can be measured from its
  * start.
  */
-function firstIntervalOf(text: string, intervalMs: number): IntervalIndex {
-  if (text === "now") return laterInterval(intervalAt(unixMs(Date.now()), intervalMs), 1);
+function firstIntervalOf(text: string, intervalMs: number, nowMs: number): IntervalIndex {
+  if (text === "now") return laterInterval(intervalAt(unixMs(nowMs), intervalMs), 1);
   return intervalIndex(wholeNumber("--first-interval", text, 0, Number.MAX_SAFE_INTEGER));
 }
 

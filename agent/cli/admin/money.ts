@@ -40,7 +40,7 @@ export function issueCommand(dependencies: CliDependencies): Command {
 async function deploy(path: string, flags: AdminFlags, dependencies: CliDependencies): Promise<void> {
   const signing = await adminOf(flags, dependencies);
   const regulatorKey = fromHex(signing.charter.keys.regulator.key);
-  const signed = await readSignedPolicy(path, signing.context.genesis);
+  const signed = await readSignedPolicy(path, signing.context.genesis, dependencies.nowMs());
   const verdict = validatePolicyForm(
     signed,
     { ...signing.context.genesis, regulatorKey },

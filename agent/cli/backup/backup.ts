@@ -39,11 +39,17 @@ export function backupCommand(dependencies: MeterDependencies): Command {
 }
 
 async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<void> {
-  const { version, terminal, env, loadIdentity } = dependencies;
+  const { version, terminal, env, loadIdentity, nowMs } = dependencies;
   const { out: path } = flags;
   const config = configOf(flags, dependencies);
   if (existsSync(path)) throw new AppError("CLI_FILE_EXISTS", { path });
-  const backup = await prepareBackup({ configFile: configPath(flags, env), config, version, loadIdentity });
+  const backup = await prepareBackup({
+    configFile: configPath(flags, env),
+    config,
+    version,
+    loadIdentity,
+    nowMs,
+  });
   const passphrase = await newPassphrase(flags, terminal, config.name);
   const watch: BackupLedger["watch"] = (items, total) =>
     withProgressOver(terminal, { label: "Backing up", total, unit: "blocks" }, items);

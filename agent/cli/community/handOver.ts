@@ -15,7 +15,7 @@ export function handOverCommand(dependencies: CliDependencies): Command {
   return withDirectory(new Command("hand-over"))
     .description("close the accounts here, so that they can move to a gateway or another computer")
     .action(async ({ data }: Flags) => {
-      await handOver(await openOwnCommunity(resolve(data)));
+      await handOver(await openOwnCommunity(resolve(data), dependencies.nowMs));
       printLines({ flags: {}, dependencies }, [
         `closed the accounts in ${data}`,
         "next: copy that directory, and run `edso community take-over` on the copy; a gateway keeps it as /var/lib/edso/community",
@@ -29,7 +29,7 @@ export function takeOverCommand(dependencies: CliDependencies): Command {
     .action(async ({ data }: Flags) => {
       const dialogue = { flags: {}, dependencies };
       const gateway = gatewayOf(resolve(data));
-      if (!(await takeOver(await openOwnCommunity(resolve(data)))))
+      if (!(await takeOver(await openOwnCommunity(resolve(data), dependencies.nowMs))))
         warn(dialogue, [
           "these accounts were not closed, so edso has not checked them; if they are a copy, it may be incomplete: run `edso community hand-over` on the original, and copy it again",
         ]);

@@ -63,7 +63,7 @@ async function serve(flags: Flags, dependencies: CliDependencies): Promise<void>
   const port = wholeNumber("--port", flags.port, 1, PORT.most);
   const isNew = flags.scheme !== undefined && !isCommunity(dataDirectory);
   if (isNew) await createCommunity(dataDirectory, newCommunity(flags));
-  const community = await openCommunity(dataDirectory);
+  const community = await openCommunity(dataDirectory, dependencies.nowMs);
   const stored = { ...community, currency: community.settings.currency };
   const ignored = CREATING.filter(
     (name) => !isNew && flags[name] !== undefined && flags[name] !== stored[name],

@@ -57,7 +57,8 @@ export function selftestCommand(dependencies: MeterDependencies): Command {
     .option("--json", "print the result as JSON")
     .action(async (flags: SelftestFlags) => {
       const { findings, report } = await selftest(flags, dependencies);
-      const path = flags.out ?? `edso-selftest-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.json`;
+      const time = new Date(dependencies.nowMs()).toISOString().replace(/[-:]|\.\d+/g, "");
+      const path = flags.out ?? `edso-selftest-${time}.json`;
       const view: SelftestView = { schema: "edso.selftest/1", findings, report: path };
       // The results are shown first, so that they are not lost if the file cannot be written.
       print(flags, dependencies, view, () => {
@@ -88,7 +89,7 @@ async function selftest(flags: SelftestFlags, dependencies: MeterDependencies) {
   ];
   const report: SelftestReport = {
     schema: "edso.selftest-report/1",
-    system: { ...systemFacts(dependencies.version), model },
+    system: { ...systemFacts(dependencies.version, dependencies.nowMs()), model },
     config: allowed(test.config, ALLOWED.config),
     measured: allowed({ ...probe, ...supervision }, MEASURED),
     findings: findings.map((finding) => allowed(finding, ALLOWED.doctor)),

@@ -23,12 +23,14 @@ const QUIT = ["q", "\u0003", "\u0004"];
 
 export function topCommand(dependencies: BaseDependencies): Command {
   return withGateway(new Command()).action(async (flags: AgentFlags) => {
-    const { terminal } = dependencies;
+    const { terminal, nowMs } = dependencies;
     const look = screenFetcher(agentOf(flags, dependencies));
     const first = await look();
     const screen = terminal.openScreen?.();
     if (screen === undefined) return terminal.out(`${first.join("\n")}\n`);
-    await untilInterrupted(terminal, (signal) => watch(screen, look, first, signal)).finally(screen.close);
+    await untilInterrupted(terminal, (signal) => watch(screen, look, first, nowMs, signal)).finally(
+      screen.close,
+    );
   });
 }
 
@@ -47,6 +49,7 @@ async function watch(
   screen: Screen,
   look: FetchScreen,
   first: readonly string[],
+  nowMs: () => number,
   interrupted: AbortSignal,
 ): Promise<void> {
   const quit = new AbortController();
@@ -58,7 +61,7 @@ async function watch(
   screen.onKey(async (key) => {
     if (QUIT.includes(key)) quit.abort();
     if (key === "?") isHelp = !isHelp;
-    if (key === "w") note = await written(lines);
+    if (key === "w") note = await written(lines, nowMs());
     if (!signal.aborted) draw();
   });
   while (!signal.aborted) {
@@ -69,8 +72,8 @@ async function watch(
   }
 }
 
-function written(lines: readonly string[]): Promise<string> {
-  const name = `edso-top-${new Date().toISOString().replace(/[-:]|\.\d+/g, "")}.txt`;
+function written(lines: readonly string[], nowMs: number): Promise<string> {
+  const name = `edso-top-${new Date(nowMs).toISOString().replace(/[-:]|\.\d+/g, "")}.txt`;
   return writeNewFile(name, `${lines.join("\n")}\n`, 0o600).then(() => `wrote ${name}`, failureLine);
 }
 

@@ -33,7 +33,9 @@ export function clockCommand(dependencies: CliDependencies): Command {
       `current time from your own watch, such as ${EXAMPLE}; stop the agent first`,
     )
     .option("--yes", "do not ask for confirmation")
-    .action((flags: RewindFlags) => rewindLedger(flags, comparedWith(flags.time).nowMs, dependencies));
+    .action((flags: RewindFlags) =>
+      rewindLedger(flags, comparedWith(flags.time, dependencies).nowMs, dependencies),
+    );
   return new Command().addCommand(confirm).addCommand(rewind);
 }
 
@@ -43,7 +45,10 @@ export function clockCommand(dependencies: CliDependencies): Command {
  * @returns the system time, and how far it is ahead of the user's time
  * @throws AppError `CLOCK_DIFFERS`
  */
-function comparedWith(time: string): { readonly nowMs: UnixMs; readonly aheadMs: number } {
+function comparedWith(
+  time: string,
+  dependencies: CliDependencies,
+): { readonly nowMs: UnixMs; readonly aheadMs: number } {
   // The offset is required, because a gateway's time zone often differs from the user's.
   const saidMs = timeIn(["offset"], time)?.atMs;
   if (saidMs === undefined)
@@ -51,7 +56,7 @@ function comparedWith(time: string): { readonly nowMs: UnixMs; readonly aheadMs:
       `invalid --time ${JSON.stringify(time)}`,
       `give the date, time and UTC offset, such as ${EXAMPLE}`,
     );
-  const nowMs = unixMs(Date.now());
+  const nowMs = unixMs(dependencies.nowMs());
   const aheadMs = nowMs - saidMs;
   if (Math.abs(aheadMs) <= MAX_OFFSET_MS) return { nowMs, aheadMs };
   const off = `${Math.round(Math.abs(aheadMs) / 1000)} s ${aheadMs > 0 ? "ahead of" : "behind"}`;
@@ -61,7 +66,7 @@ function comparedWith(time: string): { readonly nowMs: UnixMs; readonly aheadMs:
 }
 
 async function confirmClock(flags: ConfirmFlags, dependencies: CliDependencies): Promise<void> {
-  const { nowMs, aheadMs } = comparedWith(flags.time);
+  const { nowMs, aheadMs } = comparedWith(flags.time, dependencies);
   const now = new Date(nowMs).toISOString();
   const { dataDirectory } = placesOf(flags, dependencies);
   await dependencies.rememberClockSet(dataDirectory).catch((cause: NodeJS.ErrnoException) => {

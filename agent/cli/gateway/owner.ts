@@ -82,7 +82,7 @@ function certificateCommand(dependencies: BaseDependencies): Command {
         paths.map(async (path) => decodeText(await readInputFile(path, MAX_PEM_BYTES))),
       );
       if (flags.remove || paths.length > 0)
-        await replaceCertificate(access, flags.remove ? null : texts.join("\n"));
+        await replaceCertificate(access, flags.remove ? null : texts.join("\n"), dependencies.nowMs());
       const { server, isOwners } = await currentCertificate(access.files, hostname());
       dependencies.terminal.out(`${server.fingerprint256}\n`);
       dependencies.terminal.error(

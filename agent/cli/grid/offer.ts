@@ -72,7 +72,7 @@ function placeOfferCommand(action: DeviceAction, dependencies: BaseDependencies)
     const street = { intervalMs, firstInterval: intervalIndex(nextInterval) };
     await place(flags, dependencies, {
       ...offer,
-      ...wantedPeriod(flags, timeOf(flags, dependencies, "local"), street),
+      ...wantedPeriod(flags, timeOf(flags, dependencies, "local"), street, dependencies.nowMs()),
     });
   });
 }

@@ -71,7 +71,7 @@ async function printDues(flags: Flags, dependencies: CliDependencies): Promise<v
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const terms = await streetTerms({ source, context }, dependencies.terminal);
     const time = timeOf(flags, dependencies, "local", terms.timeZone);
-    const month = flags.month ?? laterDate(dateAt(time, Date.now(), "month"), -1);
+    const month = flags.month ?? laterDate(dateAt(time, dependencies.nowMs(), "month"), -1);
     const view = await duesView({ source, context, files, ...terms }, month, time, dependencies.terminal);
     if (flags.csv === true) dependencies.terminal.out(duesCsv(view, separatorOf(flags)));
     else print(flags, dependencies, view, () => wrapped(duesText(view), dependencies.terminal.columns));

@@ -156,7 +156,9 @@ function reportText(view: StreetReportView, time: LocalTime): string {
 async function report(flags: Flags, dependencies: CliDependencies): Promise<void> {
   const { terminal } = dependencies;
   const time = timeOf(flags, dependencies, "UTC");
-  const street = await reportedStreet(flags, dependencies, (genesis) => wantedPeriod(flags, time, genesis));
+  const street = await reportedStreet(flags, dependencies, (genesis) =>
+    wantedPeriod(flags, time, genesis, dependencies.nowMs()),
+  );
   if (street.prunedBefore !== null)
     terminal.error(
       `edso: the report leaves out the blocks before interval ${street.prunedBefore}, which are no longer stored\n`,

@@ -12,7 +12,7 @@ import type { WireFrame } from "../../ports/commissioning.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
-import { pause, type Terminal, untilInterrupted } from "../shared/terminal/terminal.ts";
+import { pause, untilInterrupted } from "../shared/terminal/terminal.ts";
 import { lineOf, type MeterFlags, type SelectedMeter, selectedMeters, withMeter } from "./target.ts";
 
 type MonitorFlags = MeterFlags & {
@@ -49,7 +49,7 @@ async function monitor(flags: MonitorFlags, dependencies: MeterDependencies): Pr
       const lines = openLines(dependencies, flags.raw === true ? { onFrame } : {});
       try {
         while (!signal.aborted) {
-          for (const meter of wanted) if (!signal.aborted) await readOne(meter, lines, isJson, terminal);
+          for (const meter of wanted) if (!signal.aborted) await readOne(meter, lines, isJson, dependencies);
           await pause(everyMs, signal);
         }
       } finally {
@@ -81,7 +81,7 @@ async function readOne(
   { target }: SelectedMeter,
   lines: OpenLines,
   isJson: boolean,
-  terminal: Terminal,
+  { terminal, nowMs }: MeterDependencies,
 ): Promise<void> {
   const { definition, unitId, port } = target;
   const startMs = performance.now();
@@ -95,7 +95,7 @@ async function readOne(
     result = error.code;
   }
   const durationMs = Math.round(performance.now() - startMs);
-  const at = new Date().toISOString();
+  const at = new Date(nowMs()).toISOString();
   if (isJson) {
     const output = { at, port, definition, unitId, result, values, durationMs };
     terminal.out(`${JSON.stringify({ schema: "edso.meter-monitor/1", ...output })}\n`);

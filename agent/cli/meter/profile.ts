@@ -40,7 +40,7 @@ export function profileCommand(dependencies: MeterDependencies): Command {
 
 async function profile(flags: ProfileFlags, dependencies: MeterDependencies): Promise<void> {
   const { terminal } = dependencies;
-  const toMs = flags.until === undefined ? Date.now() : Date.parse(flags.until);
+  const toMs = flags.until === undefined ? dependencies.nowMs() : Date.parse(flags.until);
   if (!Number.isSafeInteger(toMs) || toMs < 0)
     throw usageError(
       `invalid --until ${JSON.stringify(flags.until)}`,

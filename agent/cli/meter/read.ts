@@ -73,7 +73,7 @@ async function readRound(
   for (const { role, target } of wanted) {
     try {
       const readOut = await lines.readOut(target);
-      meters.push({ role, target, readOut, ageMs: Math.max(0, Date.now() - readOut.takenAtMs) });
+      meters.push({ role, target, readOut, ageMs: Math.max(0, dependencies.nowMs() - readOut.takenAtMs) });
       failure ??= counterFailure({ role, target }, sampleOf(readOut)) ?? undefined;
     } catch (error) {
       failure ??= meterFailure(error, target, dependencies.meterDefinitions());

@@ -42,13 +42,14 @@ export function simulateCommand(dependencies: MeterDependencies): Command {
 
 async function simulate(
   flags: SimulateFlags,
-  { terminal, startSimulatedLine }: MeterDependencies,
+  { terminal, startSimulatedLine, nowMs }: MeterDependencies,
 ): Promise<void> {
   const home = wholeNumber("--home", flags.home, 1, 9_999);
   const plan = planOf(
     home,
     wholeNumber("--solar-watts", flags.solarWatts, 0, 15_000),
     flags.battery === true,
+    nowMs(),
   );
   await untilInterrupted(terminal, async (signal) => {
     const line = await startSimulatedLine(plan);
@@ -76,7 +77,7 @@ async function simulate(
  * Plans the simulated bus. The counters run from midnight, so that they continue from the same values after a
  * restart on the same day.
  */
-function planOf(seed: number, ratedW: number, hasBattery: boolean): PlannedLine {
+function planOf(seed: number, ratedW: number, hasBattery: boolean, nowMs: number): PlannedLine {
   const unit = (unitId: number) => ({
     unitId,
     serial: String(FIRST_SERIAL + 10 * seed + unitId),
@@ -86,7 +87,7 @@ function planOf(seed: number, ratedW: number, hasBattery: boolean): PlannedLine 
   return {
     baudRate: DEFAULT_BAUD_RATE,
     timeLapse: 1,
-    startedAtMs: unixMs(new Date().setHours(0, 0, 0, 0)),
+    startedAtMs: unixMs(new Date(nowMs).setHours(0, 0, 0, 0)),
     startMinute: 0,
     meters: [
       {

@@ -61,7 +61,7 @@ async function print(ledger: OpenLedger, flags: Flags, dependencies: MeterDepend
   const { genesis } = ledger.context;
   const config = configOf(flags, dependencies);
   const name = flags.member ?? config.name;
-  const wanted = wantedPeriod(flags, timeOf(flags, dependencies, "UTC"), genesis);
+  const wanted = wantedPeriod(flags, timeOf(flags, dependencies, "UTC"), genesis, dependencies.nowMs());
   const { keys, book, period } = await householdLedger(ledger, name, wanted);
   const identity = await dependencies.loadIdentity(join(config.dataDirectory, KEYS_DIRECTORY));
   const own = [...book.households].find(

@@ -53,11 +53,18 @@ const ONLY_KEYS: Reader = {
 };
 
 export function proofCommand(dependencies: MeterDependencies): Command {
+  const { nowMs } = dependencies;
   const reading = proofSubcommand("reading", "prove the signed reading of one interval")
     .argument("<time>", "start time or number of the interval")
     .action((time: string, flags: Flags) =>
       write(flags, dependencies, (genesis, zone) => {
-        const interval = intervalOption("the time", time, timeOf(flags, dependencies, "UTC", zone), genesis);
+        const interval = intervalOption(
+          "the time",
+          time,
+          timeOf(flags, dependencies, "UTC", zone),
+          genesis,
+          nowMs(),
+        );
         return { from: interval, to: laterInterval(interval, 1), subject: { kind: "reading", interval } };
       }),
     );
@@ -68,7 +75,7 @@ export function proofCommand(dependencies: MeterDependencies): Command {
     proofSubcommand("statement", "prove the readings and statement lines of a period"),
   ).action((flags: Flags) =>
     write(flags, dependencies, (genesis, zone) =>
-      wantedPeriod(flags, timeOf(flags, dependencies, "UTC", zone), genesis),
+      wantedPeriod(flags, timeOf(flags, dependencies, "UTC", zone), genesis, nowMs()),
     ),
   );
   const record = proofSubcommand("record", "prove that a record exists, without revealing its content")

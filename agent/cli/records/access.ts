@@ -78,9 +78,10 @@ function granting(kind: "grant" | "confirm", description: string, dependencies: 
       `day (UTC) at whose start the grant expires (default: in ${DEFAULT_GRANT_DAYS} days)`,
     )
     .action(async (typed: string, flags: GrantFlags) => {
-      const usual = dayStart(Math.floor(Date.now() / 1_000)) + DEFAULT_GRANT_DAYS * DAY_SECONDS;
-      const untilSeconds = flags.until === undefined ? usual : dayOption("--until", flags.until);
-      const what = kind === "grant" ? { kind, span: dayRangeOption(flags) } : { kind };
+      const nowMs = dependencies.nowMs();
+      const usual = dayStart(Math.floor(nowMs / 1_000)) + DEFAULT_GRANT_DAYS * DAY_SECONDS;
+      const untilSeconds = flags.until === undefined ? usual : dayOption("--until", flags.until, nowMs);
+      const what = kind === "grant" ? { kind, span: dayRangeOption(flags, nowMs) } : { kind };
       const days = what.span === undefined ? "the requested days" : dayRangeText(what.span);
       const order = { ...what, untilSeconds, reader: await readerNamed(typed, flags, dependencies) };
       await sendOrder(

@@ -19,11 +19,11 @@ export function withDays(command: Command): Command {
  *
  * @throws AppError `CLI_USAGE`
  */
-export function dayRangeOption({ from, to }: DayFlags): TimeRange {
+export function dayRangeOption({ from, to }: DayFlags, nowMs: number): TimeRange {
   if (from === undefined)
     throw usageError("--from is missing", "add a day or a month, such as --from yesterday");
-  const first = typedDay("--from", from);
-  const span = { from: first.atMs / 1_000, to: dayOption("--to", to ?? laterDate(first.date, 1)) };
+  const first = typedDay("--from", from, nowMs);
+  const span = { from: first.atMs / 1_000, to: dayOption("--to", to ?? laterDate(first.date, 1), nowMs) };
   if (span.from < span.to) return span;
   throw usageError(
     "--to must be later than --from",
@@ -36,12 +36,12 @@ export function dayRangeOption({ from, to }: DayFlags): TimeRange {
  *
  * @throws AppError `CLI_USAGE`
  */
-export function dayOption(option: string, typed: string): number {
-  return typedDay(option, typed).atMs / 1_000;
+export function dayOption(option: string, typed: string, nowMs: number): number {
+  return typedDay(option, typed, nowMs).atMs / 1_000;
 }
 
-function typedDay(option: string, typed: string): TypedTime {
-  const day = timeIn(["month", "day"], typed, { nowMs: Date.now() });
+function typedDay(option: string, typed: string, nowMs: number): TypedTime {
+  const day = timeIn(["month", "day"], typed, { nowMs });
   if (day !== null && day.date >= "1970" && day.date < "9999") return day;
   throw usageError(
     `invalid ${option} ${JSON.stringify(typed)}`,

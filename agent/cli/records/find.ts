@@ -24,7 +24,8 @@ export function findCommand(dependencies: CliDependencies): Command {
     .requiredOption("--genesis <file>", "the street's genesis file")
     .option("--json", "print as JSON")
     .action(async (typed: string | undefined, flags: Flags) => {
-      const days = (flags.from ?? flags.to) === undefined ? null : dayRangeOption(flags);
+      const days =
+        (flags.from ?? flags.to) === undefined ? null : dayRangeOption(flags, dependencies.nowMs());
       const context = await readGenesisFile(flags.genesis, dependencies.verify);
       const wanted = typed === undefined ? null : shortName(typed, context.genesis);
       if (wanted !== null && !isMemberId(wanted))

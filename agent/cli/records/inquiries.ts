@@ -35,7 +35,7 @@ async function inquiriesOfStreet(
   const { identity, street, connect } = await readerContextOf(undefined, flags, dependencies);
   const connection = await connect();
   const ask = async (): Promise<RecordsAnswer> => {
-    const atSeconds = Math.floor(Date.now() / 1_000);
+    const atSeconds = Math.floor(dependencies.nowMs() / 1_000);
     const signature = await identity.sign(inquiryListSignBytes(atSeconds, street.chainId));
     const answer = readRecordsAnswer(
       await connection.ask(encodeQuestion({ kind: "inquiries", atSeconds, signature })),

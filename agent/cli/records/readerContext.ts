@@ -81,7 +81,7 @@ export async function readerContextOf(
 ): Promise<ReaderContext> {
   validateFlags(flags);
   const { verify } = dependencies;
-  const days = flags.light === undefined ? daysOf(named, flags) : null;
+  const days = flags.light === undefined ? daysOf(named, flags, dependencies.nowMs()) : null;
   const tools = await dependencies.readerTools();
   const keys = keysOption(flags, dependencies);
   const identity = await dependencies.loadIdentity(keys);
@@ -111,6 +111,7 @@ export async function readerContextOf(
     secret: await tools.recordsSecret(keys),
     asked: { ...address, reader: readerOf(identity), span, reason: flags.reason ?? "" },
     digest,
+    nowMs: dependencies.nowMs,
     note: (text) => void (flags.json === true || dependencies.terminal.error(`edso: ${text}\n`)),
     connect: async () =>
       flags.genesis === undefined
@@ -147,9 +148,13 @@ function validateFlags({ reason = "", genesis, via = [], relay = [] }: ReaderFla
     throw usageError("--relay is not a valid relay address", `use ${RELAY_FORM}`);
 }
 
-function daysOf(named: string | undefined, flags: ReaderFlags & { readonly car?: string }): TimeRange {
+function daysOf(
+  named: string | undefined,
+  flags: ReaderFlags & { readonly car?: string },
+  nowMs: number,
+): TimeRange {
   const mayBeAll = (named === undefined || flags.car !== undefined) && (flags.from ?? flags.to) === undefined;
-  return mayBeAll ? { from: 0, to: LATEST_SECONDS } : dayRangeOption(flags);
+  return mayBeAll ? { from: 0, to: LATEST_SECONDS } : dayRangeOption(flags, nowMs);
 }
 
 function pointedRecord(

@@ -61,7 +61,7 @@ function eraseCommand(dependencies: CliDependencies): Command {
   )
     .option("--yes", "do not ask for confirmation")
     .action(async (flags: AgentFlags & DayFlags & { readonly yes?: boolean }) => {
-      const span = dayRangeOption(flags);
+      const span = dayRangeOption(flags, dependencies.nowMs());
       if (flags.yes !== true) {
         const answer = await dependencies.terminal.ask(
           `type "erase" to permanently delete ${dayRangeText(span)} (UTC): `,

@@ -50,6 +50,7 @@ export async function runProgram(
   program: Command,
   argv: readonly string[],
   terminal: Terminal,
+  nowMs: () => number,
 ): Promise<number> {
   const words = normaliseArguments(program, argv.slice(2));
   try {
@@ -59,7 +60,9 @@ export async function runProgram(
     if (error instanceof CommanderError && PRINTED_ON_REQUEST.includes(error.code)) return 0;
     if (error instanceof CommanderError && error.code === HELP_INSTEAD) return EXIT_USAGE;
     const better =
-      error instanceof CommanderError ? usageErrorOf(error, program, words) : await whileStarting(error);
+      error instanceof CommanderError
+        ? usageErrorOf(error, program, words)
+        : await whileStarting(error, nowMs());
     const explanation = explain(better ?? error);
     terminal.error(argv.includes("--json") ? explanationJson(explanation) : explanationText(explanation));
     return explanation.exit;

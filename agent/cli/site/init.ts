@@ -105,7 +105,10 @@ async function createSite(flags: Flags, dependencies: MeterDependencies): Promis
   if (flags.line === undefined)
     throw usageError("a site needs at least one bus", "add --line a=/dev/serial/by-id/…");
   const plan = planOf(flags, { name: FIRST_GATEWAY, microgridId: flags.name }, dependencies);
-  const terms = timingOf({ ...flags, firstInterval: "now", termMax: "96", timeLapse: "1" });
+  const terms = timingOf(
+    { ...flags, firstInterval: "now", termMax: "96", timeLapse: "1" },
+    dependencies.nowMs(),
+  );
   const mode = flags.island ? "islanded" : "grid-tied";
   const first = await firstTariff(
     flags,

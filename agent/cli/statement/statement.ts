@@ -63,7 +63,7 @@ async function print(flags: Flags, dependencies: CliDependencies): Promise<void>
     const by = flags.by ?? "day";
     const partsOf =
       flags.summary === true ? (period: Period) => periodsBy(by, time, period, intervalMs) : null;
-    const period = periodOf(flags, time, context.genesis);
+    const period = periodOf(flags, time, context.genesis, dependencies.nowMs());
     const totals = new TotalsFiles(placesOf(flags, dependencies).dataDirectory);
     const lines = await withReadingProgress(terminal, "intervals", (progress) =>
       readStatement({ source, context }, { member, period, partsOf, totals }, progress),
@@ -115,9 +115,9 @@ function summaryAs(flags: Flags, summary: SummaryView, time: LocalTime): string 
   return flags.csv === true ? summaryCsv(summary, separator) : summaryText(summary, time);
 }
 
-function periodOf(flags: Flags, time: LocalTime, genesis: GenesisBody): WantedPeriod {
-  const wanted = wantedPeriod(flags, time, genesis);
+function periodOf(flags: Flags, time: LocalTime, genesis: GenesisBody, nowMs: number): WantedPeriod {
+  const wanted = wantedPeriod(flags, time, genesis, nowMs);
   if (flags.summary !== true || wanted.from !== null) return wanted;
-  const present = periodOfDate(time, dateAt(time, Date.now(), flags.by), genesis.intervalMs);
+  const present = periodOfDate(time, dateAt(time, nowMs, flags.by), genesis.intervalMs);
   return { from: present.from, to: wanted.to ?? present.to };
 }

@@ -152,7 +152,7 @@ async function shownPrices(
   dependencies: BaseDependencies,
 ): Promise<{ readonly currency: string; policyFor(street: NewStreet): Policy } | null> {
   const { terminal } = dependencies;
-  const firstInterval = intervalIndex(Math.ceil(Date.now() / street.intervalMs));
+  const firstInterval = intervalIndex(Math.ceil(dependencies.nowMs() / street.intervalMs));
   const first = await firstTariff(flags, { ...street, firstInterval, isSite: false }, dependencies);
   if (first === null) return null;
   const [, ...terms] = first.shown;

@@ -106,6 +106,7 @@ export async function writeMailServer(
  */
 export async function lastMailAttempts(
   dataDirectory: string,
+  nowMs: number,
 ): Promise<(key: string) => Promise<(MailRecord & MailAttempt) | null>> {
   const path = join(dataDirectory, RECORDS_DIRECTORY);
   const names = await readdir(path).catch((cause: NodeJS.ErrnoException) => {
@@ -119,7 +120,7 @@ export async function lastMailAttempts(
     const attempt = attempts.get(key);
     if (attempt === undefined) return null;
     const record = await readAccountsJson(recordPath(dataDirectory, { key, attempt }), mailRecord, "").catch(
-      (): MailRecord => ({ state: "unknown", to: "", atMs: Date.now(), reply: "" }),
+      (): MailRecord => ({ state: "unknown", to: "", atMs: nowMs, reply: "" }),
     );
     return { ...record, key, attempt };
   };

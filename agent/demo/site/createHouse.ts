@@ -138,6 +138,7 @@ export async function startHouseLines(
   dataDirectory: string,
   { modules, state }: SettledHouse,
   begin: IntervalIndex,
+  nowMs: () => number,
 ) {
   const { intervalMs } = modules.context.genesis;
   const passedMinutes = ((state.nextInterval - begin) * intervalMs) / 60_000;
@@ -155,7 +156,7 @@ export async function startHouseLines(
         ...time,
         settings: { ...LINE, dataBits: 8 },
         meters: meters.map(simulated),
-        nowMs: () => unixMs(Date.now()),
+        nowMs: () => unixMs(nowMs()),
         thinkTimeMs: 20,
         hasWireTime: true,
       }),

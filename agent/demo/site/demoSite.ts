@@ -21,11 +21,15 @@ import { scenarioEvents } from "./scenario.ts";
  */
 const INTERVALS_PER_BLOCK = 8;
 
-export async function makeDemoSite(plan: DemoSitePlan, tools: KeyTools): Promise<DemoSite> {
+export async function makeDemoSite(
+  plan: DemoSitePlan,
+  tools: KeyTools,
+  nowMs: () => number,
+): Promise<DemoSite> {
   const { dataDirectory, days, intervalMs, report } = plan;
   const time = new LocalTime(plan.timeZone);
   // The supplier's invoice needs a block after the last midnight.
-  const today = dateAt(time, Date.now() - intervalMs);
+  const today = dateAt(time, nowMs() - intervalMs);
   const dateOf = (day: number) => laterDate(today, day - days);
   const startOf = (day: number) => firstOfDate(time, dateOf(day), intervalMs);
   const past = await createHouse(plan, startOf(0), tools);
@@ -37,14 +41,18 @@ export async function makeDemoSite(plan: DemoSitePlan, tools: KeyTools): Promise
       const message = await act();
       if (message !== null) report(`${dateOf(day)}  ${message}`);
     }
-    await settleUntil(past, intervalAt(unixMs(Date.now()), intervalMs));
+    await settleUntil(past, intervalAt(unixMs(nowMs()), intervalMs));
     await writeHouseConfig(dataDirectory, meters);
     await store.markVerified();
     await writeTotals(past, dataDirectory);
   } finally {
     await store.close();
   }
-  return { from: dateOf(0), to: today, startLines: () => startHouseLines(dataDirectory, past, startOf(0)) };
+  return {
+    from: dateOf(0),
+    to: today,
+    startLines: () => startHouseLines(dataDirectory, past, startOf(0), nowMs),
+  };
 }
 
 /** Settles blocks until `end` is the first unsettled interval. Throws if the ledger refuses a transaction. */

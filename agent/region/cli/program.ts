@@ -49,5 +49,5 @@ export async function runRegionCommand(
   );
   const isOutside = words[words[0] === "help" ? 1 : 0] === "admin" || words.join() === "--version";
   const line = isOutside ? words : ["region", ...words];
-  return runProgram(program, ["", "", ...line], dependencies.terminal);
+  return runProgram(program, ["", "", ...line], dependencies.terminal, dependencies.now);
 }

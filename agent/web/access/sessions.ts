@@ -38,14 +38,16 @@ export type Session = Readonly<z.infer<typeof session>>;
 export class Sessions {
   readonly #key: Uint8Array;
   readonly #files: OwnerFiles | null;
+  readonly #nowMs: () => number;
   readonly #turns = new Turns();
   #all: readonly Session[] = [];
   #readVersion = "";
 
   /** @param files null keeps the sessions only in memory */
-  constructor(key: Uint8Array, files: OwnerFiles | null) {
+  constructor(key: Uint8Array, files: OwnerFiles | null, nowMs: () => number) {
     this.#key = key;
     this.#files = files;
+    this.#nowMs = nowMs;
   }
 
   /** Returns the token of a new session. If the disk has failed, the session lasts until the server stops. */
@@ -55,7 +57,12 @@ export class Sessions {
     replaced: Session | null = null,
   ): Promise<string> {
     const token = randomBytes(TOKEN_BYTES).toString("base64url");
-    const added = { ...holder, id: this.#hashOf(token), mark: this.#hashOf(credential), sinceMs: Date.now() };
+    const added = {
+      ...holder,
+      id: this.#hashOf(token),
+      mark: this.#hashOf(credential),
+      sinceMs: this.#nowMs(),
+    };
     await this.#change((before) => {
       const all = before.filter(({ id }) => id !== replaced?.id);
       const own = all.filter(({ role, account }) => role === holder.role && account === holder.account);
@@ -99,7 +106,7 @@ export class Sessions {
       this.#all = (await this.#files?.read(SESSIONS_FILE, z.array(session))) ?? [];
     this.#readVersion = version;
     // If the clock was set back, a valid session can appear to start in the future.
-    return this.#all.filter(({ role, sinceMs }) => Math.abs(Date.now() - sinceMs) < SESSION_MS[role]);
+    return this.#all.filter(({ role, sinceMs }) => Math.abs(this.#nowMs() - sinceMs) < SESSION_MS[role]);
   }
 
   #version(): string {

@@ -38,7 +38,7 @@ export class AccountingTurns {
   }
 
   async #open(keeper: Bookkeeper, settings: BillSettings): Promise<Accounting | ReadProgress> {
-    const { dataDirectory, accounts, logger } = this.#modules;
+    const { dataDirectory, accounts, clock, logger } = this.#modules;
     const agent = accounts.agent();
     const queue = await readQueue(agent, dataDirectory);
     const read = await readForAWhile(keeper).catch((error) =>
@@ -49,7 +49,7 @@ export class AccountingTurns {
     for (const { id, sequence } of queue.refused)
       if (!this.#logged.has(id)) logger.warn("page.accounts.lost", { sequence });
     this.#logged = new Set(queue.refused.map(({ id }) => id));
-    return siteAccounting(await openAccounts(read, queue, { keeper, agent, settings }));
+    return siteAccounting(await openAccounts(read, queue, { keeper, agent, settings, nowMs: clock.nowMs }));
   }
 
   /** A community that the gateway keeps takes the place of the street's accounts. */
@@ -59,7 +59,7 @@ export class AccountingTurns {
     const { openCommunity } = await import("../../app/community/community.ts");
     const { communityAccounting } = await import("../../app/community/communityAccounting.ts");
     return {
-      ...communityAccounting(await openCommunity(directory)),
+      ...communityAccounting(await openCommunity(directory, this.#modules.clock.nowMs)),
       ledger: { source, context: place.context },
     };
   }
@@ -68,6 +68,7 @@ export class AccountingTurns {
     const { streetAccounting } = await import("../../app/accounts/street/streetAccounting.ts");
     const { readStreetAccounts } = await import("../../app/accounts/street/streetAccounts.ts");
     const agent = this.#modules.accounts.agent();
-    return streetAccounting(await readStreetAccounts({ ...place, ledger, agent, env: process.env }));
+    const { nowMs } = this.#modules.clock;
+    return streetAccounting(await readStreetAccounts({ ...place, ledger, agent, env: process.env, nowMs }));
   }
 }

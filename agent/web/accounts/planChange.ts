@@ -161,9 +161,9 @@ async function movesPlan(
   sources: ChangeSources,
 ): Promise<Plan<MovesPreview>> {
   const listIn = async ({ name, bytes }: NamedFile, dates: DateOrder | undefined) =>
-    parseMoveList(site.siteAccounts, name, await listAsCsv(name, bytes), dates);
+    parseMoveList(site, name, await listAsCsv(name, bytes), dates);
   const list = change.kind === "moves" ? await listIn(sources.upload(change.upload), change.dates) : null;
-  const typed = change.kind === "move" ? typedMove(site.siteAccounts, change.move, entered) : null;
+  const typed = change.kind === "move" ? typedMove(site, change.move, entered) : null;
   const plan = entered("account", await planTenancies(site, list?.moves ?? (typed === null ? [] : [typed])));
   const { rows, details, backdated } = plan.preview;
   const preview: MovesPreview = {

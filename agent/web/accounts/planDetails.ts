@@ -74,7 +74,9 @@ export async function planDetails(
     const isRedirected = BANK_DETAILS.some((name) => details[name] !== old[name]);
     const noteAndWrite = async () => {
       if (isRedirected)
-        await addBankChanges(dataDirectory, [{ account: ISSUER, atMs: Date.now(), isNewIban: false }]);
+        await addBankChanges(dataDirectory, [
+          { account: ISSUER, atMs: accounting.nowMs(), isNewIban: false },
+        ]);
       await write();
     };
     return { preview: null, needsPassword: true, commit: () => accounting.change(noteAndWrite) };

@@ -135,10 +135,17 @@ async function readStreet({ admin, site, dataDirectory }: PageModules) {
   return { facts, frame, status, context, sequence };
 }
 
-async function accountsOf({ admin, site, dataDirectory }: PageModules) {
+async function accountsOf({ admin, site, dataDirectory, clock }: PageModules) {
   const agent = admin.agent();
   const context = await site.street();
-  return readStreetAccounts({ ledger: site.ledger, agent, context, dataDirectory, env: process.env });
+  return readStreetAccounts({
+    ledger: site.ledger,
+    agent,
+    context,
+    dataDirectory,
+    env: process.env,
+    nowMs: clock.nowMs,
+  });
 }
 
 function memberNamed({ next }: HomeFacts, name: string): RosterMember {

@@ -6,7 +6,7 @@ import { type OwnBillsView, ownBillDocument, ownBillsView } from "../../app/acco
 import type { PageModules } from "../pageModules.ts";
 
 export async function readOwnBills(modules: PageModules): Promise<OwnBillsView | null> {
-  return ownBillsView(await placeOf(modules));
+  return ownBillsView(await placeOf(modules), modules.clock.nowMs());
 }
 
 export async function ownBillPdf(modules: PageModules, hash: string): Promise<NamedFile | null> {

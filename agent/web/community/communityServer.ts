@@ -36,6 +36,8 @@ import { pageAssets, serveAsset } from "../shared/assets.ts";
 /** `url` contains the access code, which is valid until the server stops. */
 export type CommunityServer = { readonly url: string; stop(): Promise<void> };
 
+export type CommunityModules = Pick<AccountsHost, "logger" | "outbound"> & { readonly nowMs: () => number };
+
 const API = "/page/v1";
 const ADDRESS = "127.0.0.1";
 const CODE_BYTES = 16;
@@ -44,11 +46,11 @@ const CODE_BYTES = 16;
 export async function serveCommunity(
   dataDirectory: string,
   port: number,
-  { logger, outbound }: Pick<AccountsHost, "logger" | "outbound">,
+  { logger, outbound, nowMs }: CommunityModules,
 ): Promise<CommunityServer> {
   const code = randomBytes(CODE_BYTES).toString("hex");
   const turns = new Turns();
-  const sessions = new Sessions(randomBytes(32), null);
+  const sessions = new Sessions(randomBytes(32), null, nowMs);
   const isOwner = async (context: Context) => (await sessionOf(context, sessions, "owner")) !== null;
   const host: AccountsHost = {
     logger,
@@ -57,7 +59,8 @@ export async function serveCommunity(
     maxUploadBytes: MAX_OPERATOR_FILE_BYTES,
     proofs: null,
     isOwner,
-    take: (_, act) => turns.take(async () => act(communityAccounting(await openCommunity(dataDirectory)))),
+    take: (_, act) =>
+      turns.take(async () => act(communityAccounting(await openCommunity(dataDirectory, nowMs)))),
   };
   const app = new Hono();
   const accounts = accountsRoutes(host, `${API}/accounts`);

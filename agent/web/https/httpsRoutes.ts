@@ -85,7 +85,7 @@ export function httpsRoutes(parts: PageParts): Hono {
   serve(
     "/certificate",
     z.strictObject({ pem: z.string().max(MAX_PEM_BYTES).nullable() }),
-    ({ pem }, access) => replaceCertificate(access, pem),
+    ({ pem }, access) => replaceCertificate(access, pem, modules.clock.nowMs()),
   );
   return app;
 }

@@ -17,6 +17,7 @@ const FRESH_MS = 500;
 
 export type LiveStatusModules = {
   readonly agent: Pick<LocalApi, "status" | "policies" | "tariff" | "accounts">;
+  readonly nowMs: () => number;
   /**
    * Loads the street's ledger context.
    *
@@ -53,7 +54,7 @@ export class LiveStatus {
       schema: "edso.household-now/1",
       nowMs:
         heard === null
-          ? Date.now()
+          ? this.#modules.nowMs()
           : Math.round(Date.parse(heard.status.now) + performance.now() - heard.atMs),
       street: genesis === undefined ? null : { ...streetOf(genesis), ...(displayName && { displayName }) },
       home,

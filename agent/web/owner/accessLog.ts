@@ -24,23 +24,25 @@ export type AccessEntry = Readonly<z.infer<typeof accessEntry>>;
 /** Keeps the most recent access of each client. */
 export class AccessLog {
   readonly #files: OwnerFiles;
+  readonly #nowMs: () => number;
   readonly #last = new LruCache<string, AccessEntry>(MAX_ENTRIES);
   #writtenAtMs = performance.now();
   #unwritten: keyof typeof WRITE_AFTER_MS | null = null;
 
-  private constructor(files: OwnerFiles) {
+  private constructor(files: OwnerFiles, nowMs: () => number) {
     this.#files = files;
+    this.#nowMs = nowMs;
   }
 
-  static async open(files: OwnerFiles): Promise<AccessLog> {
-    const accessLog = new AccessLog(files);
+  static async open(files: OwnerFiles, nowMs: () => number): Promise<AccessLog> {
+    const accessLog = new AccessLog(files, nowMs);
     for (const kept of (await files.read(ACCESS_LOG_FILE, z.array(accessEntry)))?.reverse() ?? [])
       accessLog.#last.set(keyOf(kept), kept);
     return accessLog;
   }
 
   note({ as, name }: Visitor, address: string): void {
-    const entry = { as, name: name ?? null, address, atMs: Date.now() };
+    const entry = { as, name: name ?? null, address, atMs: this.#nowMs() };
     this.#unwritten =
       this.#last.get(keyOf(entry)) === undefined ? "newClient" : (this.#unwritten ?? "newTime");
     this.#last.set(keyOf(entry), entry);

@@ -36,11 +36,11 @@ export function planFirstPrices(typed: TypedTariff, street: NewStreet): TariffPl
  *
  * @throws PageError `PAGE_PRICES_INVALID`
  */
-export function previewFirstPrices(terms: TermsRequest): PricePreview | null {
+export function previewFirstPrices(terms: TermsRequest, nowMs: number): PricePreview | null {
   const { microgridId, mode, tariff, intervalSeconds = USUAL_INTERVAL_SECONDS } = terms;
   if (tariff === undefined) return null;
   const intervalMs = intervalSeconds * 1_000;
-  const firstInterval = intervalIndex(Math.ceil(Date.now() / intervalMs));
+  const firstInterval = intervalIndex(Math.ceil(nowMs / intervalMs));
   return previewOf(planFirstPrices(tariff, { microgridId, mode, intervalMs, firstInterval }), intervalMs);
 }
 

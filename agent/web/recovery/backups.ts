@@ -50,9 +50,10 @@ export class Backups {
       const stored = isNewCode ? null : storedBackupCode(modules.dataDirectory);
       const code = stored ?? backupCodeOf(randomBytes(BACKUP_CODE_BYTES));
       if (stored === null) await this.#unlessDiskFailed(keepBackupCode(modules.dataDirectory, code));
-      const backup = await prepareBackup({ ...modules.recovery, ...own });
+      const { nowMs } = modules.clock;
+      const backup = await prepareBackup({ ...modules.recovery, ...own, nowMs });
       const ticket = randomBytes(TICKET_BYTES).toString("hex");
-      const fileName = `${own.config.name}-${new Date().toISOString().slice(0, 10)}.backup`;
+      const fileName = `${own.config.name}-${new Date(nowMs()).toISOString().slice(0, 10)}.backup`;
       this.#offer = {
         ticket,
         fileName,

@@ -64,7 +64,7 @@ function reviewOf({ former, installs, has, last }: TakeOverPlan): TakeOverReview
   return { digest: hashOf(encode(facts)), installsCopy: installs !== null, has, last };
 }
 
-async function streetOf({ site, recovery, dataDirectory }: PageModules): Promise<StreetAccounts> {
+async function streetOf({ site, recovery, dataDirectory, clock }: PageModules): Promise<StreetAccounts> {
   const context = await site.street();
   return readStreetAccounts({
     ledger: site.ledger,
@@ -72,5 +72,6 @@ async function streetOf({ site, recovery, dataDirectory }: PageModules): Promise
     context,
     dataDirectory,
     env: process.env,
+    nowMs: clock.nowMs,
   });
 }

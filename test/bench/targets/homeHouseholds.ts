@@ -60,7 +60,7 @@ export function withSiteHome<Result>(
       modules: { meters, context: { genesis: { intervalMs } } },
       state: { nextInterval: intervalAt(unixMs(Date.now()), intervalMs) },
     };
-    const lines = await startHouseLines(directory, past, startOf(0));
+    const lines = await startHouseLines(directory, past, startOf(0), Date.now);
     const network = await OwnNetwork.open();
     try {
       await appendFile(join(directory, CONFIG_FILE_NAME), `surplus: ${JSON.stringify(SURPLUS)}\n`);

@@ -13,6 +13,7 @@ import { openZip } from "../../../agent/input/zipArchive.ts";
 import type { PageModules } from "../../../agent/web/pageModules.ts";
 import { API, managerOf } from "../../support/accounts/accountsManager.ts";
 import { agentOver, type BilledHouse, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { NOW_MS } from "../../support/commands/cliWorld.ts";
 import { REAL_DISK } from "../../support/storage/realDisk.ts";
 import { type PageWorld, withPage } from "../../support/web/pageWorld.ts";
 
@@ -21,7 +22,7 @@ const DAYS = { from: "2025-03-29", to: "2025-03-30" };
 
 function withManager(
   act: (manager: Awaited<ReturnType<typeof managerOf>>, house: BilledHouse, page: PageWorld) => Promise<void>,
-  agentOf = agentOver,
+  { agentOf = agentOver, nowMs = () => NOW_MS } = {},
 ) {
   return withBilledHouse(async (house) => {
     const { directory, past } = house;
@@ -38,7 +39,7 @@ function withManager(
     };
     // Any key file opens, as one does that a stranger has made.
     const prices = { openAdmin: accounts.storedAdmin } as unknown as PageModules["prices"];
-    await withPage({ directory, site, accounts, prices }, async (page) =>
+    await withPage({ directory, site, accounts, prices, nowMs }, async (page) =>
       act(await managerOf(page), house, page),
     );
   });
@@ -208,14 +209,14 @@ test("after a change of the issuer's IBAN, a statement of the account that the b
     assert.is((await ask("/page/v1/owner/access")).body.entries[0].action, "issuer-bank-changed");
   }));
 
-test("only the bills whose due date has passed count as overdue", () =>
-  withManager(async ({ job, make }, { past, until }) => {
-    const { now } = Date;
-    const billAfter = async (days: number) => {
-      Date.now = () => now() + days * 86_400_000;
-      return (await job("state", {})).accounts[0].bill;
-    };
-    try {
+test("only the bills whose due date has passed count as overdue", () => {
+  let nowMs = NOW_MS;
+  return withManager(
+    async ({ job, make }, { past, until }) => {
+      const billAfter = async (days: number) => {
+        nowMs = NOW_MS + days * 86_400_000;
+        return (await job("state", {})).accounts[0].bill;
+      };
       await make({ kind: "bills", days: DAYS, corrects: false });
       await until("2025-03-31 01:00");
       const first = await billAfter(10);
@@ -228,10 +229,10 @@ test("only the bills whose due date has passed count as overdue", () =>
         [first, partly, wholly].map(({ overdueCents }) => overdueCents),
         [0, first.openCents, partly.openCents],
       );
-    } finally {
-      Date.now = now;
-    }
-  }));
+    },
+    { nowMs: () => nowMs },
+  );
+});
 
 test("a session alone changes names, but no bank details", () =>
   withManager(async ({ job, signed, make }) => {
@@ -373,18 +374,21 @@ test("the site's pages do not wait for a job of the manager", () => {
     };
     return { ...agent, changes };
   };
-  return withManager(async ({ job }, _, { ask }) => {
-    const state = job("state", {});
-    await isRunning.promise;
-    const page = ask("/page/v1/site/accounts/1");
-    const status = await Promise.race([
-      page.then(({ status }) => status),
-      sleep(60_000, "none", { ref: false }),
-    ]);
-    mayEnd.resolve();
-    await Promise.all([state, page]);
-    assert.is(status, 200);
-  }, slowAgent);
+  return withManager(
+    async ({ job }, _, { ask }) => {
+      const state = job("state", {});
+      await isRunning.promise;
+      const page = ask("/page/v1/site/accounts/1");
+      const status = await Promise.race([
+        page.then(({ status }) => status),
+        sleep(60_000, "none", { ref: false }),
+      ]);
+      mayEnd.resolve();
+      await Promise.all([state, page]);
+      assert.is(status, 200);
+    },
+    { agentOf: slowAgent },
+  );
 });
 
 test.run();

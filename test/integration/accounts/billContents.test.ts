@@ -28,6 +28,7 @@ import {
   houseInterval,
   withBilledHouse,
 } from "../../support/accounts/billedHouse.ts";
+import { NOW_MS } from "../../support/commands/cliWorld.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
 
 const test = suite("the contents of bills");
@@ -150,7 +151,7 @@ async function checkLastYear(house: BilledHouse): Promise<void> {
       tenants: {},
       bankDetails: {},
       texts: { points: {}, bookings: {} },
-      nowMs: Date.now(),
+      nowMs: NOW_MS,
       settings: readBillSettings(dataDirectory, {}),
       usageIn: (period) => usageOf(siteAccounts, period),
     });

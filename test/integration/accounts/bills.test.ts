@@ -24,6 +24,7 @@ import {
   withBilledHouse,
 } from "../../support/accounts/billedHouse.ts";
 import { failsWith } from "../../support/base/failure.ts";
+import { NOW_MS } from "../../support/commands/cliWorld.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
 
 const test = suite("bills");
@@ -223,12 +224,12 @@ test("new bills name the wait that the queue expects, and issued ones do not wai
     await until("2025-03-30 06:00");
     const agent = agentOver(past);
     const bill = `bill --all ${DAY} --yes --out ${join(directory, "out")}`;
-    const expectedAt = new Date(Date.now() + 40 * 60_000).toISOString();
+    const expectedAt = new Date(NOW_MS + 40 * 60_000).toISOString();
     const changes = async () => ({
       changes: past.waiting.map(({ transaction }) => ({ ...transaction, state: "waiting", expectedAt })),
     });
     const first = await run(bill, { agentClient: () => ({ ...agent, changes }) as unknown as LocalApi });
-    assert.match(first.out + first.error, /waiting up to (40|39|38) min/);
+    assert.match(first.out + first.error, /waiting up to 40 min/);
     await ok("site book 5 --from cash --to 0001");
     const { height } = past.state;
     await ok(bill);

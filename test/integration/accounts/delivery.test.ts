@@ -31,9 +31,12 @@ import { secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("the delivery of bills");
 
-async function viewAt({ data }: Pick<Desk, "data">, files = data) {
+async function viewAt({ data, nowMs }: Pick<Desk, "data" | "nowMs">, files = data) {
   const standing = await agentClient(join(data, "agent.sock")).treasurer();
-  return ownBillsView({ dataDirectory: files, standing, isBill: (one) => billView.safeParse(one).success });
+  return ownBillsView(
+    { dataDirectory: files, standing, isBill: (one) => billView.safeParse(one).success },
+    nowMs(),
+  );
 }
 
 async function statesAt(desk: Desk): Promise<readonly string[]> {
@@ -107,10 +110,8 @@ test("a household follows its bill from open to paid, also after it was offline 
     assert.equal([part?.transfer?.cents, part?.bills[0]?.rest?.cents], [cents - 1, cents - 1]);
     assert.not.equal(part?.transfer?.code, first?.transfer?.code);
     assert.match((await viewAt(debited))?.bills[0]?.date ?? "", /^2026-04-/);
-    const { now } = Date;
-    Date.now = () => Date.parse("2026-04-15T22:30Z");
-    assert.equal([await statesAt(buyer), await statesAt(debited)], [["4 overdue"], ["2 ordered"]]);
-    Date.now = now;
+    const laterAt = (desk: Desk) => statesAt({ ...desk, nowMs: () => Date.parse("2026-04-15T22:30Z") });
+    assert.equal([await laterAt(buyer), await laterAt(debited)], [["4 overdue"], ["2 ordered"]]);
 
     await rm(join(buyer.data, "own-bills"), { recursive: true });
     await treasurer.ok("street recipient 0004 --name Newname");

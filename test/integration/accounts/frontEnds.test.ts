@@ -184,7 +184,6 @@ function contentsOf({ memory }: Gateway): readonly string[] {
 
 async function compare(withGateway: typeof withStreet, work: (user: Manager) => Promise<object>) {
   const results = [] as object[];
-  const realNow = Date.now;
   for (const isCli of [true, false])
     await withTemporaryDirectory((root) =>
       withGateway(root, (gateway) =>
@@ -201,9 +200,7 @@ async function compare(withGateway: typeof withStreet, work: (user: Manager) => 
           });
         }),
       ),
-    ).finally(() => {
-      Date.now = realNow;
-    });
+    );
   assert.equal(results[1], results[0]);
 }
 
@@ -213,7 +210,6 @@ function withStreet(directory: string, use: (gateway: Gateway) => Promise<void>)
     ({ kind: "roster", change: { kind: "revoke", member: memberIdOfKey(name) } }) as const;
   const transactions = { "2026-03-30 12:00": revoke("dep6") };
   return withBilledStreet({ from: "2026-03-29 20:00", until: "2026-03-31", transactions }, async (billed) => {
-    Date.now = () => billed.street.clock.nowMs();
     const run = await billed.serve(directory);
     await writeFile(join(directory, "bill.yaml"), "issuer: Elm Street\n");
     await use({
@@ -236,7 +232,6 @@ async function withSite(root: string, use: (gateway: Gateway) => Promise<void>) 
   const { api, directory } = gateway;
   // Time passes while a command waits for its block.
   const waiting = { agentClient: () => ({ ...api, dso: () => nextBlock().then(api.dso) }) };
-  Date.now = () => memory.clock.nowMs();
   try {
     await street.start();
     await whileStopped((user) => importMeters(user, ["flat0"]))({ street, gateway } as User);

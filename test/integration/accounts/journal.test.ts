@@ -106,13 +106,12 @@ type Steps = {
 };
 
 function withHouse(act: (house: BilledHouse, steps: Steps) => Promise<void>): Promise<void> {
-  const { now } = Date;
-  Date.now = () => HOUSE_TIME.instantOf("2025-12-30");
+  let nowMs = HOUSE_TIME.instantOf("2025-12-30");
   const prepared = async (house: BilledHouse) => {
     await writeFile(join(house.directory, "bill.yaml"), SETTINGS);
     await act(house, {
       at: (local) => {
-        Date.now = () => HOUSE_TIME.instantOf(local);
+        nowMs = HOUSE_TIME.instantOf(local);
         return house.until(local);
       },
       bill: async (from, to, ...more) => {
@@ -124,7 +123,5 @@ function withHouse(act: (house: BilledHouse, steps: Steps) => Promise<void>): Pr
       },
     });
   };
-  return withBilledHouse(prepared, { firstDay: "2025-12-30", intervalMs: HOUR_MS }).finally(() => {
-    Date.now = now;
-  });
+  return withBilledHouse(prepared, { firstDay: "2025-12-30", intervalMs: HOUR_MS, nowMs: () => nowMs });
 }

@@ -31,11 +31,7 @@ test("three unread days with two extreme market prices cost what 11 kW allow, an
       const home = billed.street.gateway("dep3");
       const state = () => headStateOf(billed.street.gateway("dep1").storeDisk);
       const submit = async (blocks: number, ...args: readonly string[]) => {
-        const realNow = Date.now;
-        Date.now = () => clock.nowMs();
-        const { exit, error } = await run([...args, "--yes"]).finally(() => {
-          Date.now = realNow;
-        });
+        const { exit, error } = await run([...args, "--yes"]);
         assert.is(exit, 0, error);
         for (let count = 0; count < blocks; count += 1) await billed.nextBlock();
       };
@@ -74,7 +70,14 @@ test("three unread days with two extreme market prices cost what 11 kW allow, an
       const agent = agentClient(join(dataDirectory, "agent.sock"));
       const ledger = { ...agent, head: async () => (await agent.status()).ledger, history: agent };
       const accounting = streetAccounting(
-        await readStreetAccounts({ ledger, agent, context, dataDirectory, env: {} }),
+        await readStreetAccounts({
+          ledger,
+          agent,
+          context,
+          dataDirectory,
+          env: {},
+          nowMs: () => clock.nowMs(),
+        }),
       );
       const excessIn = (from: string, to: string) =>
         lateExcessIn(accounting, accounting.periodOf({ from, to }));

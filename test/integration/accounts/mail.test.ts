@@ -15,6 +15,7 @@ import { lastMailAttempts } from "../../../agent/config/stored/mailFiles.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
 import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
+import type { CliOverrides } from "../../support/commands/cliWorld.ts";
 import { MAIL_LOGIN, type MailServer, withMailServer } from "../../support/network/mailServer.ts";
 
 const test = suite("bills by e-mail");
@@ -28,8 +29,8 @@ const recipientsAt = ({ received }: MailServer) => received.splice(0).flatMap(({
 const stateOf = ({ account, last, willSend }: MailRow) =>
   `${account} ${last?.state ?? "-"}${willSend ? " +" : ""}`;
 
-async function statesAt(desk: Desk, line: string): Promise<readonly string[]> {
-  const { rows } = (await desk.ok(`${line} --preview --json`)).json() as MailView;
+async function statesAt(desk: Desk, line: string, overrides?: CliOverrides): Promise<readonly string[]> {
+  const { rows } = (await desk.ok(`${line} --preview --json`, overrides)).json() as MailView;
   return rows.filter(({ email }) => email !== null).map(stateOf);
 }
 
@@ -53,7 +54,7 @@ test("a server that refuses one bill and fails at another loses none, and gets n
       server.refused.add("home1@example.org");
       server.beforeAnswer = async ({ recipients }) => {
         // This is what a kill at this moment would leave on disk.
-        const record = await (await lastMailAttempts(desk.data))(`bill-${recipients[0]?.[4]}`);
+        const record = await (await lastMailAttempts(desk.data, desk.nowMs()))(`bill-${recipients[0]?.[4]}`);
         return record?.state !== "unknown" || recipients[0] === "home3@example.org" ? "drop" : undefined;
       };
       assert.is((await desk.run(`${BILLS} --yes`)).code, "MAIL_INTERRUPTED");
@@ -88,21 +89,21 @@ test("a server that refuses one bill and fails at another loses none, and gets n
       assert.match((await desk.ok("mail reminders --yes")).out, "nothing is overdue");
       await desk.ok("admin payment --account dep4 --paid-in 1 --reason cash as grid-admin");
       await street.nextBlock();
-      Date.now = () => Date.parse("2026-04-16T10:00Z");
-      const reminded = (await desk.ok("mail reminders --yes --json")).json() as MailView;
+      const overdue = { nowMs: () => Date.parse("2026-04-16T10:00Z") };
+      const reminded = (await desk.ok("mail reminders --yes --json", overdue)).json() as MailView;
       assert.not(
         reminded.rows.some(({ account }) => account === "0002"),
         "a direct debit needs no reminder",
       );
       const reminder = server.received.find(({ recipients }) => recipients[0] === "home4@example.org");
       assert.match(reminder?.text ?? "", /Bill 4, due on 15 Apr 2026: €2\.77.*transfer €2\.77.*IBAN: DE89/s);
-      assert.is((await statesAt(desk, "mail reminders")).at(-1), "0004 sent");
-      Date.now = () => Date.parse("2026-04-30T10:00Z");
-      assert.is((await statesAt(desk, "mail reminders")).at(-1), "0004 sent +");
+      assert.is((await statesAt(desk, "mail reminders", overdue)).at(-1), "0004 sent");
+      const later = { nowMs: () => Date.parse("2026-04-30T10:00Z") };
+      assert.is((await statesAt(desk, "mail reminders", later)).at(-1), "0004 sent +");
 
       await desk.ok("admin payment --account dep4 --paid-in 2.77 --reason cash as grid-admin");
       await street.nextBlock();
-      await desk.ok(`${BILLS} --again dep4 --yes`);
+      await desk.ok(`${BILLS} --again dep4 --yes`, later);
       assert.match(
         server.received.at(-1)?.text ?? "",
         /PDF\.\s+This bill has already been paid.*again\.\s+Kind/,
@@ -153,7 +154,7 @@ test("the password stays private, and reaches neither another server nor one wit
         text: "\r\n.\r\nRSET\r\n",
         pdf: null,
       };
-      const both = await Promise.all([1, 2].map(() => sendMails(desk.data, [mail], () => {})));
+      const both = await Promise.all([1, 2].map(() => sendMails(desk.data, [mail], desk.nowMs, () => {})));
       assert.equal(both.flatMap((outcomes) => outcomes.map(({ state }) => state)).sort(), ["sent", "taken"]);
       const { subject, bcc, text } = server.received[0]!;
       assert.equal([subject, bcc, text?.includes("RSET")], ["A Bcc: evil@example.org", undefined, true]);

@@ -55,7 +55,7 @@ test("four months are settled to the cent, however the bank books and returns th
   }));
 
 test("a debit states what has changed in its mandate, and a payout to Switzerland has the issuer's address", () =>
-  withTreasurer(async ({ ok, billMonth, order, configure }) => {
+  withTreasurer(async ({ ok, billMonth, order, configure, edso }) => {
     await billMonth(1);
     assert.not.match((await order("debits")).xml, "Amdmnt");
     await ok("sepa details 2 --iban DE02120300000000202051 --mandate-id N-2");
@@ -81,9 +81,11 @@ test("a debit states what has changed in its mandate, and a payout to Switzerlan
     const address = "<PstCd>01234</PstCd><TwnNm>Koeln</TwnNm><Ctry>DE</Ctry><AdrLine>Gruenweg 1</AdrLine>";
     assert.match((await order("payouts")).xml, `<Dbtr><Nm>Elm Street</Nm><PstlAdr>${address}</PstlAdr>`);
 
-    Date.now = () => Date.parse("2029-05-01");
-    await ok("sepa cancel 4 --yes");
-    assert.match(await ok("sepa debits"), /lapsed/);
+    const later = (line: string) => edso(line.split(" "), { nowMs: () => Date.parse("2029-05-01") });
+    assert.is((await later("sepa cancel 4 --yes")).exit, 0);
+    const { exit, out } = await later("sepa debits");
+    assert.is(exit, 0);
+    assert.match(out, /lapsed/);
   }));
 
 test.run();

@@ -276,7 +276,14 @@ test("of two plans for the same numbers, only the first is issued", async () => 
   await writeFile(join(dataDirectory, "bill.yaml"), "issuer: Test Street Association\n");
   const ledger = { head: async () => (await agent.status()).ledger, block: agent.block, history: agent };
   const open = streetAccounting(
-    await readStreetAccounts({ ledger, agent, context: street.street.context, dataDirectory, env: {} }),
+    await readStreetAccounts({
+      ledger,
+      agent,
+      context: street.street.context,
+      dataDirectory,
+      env: {},
+      nowMs: () => street.street.clock.nowMs(),
+    }),
   );
   const planned = async (from: string, to: string) =>
     open.planBills({ period: open.periodOf({ from, to }), corrects: false });

@@ -32,6 +32,7 @@ import {
   houseInterval,
   withBilledHouse,
 } from "../../support/accounts/billedHouse.ts";
+import { NOW_MS } from "../../support/commands/cliWorld.ts";
 
 const test = suite("a site's summaries");
 const at = (local: string) => houseInterval(local, HOUR_MS);
@@ -152,7 +153,11 @@ test("a manager's job reports its progress through a backlog, and lets other req
     };
     const site = { ledger: { ...past.ledger, blocks }, street: async () => past.modules.context };
     const queries = new SiteQueries(site as never, directory);
-    const modules = { dataDirectory: directory, accounts: { agent: () => agentOver(past) } };
+    const modules = {
+      dataDirectory: directory,
+      accounts: { agent: () => agentOver(past) },
+      clock: { nowMs: () => NOW_MS },
+    };
     const job = new AccountingTurns(modules as unknown as PageModules, queries).take(
       ({ stage }) => void seen.push(stage),
       async () => seen.push("manager"),

@@ -20,7 +20,7 @@ import { pruneOldest } from "../../../agent/services/ledger/pruning.ts";
 import { failsWith } from "../../support/base/failure.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { stopped, writeStreet } from "../../support/commands/cliStreet.ts";
-import { edso } from "../../support/commands/cliWorld.ts";
+import { edso, NOW_MS } from "../../support/commands/cliWorld.ts";
 import { emptyStoreDisk, memoryStore, type StoreDisk } from "../../support/fakes/memoryStore.ts";
 import { memberNamed } from "../../support/ledger/chainBuilder.ts";
 import { commitPaper, paperLedger } from "../../support/ledger/paperLedger.ts";
@@ -110,7 +110,7 @@ for (let at = 1; at <= 513; at += 1) {
 
 /** Runs the command as if the true time were the end of that block. */
 const rewoundAfter = (block: number, directory: string, answers = "y") =>
-  edso(["clock", "rewind", "--data", directory, "--time", new Date().toISOString()], {
+  edso(["clock", "rewind", "--data", directory, "--time", new Date(NOW_MS).toISOString()], {
     answers,
     rememberClockSet: async () => {},
     openRewind: (data) =>

@@ -21,7 +21,7 @@ import {
 import { hledgerBalances } from "../../support/accounts/hledger.ts";
 import { edaWorkbook, plainCsv, sdatXml } from "../../support/accounts/operatorFiles.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { type CliRun, edso, writeConfig } from "../../support/commands/cliWorld.ts";
+import { type CliRun, edso, NOW_MS, writeConfig } from "../../support/commands/cliWorld.ts";
 
 const test = suite("a registered community");
 const MARCH = ["2026-03-01", "2026-04-01"] as const;
@@ -293,7 +293,7 @@ test("a list that drops a billed metering point gives no refund, and the next bi
 
 test("of two writers that read the same accounts, the second is refused", () =>
   withCommunity(async ({ data, must }) => {
-    const accounting = communityAccounting(await openCommunity(data));
+    const accounting = communityAccounting(await openCommunity(data, () => NOW_MS));
     const file = (kwh: number) => [{ name: "a.csv", bytes: Buffer.from(totals(...MARCH, kwh)) }];
     const payment = () =>
       planPayment(accounting, { account: "0002", date: "2026-04-01", amount: 1_000_000n });

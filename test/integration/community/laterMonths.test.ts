@@ -18,7 +18,7 @@ import {
 } from "../../support/accounts/communityWorld.ts";
 import { hledgerBalances } from "../../support/accounts/hledger.ts";
 import { sdatXml } from "../../support/accounts/operatorFiles.ts";
-import { edso } from "../../support/commands/cliWorld.ts";
+import { edso, NOW_MS } from "../../support/commands/cliWorld.ts";
 
 const month = (number: number) => [`2026-0${number}-01`, `2026-0${number + 1}-01`] as const;
 const USUAL = [`${ANNA_IN},0,`, `${ANNA_OUT},,6`, `${BEN_IN},6,`];
@@ -156,7 +156,7 @@ test("a payout is recognised by its order after a correction has changed the cre
     await load(daily(6, [`${ANNA_IN},0,`, `${ANNA_OUT},,5`, `${BEN_IN},5,`]));
     newBills(await bill(...month(6), "--correct"));
     const entry = entryOf("-18.00", transactionOf("", `<Refs><EndToEndId>${id}</EndToEndId></Refs>`));
-    const statement = dated(new Date().toISOString().slice(0, 10), entry);
+    const statement = dated(new Date(NOW_MS).toISOString().slice(0, 10), entry);
     await must("pay", await file("statement.xml", statement), "--yes");
     const balances = hledgerBalances((await must("books", "journal")).out, "Assets:Bank");
     assert.equal(balances, { "Assets:Bank": "-18.00 EUR" });

@@ -14,6 +14,7 @@ import { Secrets } from "../../../agent/web/access/secrets.ts";
 import { MAX_SESSIONS_EACH, SESSION_MS, Sessions } from "../../../agent/web/access/sessions.ts";
 import { drawFrom } from "../../rigs/administration/draw.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { NOW_MS } from "../../support/commands/cliWorld.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
 import { propertySeed } from "../../support/runner/propertySeed.ts";
 import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
@@ -236,8 +237,8 @@ test("a recovery code works once, and a wrong code or password changes nothing",
   }));
 
 test("a session expires, and the oldest of too many ends", async () => {
-  const sessions = new Sessions(randomBytes(32), null);
-  const { now } = Date;
+  let nowMs = NOW_MS;
+  const sessions = new Sessions(randomBytes(32), null, () => nowMs);
   const start = (role: "owner" | "setup") => sessions.start({ role, address: "", device: "" }, "");
   const setup = await start("setup");
   const first = await start("owner");
@@ -250,12 +251,8 @@ test("a session expires, and the oldest of too many ends", async () => {
       sessions.find(second, "owner"),
     ]);
   assert.equal((await valid()).map(Boolean), [true, false, true]);
-  Date.now = () => now() + SESSION_MS.setup;
-  try {
-    assert.equal((await valid()).map(Boolean), [false, false, true]);
-  } finally {
-    Date.now = now;
-  }
+  nowMs += SESSION_MS.setup;
+  assert.equal((await valid()).map(Boolean), [false, false, true]);
 });
 
 test("the audit log has sign-ins and keys from the browser and from commands, and no secret", async () => {

@@ -68,6 +68,7 @@ async function startRestored(billed: BilledStreet, directory: string): Promise<v
 async function run(billed: BilledStreet, root: string): Promise<void> {
   const old = join(root, "old");
   const empty = join(root, "new");
+  const nowMs = () => billed.street.clock.nowMs();
   const blocks = async (count: number) => {
     await billed.street.clock.advance(500);
     for (let block = 0; block < count; block += 1) await billed.nextBlock();
@@ -81,7 +82,7 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
   const handedOver = { backup: Buffer.alloc(0), code: "", spare: { file: "", publicKey: "" } };
   let february: Bills = [];
 
-  await withGatewayPage(old, {}, async (page) => {
+  await withGatewayPage(old, { nowMs }, async (page) => {
     const { get, post, backUp } = await installerAt(page.url);
     assert.is((await get()).lacksSpareKey, true);
     const { file, code, isFull } = await backUp();
@@ -116,7 +117,7 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
   await billed.street.gateway(TREASURER).stop();
   await rm(old, { recursive: true });
 
-  await withGatewayPage(empty, {}, async (page) => {
+  await withGatewayPage(empty, { nowMs }, async (page) => {
     const { get, post, open, restore } = await installerAt(page.url);
     assert.equal(await restore(await open(handedOver.backup, handedOver.code)), { kind: "done" });
     await startRestored(billed, empty);
@@ -184,16 +185,11 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
   });
 }
 
-test("an empty gateway bills the next month from the backup of its setup, the neighbours' copy and the admin key", () => {
-  const { now } = Date;
-  return withTemporaryDirectory((root) =>
-    withBilledStreet({ from: START, until: "2026-04-02", solarPeakW: SOLAR_PEAK_W }, (billed) => {
-      Date.now = () => billed.street.clock.nowMs();
-      return run(billed, root);
-    }),
-  ).finally(() => {
-    Date.now = now;
-  });
-});
+test("an empty gateway bills the next month from the backup of its setup, the neighbours' copy and the admin key", () =>
+  withTemporaryDirectory((root) =>
+    withBilledStreet({ from: START, until: "2026-04-02", solarPeakW: SOLAR_PEAK_W }, (billed) =>
+      run(billed, root),
+    ),
+  ));
 
 test.run();

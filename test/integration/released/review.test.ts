@@ -41,7 +41,7 @@ test("after four months, the next SEPA files settle exactly the shortfall, and t
   }));
 
 test("without the blocks, adjustments move the seller's VAT and leave the balance as it is", () =>
-  withAccounts("months", async ({ data, past, agent, ok, follow }) => {
+  withAccounts("months", async ({ data, past, agent, nowMs, ok, follow }) => {
     const pruned = async () => {
       const modules = {
         ledger: past.ledger,
@@ -49,6 +49,7 @@ test("without the blocks, adjustments move the seller's VAT and leave the balanc
         context: past.modules.context,
         dataDirectory: data,
         env: {},
+        nowMs,
       };
       const street = await readStreetAccounts(modules as StreetModules);
       return streetAccounting({ ...street, ledger: { ...street.ledger, base: street.state } });
@@ -62,7 +63,7 @@ test("without the blocks, adjustments move the seller's VAT and leave the balanc
   }));
 
 test("returns, repeated payments and a correction at a later tax rate are found and corrected", () =>
-  withAccounts("returns", async ({ data, past, ok, review, follow, lastOrders, assertBalances }) => {
+  withAccounts("returns", async ({ data, past, wait, ok, review, follow, lastOrders, assertBalances }) => {
     for (const name of ["payment", "return"])
       await ok(`pay ${data}/${name}.csv --yes --admin-keys`, keys("grid-admin"));
     const findings = await review();
@@ -83,8 +84,7 @@ test("returns, repeated payments and a correction at a later tax rate are found 
       "Liabilities:Output VAT:20%": undefined,
     });
 
-    const endMs = Date.now() + 70 * 24 * past.modules.context.genesis.intervalMs;
-    Date.now = () => endMs;
+    wait(70 * 24 * past.modules.context.genesis.intervalMs);
     const waiting = await review();
     assert.equal(
       waiting.map(({ kind }) => kind),
@@ -132,7 +132,7 @@ function withAccounts(name: string, use: (treasurer: ReturnType<typeof treasurer
   });
 }
 
-function treasurerOf({ past, agent, run }: ContinuedLedger, data: string) {
+function treasurerOf({ past, agent, nowMs, wait, run }: ContinuedLedger, data: string) {
   const ok = async (line: string, ...more: string[]) => {
     const { exit, out, error } = await run([...line.split(" "), ...more]);
     assert.is(exit, 0, `${line}: ${error}`);
@@ -151,6 +151,8 @@ function treasurerOf({ past, agent, run }: ContinuedLedger, data: string) {
     data,
     past,
     agent,
+    nowMs,
+    wait,
     ok,
     review: async () => (JSON.parse(await ok("books review --json")) as BooksReviewView).findings,
     async follow({ changes, commands }: Finding) {

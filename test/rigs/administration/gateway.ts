@@ -93,6 +93,7 @@ export class AdminGateway {
     return edso([...line.split(" "), ...json, ...(directory === null ? [] : ["--data", directory])], {
       agentClient,
       readerTools,
+      nowMs: () => this.#street.clock.nowMs(),
       openAdminKey: admin,
       answers: "any passphrase",
       ...(inviter && { openInvitations: async (path) => inviter.open(path) }),

@@ -97,7 +97,7 @@ async function payInWebUi(user: User) {
     account: anyAccount(user),
     amount,
     direction: "in",
-    date: dayAt(Date.now()),
+    date: dayAt(user.street.memory.clock.nowMs()),
   };
   return user.ui && { labels: [`payment ${amount}`], error: await user.ui.changeAccounts(change) };
 }
@@ -286,7 +286,8 @@ function newBankFile(user: User): Papers["bankFiles"][number] {
   const amounts = Array.from({ length: draw.whole(2, draw.chance(0.1) ? 60 : 10) }, draw.unused);
   const chainId = chainIdOf(street.memory.genesis.body);
   const rows = amounts.map(
-    (amount) => `${dayAt(Date.now())},${amount}.00,${paymentReference(chainId, anyAccount(user))}\n`,
+    (amount) =>
+      `${dayAt(street.memory.clock.nowMs())},${amount}.00,${paymentReference(chainId, anyAccount(user))}\n`,
   );
   const file = {
     csv: `date,amount,payment reference\n${rows.join("")}`,

@@ -46,19 +46,16 @@ const PATIENCE_INTERVALS = 40;
 /** After the last outcome, a refused change has this many intervals in which it could wrongly reach a block. */
 const LAST_INTERVALS = 3;
 
-/** Runs one street. It replaces `Date.now` meanwhile, because commands take the date from there. */
+/** Runs one street. */
 export async function runStreet(run: StreetRun): Promise<readonly Finding[]> {
   const { seed, database, wrapChanges, onEvent } = run;
   const draw = drawFrom(seed);
   const model = new Model();
-  const realNow = Date.now;
   const plan = drawPlan(draw, run);
   const street = new Street(await cheapDirectory("administration"), plan, wrapChanges);
   const { clock, gateways } = street.memory;
   const tell = (name: string, detail = "") =>
     onEvent?.(name, `${detail} (${clock.monotonicMs()} ms, block ${street.longestChain().blocks.length})`);
-  // The embedded database sets its timers by the real date, and a region's operations take the time from the agent.
-  if (database === undefined) Date.now = () => clock.nowMs();
   try {
     tell("street", JSON.stringify(plan));
     const region = database && (await (await import("./region.ts")).joinRegion(database, street, model));
@@ -74,7 +71,6 @@ export async function runStreet(run: StreetRun): Promise<readonly Finding[]> {
   } catch (error) {
     model.report("exception", error instanceof Error ? `${error.stack}` : String(error));
   } finally {
-    Date.now = realNow;
     await street.cutPower(street.running);
     await rm(street.root, { recursive: true, maxRetries: 3 });
   }

@@ -64,9 +64,12 @@ export async function book({ gateway, draw }: User) {
 }
 
 /** Moves a new tenant in yesterday, today or tomorrow. */
-async function move({ gateway, ui, draw, papers }: User, flat = draw.one([FIRST_FLAT, ...papers.flats])) {
+async function move(
+  { street, gateway, ui, draw, papers }: User,
+  flat = draw.one([FIRST_FLAT, ...papers.flats]),
+) {
   const to = `${draw.unused()}`;
-  const on = dayAt(Date.now() + draw.whole(-1, 1) * DAY_MS);
+  const on = dayAt(street.memory.clock.nowMs() + draw.whole(-1, 1) * DAY_MS);
   if (ui === null) {
     const run = await gateway.sign(`site move ${flat} --to ${to} --on ${on}`);
     // The flat's enrolment may be waiting or refused.
@@ -118,8 +121,8 @@ async function draftBills({ gateway }: User, { days, corrects }: ReturnType<type
   return { line, draft, labels: fresh.map(({ bill }) => billLabel(bill, dayAt(bill.figures.fromMs))) };
 }
 
-function anyBills({ draw }: User) {
-  const fromMs = Date.now() - (draw.chance(0.8) ? 1 : 2) * DAY_MS;
+function anyBills({ street, draw }: User) {
+  const fromMs = street.memory.clock.nowMs() - (draw.chance(0.8) ? 1 : 2) * DAY_MS;
   return {
     kind: "bills",
     days: { from: dayAt(fromMs), to: dayAt(fromMs + DAY_MS) },

@@ -44,8 +44,10 @@ export function withWebUi(
     blocks: api.blocks,
     history: api,
   };
+  const nowMs = () => memory.clock.nowMs();
   const modules = {
-    household: householdIn(directory, { street }),
+    nowMs,
+    household: householdIn(directory, { street, nowMs }),
     prices: { dataDirectory: directory, agent, street, openAdmin: admin },
     outbound: (async (kind, ...job) =>
       kind === "ask-region" ? REGION_IDENTITY : outboundIn(directory)(kind, ...job)) as Outbound,

@@ -140,7 +140,7 @@ async function startSite({ street, lab, closers }: Scene) {
   const past = await createHouse(plan, begin, DEPENDENCIES);
   await past.modules.store.markVerified();
   await past.modules.store.close();
-  const lines = await startHouseLines(dataDirectory, past, begin);
+  const lines = await startHouseLines(dataDirectory, past, begin, Date.now);
   closers.push(() => Promise.allSettled(lines.map((line) => line.stop())));
   const site = new Gateway(dataDirectory, lab.inside("r1"), PROGRAM);
   await start(site, closers);

@@ -44,7 +44,7 @@ async function createSite(dataDirectory: string, { blocks, flats }: Options) {
   while (past.state.height < blocks) await past.settle(1);
   await past.modules.store.markVerified();
   await past.modules.store.close();
-  return startHouseLines(dataDirectory, past, begin);
+  return startHouseLines(dataDirectory, past, begin, Date.now);
 }
 
 /** Runs the gateway for the given time, and until it has uploaded `backlog` blocks. */

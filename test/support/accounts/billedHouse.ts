@@ -29,7 +29,7 @@ import { ledgerHistory } from "../../../agent/services/ledger/ledgerHistory.ts";
 import { transactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import { transactionView } from "../../../agent/services/views/governanceView.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
-import { type CliOverrides, type CliRun, edso } from "../commands/cliWorld.ts";
+import { type CliOverrides, type CliRun, edso, NOW_MS } from "../commands/cliWorld.ts";
 import { REAL_DISK } from "../storage/realDisk.ts";
 
 /** In this zone the clocks go forward in the house's second night. */
@@ -62,7 +62,7 @@ export function houseInterval(local: string, intervalMs = QUARTER_MS): IntervalI
  */
 export function withBilledHouse(
   act: (house: BilledHouse) => Promise<void>,
-  { firstDay = "2025-03-29", intervalMs = QUARTER_MS } = {},
+  { firstDay = "2025-03-29", intervalMs = QUARTER_MS, nowMs = () => NOW_MS } = {},
 ): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
     const past = await createHouse(
@@ -70,7 +70,7 @@ export function withBilledHouse(
       houseInterval(firstDay, intervalMs),
       REAL_DISK,
     );
-    const house = houseOf(directory, past);
+    const house = houseOf(directory, past, nowMs);
     const day = firstDay.split("-").reverse().join(".");
     try {
       await house.ok(
@@ -83,13 +83,14 @@ export function withBilledHouse(
   });
 }
 
-function houseOf(directory: string, past: HistoryGateway): BilledHouse {
+function houseOf(directory: string, past: HistoryGateway, nowMs: () => number): BilledHouse {
   const run: BilledHouse["run"] = (words, overrides) =>
     edso([...(typeof words === "string" ? words.split(" ") : words), "--data", directory], {
       ...REAL_DISK,
       agentClient: () => agentOver(past),
       openLedger: () => Promise.reject(new AgentError("STORE_LOCKED")),
       verify: past.modules.context.voters.verify,
+      nowMs,
       answers: "y",
       ...overrides,
     });

@@ -147,7 +147,10 @@ export class BilledStreet {
     await this.nextBlock();
   }
 
-  /** Makes a directory the data directory of a running gateway, and returns a function that runs commands on it. */
+  /**
+   * Makes a directory the data directory of a running gateway, and returns a function that runs commands on it. The
+   * commands use the street's clock.
+   */
   async serve(dataDirectory: string, name = "dep1") {
     await writeConfig(dataDirectory, configOf(name));
     await writeFile(join(dataDirectory, "genesis.cbor"), encodeGenesis(this.street.genesis));
@@ -161,8 +164,9 @@ export class BilledStreet {
     await this.#servers.get(dataDirectory)?.stop();
     this.#servers.set(dataDirectory, server);
     await server.start();
+    const nowMs = () => this.street.clock.nowMs();
     return (args: readonly string[], overrides: CliOverrides = {}) =>
-      edso([...args, "--data", dataDirectory], { agentClient, readerTools, ...overrides });
+      edso([...args, "--data", dataDirectory], { agentClient, readerTools, nowMs, ...overrides });
   }
 
   /**

@@ -27,20 +27,14 @@ export function dated(day: string, entries: string): string {
   return camtOf(entries.replaceAll("2026-12-15", day));
 }
 
-/** Runs `use` with a street's treasurer. `Date.now` follows the street's clock meanwhile. */
+/** Runs `use` with a street's treasurer. */
 export function withTreasurer(
   use: (treasurer: Awaited<ReturnType<typeof treasurerOf>>) => Promise<void>,
   plan: BilledPlan = { from: "2026-01-20", until: "2026-01-20 02:00" },
 ) {
-  const { now } = Date;
   return withTemporaryDirectory((directory) =>
-    withBilledStreet(plan, async (billed) => {
-      Date.now = () => billed.street.clock.nowMs();
-      await use(await treasurerOf(billed, directory));
-    }),
-  ).finally(() => {
-    Date.now = now;
-  });
+    withBilledStreet(plan, async (billed) => use(await treasurerOf(billed, directory))),
+  );
 }
 
 /** Accounts 2 and 4 buy, and account 3 sells. */

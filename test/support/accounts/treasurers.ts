@@ -21,15 +21,11 @@ export function withTreasurers(
   plan: Partial<BilledPlan>,
   use: (deskOf: (name: string) => Promise<Desk>, street: BilledStreet) => Promise<void>,
 ): Promise<void> {
-  const realNow = Date.now;
   return withTemporaryDirectory((root) =>
-    withBilledStreet({ from: "2026-03-30", until: "2026-04-01", ...plan }, (street) => {
-      Date.now = () => street.street.clock.nowMs();
-      return use((name) => deskAt(street, root, name), street);
-    }),
-  ).finally(() => {
-    Date.now = realNow;
-  });
+    withBilledStreet({ from: "2026-03-30", until: "2026-04-01", ...plan }, (street) =>
+      use((name) => deskAt(street, root, name), street),
+    ),
+  );
 }
 
 async function deskAt(street: BilledStreet, root: string, name: string) {
@@ -56,6 +52,7 @@ async function deskAt(street: BilledStreet, root: string, name: string) {
   const debitsLine = () => `sepa debits --json --out ${newPath()}`;
   return {
     data,
+    nowMs: (): number => street.street.clock.nowMs(),
     run,
     ok,
     newPath,

@@ -21,6 +21,9 @@ import { defineMeter } from "../../../drivers/definition/definition.ts";
 import { publicKeyOf, signMessage } from "../ledger/fixtureSignatures.ts";
 import { heldToSchemas } from "./heldToSchemas.ts";
 
+/** The time at which commands run, unless a test gives them another clock. */
+export const NOW_MS = Date.parse("2026-12-30T10:05:00Z");
+
 /** A valid configuration. The file's directory is the data directory. */
 export const SOUND_CONFIG = `name: dep1
 dataDirectory: .
@@ -153,6 +156,7 @@ function fakeDependencies(): Omit<
   return {
     version: "1.2.3",
     env: {},
+    nowMs: () => NOW_MS,
     verify: nodeVerifier().verify,
     machine: SOUND_MACHINE,
     verifyKeys: async () => {},

@@ -38,6 +38,7 @@ export function withCommands(
       edso(line.replace("--genesis", `$& ${genesis}`).split(" "), {
         env: { EDSO_CONFIG: join(directory, "edso.yaml") },
         agentClient: (socket) => agentClient(socket, { timeoutMs: 120_000 }),
+        nowMs: () => street.clock.nowMs(),
         createKeys: async () => {},
         loadIdentity: async (keys) => identityNamed(nameOf(keys)),
         readerTools: async () => ({
@@ -48,12 +49,9 @@ export function withCommands(
           connect: async (_, ways) => lineAlong(records, ways),
         }),
       });
-    const { now } = Date;
-    Date.now = () => street.clock.nowMs();
     try {
       await use(run, directory);
     } finally {
-      Date.now = now;
       await server.stop();
     }
   });

@@ -65,7 +65,9 @@ export class MemoryTreasuries {
           typeof one === "function" ? (...asked: unknown[]) => clock.hold(one(...asked)) : held(one),
         ]),
       ) as Calls;
-    return held(billStoresOf(new StoredAccounts(directory, chainIdOf(genesis.body)), recordFiles));
+    return held(
+      billStoresOf(new StoredAccounts(directory, chainIdOf(genesis.body)), recordFiles, () => clock.nowMs()),
+    );
   }
 
   #io(name: string, peerId: string): TreasuryIo {

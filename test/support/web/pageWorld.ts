@@ -56,6 +56,8 @@ export type PageOverrides = Partial<PageModules> & {
   readonly options?: Partial<PageOptions>;
   /** The directory of an earlier run. It is not removed. */
   readonly directory?: string;
+  /** The default is the system time, which a real browser or agent also has. */
+  readonly nowMs?: () => number;
 };
 
 /** Runs `act` with a running web UI. */
@@ -63,12 +65,12 @@ export async function withPage(
   overrides: PageOverrides,
   act: (world: PageWorld) => Promise<void>,
 ): Promise<void> {
-  const { options, directory: kept, ...modules } = overrides;
+  const { options, directory: kept, nowMs = Date.now, ...modules } = overrides;
   const directory = kept ?? (await mkdtemp(join(tmpdir(), "edso-page-")));
   const founding = (modules.founding as FakeFounding | undefined) ?? new FakeFounding(directory);
   const server = await PageServer.start(
     { place: { kind: "own", port: 0, address: "127.0.0.1" }, idleMs: null, ...options },
-    { ...madeUp(directory, founding), ...modules },
+    { ...madeUp(directory, founding, nowMs), ...modules },
   );
   const browser = browserAt(`http://127.0.0.1:${server.port}`);
   const signIn = async () => void (await browser.ask("/page/v1/session", { code: OWN_CODE }));
@@ -103,6 +105,7 @@ export function householdIn(
   const version = "0.1.0";
   const socket = join(directory, "agent.sock");
   return householdModules({
+    nowMs: Date.now,
     totals: new TotalsFiles(directory),
     agent: agentClient(socket),
     files: new OwnerFiles(directory, randomBytes),
@@ -113,14 +116,14 @@ export function householdIn(
   });
 }
 
-function madeUp(directory: string, founding: FakeFounding): PageModules {
+function madeUp(directory: string, founding: FakeFounding, nowMs: () => number): PageModules {
   const config = join(directory, "edso.yaml");
   const place = { dataDirectory: directory, configFile: null, isService: false };
   return {
     ...ownerPages(place),
     outbound: outboundHere(place),
     dataDirectory: directory,
-    household: householdIn(directory),
+    household: householdIn(directory, { nowMs }),
     site: {} as PageModules["site"],
     prices: {} as PageModules["prices"],
     accounts: {} as PageModules["accounts"],
@@ -128,7 +131,7 @@ function madeUp(directory: string, founding: FakeFounding): PageModules {
     proxy: null,
     addresses: () => ["192.168.1.20"],
     clock: {
-      nowMs: Date.now,
+      nowMs,
       isSet: async () => true,
       step: async () => "synchronised",
       confirm: async () => {},

@@ -27,7 +27,7 @@ const PIECE_BYTES = 1_048_576;
 /** Only the meter scan is fake. It finds nothing, on the given serial ports. */
 export async function withGatewayPage(
   directory: string,
-  { ports = [], ...overrides }: PageOverrides & { readonly ports?: readonly string[] },
+  { ports = [], nowMs = Date.now, ...overrides }: PageOverrides & { readonly ports?: readonly string[] },
   use: (page: PageWorld) => Promise<void>,
 ): Promise<void> {
   await mkdir(directory, { recursive: true });
@@ -37,9 +37,10 @@ export async function withGatewayPage(
   const openAdmin = async (sealed: Uint8Array, passphrase: string) =>
     currentGridAdmin(identityOf(await openAdminKey(sealed, passphrase)), (await street()).genesis, api);
   const modules = {
+    nowMs,
     founding: foundingOf(optionsOf(directory, new Board())),
     bench: { ...fakeBench(), ports: async () => ports },
-    household: householdIn(directory, { street, isInStreet: () => existsSync(genesisFile) }),
+    household: householdIn(directory, { street, nowMs, isInStreet: () => existsSync(genesisFile) }),
     prices: { agent: () => api, street, openAdmin },
     accounts: { agent: () => api, storedAdmin: () => Promise.reject(new Error("no keys are stored")) },
     site: {

@@ -69,9 +69,9 @@ export async function reviewBooks(accounting: Accounting): Promise<Finding[]> {
 
 /** Counts the findings to remind a treasurer of. It reads only one bill, unless an earlier release issued recent ones. */
 export async function countFindings(accounting: Accounting): Promise<number> {
-  const { issued, recipients, intervalMs } = accounting;
+  const { issued, recipients, intervalMs, nowMs } = accounting;
   const first = issued.entries.find(
-    ({ account, to }) => to * intervalMs > Date.now() - REMINDER_MS && recipients.includes(account),
+    ({ account, to }) => to * intervalMs > nowMs() - REMINDER_MS && recipients.includes(account),
   );
   const bill = first && (await issued.load(first));
   return bill && isOfEarlierRelease(bill) ? (await reviewBooks(accounting)).length : 0;

@@ -30,13 +30,20 @@ import type { StoredAccounts } from "../treasury/storedAccounts.ts";
  */
 export async function billListsOf(
   stored: StoredAccounts,
+  nowMs: () => number,
   { source, context }: RunningLedger,
   revision: AccountsRevision,
   members: readonly MemberId[],
 ): Promise<ReadonlyMap<MemberId, AccountBills>> {
   if (!(await stored.continues(revision))) throw new TreasuryError("TREASURER_OUTDATED");
   const dataDirectory = stored.directory;
-  const street = await readSettledAccounts({ ledger: source, context, dataDirectory, env: process.env });
+  const street = await readSettledAccounts({
+    ledger: source,
+    context,
+    dataDirectory,
+    env: process.env,
+    nowMs,
+  });
   const { settings, genesis } = street;
   const recordsOf = await readRecordsWithoutBills({
     dataDirectory,
@@ -44,7 +51,7 @@ export async function billListsOf(
   });
   const banks = await readBankDetails(dataDirectory);
   const entriesOf = byAccount(street.issued);
-  const terms = { settings, round: roundOwed, today: todayOf(street), digits: settings.digits };
+  const terms = { settings, round: roundOwed, today: todayOf({ settings, nowMs }), digits: settings.digits };
   const lists = new Map<MemberId, AccountBills>();
   for (const member of members) {
     const account = street.households.find(({ keys }) => keys.has(member))?.account ?? "";

@@ -16,11 +16,12 @@ import type { StoredAccounts } from "../treasury/storedAccounts.ts";
 export function billStoresOf(
   accounts: StoredAccounts,
   filesIn: (directory: string) => RecordFiles,
+  nowMs: () => number,
 ): BillStores {
   return {
     received: filesIn(join(accounts.directory, OWN_BILLS_DIRECTORY)),
     lists: filesIn(join(accounts.directory, BILL_LISTS_DIRECTORY)),
-    listsOf: async (...asked) => (await import("./billLists.ts")).billListsOf(accounts, ...asked),
+    listsOf: async (...asked) => (await import("./billLists.ts")).billListsOf(accounts, nowMs, ...asked),
     issued: async (hash) => readSmallFile(issuedBillPath(accounts.directory, hash), MAX_DELIVERED_BILL_BYTES),
   };
 }

@@ -64,7 +64,7 @@ export type OwnBillsPlace = {
 };
 
 /** Returns null unless this gateway has received a list under its present key. */
-export function ownBillsView(place: OwnBillsPlace): OwnBillsView | null {
+export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView | null {
   const { dataDirectory } = place;
   const { self, treasurer, treasurerName } = place.standing;
   const received = readReceivedList(dataDirectory, self);
@@ -86,7 +86,7 @@ export function ownBillsView(place: OwnBillsPlace): OwnBillsView | null {
     receivedMs,
     isUnconfirmed,
     bills: found
-      .map(({ bill, ...listed }) => ownBillOf(listed, bill, list))
+      .map(({ bill, ...listed }) => ownBillOf(listed, bill, list, nowMs))
       .sort((one, other) => other.number - one.number),
     missing: list.bills.length - found.length,
     transfer: terms === undefined ? null : transferOf(documentOf(terms.bill), list),
@@ -114,12 +114,12 @@ function readOwnBill({ dataDirectory, isBill }: OwnBillsPlace, hash: Hash): Bill
   }
 }
 
-function ownBillOf(listed: ListedBill, bill: Bill, { currency, digits }: BillList): OwnBill {
+function ownBillOf(listed: ListedBill, bill: Bill, { currency, digits }: BillList, nowMs: number): OwnBill {
   const { figures, style, terms } = bill;
   const dayAt = (ms: number) => dateAt(timeOf(bill), ms);
   const totalCents = figures.totalCents + (figures.balanceRoundingCents ?? 0);
   const dueDate = (totalCents > 0 && terms?.dueDate) || null;
-  const isOverdue = listed.state === "open" && listed.openCents > 0 && dueDate && dueDate < dayAt(Date.now());
+  const isOverdue = listed.state === "open" && listed.openCents > 0 && dueDate && dueDate < dayAt(nowMs);
   const isPartlyOpen = listed.openCents !== 0 && listed.openCents !== totalCents;
   return {
     ...listed,

@@ -60,7 +60,8 @@ const MAX_BATCH_CHARACTERS = 900_000;
 export async function planMail(accounting: Accounting, { period, again }: MailOrder): Promise<MailPlan> {
   const { dataDirectory, settings } = accounting;
   const banks = await readBankDetails(dataDirectory);
-  const lastOf = await lastMailAttempts(dataDirectory);
+  const nowMs = accounting.nowMs();
+  const lastOf = await lastMailAttempts(dataDirectory, nowMs);
   const drafts = await (period === null ? reminderDrafts(accounting, banks) : billDrafts(accounting, period));
   const unknown = again.find((one) => !drafts.some(({ key, account }) => one === key || one === account));
   if (unknown !== undefined)
@@ -74,7 +75,7 @@ export async function planMail(accounting: Accounting, { period, again }: MailOr
     const { bill, ...facts } = draft;
     const last = await lastOf(draft.key);
     const email = banks[draft.account]?.email || null;
-    const isDue = isDueAfter(last, draft);
+    const isDue = isDueAfter(last, draft, nowMs);
     const willSend = email !== null && (isDue || again.includes(draft.key) || again.includes(draft.account));
     const row: MailRow = {
       ...facts,
@@ -99,9 +100,9 @@ export async function planMail(accounting: Accounting, { period, again }: MailOr
   };
 }
 
-function isDueAfter(last: MailRecord | null, { bill }: Draft): boolean {
+function isDueAfter(last: MailRecord | null, { bill }: Draft, nowMs: number): boolean {
   if (last === null || last.state === "refused") return true;
-  return bill === null && Date.now() - last.atMs >= REMINDER_PAUSE_MS;
+  return bill === null && nowMs - last.atMs >= REMINDER_PAUSE_MS;
 }
 
 async function billDrafts(accounting: Accounting, period: Period): Promise<readonly Draft[]> {

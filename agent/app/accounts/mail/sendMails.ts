@@ -30,6 +30,7 @@ export type MailOutcome = Pick<MailRecord, "to" | "reply"> & {
 export async function sendMails(
   dataDirectory: string,
   mails: readonly OutgoingMail[],
+  nowMs: () => number,
   onSent: (count: number) => void,
 ): Promise<readonly MailOutcome[]> {
   const { server, password } = await mailLogin(dataDirectory);
@@ -39,7 +40,7 @@ export async function sendMails(
     for (const mail of mails) {
       // Connecting comes first, so that a server that is down leaves no message in doubt.
       if (!session?.isOpen()) session = await openSmtp(server, password);
-      outcomes.push(await sendOnce(dataDirectory, session, mail));
+      outcomes.push(await sendOnce(dataDirectory, session, mail, nowMs()));
       onSent(outcomes.length);
     }
   } finally {
@@ -74,8 +75,9 @@ async function sendOnce(
   dataDirectory: string,
   session: SmtpSession,
   mail: OutgoingMail,
+  atMs: number,
 ): Promise<MailOutcome> {
-  const begun: MailRecord = { state: "unknown", to: mail.to.address, atMs: Date.now(), reply: "" };
+  const begun: MailRecord = { state: "unknown", to: mail.to.address, atMs, reply: "" };
   if (!(await beginMailAttempt(dataDirectory, mail, begun))) return { ...begun, state: "taken" };
   const ended = { ...begun, ...(await session.send(mail)) };
   await endMailAttempt(dataDirectory, mail, ended);

@@ -13,6 +13,7 @@ import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
 import { parseTable, type TableRow, tableFault } from "../../../input/tableFile.ts";
 import { type DateOrder, dateReader, type Parsed } from "../../../input/valueParsers.ts";
 import { RECIPIENT_HEADINGS, recipientIn } from "../recipientColumns.ts";
+import type { OpenAccounts } from "../site/openAccounts.ts";
 import { localText, pointName, type SiteAccounts } from "../site/siteAccounts.ts";
 import { intervalOf } from "../site/typedValues.ts";
 import { type Move, parseAccount, parseFlat, type Take, typedMove, typedTenant } from "./typedMove.ts";
@@ -40,6 +41,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
 /** The moves of a list, and how its columns were understood. */
 export type MoveList = ColumnReport & { readonly moves: readonly Move[] };
 
+type Site = Pick<OpenAccounts, "siteAccounts" | "nowMs">;
 type Row = TableRow<keyof typeof HEADINGS>;
 type ReadDate = ReturnType<typeof dateReader>;
 
@@ -57,12 +59,8 @@ type MoveOut = Pick<Tenancy, "point" | "account"> & {
  * @param name the name of the file in messages
  * @throws ConfigError `TABLE_INVALID` with every invalid cell
  */
-export function parseMoveList(
-  siteAccounts: SiteAccounts,
-  name: string,
-  bytes: Uint8Array,
-  order?: DateOrder,
-): MoveList {
+export function parseMoveList(site: Site, name: string, bytes: Uint8Array, order?: DateOrder): MoveList {
+  const { siteAccounts } = site;
   const { rows, columns, guessedEncoding } = parseTable(name, bytes, HEADINGS, ["flat", "to", "on"]);
   const readDate = dateReader(
     rows.flatMap(({ cells }) => [cells.on, cells.until]),
@@ -73,10 +71,10 @@ export function parseMoveList(
   const movesOut = rows.map((row) => {
     const take = faultRecorder(faults, row.line);
     const isOnlyOut = row.cells.on === "" && row.cells.until !== "";
-    const move = isOnlyOut ? null : typedMove(siteAccounts, textsOf(row), take, readDate);
+    const move = isOnlyOut ? null : typedMove(site, textsOf(row), take, readDate);
     if (move !== null && take("flat", unlessTaken(moves, move, row.cells.flat))) moves.push(move);
     const isOut = row.cells.until !== "" && (isOnlyOut || move !== null);
-    const out = isOut ? moveOutOf(siteAccounts, row, move?.from ?? null, take, readDate) : null;
+    const out = isOut ? moveOutOf(site, row, move?.from ?? null, take, readDate) : null;
     return { take, out, tenant: isOnlyOut ? leavingTenantOf(row, take) : {} };
   });
   const tenancies = moves.reduce(withTenancy, siteAccounts.tenancies);
@@ -134,7 +132,7 @@ function restated(
 
 /** A tenancy includes the whole of its last day, unless the cell also gives a time. */
 function moveOutOf(
-  siteAccounts: SiteAccounts,
+  { siteAccounts, nowMs }: Site,
   { cells }: Row,
   movedIn: IntervalIndex | null,
   take: Take,
@@ -143,7 +141,7 @@ function moveOutOf(
   const { time, genesis } = siteAccounts;
   const point = take("flat", parseFlat(siteAccounts, cells.flat));
   const account = take("account", parseAccount(cells.to));
-  const last = take("last day", intervalOf(siteAccounts, cells.until, readDate));
+  const last = take("last day", intervalOf(siteAccounts, cells.until, nowMs(), readDate));
   if (point === null || account === null || last === null) return null;
   const hasTime = /\d:\d\d/.test(cells.until) && !/[T ]0?0:00(:00)?$/.test(cells.until);
   const date = dateAt(time, last * genesis.intervalMs, /^\d{4}-\d\d$/.test(cells.until) ? "month" : "day");

@@ -7,6 +7,7 @@ import type { Tenancy } from "../../../core/site/tenancy.ts";
 import { type Wh, wh } from "../../../core/units.ts";
 import { amountReader, dateReader, type Parsed } from "../../../input/valueParsers.ts";
 import { flatsOf } from "../bills/overview.ts";
+import type { OpenAccounts } from "../site/openAccounts.ts";
 import type { SiteAccounts } from "../site/siteAccounts.ts";
 import { intervalOf, parseTenantText } from "../site/typedValues.ts";
 
@@ -26,14 +27,14 @@ const MILLIONTHS_PER_WH = 1_000n;
 
 /** Returns the move, or null if `take` has recorded that its flat, account or day is invalid. */
 export function typedMove(
-  siteAccounts: SiteAccounts,
+  { siteAccounts, nowMs }: Pick<OpenAccounts, "siteAccounts" | "nowMs">,
   texts: MoveTexts,
   take: Take,
   readDate = dateReader([]),
 ): Move | null {
   const point = take("flat", parseFlat(siteAccounts, texts.flat ?? ""));
   const account = take("account", parseAccount(texts.to ?? ""));
-  const from = take("day", intervalOf(siteAccounts, texts.on ?? "", readDate));
+  const from = take("day", intervalOf(siteAccounts, texts.on ?? "", nowMs(), readDate));
   const register = texts.register ? take("register", parseRegister(texts.register)) : null;
   const tenant = typedTenant(texts, take);
   return point === null || account === null || from === null

@@ -44,7 +44,7 @@ export async function planSepaFile(
   const claims = books.flatMap((one) =>
     one.bills.slice(-1).map((bill) => ({ ...one, bill: documentOf(bill) })),
   );
-  const planned = planSepa({ ...order, claims, settings, bankDetails, batches, nowMs: Date.now() });
+  const planned = planSepa({ ...order, claims, settings, bankDetails, batches, nowMs: accounting.nowMs() });
   const mayRepeat = planned.batch !== null && (await isFirstSinceRestore(accounting, planned.batch, batches));
   const preview = {
     ...planned,
@@ -88,12 +88,12 @@ export function sepaFile(batch: SepaBatch): NamedFile | null {
 }
 
 async function changedIbans(
-  { dataDirectory, settings }: Accounting,
+  { dataDirectory, settings, nowMs }: Accounting,
   batch: SepaBatch | null,
   earlier: readonly SepaBatch[],
 ): Promise<SepaFilePlan["changedIbans"]> {
   const changes = (await readBankChanges(dataDirectory)).filter(
-    (one) => one.isNewIban && Date.now() - one.atMs < RECENT_MS,
+    (one) => one.isNewIban && nowMs() - one.atMs < RECENT_MS,
   );
   const used = new Set(
     earlier.flatMap(({ orders }) =>

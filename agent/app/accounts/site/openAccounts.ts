@@ -30,6 +30,7 @@ export type OpenAccounts = {
   readonly nextSequence: number;
   readonly settings: BillSettings;
   readonly tenants: Tenants;
+  readonly nowMs: () => number;
 };
 
 /**
@@ -41,7 +42,7 @@ export type OpenAccounts = {
 export async function openAccounts(
   read: SiteAccounts,
   queue: AdminQueue,
-  { keeper, agent, settings }: Pick<OpenAccounts, "keeper" | "agent" | "settings">,
+  { keeper, agent, settings, nowMs }: Pick<OpenAccounts, "keeper" | "agent" | "settings" | "nowMs">,
 ): Promise<OpenAccounts> {
   const { waiting, nextSequence } = queueAfter(read.state, queue.waiting);
   const withPending = withSteps(
@@ -53,7 +54,7 @@ export async function openAccounts(
     withPending.tenancies.filter((one) => !read.tenancies.includes(one)).map(({ from }) => from),
   );
   const tenants = await readTenants(keeper.place.dataDirectory);
-  return { keeper, agent, refused: queue.refused, siteAccounts, nextSequence, settings, tenants };
+  return { keeper, agent, refused: queue.refused, siteAccounts, nextSequence, settings, tenants, nowMs };
 }
 
 export type StepsPlan<Preview> = LedgerPlan<Preview> & { readonly steps: readonly AccountStep[] };

@@ -63,6 +63,7 @@ export function siteAccounting(site: OpenAccounts): Accounting {
     issued,
     round: centsOf,
     intervalMs: genesis.intervalMs,
+    nowMs: site.nowMs,
     overview: async () => overview(site),
     tariff: () => siteTariff(keeper.ledger, keeper.place.context),
     change: (write) => write(),
@@ -143,7 +144,7 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
     accounts,
     period,
     corrects: order.corrects,
-    nowMs: Date.now(),
+    nowMs: site.nowMs(),
   });
   const { steps, texts, drafted } = run;
   const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
@@ -177,7 +178,7 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
 }
 
 async function untilIssued(
-  { keeper, agent, siteAccounts, nextSequence }: OpenAccounts,
+  { keeper, agent, siteAccounts, nextSequence, nowMs }: OpenAccounts,
   bills: BillsPlan["bills"],
   transactions: number,
   onWait: (atMostMs: number) => void,
@@ -193,7 +194,7 @@ async function untilIssued(
     const last = (await listChanges(agent).catch(() => [])).findLast(
       (change) => change.signer === GRID_ADMIN && change.sequence === sequence,
     );
-    const dueInMs = last?.expectedAt ? Date.parse(last.expectedAt) - Date.now() : 0;
+    const dueInMs = last?.expectedAt ? Date.parse(last.expectedAt) - nowMs() : 0;
     onWait(Math.max(dueInMs, siteAccounts.genesis.intervalMs));
     await untilDecided(agent, sequence);
   }

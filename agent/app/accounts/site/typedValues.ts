@@ -47,10 +47,11 @@ export function parseTenantText(text: string): Parsed<string> {
 export function intervalOf(
   siteAccounts: Parameters<typeof localText>[0] & { readonly state: { readonly nextInterval: number } },
   text: string,
+  nowMs: number,
   readDate = dateReader([]),
 ): Parsed<IntervalIndex> {
   const { time, genesis, state } = siteAccounts;
-  const read = readTime(text, { time, nowMs: Date.now(), readDate });
+  const read = readTime(text, { time, nowMs, readDate });
   if (!("value" in read)) return read;
   const { form, atMs } = read.value;
   if (atMs < 0 || atMs > state.nextInterval * genesis.intervalMs + MOST_YEARS_AHEAD * YEAR_MS)

@@ -42,6 +42,7 @@ export function streetAccounting(street: StreetAccounts): Accounting {
     round: roundOwed,
     recipients: street.households.map(({ account }) => account),
     intervalMs: genesis.intervalMs,
+    nowMs: modules.nowMs,
     overview: async () => streetOverview(street, issued),
     tariff: async () => tariffInForce(street.state),
     change: (write) => asTreasurer(street, write),
@@ -64,7 +65,7 @@ export function streetAccounting(street: StreetAccounts): Accounting {
       return entry === undefined ? null : documentAt(entry);
     },
     document: async (bill) => documentOf(bill),
-    importTerms: () => assertCurrent(street).then(() => streetImportTerms(street, issued, Date.now())),
+    importTerms: () => assertCurrent(street).then(() => streetImportTerms(street, issued, modules.nowMs())),
     planPayments: (bookings, { unposted = [] }, store) => {
       const further = bookings.length === 0 ? [] : unposted.map((one) => offLedgerContent(street, one));
       return paymentsPlan(street, [...paymentContents(street, bookings), ...further], store);
@@ -121,7 +122,7 @@ export function streetCheck(
 async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: BillOrder): Promise<BillsPlan> {
   const households = [...new Set(order.named?.map((text) => householdOf(street, text)) ?? street.households)];
   const accounts = households.map(({ account }) => account);
-  const run = await planStreetBills(street, issued, { ...order, accounts, nowMs: Date.now() });
+  const run = await planStreetBills(street, issued, { ...order, accounts, nowMs: street.modules.nowMs() });
   const { period } = run;
   const bills = run.bills.map(({ standing, bill }) => ({ standing, bill }));
   const advice = await billAdvice(streetAccounting(street), run);

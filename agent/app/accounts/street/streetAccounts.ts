@@ -33,6 +33,7 @@ export type StreetModules = {
   readonly context: LedgerContext;
   readonly dataDirectory: string;
   readonly env: Environment;
+  readonly nowMs: () => number;
   /** Shows a warning about a write that went ahead. */
   readonly warn?: (warning: string) => void;
 };

@@ -91,7 +91,9 @@ export async function takeOver(
       lastSepaFile: Math.max(has.lastSepaFile, lastSepaFile),
     };
     const movesTo =
-      installs !== null && (await own.pieces()).length > 0 ? `accounts-replaced-${Date.now()}` : null;
+      installs !== null && (await own.pieces()).length > 0
+        ? `accounts-replaced-${street.modules.nowMs()}`
+        : null;
     await order.confirm({ former: treasurer?.gateway ?? null, installs, movesTo, has, last });
     if (installs !== null) await install(own.directory, movesTo);
     await skipLostNumbers(street, has, last);
@@ -169,7 +171,7 @@ async function skipLostNumbers(street: StreetAccounts, has: Numbers, last: Numbe
   if (last.lastBill > has.lastBill)
     await skipBillNumbers(directory, chainId, has.lastBill + 1, last.lastBill);
   if (last.lastSepaFile > has.lastSepaFile) await replaceDurably(join(directory, UNRECONCILED_FILE), "");
-  const createdMs = Date.now();
+  const createdMs = street.modules.nowMs();
   const lost = { createdMs, createdOn: dateAt(street.time, createdMs), creditorId: null, orders: [] };
   const issuer = { name: "", iban: "", bic: null };
   for (let number = has.lastSepaFile + 1; number <= last.lastSepaFile; number += 1)

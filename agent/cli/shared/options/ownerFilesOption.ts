@@ -30,8 +30,8 @@ export function ownerAccessOf(
   };
 }
 
-export function commandAudit(dataDirectory: string, { terminal }: BaseDependencies): Audit {
-  return auditIn(dataDirectory, {}, (_, error) => {
+export function commandAudit(dataDirectory: string, { terminal, nowMs }: BaseDependencies): Audit {
+  return auditIn(dataDirectory, {}, nowMs, (_, error) => {
     if (error !== null)
       terminal.error(`edso: warning: the audit log could not be written (${errnoOf(error)})\n`);
   });

@@ -64,10 +64,15 @@ export function timeOf(
  *
  * @throws AppError `CLI_USAGE`
  */
-export function wantedPeriod({ from, to }: PeriodFlags, time: LocalTime, street: Intervals): WantedPeriod {
+export function wantedPeriod(
+  { from, to }: PeriodFlags,
+  time: LocalTime,
+  street: Intervals,
+  nowMs: number,
+): WantedPeriod {
   return {
-    from: from === undefined ? null : intervalOption("--from", from, time, street),
-    to: to === undefined ? null : intervalOption("--to", to, time, street),
+    from: from === undefined ? null : intervalOption("--from", from, time, street, nowMs),
+    to: to === undefined ? null : intervalOption("--to", to, time, street, nowMs),
   };
 }
 
@@ -77,9 +82,10 @@ export function intervalOption(
   text: string,
   time: LocalTime,
   street: Intervals,
+  nowMs: number,
 ): IntervalIndex {
-  if (NUMBER.test(text)) return numbered(option, text, street);
-  const read = timeIn(["month", "day", "offset"], text, { time, nowMs: Date.now() });
+  if (NUMBER.test(text)) return numbered(option, text, street, nowMs);
+  const read = timeIn(["month", "day", "offset"], text, { time, nowMs });
   if (read !== null && read.date >= "1970")
     return intervalFrom(Math.min(read.atMs, LATEST_MS), street.intervalMs);
   const date = /^\d{4}-\d\d(-\d\d)?/.exec(text)?.[0];
@@ -94,11 +100,16 @@ export function intervalOption(
  * Parses an interval number. Digits that look like a date are accepted only if the street has had that
  * interval.
  */
-function numbered(option: string, text: string, { intervalMs, firstInterval }: Intervals): IntervalIndex {
+function numbered(
+  option: string,
+  text: string,
+  { intervalMs, firstInterval }: Intervals,
+  nowMs: number,
+): IntervalIndex {
   const interval = Number(text);
   const [, year, month = "01", day = "01"] = DATE_IN_DIGITS.exec(text) ?? [];
   const date = `${year}-${month}-${day}`;
-  if (isDate(date) && (interval < firstInterval || interval * intervalMs > Date.now()))
+  if (isDate(date) && (interval < firstInterval || interval * intervalMs > nowMs))
     throw usageError(
       `${option} ${text} is not an interval of this street`,
       `if you mean the day, use ${date}`,

@@ -114,6 +114,7 @@ export async function readEnrolmentFiles(
 export async function readSignedPolicy(
   path: string,
   { intervalMs, firstInterval }: Pick<GenesisBody, "intervalMs" | "firstInterval">,
+  nowMs: number,
 ): Promise<SignedPolicy> {
   const signed = await readSignedFile(path, {
     kind: "a signed policy",
@@ -123,7 +124,7 @@ export async function readSignedPolicy(
   });
   const { from, to } = signed.policy;
   const yearOf = (interval: number) => 1970 + Math.floor((interval * intervalMs) / YEAR_MS);
-  const present = Math.max(firstInterval, Date.now() / intervalMs);
+  const present = Math.max(firstInterval, nowMs / intervalMs);
   if (Math.max(yearOf(from) - yearOf(present), yearOf(firstInterval) - yearOf(to)) <= MAX_YEARS_OFF)
     return signed;
   const seconds = intervalMs / 1_000;

@@ -35,13 +35,15 @@ const RELEASES = { newest: NEWEST_PROTOCOL_VERSION, hinted: 0, stated: () => new
 
 export class Agents {
   readonly #ledger: Ledger;
+  readonly #nowMs: () => number;
   /** The encrypted copy of the accounts, which every gateway can read. */
   readonly #copy = new Map<string, Uint8Array>();
   /** The gateway that may have a change without a revision. */
   #unrecorded: Gateway | null = null;
 
-  constructor(ledger: Ledger) {
+  constructor(ledger: Ledger, nowMs: () => number) {
     this.#ledger = ledger;
+    this.#nowMs = nowMs;
   }
 
   /** Returns the agent of a gateway. It has no queue of changes, and settles a block whenever a command waits for one. */
@@ -79,7 +81,7 @@ export class Agents {
       copyBlock: async (digest) => this.#copy.get(digest) ?? null,
     };
     const status = async () => ({
-      now: new Date(Date.now()).toISOString(),
+      now: new Date(this.#nowMs()).toISOString(),
       settlement: {},
       sync: { behindBy: 0 },
       ledger: { ...ledger.state, base: store.base },

@@ -2,7 +2,7 @@
 import { PdfWriter } from "../../../../agent/app/accounts/document/pdf/pdfWriter.ts";
 import { adjust, billedEnd, billUpTo, correct, reprint, sendOrders } from "./billing.ts";
 import { checkBooks, checkOpenItems } from "./books.ts";
-import { addDays, FIRST_DAY, INTERVAL_MS } from "./calendar.ts";
+import { addDays, FIRST_DAY } from "./calendar.ts";
 import type { Check, Finding } from "./findings.ts";
 import { backUp, handOver, replaceCard } from "./handover.ts";
 import { importStatement } from "./importing.ts";
@@ -17,11 +17,7 @@ export async function simulate(
   stopsAt: (check: Check) => boolean,
 ): Promise<readonly Finding[]> {
   const world = await createWorld(options);
-  const { now } = Date;
   const { lines, widthOf } = PdfWriter.prototype;
-  // Commands read the system clock. Each takes a second, because a SEPA file's message id contains the time.
-  const morningMs = () => (world.operator ? Date.parse(world.today) + INTERVAL_MS : world.ledger.nowMs);
-  Date.now = () => morningMs() + 1_000 * (world.commands % 10_000);
   // Nobody reads the PDFs, and laying out their text would take half of the time.
   Object.assign(PdfWriter.prototype, { lines: () => 0, widthOf: () => 1 });
   try {
@@ -35,7 +31,6 @@ export async function simulate(
     await checkBooks(world);
     return world.findings;
   } finally {
-    Date.now = now;
     Object.assign(PdfWriter.prototype, { lines, widthOf });
   }
 }

@@ -10,7 +10,7 @@ import { type Draw, drawFrom } from "../draw.ts";
 import { Agents, type Gateway } from "./agents.ts";
 import { Audit } from "./audit.ts";
 import { Bank } from "./bank.ts";
-import { addDays, FIRST_DAY } from "./calendar.ts";
+import { addDays, FIRST_DAY, INTERVAL_MS } from "./calendar.ts";
 import type { Finding, Report } from "./findings.ts";
 import { ADMIN, genesisOf, loadIdentity, sitePoints, writeGateway, writeKeys } from "./founding.ts";
 import { Homes } from "./homes.ts";
@@ -92,7 +92,7 @@ export async function createWorld(options: Options): Promise<World> {
     findings,
     report,
     gateways,
-    agents: new Agents(ledger),
+    agents: new Agents(ledger, () => nowMsOf(world)),
     audit: new Audit(oracle, bank, report),
     today: FIRST_DAY,
     importedTo: FIRST_DAY,
@@ -108,6 +108,12 @@ export function treasurerOf({ gateways }: World): Gateway {
   return gateways[0] as Gateway;
 }
 
+/** Returns the time of the commands. Each takes a second, because a SEPA file's message id contains the time. */
+function nowMsOf({ operator, today, ledger, commands }: World): number {
+  const morningMs = operator ? Date.parse(today) + INTERVAL_MS : ledger.nowMs;
+  return morningMs + 1_000 * (commands % 10_000);
+}
+
 /** Runs a command on a gateway. */
 export async function attempt(
   world: World,
@@ -120,6 +126,7 @@ export async function attempt(
     {
       verify,
       loadIdentity,
+      nowMs: () => nowMsOf(world),
       answers: "y",
       agentClient: () => world.agents.of(gateway),
       readerTools: async () => ({ packing: PACKING }) as ReaderTools,
@@ -151,7 +158,7 @@ export function signing({ kind, directory }: World): readonly string[] {
 function drawParties(draw: Draw, { events }: Plan): readonly Party[] {
   const moves = events.filter((event) => event.kind === "move");
   const arrivals = [
-    ...Array.from({ length: HOMES }, (_, home) => ({ home, from: FIRST_DAY })),
+    ...Array.from({ length: HOMES }, (_, home) => ({ home, from: FIRST_DAY, INTERVAL_MS })),
     ...moves.map(({ home, first, vacantDays }) => ({ home, from: addDays(first, vacantDays) })),
   ];
   return arrivals.map(({ home, from }, index) => ({

@@ -120,11 +120,8 @@ async function startBilledStreet(directory: string): Promise<Street> {
     await ok(`street recipient 000${account} --name`, name);
     await ok(`sepa details ${account} --email home${account}@example.org`);
   }
-  const { now } = Date;
-  Date.now = () => VIENNA.instantOf("2026-04-01 12:00");
-  await ok(`bill --all --from ${MONTH.from} --to ${MONTH.to} --yes --out ${directory}/bills`).finally(() => {
-    Date.now = now;
-  });
+  const bill = `bill --all --from ${MONTH.from} --to ${MONTH.to} --yes --out ${directory}/bills`;
+  assert.is((await edso(bill.split(" "), { nowMs: () => VIENNA.instantOf("2026-04-01 12:00") })).error, "");
   await street.nextBlock();
   await street.street.clock.advance(4_000);
   const gatewayAt = async (at: string): Promise<MonthGateway> => ({

@@ -53,10 +53,10 @@ const POLL_MS = 200;
 const LEAD_MS = 8_000;
 /** The limits of systemd/edso-page.service. */
 const PAGE_HEAP = ["--max-old-space-size=160", "--max-semi-space-size=4"];
-const realNow = Date.now;
+/** How far the clocks of the gateways and their meters are ahead of the system time. */
 let offsetMs = 0;
 
-/** Runs `use` with a started gateway. Meanwhile, the clock of this process is set to `MONTH.today`. */
+/** Runs `use` with a started gateway. Its clock is set to `MONTH.today`. */
 export function withMonth<Gateway extends MonthGateway>(
   start: (directory: string) => Promise<Gateway>,
   use: (gateway: Gateway) => Promise<void>,
@@ -66,8 +66,6 @@ export function withMonth<Gateway extends MonthGateway>(
     await mkdir(join(directory, "data"));
     const gateway = await start(directory);
     await use(gateway).finally(gateway.stop);
-  }).finally(() => {
-    Date.now = realNow;
   });
 }
 
@@ -95,10 +93,9 @@ export async function untilFinal(tab: Tab, gateway: MonthGateway): Promise<void>
   }
 }
 
-/** Sets the clock of this process and of the processes that it starts from now on. */
+/** Sets the clock of the simulated meters, and of the processes that start from now on. */
 function setClock(nowMs: number): void {
-  offsetMs = nowMs - realNow();
-  Date.now = () => realNow() + offsetMs;
+  offsetMs = nowMs - Date.now();
 }
 
 /** Runs the demo's house of 24 flats as a real gateway on simulated meters. */
@@ -112,7 +109,7 @@ export async function startHouse(directory: string): Promise<MonthGateway> {
     timeZone: VIENNA.zone,
     report: () => {},
   };
-  const lines = await (await makeDemoSite(plan, REAL_DISK)).startLines();
+  const lines = await (await makeDemoSite(plan, REAL_DISK, () => Date.now() + offsetMs)).startLines();
   const agent = agentClient(join(dataDirectory, "agent.sock"));
   const start = () => started(["start", "--data", dataDirectory, "--no-page"], () => agent.status());
   let child = await start();

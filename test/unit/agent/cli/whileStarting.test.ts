@@ -1,4 +1,4 @@
-import { mkdir } from "node:fs/promises";
+import { mkdir, utimes } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -8,7 +8,7 @@ import type { GatewayPaths } from "../../../../agent/config/settings/partialLoad
 import { AgentError } from "../../../../agent/core/errors.ts";
 import { writeStartNote } from "../../../../agent/files/startNote.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
-import { edso, writeConfig } from "../../../support/commands/cliWorld.ts";
+import { edso, NOW_MS, writeConfig } from "../../../support/commands/cliWorld.ts";
 
 const WHY = "the agent is starting: checking the newest blocks";
 const test = suite("commands while the agent is starting");
@@ -18,6 +18,7 @@ function whileItStarts(use: (data: string, socket: string) => Promise<void>): Pr
     const socket = join(data, "agent.sock");
     await writeConfig(data);
     await writeStartNote(socket, "checking the newest blocks");
+    await utimes(`${socket}.starting`, NOW_MS / 1_000, NOW_MS / 1_000);
     await use(data, socket);
   });
 }
@@ -37,6 +38,7 @@ test("a reader of the ledger says to wait, and keeps its code", () =>
     await mkdir(join(dataDirectory, "ledger"));
     const failing = (code: string) => () => Promise.reject(new AgentError(code));
     const dependencies = {
+      nowMs: () => NOW_MS,
       openLedger: failing("STORE_LOCKED"),
       agentClient: () => ({ status: failing("API_UNREACHABLE") }),
     } as unknown as CliDependencies;

@@ -19,7 +19,7 @@ test("an open dashboard costs one write a day, a new client is written sooner, a
     files.write = async () => void writtenAt.push(minute);
     performance.now = () => minute * 60_000;
     try {
-      const log = await AccessLog.open(files);
+      const log = await AccessLog.open(files, () => 0);
       for (; minute < 2 * MINUTES_A_DAY; minute += 1) {
         log.note(OWNER, "192.0.2.1");
         if (minute === 15) log.note(OWNER, "192.0.2.2");
@@ -28,7 +28,7 @@ test("an open dashboard costs one write a day, a new client is written sooner, a
       files.write = write;
       await log.write();
       assert.is(log.all().length, 2);
-      assert.equal((await AccessLog.open(files)).all(), log.all());
+      assert.equal((await AccessLog.open(files, () => 0)).all(), log.all());
     } finally {
       performance.now = realNow;
     }

@@ -21,7 +21,7 @@ import { readGenesis } from "../../../../../agent/core/membership/readGenesis.ts
 import { learnSealed } from "../../../../../agent/core/membership/sealedDirectory.ts";
 import { verifySignature } from "../../../../../agent/core/signature.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
-import { edso, identityOf } from "../../../../support/commands/cliWorld.ts";
+import { edso, identityOf, NOW_MS } from "../../../../support/commands/cliWorld.ts";
 
 const init = suite("edso init");
 
@@ -262,12 +262,10 @@ admin("begins with the next interval by default, and draws another seed each tim
     const files = await twoEnrolments(root);
     const seeds: string[] = [];
     for (const name of ["a.cbor", "b.cbor"]) {
-      const before = Math.floor(Date.now() / 900_000);
       const run = await edso([...genesisArgs(join(root, name), join(root, "admin")), "--json", ...files]);
-      const after = Math.floor(Date.now() / 900_000);
       const told = run.json();
       assert.is(told.schema, "edso.genesis/1");
-      assert.ok([before + 1, after + 1].includes(Number(told.firstInterval)));
+      assert.is(told.firstInterval, Math.floor(NOW_MS / 900_000) + 1);
       seeds.push(String(told.chainId));
     }
     assert.is.not(seeds[0], seeds[1]);

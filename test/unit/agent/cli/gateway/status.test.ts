@@ -11,7 +11,7 @@ import type { Code } from "../../../../../agent/codes/codes.ts";
 import { writeStartNote } from "../../../../../agent/files/startNote.ts";
 import { ledgerHistory } from "../../../../../agent/services/ledger/ledgerHistory.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
-import { edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
+import { edso, NOW_MS, writeConfig } from "../../../../support/commands/cliWorld.ts";
 import { healthWith, statusAt } from "../../../../support/fakes/fakeAgentView.ts";
 import { NO_CHANGES } from "../../../../support/fakes/memoryChanges.ts";
 import { memoryStore } from "../../../../support/fakes/memoryStore.ts";
@@ -74,6 +74,7 @@ test("says what a starting agent does, unless the note is left from an earlier p
     const socket = join(directory, "agent.sock");
     const ask = () => edso(["status", "--socket", socket], { agentClient });
     await writeStartNote(socket, "checking the newest blocks");
+    await utimes(`${socket}.starting`, NOW_MS / 1_000, NOW_MS / 1_000);
     const starting = await ask();
     assert.is(starting.exit, 69);
     assert.match(

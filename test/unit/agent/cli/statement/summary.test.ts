@@ -11,7 +11,7 @@ import { encodeGenesis } from "../../../../../agent/core/membership/genesis.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { stopped } from "../../../../support/commands/cliStreet.ts";
-import { type CliOverrides, edso, writeConfig } from "../../../../support/commands/cliWorld.ts";
+import { type CliOverrides, edso, NOW_MS, writeConfig } from "../../../../support/commands/cliWorld.ts";
 import {
   ChainBuilder,
   memberNamed,
@@ -101,9 +101,8 @@ test("gives each settled day or month a row, however long the period", async () 
 });
 
 test("is of today without --from, and says so when nothing of it is settled", async () => {
-  const before = Date.now();
   const { from, to } = (await spring.statement("--summary --json")).json() as SummaryView;
-  assert.ok(Date.parse(from) <= Date.now() && before < Date.parse(to) && hourOf(to) - hourOf(from) <= 25);
+  assert.ok(Date.parse(from) <= NOW_MS && NOW_MS < Date.parse(to) && hourOf(to) - hourOf(from) <= 25);
   assert.match((await spring.statement("--summary")).out, "Nothing in this period is settled");
 });
 
