@@ -153,6 +153,16 @@ const IMPURE: readonly (readonly [string, string])[] = [
   ["Eval", 'export const now = eval("Da" + "te");'],
 ];
 
+/** Lines that read the system time in a layer that must be given it. */
+const SYSTEM_TIME: readonly (readonly [string, string])[] = [
+  ["agent/app/accounts/plantedNow.ts", "export const nowMs = Date.now();"],
+  ["agent/app/accounts/plantedDefault.ts", "export const today = (nowMs = Date.now) => nowMs();"],
+  ["agent/cli/shared/plantedDate.ts", "export const at = new Date().toISOString();"],
+  ["agent/cli/shared/plantedCall.ts", "export const at = Date(0);"],
+  ["agent/web/plantedDestructured.ts", "export const { now } = Date;"],
+  ["agent/config/plantedGlobal.ts", "export const nowMs = globalThis.Date.now();"],
+];
+
 /** What ports may not hold. */
 const RUNNING: readonly (readonly [string, string])[] = [
   ["Const", "export const limit = 1;"],
@@ -173,6 +183,7 @@ export const PLANTS: readonly Plant[] = [
     path: `agent/core/metering/planted${name}.ts`,
     source,
   })),
+  ...SYSTEM_TIME.map(([path, source]) => ({ rules: ["system-time"] as const, path, source })),
   ...RUNNING.map(([name, source]) => ({
     rules: ["ports-runtime"] as const,
     path: `agent/ports/planted${name}.ts`,

@@ -1,7 +1,7 @@
 /**
  * Finds violations of the rules in docs/contributing/architecture.md: imports that the table forbids, impure core code,
- * ports with runtime code, libraries imported in the wrong place, cycles, and files that are too long or belong to no
- * layer.
+ * operations that read the system time, ports with runtime code, libraries imported in the wrong place, cycles, and
+ * files that are too long or belong to no layer.
  */
 import { posix } from "node:path";
 import { transformSync } from "esbuild";
@@ -16,6 +16,7 @@ import {
   RANDOM_MEMBERS,
   ROWS,
   type Rule,
+  WITHOUT_SYSTEM_TIME,
 } from "./importTable.ts";
 import { type Import, isMember, readImports } from "./readImports.ts";
 import { type Token, tokens } from "./tokens.ts";
@@ -151,6 +152,7 @@ function fileViolations(file: string, source: string): readonly Violation[] {
     ...(lines > MAX_LINES ? [at("file-length", file, 0, `${lines} lines, more than ${MAX_LINES}`)] : []),
     ...imports.filter(({ specifier }) => specifier === null).map((found) => computed(file, found)),
     ...(file.startsWith("agent/core/") ? impureNames(file, tokens(source)) : []),
+    ...(WITHOUT_SYSTEM_TIME.test(file) ? systemTimeReads(file, tokens(source)) : []),
     ...(file.startsWith("agent/ports/") ? runningPort(file, source) : []),
     ...(file === MAIN ? compatFirst(imports) : []),
   ];
@@ -170,6 +172,24 @@ function isImpure(all: readonly Token[], place: number): boolean {
   if (text === "Math") return next !== ".";
   if (text === "import") return next === ".";
   return FORBIDDEN_IN_CORE.has(text) && !isMember(all, place) && !isKey(all, place);
+}
+
+function systemTimeReads(file: string, all: readonly Token[]): readonly Violation[] {
+  return all.flatMap((token, place) => {
+    if (token.kind !== "word" || token.text !== "Date" || isKey(all, place) || convertsTime(all, place))
+      return [];
+    return [
+      at("system-time", file, token.line, "may not read the system time; take `nowMs` as a dependency"),
+    ];
+  });
+}
+
+/** Returns true for `Date.parse`, `Date.UTC`, and `new Date` with an argument. None of them reads the clock. */
+function convertsTime(all: readonly Token[], place: number): boolean {
+  const next = all[place + 1]?.text;
+  const afterNext = all[place + 2]?.text;
+  if (next === ".") return afterNext === "parse" || afterNext === "UTC";
+  return all[place - 1]?.text === "new" && next === "(" && afterNext !== ")";
 }
 
 /** Returns true for the name of a property or parameter (`{ process: 1 }`), and false for a branch (`a ? Date : b`). */

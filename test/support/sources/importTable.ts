@@ -35,6 +35,7 @@ export const RULES = [
   "cli-order",
   "consensus-opaque",
   "core-pure",
+  "system-time",
   "ports-runtime",
   "main-imported",
   "compat-first",
@@ -397,6 +398,9 @@ export const FORBIDDEN_IN_CORE: ReadonlySet<string> = new Set(
     "async await Promise fetch crypto WebSocket Worker",
   ].flatMap((names) => names.split(" ")),
 );
+
+/** The layers that get the time from the composition layer, so that a test can choose it. */
+export const WITHOUT_SYSTEM_TIME = /^agent\/(app|cli|web|config)\//;
 
 /** Methods that draw random numbers, on any object. */
 export const RANDOM_MEMBERS: ReadonlySet<string> = new Set(
