@@ -7,12 +7,11 @@ import { ledgersMovedAside, quarantineLedger } from "../../../agent/adapters/sto
 import type { LedgerStore } from "../../../agent/ports/ledgerStore.ts";
 import { ledgerAtStart } from "../../../agent/services/ledgerAtStart.ts";
 import { type RunStart, type SupervisedRuns, superviseRuns } from "../../../agent/services/supervisor.ts";
+import type { FakeClock } from "../fakes/fakeClock.ts";
 import { MemoryStreet, type StreetOptions } from "./memoryStreet.ts";
 
 /** The name of that gateway. */
 export const LEVEL_GATEWAY = "dep1";
-/** The fake time between two waits for the real disk. */
-const STEP_MS = 25;
 
 /** A street of which one gateway has a real ledger. */
 export class LevelStreet {
@@ -43,19 +42,17 @@ export class LevelStreet {
 
   /** Starts the gateway as the composition root does. */
   begin(): Promise<SupervisedRuns> {
+    const { clock } = this.street;
     return superviseRuns({
-      begin: (start) => this.#begin(start),
-      setAside: () => quarantineLedger(this.directory, this.street.clock.nowMs()),
+      begin: (start) => clock.hold(this.#begin(start)),
+      setAside: () => clock.hold(quarantineLedger(this.directory, clock.nowMs())),
       logger: this.gateway.log,
     });
   }
 
-  /** Lets time pass slowly enough for a real disk. */
-  async pass(fakeMs: number): Promise<void> {
-    for (let passedMs = 0; passedMs < fakeMs; passedMs += STEP_MS) {
-      await this.street.clock.advance(STEP_MS);
-      await new Promise((resolve) => setTimeout(resolve, 1));
-    }
+  /** Lets time pass. The clock stands still while the real disk works, so the disk's speed has no effect. */
+  pass(fakeMs: number): Promise<void> {
+    return this.street.clock.advance(fakeMs);
   }
 
   /** Returns the names of the damaged ledgers that the gateway has moved aside. */
@@ -69,7 +66,7 @@ export class LevelStreet {
     this.#start = start;
     try {
       store = await this.#ledgerAtStart(store, start);
-      this.#store = this.wrap(store);
+      this.#store = this.wrap(holdingClock(store, this.street.clock));
       this.#setAside = (await this.aside()).length;
       await this.street.restart(LEVEL_GATEWAY);
     } catch (error) {
@@ -96,4 +93,18 @@ export class LevelStreet {
       logger,
     });
   }
+}
+
+/** Returns a store whose every call keeps the clock from advancing until it has finished. */
+function holdingClock(store: LedgerStore, clock: FakeClock): LedgerStore {
+  return new Proxy(store, {
+    get(target, name) {
+      const member = Reflect.get(target, name);
+      if (typeof member !== "function") return member;
+      return (...args: unknown[]) => {
+        const result = member.apply(target, args);
+        return result instanceof Promise ? clock.hold(result) : result;
+      };
+    },
+  });
 }
