@@ -12,7 +12,7 @@ import { microCoins } from "../../../agent/core/units.ts";
 import { writeStartNote } from "../../../agent/files/startNote.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { type CliOverrides, edso } from "../../support/commands/cliWorld.ts";
-import { type Office, withOffice } from "../../support/commands/office.ts";
+import { clientWithBlocks, type Office, withOffice } from "../../support/commands/office.ts";
 import { testContext, testEnrolment } from "../../support/ledger/chainBuilder.ts";
 import { byAdmin } from "../../support/ledger/governedChain.ts";
 import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
@@ -26,16 +26,9 @@ const PRICED: Partial<StreetOptions> = {
 };
 
 /** Submits and waits, while intervals pass. */
-async function submitted({ ask, street }: Office, path: string) {
-  let isOver = false;
-  const run = ask("submit", path, "--wait").finally(() => {
-    isOver = true;
-  });
-  while (!isOver) {
-    await new Promise((resolve) => setTimeout(resolve, 100));
-    await street.pass(1, {});
-  }
-  return run;
+function submitted(office: Office, path: string) {
+  const client = clientWithBlocks(office);
+  return edso(["submit", path, "--wait", "--socket", office.file("socket")], { agentClient: () => client });
 }
 
 test("a month's dues are paid, the payment bounces, and statement, block and dues say so", () =>

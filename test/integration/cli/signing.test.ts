@@ -8,7 +8,7 @@ import { toHex } from "../../../agent/core/bytes.ts";
 import { MAX_WAITING_PER_SIGNER } from "../../../agent/core/ledger/state/transaction.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { type CliOverrides, edso, identityOf } from "../../support/commands/cliWorld.ts";
-import { keys, type Office, withOffice } from "../../support/commands/office.ts";
+import { clientWithBlocks, keys, type Office, withOffice } from "../../support/commands/office.ts";
 import { policyFileText } from "../../support/commands/policyText.ts";
 import { testEnrolment, testGenesis } from "../../support/ledger/chainBuilder.ts";
 import type { StreetOptions } from "../../support/streets/memoryStreet.ts";
@@ -32,11 +32,10 @@ async function signed(office: Office, ...args: readonly string[]) {
   return out;
 }
 
-/** Lets the street produce blocks until the command ends. */
-async function withBlocks<Result>({ street }: Office, command: Promise<Result>): Promise<Result> {
-  const pause = () => new Promise<null>((resolve) => setTimeout(resolve, 100, null));
-  while ((await Promise.race([command, pause()])) === null) await street.pass(1, {});
-  return command;
+/** Runs a command with `--wait`, while the street produces blocks. */
+function runAndWait(office: Office, args: readonly string[], overrides: CliOverrides) {
+  const client = clientWithBlocks(office);
+  return run(office, [...args, "--wait"], { ...overrides, agentClient: () => client });
 }
 
 async function issued(office: Office) {
@@ -79,7 +78,7 @@ test("shows, asks, submits and reports the block, and signs nothing without a ye
     assert.is(unseen.errorJson().code, "SIGNING_UNCONFIRMED");
     assert.equal(events, ["Sign this? [y/N] "]);
 
-    const done = await withBlocks(office, run(office, [...issue(7), "--wait"], { answers: "y" }));
+    const done = await runAndWait(office, issue(7), { answers: "y" });
     assert.match(
       done.out,
       /transaction 1 of the GridAdmin: issue 7 \w+ to dep1\..*took effect in block \d+/s,
@@ -190,13 +189,10 @@ test("submits all the policies of a long period after one question", () =>
     const { policies } = JSON.parse(checked.out);
     assert.ok(policies.length > MAX_WAITING_PER_SIGNER, `${policies.length}`);
     const asked: string[] = [];
-    const done = await withBlocks(
-      office,
-      run(office, ["policy", "sign", path, ...AS_ADMIN, "--wait"], {
-        answers: "y",
-        onQuestion: (question) => asked.push(question),
-      }),
-    );
+    const done = await runAndWait(office, ["policy", "sign", path, ...AS_ADMIN], {
+      answers: "y",
+      onQuestion: (question) => asked.push(question),
+    });
     assert.equal([done.error, asked.length], ["", 1]);
     assert.is(done.out.match(/took effect/g)?.length, policies.length);
     assert.is((await agentClient(office.file("socket")).policies()).policies.length, policies.length);

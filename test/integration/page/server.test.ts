@@ -3,6 +3,7 @@
  * and after a restart.
  */
 
+import { EventEmitter, once } from "node:events";
 import { existsSync } from "node:fs";
 import { readFile, stat, writeFile } from "node:fs/promises";
 import { request } from "node:http";
@@ -242,17 +243,29 @@ test("the idle server stops only in a street in which every home has its genesis
     const founding = new FakeFounding(directory);
     let waiting = 1;
     const asked: string[] = [];
+    // Each check for idleness reads the gateway's place.
+    const checks = new EventEmitter();
+    const own = founding.own.bind(founding);
+    founding.own = () => {
+      checks.emit("check");
+      return own();
+    };
+    /** Resolves once a check has begun and ended, which the start of the next one shows. */
+    const checked = async () => {
+      await once(checks, "check");
+      await once(checks, "check");
+      return "needed";
+    };
     const outstanding = async () => {
       asked.push(founding.place.kind);
       return waiting;
     };
     await withPage({ directory, founding, outstanding, options: { idleMs: 20 } }, async ({ server }) => {
       const isIdle = server.idle.then(() => "idle");
-      const soon = () => new Promise((resolve) => setTimeout(() => resolve("needed"), 100));
-      assert.is(await Promise.race([isIdle, soon()]), "needed");
+      assert.is(await Promise.race([isIdle, checked()]), "needed");
       const member = { name: "haus-5", member: "meter1a" as never, microgridId: "street", members: [] };
       founding.place = { kind: "member", ...member, code: "3RWD-8HTN" };
-      assert.is(await Promise.race([isIdle, soon()]), "needed");
+      assert.is(await Promise.race([isIdle, checked()]), "needed");
       waiting = 0;
       assert.is(await isIdle, "idle");
       assert.equal([...new Set(asked)], ["member"]);

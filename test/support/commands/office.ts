@@ -4,6 +4,7 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
+import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { eventLog } from "../fakes/eventLog.ts";
@@ -48,6 +49,27 @@ async function officeIn(directory: string, street: MemoryStreet) {
     return signed.out;
   };
   return { street, read, file, ask, sign, admin, settle };
+}
+
+/** Returns a client for one command. Once that has submitted something, three intervals pass at each of its polls. */
+export function clientWithBlocks({ street, file }: Office): LocalApi {
+  const api = agentClient(file("socket"));
+  let hasSubmitted = false;
+  return {
+    ...api,
+    submit: (...given) => {
+      hasSubmitted = true;
+      return api.submit(...given);
+    },
+    submitChanges: (...given) => {
+      hasSubmitted = true;
+      return api.submitChanges(...given);
+    },
+    status: async () => {
+      if (hasSubmitted) await street.pass(3, {});
+      return api.status();
+    },
+  };
 }
 
 export type Office = Awaited<ReturnType<typeof officeIn>>;
