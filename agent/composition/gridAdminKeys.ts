@@ -4,6 +4,7 @@
  */
 import { createKeys, generateKeys, loadKeys } from "../adapters/signer/keyFiles.ts";
 import { openAdminKey, sealAdminKey } from "../app/admin/sealedAdminKey.ts";
+import { SCRYPT_COST } from "../app/backup/scryptCost.ts";
 import type { GeneratedAdminKeys } from "../app/founding/foundingOptions.ts";
 import type { Identity } from "../ports/signer.ts";
 import { identityOf } from "./identity.ts";
@@ -11,7 +12,7 @@ import { identityOf } from "./identity.ts";
 /** Generates new keys, which can sign and can be encrypted with a passphrase. */
 export function generateAdmin(): GeneratedAdminKeys {
   const keys = generateKeys();
-  return { identity: identityOf(keys), seal: (passphrase) => sealAdminKey(keys, passphrase) };
+  return { identity: identityOf(keys), seal: (passphrase) => sealAdminKey(keys, passphrase, SCRYPT_COST) };
 }
 
 /**
@@ -32,7 +33,7 @@ export async function loadAdmin(directory: string): Promise<Identity> {
  * Encrypts the keys in `directory` with a passphrase, and returns the file contents for {@link openAdmin}.
  */
 export async function sealAdminKeys(directory: string, passphrase: string): Promise<Uint8Array> {
-  return sealAdminKey(await loadKeys(directory), passphrase);
+  return sealAdminKey(await loadKeys(directory), passphrase, SCRYPT_COST);
 }
 
 /** Decrypts a GridAdmin key file and stores its keys in a new key directory. */

@@ -3,6 +3,7 @@
  * of them only when a command calls it.
  */
 import manifest from "../../package.json" with { type: "json" };
+import { SCRYPT_COST } from "../app/backup/scryptCost.ts";
 import { run } from "../cli/program.ts";
 import { type BaseDependencies, withMeters } from "../cli/shared/dependencies.ts";
 import { processTerminal } from "../cli/shared/terminal/terminal.ts";
@@ -21,6 +22,7 @@ const keyFiles = () => import("../adapters/signer/keyFiles.ts");
 const dependencies: BaseDependencies = {
   ...GATEWAY_ACCESS,
   version: manifest.version,
+  scryptCost: SCRYPT_COST,
   terminal: processTerminal(process.env),
   loadVerify: async () => (await import("../adapters/signer/batchVerify.ts")).batchVerify(),
   loadMeterCatalog: async () => (await import("./meterCatalog.ts")).METER_CATALOG,

@@ -2,6 +2,7 @@
 
 import { bytes, type Decoder, decode, encode, oneOf, tuple } from "../../core/codec.ts";
 import { weaknessOf } from "../backup/passphraseText.ts";
+import type { ScryptCost } from "../backup/scryptCost.ts";
 import { checkSealed, seal, unseal } from "../backup/sealedFile.ts";
 import { AppError, type AppErrorCode } from "../failures/appError.ts";
 
@@ -25,10 +26,14 @@ const CODES: Partial<Record<AppErrorCode, AppErrorCode>> = {
  *
  * @throws AppError `BACKUP_PASSPHRASE_WEAK`
  */
-export async function sealAdminKey(secrets: AdminSecrets, passphrase: string): Promise<Uint8Array> {
+export async function sealAdminKey(
+  secrets: AdminSecrets,
+  passphrase: string,
+  cost: ScryptCost,
+): Promise<Uint8Array> {
   const why = weaknessOf(passphrase, "");
   if (why !== null) throw new AppError("BACKUP_PASSPHRASE_WEAK", { why });
-  return seal(encode([KIND, secrets.ledger, secrets.transport, secrets.records]), passphrase);
+  return seal(encode([KIND, secrets.ledger, secrets.transport, secrets.records]), passphrase, cost);
 }
 
 /**

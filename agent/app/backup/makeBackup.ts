@@ -10,6 +10,7 @@ import type { OpenLedger } from "../ledger/source.ts";
 import { encodeContents, gatherFiles, KEYS_DIRECTORY, readContents } from "./contents.ts";
 import { accountsPaths, encodeFullContents, encodeWithAccounts } from "./fullContents.ts";
 import { stateOfGateway } from "./gatewayState.ts";
+import type { ScryptCost } from "./scryptCost.ts";
 import { seal } from "./sealedFile.ts";
 import { sealStream } from "./sealedStream.ts";
 import { FORMATS } from "./sealing.ts";
@@ -19,6 +20,7 @@ export type BackupSource = {
   readonly config: Config;
   /** The version of edso. */
   readonly version: string;
+  readonly scryptCost: ScryptCost;
   readonly nowMs: () => number;
   loadIdentity(directory: string): Promise<Identity>;
 };
@@ -52,7 +54,7 @@ export type WrittenBackup = {
  * @throws FileError, ConfigError, SignerError
  */
 export async function prepareBackup(source: BackupSource): Promise<PreparedBackup> {
-  const { configFile, config, version } = source;
+  const { configFile, config, version, scryptCost } = source;
   const { name, dataDirectory } = config;
   await source.loadIdentity(join(dataDirectory, KEYS_DIRECTORY));
   // The state is read before the files, so that a change during the backup counts as missing from it.
@@ -65,7 +67,13 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
     names: files.map(([file]) => file),
     async *write(passphrase, ledger) {
       const paths: string[] = [];
-      const part = { first, dataDirectory, passphrase, onFile: (path: string) => void paths.push(path) };
+      const part = {
+        first,
+        dataDirectory,
+        passphrase,
+        scryptCost,
+        onFile: (path: string) => void paths.push(path),
+      };
       const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
       return { paths, height: newest, record: { madeAtMs, isFull: ledger !== null, state } };
     },
@@ -76,6 +84,7 @@ type Part = {
   readonly first: Uint8Array;
   readonly dataDirectory: string;
   readonly passphrase: string;
+  readonly scryptCost: ScryptCost;
   readonly onFile: (path: string) => void;
 };
 
@@ -83,15 +92,22 @@ async function* smallFile({
   first,
   dataDirectory,
   passphrase,
+  scryptCost,
   onFile,
 }: Part): AsyncGenerator<Uint8Array, null> {
-  if ((await accountsPaths(dataDirectory)).length === 0) yield await seal(first, passphrase);
-  else yield* sealStream(encodeWithAccounts(first, dataDirectory, onFile), passphrase, FORMATS.withAccounts);
+  if ((await accountsPaths(dataDirectory)).length === 0) yield await seal(first, passphrase, scryptCost);
+  else
+    yield* sealStream(
+      encodeWithAccounts(first, dataDirectory, onFile),
+      passphrase,
+      scryptCost,
+      FORMATS.withAccounts,
+    );
   return null;
 }
 
 async function* fullFile(
-  { first, dataDirectory, passphrase, onFile }: Part,
+  { first, dataDirectory, passphrase, scryptCost, onFile }: Part,
   { source, context, watch }: BackupLedger,
 ): AsyncGenerator<Uint8Array, number> {
   const head = await source.head();
@@ -99,6 +115,6 @@ async function* fullFile(
   const base = height(head?.base ?? 0);
   const items = exportBytes(source, context, { from: 1, to: newest, base });
   const ledger = watch?.(items, newest - base) ?? items;
-  yield* sealStream(encodeFullContents(first, dataDirectory, ledger, onFile), passphrase);
+  yield* sealStream(encodeFullContents(first, dataDirectory, ledger, onFile), passphrase, scryptCost);
   return newest;
 }

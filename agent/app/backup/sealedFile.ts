@@ -1,6 +1,7 @@
 /** Encrypts and decrypts a small file with a passphrase, in memory. */
 import { createHash } from "node:crypto";
 import { AppError } from "../failures/appError.ts";
+import type { ScryptCost } from "./scryptCost.ts";
 import {
   beginSealing,
   beginUnsealing,
@@ -17,8 +18,8 @@ import {
 export const MAX_SEALED_BYTES = 33_554_432;
 
 /** Encrypts `content` with a passphrase and returns the whole file. */
-export async function seal(content: Uint8Array, passphrase: string): Promise<Uint8Array> {
-  const { header, cipher } = await beginSealing(FORMATS.small, passphrase);
+export async function seal(content: Uint8Array, passphrase: string, cost: ScryptCost): Promise<Uint8Array> {
+  const { header, cipher } = await beginSealing(FORMATS.small, passphrase, cost);
   const sealed = Buffer.concat([header, cipher.update(content), cipher.final(), cipher.getAuthTag()]);
   return Buffer.concat([sealed, hashOf(sealed)]);
 }

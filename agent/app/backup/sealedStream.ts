@@ -1,6 +1,7 @@
 /** Encrypts and decrypts a file of any length with a passphrase, as a stream. */
 import { createHash } from "node:crypto";
 import { streamInputFile } from "../../files/inputFile.ts";
+import type { ScryptCost } from "./scryptCost.ts";
 import {
   beginSealing,
   beginUnsealing,
@@ -27,9 +28,10 @@ export type CheckedFile = {
 export async function* sealStream(
   content: AsyncIterable<Uint8Array>,
   passphrase: string,
+  cost: ScryptCost,
   format: number = FORMATS.full,
 ): AsyncGenerator<Uint8Array, void> {
-  const { header, cipher } = await beginSealing(format, passphrase);
+  const { header, cipher } = await beginSealing(format, passphrase, cost);
   const hash = createHash("sha256");
   const hashed = (piece: Uint8Array): Uint8Array => {
     hash.update(piece);

@@ -20,6 +20,7 @@ import {
   scrypt,
 } from "node:crypto";
 import { AppError } from "../failures/appError.ts";
+import type { ScryptCost } from "./scryptCost.ts";
 
 /**
  * Format 1 holds one CBOR item and is read into memory. The others hold records, and are streamed: format 2 is a full
@@ -39,13 +40,6 @@ export const HEADER_BYTES = NONCE_AT + NONCE_BYTES;
 export const TAG_BYTES = 16;
 export const HASH_BYTES = 32;
 
-/**
- * The scrypt cost. Each guess takes 64 MiB and two passes. The source lists this beside one pass with 128 MiB,
- * which earlier releases wrote and which is nearly a third of a small board's memory.
- *
- * @source OWASP Password Storage Cheat Sheet, "scrypt"
- */
-const COST = { log2N: 16, r: 8, p: 2 } as const;
 /** The highest scrypt cost that a file may demand: 256 MiB of memory, and four passes. */
 const MAX_MEMORY_BYTES = 2 * 128 * 8 * 2 ** 17;
 const MAX_PASSES = 4;
@@ -58,16 +52,15 @@ export type SealedOutline = {
   readonly matchesHash: boolean;
 };
 
-type Cost = { readonly log2N: number; readonly r: number; readonly p: number };
-
 /** Returns the header of a new file, and the cipher for its content. */
 export async function beginSealing(
   format: number,
   passphrase: string,
+  cost: ScryptCost,
 ): Promise<{ readonly header: Buffer; readonly cipher: CipherGCM }> {
   const salt = randomBytes(SALT_BYTES);
   const nonce = randomBytes(NONCE_BYTES);
-  const header = Buffer.concat([MAGIC, Buffer.of(format, COST.log2N, COST.r, COST.p), salt, nonce]);
+  const header = Buffer.concat([MAGIC, Buffer.of(format, cost.log2N, cost.r, cost.p), salt, nonce]);
   const cipher = createCipheriv(CIPHER, await keyOf(header, passphrase), nonce).setAAD(header);
   return { header, cipher };
 }
@@ -144,15 +137,15 @@ export function damaged(path: string, why: string): AppError {
   return new AppError("BACKUP_DAMAGED", { why: `${path}: ${why}` });
 }
 
-function costOf(header: Uint8Array): Cost {
+function costOf(header: Uint8Array): ScryptCost {
   const [log2N = 0, r = 0, p = 0] = header.subarray(COST_AT, SALT_AT);
   return { log2N, r, p };
 }
 
-function isAcceptableCost({ log2N, r, p }: Cost): boolean {
+function isAcceptableCost({ log2N, r, p }: ScryptCost): boolean {
   return log2N > 0 && r > 0 && p > 0 && p <= MAX_PASSES && memoryOf({ log2N, r }) <= MAX_MEMORY_BYTES;
 }
 
-function memoryOf({ log2N, r }: Pick<Cost, "log2N" | "r">): number {
+function memoryOf({ log2N, r }: Pick<ScryptCost, "log2N" | "r">): number {
   return 128 * r * 2 ** log2N;
 }

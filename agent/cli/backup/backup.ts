@@ -39,7 +39,7 @@ export function backupCommand(dependencies: MeterDependencies): Command {
 }
 
 async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<void> {
-  const { version, terminal, env, loadIdentity, nowMs } = dependencies;
+  const { version, terminal, env, loadIdentity, nowMs, scryptCost } = dependencies;
   const { out: path } = flags;
   const config = configOf(flags, dependencies);
   if (existsSync(path)) throw new AppError("CLI_FILE_EXISTS", { path });
@@ -49,6 +49,7 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
     version,
     loadIdentity,
     nowMs,
+    scryptCost,
   });
   const passphrase = await newPassphrase(flags, terminal, config.name);
   const watch: BackupLedger["watch"] = (items, total) =>

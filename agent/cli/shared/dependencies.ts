@@ -3,6 +3,7 @@
  * the local API.
  */
 
+import type { ScryptCost } from "../../app/backup/scryptCost.ts";
 import type { GatewayAccess, MeterAccess, MeterCatalog } from "../../app/dependencies.ts";
 import type { AskRegion } from "../../app/region/planLink.ts";
 import type { AgentSettings } from "../../app/settings/agentSettings.ts";
@@ -126,6 +127,7 @@ export type MeterDependencies = CliDependencies & MeterAccess;
 export interface BaseDependencies extends GatewayAccess {
   readonly version: string;
   readonly terminal: Terminal;
+  readonly scryptCost: ScryptCost;
   loadVerify(): Promise<Verify>;
   loadMeterCatalog(): Promise<MeterCatalog>;
   /**

@@ -4,6 +4,7 @@ import manifest from "../../../package.json" with { type: "json" };
 import { agentClient } from "../../adapters/http/client.ts";
 import { loadKeys } from "../../adapters/signer/keyFiles.ts";
 import { nodeVerifier } from "../../adapters/signer/nodeVerifier.ts";
+import { SCRYPT_COST } from "../../app/backup/scryptCost.ts";
 import { loadGatewayPaths } from "../../config/settings/partialLoad.ts";
 import type { RecoveryModules } from "../../web/recovery/recoveryModules.ts";
 import { configIn, socketOf } from "../founding.ts";
@@ -15,6 +16,7 @@ const gridAdminKeys = () => import("../gridAdminKeys.ts");
 export function recoveryModules({ dataDirectory, configFile }: PagePlace): RecoveryModules {
   return {
     version: manifest.version,
+    scryptCost: SCRYPT_COST,
     configFile: () => configFile ?? configIn(dataDirectory),
     agent: () =>
       agentClient(

@@ -3,6 +3,7 @@ import { Command } from "commander";
 import { openSigner } from "../../adapters/signer/fileSigner.ts";
 import { createKeys, loadKeys } from "../../adapters/signer/keyFiles.ts";
 import { openAdminKey, sealAdminKey } from "../../app/admin/sealedAdminKey.ts";
+import { SCRYPT_COST } from "../../app/backup/scryptCost.ts";
 import type { KeyDependencies } from "../../cli/shared/keys/keyDependencies.ts";
 import { publicKeyCommands } from "../../cli/shared/keys/publicKeyCommands.ts";
 import { sealCommand } from "../../cli/shared/keys/seal.ts";
@@ -14,7 +15,8 @@ export function adminCommand({ terminal }: RegionDependencies): Command {
     terminal,
     createKeys,
     loadIdentity: async (directory) => openSigner((await loadKeys(directory)).ledger),
-    sealAdminKeys: async (directory, passphrase) => sealAdminKey(await loadKeys(directory), passphrase),
+    sealAdminKeys: async (directory, passphrase) =>
+      sealAdminKey(await loadKeys(directory), passphrase, SCRYPT_COST),
     unsealAdminKeys: async (sealed, passphrase, directory) => {
       await createKeys(directory, await openAdminKey(sealed, passphrase));
     },

@@ -2,12 +2,14 @@
 
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { RestoreTools } from "../../app/backup/restoreGateway.ts";
+import type { ScryptCost } from "../../app/backup/scryptCost.ts";
 import type { GeneratedAdminKeys } from "../../app/founding/foundingOptions.ts";
 import type { RecordPacking } from "../../ports/records.ts";
 import type { Identity } from "../../ports/signer.ts";
 
 export type RecoveryModules = Omit<RestoreTools, "readExport"> & {
   readonly version: string;
+  readonly scryptCost: ScryptCost;
   /** Returns the path of the configuration, or null if there is none yet. */
   configFile(): string | null;
   agent(): LocalApi;

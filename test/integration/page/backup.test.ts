@@ -48,6 +48,7 @@ test("a backup needs the password once there is one, and its code is then shown 
       const onSheet = async () => openCode((await post("code", {}, { phoneKey })).sealedCode);
       const first = await backUp();
       assert.match(first.code ?? "", /^(\w{4}-){4}\w{4}$/);
+      assert.equal([...first.file.subarray(13, 16)], [16, 8, 2], "the header states the real cost of scrypt");
       assert.is(await onSheet(), first.code);
       assert.is(await sendPiece(first.file, 0, first.file.length), "RESTORE_NOT_EMPTY");
       await rm(join(directory, "enrolment.cbor"));

@@ -16,6 +16,7 @@ import { managerOf } from "../../support/accounts/accountsManager.ts";
 import { type BilledStreet, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { expectedBills } from "../../support/browser/month/expectedBills.ts";
+import { CHEAP_SCRYPT } from "../../support/fakes/cheapScrypt.ts";
 import { emptyOutboxDisk } from "../../support/fakes/memoryOutbox.ts";
 import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";
 import { enrolmentOf, secretKeyOf } from "../../support/streets/memoryStreet.ts";
@@ -77,7 +78,7 @@ async function run(billed: BilledStreet, root: string): Promise<void> {
   await writeFile(join(old, "enrolment.cbor"), encode(cborEnrolment(enrolmentOf(TREASURER))));
   await billed.serve(old, TREASURER);
   const sealedKey = Buffer.from(
-    await sealAdminKey(keysWith(secretKeyOf("grid-admin")), ADMIN_PASSPHRASE),
+    await sealAdminKey(keysWith(secretKeyOf("grid-admin")), ADMIN_PASSPHRASE, CHEAP_SCRYPT),
   ).toString("base64");
   const handedOver = { backup: Buffer.alloc(0), code: "", spare: { file: "", publicKey: "" } };
   let february: Bills = [];

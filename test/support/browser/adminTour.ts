@@ -11,6 +11,7 @@ import { en } from "../../../agent/ui/admin/texts/en.ts";
 import { de as deSetup } from "../../../agent/ui/texts/de.ts";
 import { en as enSetup } from "../../../agent/ui/texts/en.ts";
 import { freePorts } from "../base/freePorts.ts";
+import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { type CommandStreet, withCommandStreet } from "../processes/commandStreet.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../processes/edsoProcess.ts";
 import { Browser, PASSWORD } from "../web/accessWorld.ts";
@@ -41,7 +42,7 @@ export function adminTour(
     await street.found(HOMES);
     await writeFile(
       street.path("key.edso"),
-      await sealAdminKey(await loadKeys(street.path("admin")), PASSPHRASE),
+      await sealAdminKey(await loadKeys(street.path("admin")), PASSPHRASE, CHEAP_SCRYPT),
     );
     await Promise.all(HOMES.map((name) => street.start(name)));
     const pages: EdsoProcess[] = [];

@@ -17,6 +17,7 @@ import { en } from "../../../agent/ui/backup/texts/en.ts";
 import { enAdvice } from "../../../agent/ui/backup/texts/enAdvice.ts";
 import { de as deWizard } from "../../../agent/ui/texts/de.ts";
 import { en as enWizard } from "../../../agent/ui/texts/en.ts";
+import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { type CommandStreet, withCommandStreet } from "../processes/commandStreet.ts";
 import { Browser, PASSWORD } from "../web/accessWorld.ts";
 import { OWN_CODE } from "../web/pageWorld.ts";
@@ -84,7 +85,7 @@ async function startFounder(street: CommandStreet): Promise<string> {
   const config = street.path(HOME, "edso.yaml");
   await symlink(port, street.path("old-adapter"));
   await writeFile(config, (await readFile(config, "utf8")).replace(port, street.path("old-adapter")));
-  const sealed = await sealAdminKey(await loadKeys(street.path("admin")), ADMIN_PASSPHRASE);
+  const sealed = await sealAdminKey(await loadKeys(street.path("admin")), ADMIN_PASSPHRASE, CHEAP_SCRYPT);
   await writeFile(street.path(HOME, "grid-admin.sealed"), sealed);
   await street.start(HOME);
   return port;

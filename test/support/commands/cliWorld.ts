@@ -18,6 +18,7 @@ import type { MeterReadOut } from "../../../agent/ports/meter.ts";
 import type { Identity } from "../../../agent/ports/signer.ts";
 import { DEFINITION_GRAMMAR, definitionSummary } from "../../../drivers/commissioning/definitionSummary.ts";
 import { defineMeter } from "../../../drivers/definition/definition.ts";
+import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { publicKeyOf, signMessage } from "../ledger/fixtureSignatures.ts";
 import { heldToSchemas } from "./heldToSchemas.ts";
 
@@ -156,6 +157,7 @@ function fakeDependencies(): Omit<
   return {
     version: "1.2.3",
     env: {},
+    scryptCost: CHEAP_SCRYPT,
     nowMs: () => NOW_MS,
     verify: nodeVerifier().verify,
     machine: SOUND_MACHINE,

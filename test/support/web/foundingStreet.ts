@@ -28,6 +28,7 @@ import type { Announcement, Neighbourhood, SeenGateway } from "../../../agent/po
 import { kindInfo } from "../../../drivers/commissioning/definitionSummary.ts";
 import { KNOWN_METERS } from "../../../drivers/registry.ts";
 import { edso } from "../commands/cliWorld.ts";
+import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { type eventLog as EventLog, eventLog } from "../fakes/eventLog.ts";
 import { identityOf, REAL_DISK } from "../storage/realDisk.ts";
 
@@ -40,7 +41,7 @@ const clock = systemClock({ trust: "assume" });
 export const SEALED_KEYS: Pick<FoundingOptions, "drawAdmin" | "openAdmin"> = {
   drawAdmin: () => {
     const keys = generateKeys();
-    return { identity: identityOf(keys), seal: (passphrase) => sealAdminKey(keys, passphrase) };
+    return { identity: identityOf(keys), seal: (passphrase) => sealAdminKey(keys, passphrase, CHEAP_SCRYPT) };
   },
   openAdmin: async (sealed, passphrase) => identityOf(await openAdminKey(sealed, passphrase)),
 };

@@ -6,6 +6,7 @@ import { currentGridAdmin } from "../../../agent/app/founding/gridAdminSuccessio
 import { publicKeyOf } from "../../../agent/core/signature.ts";
 import type { PriceModules } from "../../../agent/web/prices/priceModules.ts";
 import { type Office, withOffice } from "../commands/office.ts";
+import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { type StreetOptions, secretKeyOf } from "../streets/memoryStreet.ts";
 import { SEALED_KEYS } from "./foundingStreet.ts";
 import { householdIn, type PageWorld, withPage } from "./pageWorld.ts";
@@ -22,7 +23,7 @@ const STREET: Partial<StreetOptions> = {
 /** Returns the key file for the named test key. */
 export function keyFileOf(name: string): Promise<Uint8Array> {
   const secret = secretKeyOf(name);
-  return sealAdminKey({ ledger: secret, transport: secret, records: secret }, KEY_PASSPHRASE);
+  return sealAdminKey({ ledger: secret, transport: secret, records: secret }, KEY_PASSPHRASE, CHEAP_SCRYPT);
 }
 
 /** Runs `act` with the web UI of the street's first gateway. Nobody is signed in. */

@@ -32,6 +32,7 @@ import type { DeploymentList } from "../../../../agent/region/steering/api.ts";
 import { encodeDeployable } from "../../../../agent/region/steering/deployable.ts";
 import { type ReadyStreet, toBase64 } from "../../../../agent/region/steering/signingApi.ts";
 import { LAGS_BEHIND_POLICY } from "../../../../agent/region/steering/streetHooks.ts";
+import { CHEAP_SCRYPT } from "../../../support/fakes/cheapScrypt.ts";
 import { signPolicy } from "../../../support/ledger/testPolicy.ts";
 import { runUntil, syncStreet } from "../../../support/region/addedStreet.ts";
 import { loginAs } from "../../../support/region/regionApi.ts";
@@ -277,7 +278,7 @@ export function steeringPriceTests(register: RegionTest): void {
     const keys = { ...generateKeys(), ledger: secretKeyOf("grid-admin") };
     await writeFile(
       join(world.directory, "admin.key"),
-      await sealAdminKey(keys, "correct horse battery staple"),
+      await sealAdminKey(keys, "correct horse battery staple", CHEAP_SCRYPT),
     );
     const deployed = await world.run("grid-admin", "deploy --admin-key @admin.key", {
       answers: ["correct horse battery staple", "y"],

@@ -12,6 +12,7 @@ import { makeDemoSite } from "../../../../agent/demo/site/demoSite.ts";
 import { BilledStreet, HOUR_MS, hourAt, VIENNA } from "../../accounts/billedStreet.ts";
 import { freePorts } from "../../base/freePorts.ts";
 import { withTemporaryDirectory } from "../../base/temporaryDirectory.ts";
+import { CHEAP_SCRYPT } from "../../fakes/cheapScrypt.ts";
 import { EdsoProcess } from "../../processes/edsoProcess.ts";
 import { REAL_DISK } from "../../storage/realDisk.ts";
 import { secretKeyOf } from "../../streets/memoryStreet.ts";
@@ -144,7 +145,7 @@ export async function startStreet(directory: string): Promise<MonthStreet> {
   const names = street.street.context.roster.members.map(({ name }) => name);
   const keyFile = join(directory, "street-key.edso");
   const secrets = { ledger: secretKeyOf("grid-admin"), transport: randomBytes(32), records: randomBytes(32) };
-  await writeFile(keyFile, await sealAdminKey(secrets, PASSPHRASE));
+  await writeFile(keyFile, await sealAdminKey(secrets, PASSPHRASE, CHEAP_SCRYPT));
   const page = await startPage(dataDirectory);
   return {
     ...page,

@@ -10,6 +10,7 @@ import { openAdminKey, sealAdminKey } from "../../../../../agent/app/admin/seale
 import { toHex } from "../../../../../agent/core/bytes.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
+import { CHEAP_SCRYPT } from "../../../../support/fakes/cheapScrypt.ts";
 import { keyOf } from "../../../../support/ledger/governedChain.ts";
 import { streetAt } from "../../../../support/storage/streetAt.ts";
 import {
@@ -177,7 +178,7 @@ test("`edso admin seal` makes the sealed key of a keys directory, for its owner 
     const out = join(root, "next.sealed");
     await createKeys(keys);
     const sealAdminKeys: CliOverrides["sealAdminKeys"] = async (directory, passphrase) =>
-      sealAdminKey(await loadKeys(directory), passphrase);
+      sealAdminKey(await loadKeys(directory), passphrase, CHEAP_SCRYPT);
     const seal = (answers: string) => edso(["admin", "seal", keys, "--out", out], { answers, sealAdminKeys });
     assert.match((await seal("short")).error, "BACKUP_PASSPHRASE_WEAK");
     assert.is((await seal(PASSPHRASE)).exit, 0);
