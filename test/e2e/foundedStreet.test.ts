@@ -5,15 +5,16 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { unixMs } from "../../agent/core/units.ts";
+import { height } from "../../agent/core/units.ts";
 import { type HouseholdPlan, planStreet } from "../../agent/demo/street/street.ts";
-import { FIRST_HOUR } from "../../agent/input/timeLapse.ts";
-import { startPlannedLine } from "../../drivers/simulator/plannedLine.ts";
 import { freePorts } from "../support/base/freePorts.ts";
+import { liveClock } from "../support/base/liveClock.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
-import { until } from "../support/base/until.ts";
+import { SteppedMeters, waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
-import { type EdsoProcess, startGateway } from "../support/processes/edsoProcess.ts";
+import { type GatewayProcess, startGateway } from "../support/processes/edsoProcess.ts";
+import { agentAt, nextBlock } from "../support/processes/nextBlock.ts";
+import { withSteppedClock } from "../support/processes/steppedClock.ts";
 import { Board, initGateway, startPage, type WaitingGateway } from "../support/web/foundingStreet.ts";
 
 const test = suite("a street founded by codes");
@@ -21,50 +22,70 @@ const HOMES = 4;
 
 test.before(buildProgram);
 
-test("commits blocks on all four gateways", () =>
-  withTemporaryDirectory(async (parent) => {
-    const ports = await freePorts(HOMES);
-    const plans = planStreet(HOMES, "founded");
-    const lines = await Promise.all(plans.map(startLine));
-    const board = new Board();
-    const pages: WaitingGateway[] = [];
-    const agents: EdsoProcess[] = [];
-    try {
-      for (const [index, { name, meters }] of plans.entries()) {
-        const specs = meters.map(({ role, definition, unitId, serial, fuel }) =>
-          [role, definition, unitId, serial, ...(fuel === null ? [] : [fuel])].join(":"),
-        );
-        const { path: line = "" } = lines[index] ?? {};
-        const household = { port: ports[index] ?? 0, line, meters: specs, hasJournal: true };
-        pages.push(await startPage(board, await initGateway(parent, name, household)));
-      }
-      const [founder, ...others] = pages;
-      if (founder === undefined) throw new Error("no gateway");
-      const { founding } = founder.running;
-      for (const neighbour of others)
-        await founding.confirm(neighbour.name, await neighbour.code(), "lindenweg");
-      const terms = { microgridId: "lindenweg", mode: "islanded", intervalSeconds: 5 } as const;
-      await founding.createStreet(terms, "kettle orbit velvet sandal");
-      for (const { directory } of pages) agents.push(startGateway(directory));
-      await Promise.all(agents.map((agent) => agent.logged("block.committed", 1)));
-      const heads = agents.map((agent) => agent.named("block.committed")[0]?.head);
-      assert.type(heads[0], "string");
-      assert.equal(heads, Array(HOMES).fill(heads[0]));
-      const blocks = () => agents[0]?.named("block.committed") ?? [];
-      await until("every household's energy is in a block", () =>
-        blocks().some(({ missing }) => missing === 0),
-      );
-    } finally {
-      for (const agent of agents) await agent.stop();
-      for (const page of pages) await page.stop();
-      for (const line of lines) await line.stop();
-    }
-  }));
+test("commits blocks on all four gateways, with the energy that their meters have counted", () =>
+  withSteppedClock((clock) =>
+    withTemporaryDirectory(async (parent) => {
+      const plans = planStreet(HOMES, "founded");
+      const buses = await Promise.all(plans.map(startMeters));
+      const pages: WaitingGateway[] = [];
+      const agents: GatewayProcess[] = [];
+      try {
+        const board = new Board();
+        const ports = await freePorts(HOMES);
+        for (const [at, plan] of plans.entries()) {
+          const directory = await initHome(parent, plan, ports[at]!, buses[at]!.line.path);
+          pages.push(await startPage(board, directory, { clock: { ...liveClock, nowMs: clock.nowMs } }));
+        }
+        await foundStreet(pages);
+        for (const { directory } of pages) agents.push(startGateway(directory));
+        await nextBlock(clock, agents);
+        for (const [at, { meters }] of plans.entries())
+          buses[at]!.add(meters.find(({ role }) => role === "consumption")!.unitId, { importWh: usedWh(at) });
+        assert.is(await nextBlock(clock, agents), 1);
 
-function startLine({ meters }: HouseholdPlan) {
-  const startedAtMs = unixMs(Date.now());
-  const plan = { baudRate: 9600, meters, timeLapse: 1, startedAtMs, startMinute: FIRST_HOUR * 60 };
-  return startPlannedLine(plan, () => unixMs(Date.now()));
-}
+        const blocks = await Promise.all(agents.map((agent) => agent.logged("block.committed")));
+        assert.type(blocks[0]?.head, "string");
+        assert.equal(
+          blocks.map(({ head, missing }) => [head, missing]),
+          Array(HOMES).fill([blocks[0]?.head, 0]),
+        );
+        const [interval] = (await agentAt(agents[0]!.directory).intervals(height(1))) ?? [];
+        assert.equal(
+          Object.fromEntries(interval?.members.map(({ name, consumedWh }) => [name, consumedWh]) ?? []),
+          Object.fromEntries(plans.map(({ name }, at) => [name, usedWh(at)])),
+        );
+      } finally {
+        await Promise.all(agents.map((agent) => agent.stop()));
+        for (const page of pages) await page.stop();
+        for (const { line } of buses) await line.stop();
+      }
+    }),
+  ));
 
 test.run();
+
+function usedWh(home: number): number {
+  return 125 * (home + 1);
+}
+
+function startMeters({ meters }: HouseholdPlan): Promise<SteppedMeters> {
+  return SteppedMeters.start(
+    meters.map(({ unitId, definition, serial }) => ({ unitId, definition, serial: Number(serial) })),
+  );
+}
+
+async function initHome(parent: string, plan: HouseholdPlan, port: number, line: string): Promise<string> {
+  const meters = plan.meters.map(({ role, definition, unitId, serial, fuel }) =>
+    [role, definition, unitId, serial, ...(fuel === null ? [] : [fuel])].join(":"),
+  );
+  const directory = await initGateway(parent, plan.name, { port, line, meters, hasJournal: true });
+  await waitLongerForMeters(directory);
+  return directory;
+}
+
+async function foundStreet([founder, ...others]: readonly WaitingGateway[]): Promise<void> {
+  const { founding } = founder!.running;
+  for (const neighbour of others) await founding.confirm(neighbour.name, await neighbour.code(), "lindenweg");
+  const terms = { microgridId: "lindenweg", mode: "islanded", intervalSeconds: 900 } as const;
+  await founding.createStreet(terms, "kettle orbit velvet sandal");
+}

@@ -4,9 +4,10 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
-import { blockWith } from "../support/processes/blockWith.ts";
+import { blockAt } from "../support/processes/blockWith.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
-import { withLoneSite } from "../support/processes/loneSite.ts";
+import { type LoneSite, withLoneSite } from "../support/processes/loneSite.ts";
+import { withSteppedClock } from "../support/processes/steppedClock.ts";
 
 /** The main meter, the solar plant and two flats. */
 const POINTS = 4;
@@ -16,33 +17,41 @@ const test = suite("a full backup");
 test.before(buildProgram);
 
 test("restores a site with one gateway, and settles the time since the backup from the meters' counters", () =>
-  withTemporaryDirectory((root) => {
-    const data = join(root, "site");
-    const restored = join(root, "new-card");
-    const file = join(root, "site.backup");
-    const passphrase = ["--passphrase-file", join(root, "passphrase")];
-    return withLoneSite(data, root, async (site) => {
-      await writeFile(join(root, "passphrase"), "correct horse battery staple\n");
-      site.start(data);
-      await blockWith(data, 1, ({ body }) => body.intervals[0]?.main?.rule === "consumption");
-      const made = await site.edso(["backup", "--full", "--data", data, "--out", file, ...passphrase]);
-      const kept = Number(/the ledger up to height (\d+)/.exec(made)?.[1]);
-      await site.status(data, ({ ledger }) => ledger.height > kept + 1);
-      await site.end("SIGKILL");
-
-      assert.match(await site.edso(["restore", file, "--data", restored, ...passphrase]), "the only gateway");
-      site.start(restored);
-      const spanned = new Set<string>();
-      await blockWith(restored, kept + 1, ({ body }) => {
-        for (const { signed, correction } of body.late) {
-          const { content } = signed.reading;
-          if (content.kind === "spanning" && content.meters.length > 0) spanned.add(correction.member);
-        }
-        return spanned.size === POINTS;
-      });
-      await site.end("SIGTERM");
-      assert.match(await site.edso(["ledger", "verify", "--data", restored]), "ledger is valid");
-    });
-  }));
+  withSteppedClock((clock) =>
+    withTemporaryDirectory((root) =>
+      withLoneSite(clock, join(root, "site"), root, (site) => loseCard(site, root)),
+    ),
+  ));
 
 test.run();
+
+async function loseCard(site: LoneSite, root: string): Promise<void> {
+  const data = join(root, "site");
+  const restored = join(root, "new-card");
+  const file = join(root, "site.backup");
+  const passphrase = ["--passphrase-file", join(root, "passphrase")];
+  await writeFile(join(root, "passphrase"), "correct horse battery staple\n");
+  site.start(data);
+  // The first block admits the metering points, and they begin to meter at the end of the third.
+  while ((await site.nextBlock()) < 3);
+  const kept = await site.nextBlock();
+  assert.is((await blockAt(data, kept)).body.intervals[0]?.main?.rule, "consumption");
+  const made = await site.edso(["backup", "--full", "--data", data, "--out", file, ...passphrase]);
+  assert.match(made, `the ledger up to height ${kept}`);
+  await site.nextBlock();
+  assert.is(await site.nextBlock(), kept + 2);
+  await site.end("SIGKILL");
+
+  assert.match(await site.edso(["restore", file, "--data", restored, ...passphrase]), "the only gateway");
+  site.start(restored);
+  // The gateway begins to meter, measures an interval, and then signs the readings that span the gap before it.
+  await site.nextBlock();
+  await site.nextBlock();
+  const { late } = (await blockAt(restored, await site.nextBlock())).body;
+  const spanning = late.filter(
+    ({ signed: { reading } }) => reading.content.kind === "spanning" && reading.content.meters.length > 0,
+  );
+  assert.is(new Set(spanning.map(({ correction }) => correction.member)).size, POINTS);
+  await site.end("SIGTERM");
+  assert.match(await site.edso(["ledger", "verify", "--data", restored]), "ledger is valid");
+}

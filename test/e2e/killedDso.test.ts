@@ -2,23 +2,27 @@
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { demoLineFaults } from "../support/processes/demoInvariants.ts";
-import { buildProgram, type DemoLine, DemoProcess, edso } from "../support/processes/demoProcess.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { withSteppedDemo } from "../support/processes/steppedDemo.ts";
+
+const GATEWAYS = ["dep1", "dep2", "dep3", "home4"];
 
 const killed = suite("a killed DSO");
 
 killed.before(buildProgram);
 
 killed("is followed by another with a higher term and a mandate, and no interval is skipped", () =>
-  withTemporaryDirectory(async (directory) => {
-    const dataDir = join(directory, "street");
-    const street = new DemoProcess(dataDir, "--gateways", "4", "--seed", "42");
-    const before = await lineAfter(street, 2);
+  withSteppedDemo(GATEWAYS, ["--seed", "42"], async ({ demo: street, dataDir, nextLine }) => {
+    await nextLine();
+    const before = await nextLine();
     const pid = (await street.gateways()).get(before.dso);
     assert.ok(pid, `${before.dso} runs`);
     process.kill(pid ?? 0, "SIGKILL");
-    const after = await lineAfter(street, before.height + 3);
+    const survivors = GATEWAYS.filter((name) => name !== before.dso);
+    await nextLine(survivors);
+    await nextLine(survivors);
+    const after = await nextLine(survivors);
     const witness = Object.keys(after.heads).find((name) => name !== before.dso) ?? "";
     const status = await edso("status", "--config", join(dataDir, witness, "edso.yaml"), "--json");
     assert.is(status.code, 0, status.stderr);
@@ -36,7 +40,7 @@ killed("is followed by another with a higher term and a mandate, and no interval
       lines.map((line) => line.interval),
       lines.map((_, index) => (lines[0]?.interval ?? 0) + index),
     );
-    assert.ok(lines.length >= after.height - 1, `${lines.length} lines`);
+    assert.equal([lines.length, after.height], [5, 5]);
     assert.equal(lines.flatMap(demoLineFaults), []);
     for (const name of Object.keys(after.heads)) {
       const verified = await edso("ledger", "verify", "--data", join(dataDir, name));
@@ -46,12 +50,3 @@ killed("is followed by another with a higher term and a mandate, and no interval
 );
 
 killed.run();
-
-/** Waits for the line of a height; the runner's time limit bounds the wait. */
-async function lineAfter(street: DemoProcess, height: number): Promise<DemoLine> {
-  for (;;) {
-    const line = street.lines.find((candidate) => candidate.height >= height);
-    if (line !== undefined) return line;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-}

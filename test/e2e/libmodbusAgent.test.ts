@@ -1,22 +1,22 @@
-/**
- * Sets up a gateway as an installer would, on a meter that shares no code with edso. The gateway must read and sign the
- * same values as mbpoll reads.
- */
-import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../agent/adapters/http/client.ts";
 import { readBlock } from "../../agent/core/ledger/blocks/block.ts";
-import { height } from "../../agent/core/units.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
-import { lackingForLibmodbus, mbpoll, startLibmodbusMeter } from "../support/devices/libmodbusMeter.ts";
+import {
+  type LibmodbusMeter,
+  lackingForLibmodbus,
+  mbpoll,
+  startLibmodbusMeter,
+} from "../support/devices/libmodbusMeter.ts";
+import { waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
+import { nextBlock } from "../support/processes/nextBlock.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
+import { type SteppedClock, withSteppedClock } from "../support/processes/steppedClock.ts";
 import { leaveOut } from "../support/runner/leaveOut.ts";
 
 const EXPORT_WH = 234_500;
-const INTERVAL_SECONDS = 3;
 
 const lacking = await lackingForLibmodbus();
 
@@ -26,7 +26,9 @@ if (lacking !== null) {
   const gateway = suite("a gateway on an independent meter");
   gateway.before(buildProgram);
   gateway("edso meter read prints what mbpoll reads", readByCommand);
-  gateway("init, admin genesis and start sign and settle the registers that mbpoll reads", readByAgent);
+  gateway("init, admin genesis and start sign and settle the registers that mbpoll reads", () =>
+    withSteppedClock(readByAgent),
+  );
   gateway.run();
 }
 
@@ -42,6 +44,8 @@ async function readByCommand(): Promise<void> {
       device.path,
       "--definition",
       "eastron-sdm630",
+      "--timeout-ms",
+      "30000",
       "--json",
     );
     assert.is(read.code, 0, read.stderr);
@@ -63,20 +67,24 @@ function readValues(json: string): ReadonlyMap<string, number> {
   return new Map(values.map(({ quantity, value }) => [quantity, value]));
 }
 
-async function readByAgent(): Promise<void> {
-  const device = await startLibmodbusMeter();
+async function readByAgent(clock: SteppedClock): Promise<void> {
+  const device = await startLibmodbusMeter({ followsPower: false });
   try {
     await withTemporaryDirectory(async (directory) => {
-      const place = { directory, line: device.path, intervalSeconds: INTERVAL_SECONDS };
-      const data = await setUpSolo({ ...place, meter: "grid:eastron-sdm630:1:20239784" });
+      const data = await setUpSolo({ directory, line: device.path, meter: "grid:eastron-sdm630:1:20239784" });
+      await waitLongerForMeters(data);
       const before = await importWh(device.path);
-      await runUntilMeasured(data);
+      await measureOneInterval(clock, data, device);
       const after = await importWh(device.path);
       const { start, end } = await settledRegisters(data);
-      assert.equal([start[1], end[1]], [BigInt(EXPORT_WH), BigInt(EXPORT_WH)]);
-      for (const value of [start[0] ?? -1n, end[0] ?? -1n]) {
-        assert.ok(value >= before && value <= after, `${before} ≤ ${value} ≤ ${after}`);
-      }
+      assert.is(after - before, 500n);
+      assert.equal(
+        [start, end],
+        [
+          [before, BigInt(EXPORT_WH)],
+          [after, BigInt(EXPORT_WH)],
+        ],
+      );
       const verified = await edso("ledger", "verify", "--data", data);
       assert.is(verified.code, 0, verified.stdout + verified.stderr);
     });
@@ -93,15 +101,13 @@ async function importWh(path: string): Promise<bigint> {
   return BigInt(Math.floor(view.getFloat32(0) * 1000));
 }
 
-/** A machine that is busy may miss an interval or two. */
-async function runUntilMeasured(data: string): Promise<void> {
+async function measureOneInterval(clock: SteppedClock, data: string, device: LibmodbusMeter): Promise<void> {
   const agent = startGateway(data);
   try {
-    for (let heights = 1; ; heights += 1) {
-      await agent.logged("block.committed", heights);
-      const intervals = await agentClient(join(data, "agent.sock")).intervals(height(heights));
-      if (intervals?.some(({ members }) => members.every(({ missing }) => !missing))) break;
-    }
+    await nextBlock(clock, [agent]);
+    device.step();
+    await nextBlock(clock, [agent]);
+    assert.is((await agent.logged("block.committed")).missing, 0);
     assert.is(await agent.stop(), 0);
   } finally {
     if (agent.isRunning) await agent.stop();

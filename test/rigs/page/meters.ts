@@ -17,9 +17,9 @@ import { keyFileText } from "../../support/devices/dlmsFrames.ts";
 import { guideReader } from "../../support/guides/guideReader.ts";
 import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../../support/processes/edsoProcess.ts";
+import { SteppedClock } from "../../support/processes/steppedClock.ts";
 import { closingLine, exitCodeOf, optionsOrExit, parseFlags, UsageError } from "../rig.ts";
 import { Screenshots } from "../screenshots/screenshots.ts";
-import { HomeClock } from "./meters/homeClock.ts";
 import { METER_KINDS, type MeterKind } from "./meters/meterKinds.ts";
 import { type Home, LIMIT_MS, settle } from "./meters/settle.ts";
 
@@ -65,7 +65,8 @@ async function tryKind(kind: MeterKind, root: string, shots: Screenshots): Promi
   const data = join(root, kind.name);
   const registers = { importWh: 5_000_000, exportWh: 2_000_000, powerW: 430 };
   await mkdir(data);
-  const home = { kind, data, registers, clock: new HomeClock(`${data}-clock`) };
+  await mkdir(`${data}-clock`);
+  const home = { kind, data, registers, clock: await SteppedClock.start(`${data}-clock`, Date.now()) };
   const meter = await kind.connect(registers, () => home.clock.nowMs());
   try {
     const shown = await withWizard(home, meter.port, (tab) => setUp(tab, home, meter.port, shots));
@@ -88,6 +89,7 @@ async function tryKind(kind: MeterKind, root: string, shots: Screenshots): Promi
     for (const key of stored.trim().split("\n")) assert.not.match(told.toLowerCase(), key);
   } finally {
     await meter.close();
+    await home.clock.stop();
   }
 }
 

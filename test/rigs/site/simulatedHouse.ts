@@ -4,6 +4,7 @@
  */
 
 import { stringify } from "yaml";
+import type { UnixMs } from "../../../agent/core/units.ts";
 import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
 import { householdLoad, solarGeneration } from "../../../drivers/simulator/curve.ts";
 import { initialEnergies } from "../../../drivers/simulator/energyCounter.ts";
@@ -19,9 +20,16 @@ export type HousePlan = {
   readonly lines: number;
   readonly timeLapse?: number;
   readonly isInstant?: boolean;
+  readonly nowMs?: () => UnixMs;
 };
 
-export async function startHouse({ flats, lines: count, timeLapse = 1, isInstant = false }: HousePlan) {
+export async function startHouse({
+  flats,
+  lines: count,
+  timeLapse = 1,
+  isInstant = false,
+  nowMs = systemNowMs,
+}: HousePlan) {
   const behind = [
     { name: "Solar", curve: solarGeneration({ seed: 1, peakW: 400 * flats }) },
     ...Array.from({ length: flats }, (_, at) => ({
@@ -39,7 +47,7 @@ export async function startHouse({ flats, lines: count, timeLapse = 1, isInstant
     definition: eastronSdm120,
     initial: initialEnergies(at, at === 1 ? "generation" : "consumption"),
   }));
-  const time = { nowMs: systemNowMs, startedAtMs: systemNowMs(), startMinute: 600, timeLapse };
+  const time = { nowMs, startedAtMs: nowMs(), startMinute: 600, timeLapse };
   const wire = {
     settings: SETTINGS,
     thinkTimeMs: isInstant ? 0 : eastronSdm120.timing.thinkTimeMs,

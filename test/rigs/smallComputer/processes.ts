@@ -9,9 +9,9 @@ import { INTERVAL_MS } from "../../bench/agedLedger/writeLedger.ts";
 import { SETTINGS } from "../../support/devices/simulatedLine.ts";
 import { PROGRAM } from "../../support/processes/demoProcess.ts";
 import { EdsoProcess, type LogEvent } from "../../support/processes/edsoProcess.ts";
+import { SteppedClock } from "../../support/processes/steppedClock.ts";
 import type { Part, SmallComputer } from "./controlGroups.ts";
 import type { Place, Scenario } from "./scenarios.ts";
-import { sharedClock } from "./sharedClock.ts";
 
 export type Running = {
   readonly agent: EdsoProcess;
@@ -52,9 +52,9 @@ export async function withProcesses<Result>(
   const node = join(root, "node");
   await cp(process.execPath, node);
   await run("sh", ["-c", UNCACHE, "sh", root]);
-  const clock = sharedClock(root, time.startedAtMs);
+  const clock = await SteppedClock.start(root, time.startedAtMs);
   const env = { PATH: process.env.PATH, TZ: TIME_ZONE, ...clock.env };
-  const edsoIn = (part: Part) => computer.inside(part, [node, ...clock.nodeFlags, PROGRAM]);
+  const edsoIn = (part: Part) => computer.inside(part, [node, PROGRAM]);
   const start = (command: readonly string[], ...words: readonly string[]) => {
     interrupted.throwIfAborted();
     started.push(new EdsoProcess(words, { command, env }));
@@ -73,9 +73,7 @@ export async function withProcesses<Result>(
     await agent.logged("agent.started", 1, PATIENCE_MS);
     // Handshakes time out if all gateways start at once.
     for (const neighbour of neighbours) {
-      agents.push(
-        start([process.execPath, ...clock.nodeFlags, PROGRAM], "start", "--no-page", "--data", neighbour),
-      );
+      agents.push(start([process.execPath, PROGRAM], "start", "--no-page", "--data", neighbour));
       await agents.at(-1)!.logged("agent.started", 1, PATIENCE_MS);
     }
     const page = start(
@@ -94,7 +92,7 @@ export async function withProcesses<Result>(
     const nextBlock = async () => {
       const endMs = (Math.floor(clock.nowMs() / INTERVAL_MS) + 1) * INTERVAL_MS;
       const count = agent.named("block.committed").length + 1;
-      clock.skipTo(endMs - leadMs, started);
+      await clock.stepTo(endMs - leadMs);
       const logged = await agent.logged("block.committed", count, PATIENCE_MS);
       const delayMs = clock.nowMs() - endMs;
       for (const one of agents) await one.logged("block.committed", count, PATIENCE_MS);
@@ -121,6 +119,6 @@ export async function withProcesses<Result>(
   } finally {
     interrupted.removeEventListener("abort", stopAll);
     await stopAll();
-    await Promise.allSettled([...commands, ...lines.map((line) => line.stop())]);
+    await Promise.allSettled([...commands, ...lines.map((line) => line.stop()), clock.stop()]);
   }
 }

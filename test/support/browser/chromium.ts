@@ -11,8 +11,8 @@ import {
   type Page,
 } from "playwright-core";
 
-/** This is far longer than a busy machine needs, so a wait that reaches it has failed. */
-const WAIT_MS = 60_000;
+/** A wait fails with the page's text shortly before the test runner would end the file for making no progress. */
+const WAIT_MS = 280_000;
 const POLL_MS = 50;
 const WIDEST_PHONE = 599;
 const FLAGS = [

@@ -1,10 +1,11 @@
 /*
  * A Modbus RTU server on libmodbus that answers like an Eastron SDM630. It shares no code with edso's drivers.
  *
- * Usage: libmodbusMeter TTY BAUD UNIT_ID DELAY_MS MAX_REGISTERS
+ * Usage: libmodbusMeter TTY BAUD UNIT_ID DELAY_MS MAX_REGISTERS FOLLOWS_POWER
  *
  * The meter waits DELAY_MS before each answer, plus the time that request and answer would take on a real bus. It
- * refuses a read of more than MAX_REGISTERS. The voltage varies slowly, and the energy counter follows the power.
+ * refuses a read of more than MAX_REGISTERS. The voltage varies slowly. The energy counter follows the power if
+ * FOLLOWS_POWER is 1, and each SIGUSR1 adds 500 Wh to it.
  */
 #include <errno.h>
 #include <math.h>
@@ -19,12 +20,19 @@
 #define IDENTITY_REGISTERS 4
 #define BITS_PER_BYTE 10.0
 #define EXPORT_KWH 234.5
+#define STEP_KWH 0.5
 
 static volatile sig_atomic_t is_running = 1;
+static volatile sig_atomic_t steps = 0;
 
 static void stop(int signal_number) {
   (void)signal_number;
   is_running = 0;
+}
+
+static void step(int signal_number) {
+  (void)signal_number;
+  steps++;
 }
 
 static double now_seconds(void) {
@@ -106,11 +114,12 @@ static void answer(modbus_t *bus, const uint8_t *request, int length, modbus_map
 }
 
 int main(int argc, char **argv) {
-  if (argc != 6) {
-    fprintf(stderr, "usage: %s TTY BAUD UNIT_ID DELAY_MS MAX_REGISTERS\n", argv[0]);
+  if (argc != 7) {
+    fprintf(stderr, "usage: %s TTY BAUD UNIT_ID DELAY_MS MAX_REGISTERS FOLLOWS_POWER\n", argv[0]);
     return 64;
   }
   int baud = atoi(argv[2]), unit_id = atoi(argv[3]), delay_ms = atoi(argv[4]), max_registers = atoi(argv[5]);
+  int follows_power = atoi(argv[6]);
   modbus_t *bus = modbus_new_rtu(argv[1], baud, 'N', 8, 1);
   modbus_set_slave(bus, unit_id);
   if (modbus_connect(bus) != 0) {
@@ -125,6 +134,7 @@ int main(int argc, char **argv) {
   put_float(mapping->tab_registers, 0x1C, 2);
   signal(SIGINT, stop);
   signal(SIGTERM, stop);
+  signal(SIGUSR1, step);
   modbus_set_indication_timeout(bus, 1, 0);
   fprintf(stderr, "the meter answers on %s\n", argv[1]);
 
@@ -136,9 +146,9 @@ int main(int argc, char **argv) {
     if (length <= 0) continue;
     double now = now_seconds();
     float volts = 230.0f + 2 * sinf(now - started), amperes = 4.0f;
-    import_kwh += 3 * volts * amperes * (now - last) / 3600 / 1000;
+    if (follows_power) import_kwh += 3 * volts * amperes * (now - last) / 3600 / 1000;
     last = now;
-    put_measurements(mapping->tab_input_registers, volts, amperes, import_kwh);
+    put_measurements(mapping->tab_input_registers, volts, amperes, import_kwh + steps * STEP_KWH);
     sleep_ms(delay_ms + bus_time_ms(request, length, baud));
     answer(bus, request, length, mapping, max_registers);
   }

@@ -18,11 +18,15 @@ const BAUD_RATE = 9600;
 const UNIT_ID = 1;
 const THINK_TIME_MS = 20;
 const MAX_REGISTERS = 60;
+/** The longest timeout that mbpoll accepts. */
+const TIMEOUT_S = 10;
 
 /** A running independent meter. */
 export type LibmodbusMeter = {
   readonly path: string;
   readonly unitId: number;
+  /** Adds 500 Wh to the import counter. */
+  step(): void;
   stop(): Promise<void>;
 };
 
@@ -35,14 +39,17 @@ export async function lackingForLibmodbus(): Promise<string | null> {
   return missing.length === 0 ? null : `missing ${missing.join(", ")}; install with: ${APT_LINE}`;
 }
 
-/** Builds and starts the meter, and waits until it answers. Throws if a tool is missing. */
-export async function startLibmodbusMeter(): Promise<LibmodbusMeter> {
+/**
+ * Builds and starts the meter, and waits until it answers. Throws if a tool is missing.
+ * @param followsPower If this is false, the import counter moves only at a step.
+ */
+export async function startLibmodbusMeter({ followsPower = true } = {}): Promise<LibmodbusMeter> {
   const directory = await mkdtemp(join(tmpdir(), "edso-libmodbus-"));
   const program = join(directory, "meter");
   const flags = (await run("pkg-config", ["--cflags", "--libs", "libmodbus"])).stdout.trim().split(/\s+/);
   await run("gcc", ["-O2", "-o", program, SOURCE, ...flags, "-lm"]);
   const ttys = await openTtyPair();
-  const numbers = [BAUD_RATE, UNIT_ID, THINK_TIME_MS, MAX_REGISTERS];
+  const numbers = [BAUD_RATE, UNIT_ID, THINK_TIME_MS, MAX_REGISTERS, Number(followsPower)];
   const meter = spawn(program, [ttys.far, ...numbers.map(String)]);
   await said(meter, "the meter answers");
   const stop = async (): Promise<void> => {
@@ -50,7 +57,7 @@ export async function startLibmodbusMeter(): Promise<LibmodbusMeter> {
     await ttys.close();
     await rm(directory, { recursive: true, force: true });
   };
-  return { path: ttys.near, unitId: UNIT_ID, stop };
+  return { path: ttys.near, unitId: UNIT_ID, step: () => void meter.kill("SIGUSR1"), stop };
 }
 
 /**
@@ -70,8 +77,8 @@ export async function mbpoll(
   const { address, count, format, unitId = UNIT_ID } = options;
   const line =
     typeof path === "number"
-      ? ["-m", "tcp", "-a", unitId, "-p", path, "-o", "2"]
-      : ["-m", "rtu", "-a", unitId, "-b", BAUD_RATE, "-P", "none", "-o", "2"];
+      ? ["-m", "tcp", "-a", unitId, "-p", path, "-o", TIMEOUT_S]
+      : ["-m", "rtu", "-a", unitId, "-b", BAUD_RATE, "-P", "none", "-o", TIMEOUT_S];
   const what = ["-t", `3:${format}`, "-B", "-0", "-r", address, "-c", count, "-1", "-q"];
   const { stdout } = await run(
     "mbpoll",

@@ -1,12 +1,9 @@
 /** Connects two terminal devices back to back with socat, so that what is written to one can be read from the other. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { access, mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "../base/freePorts.ts";
-
-const START_LIMIT_MS = 10_000;
-const POLL_MS = 20;
 
 /** Both ends. */
 export type TtyPair = {
@@ -21,9 +18,8 @@ export async function openTtyPair(): Promise<TtyPair> {
   const directory = await mkdtemp(join(tmpdir(), "edso-ttys-"));
   const near = join(directory, "ttyA");
   const far = join(directory, "ttyB");
-  const socat = spawn("socat", [`pty,raw,echo=0,link=${near}`, `pty,raw,echo=0,link=${far}`]);
-  await appears(near);
-  await appears(far);
+  const socat = spawn("socat", ["-d", "-d", `pty,raw,echo=0,link=${near}`, `pty,raw,echo=0,link=${far}`]);
+  await said(socat, "starting data transfer loop");
   const close = async (): Promise<void> => {
     await ended(socat);
     await rm(directory, { recursive: true, force: true });
@@ -67,17 +63,4 @@ export function ended(child: ChildProcess): Promise<void> {
     child.once("exit", () => resolve());
     child.kill("SIGTERM");
   });
-}
-
-async function appears(path: string): Promise<void> {
-  const deadlineMs = Date.now() + START_LIMIT_MS;
-  for (;;) {
-    const isThere = await access(path).then(
-      () => true,
-      () => false,
-    );
-    if (isThere) return;
-    if (Date.now() > deadlineMs) throw new Error(`${path} did not appear`);
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
-  }
 }

@@ -5,6 +5,11 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../../agent/core/units.ts";
 
+/** Returns a block that the gateway has committed. */
+export function blockAt(directory: string, at: number): Promise<Block> {
+  return blockWith(directory, at, () => true);
+}
+
 /** Returns the first block from that height on that meets the condition. */
 export async function blockWith(
   directory: string,

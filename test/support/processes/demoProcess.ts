@@ -8,6 +8,7 @@ import { resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 import type { IntervalView } from "../../../agent/api/interval.ts";
+import { until } from "../base/until.ts";
 
 const run = promisify(execFile);
 const ROOT = resolve(import.meta.dirname, "../../..");
@@ -66,6 +67,13 @@ export class DemoProcess {
 
   get stderr(): string {
     return this.#stderr;
+  }
+
+  /** Waits until the demo has printed the line of a height, and returns it. */
+  async lineAt(height: number): Promise<DemoLine> {
+    const found = () => this.lines.find((line) => line.height === height);
+    await until(`the demo prints height ${height}`, () => found() !== undefined);
+    return found()!;
   }
 
   /** Sends a signal to the demo's own process. */

@@ -99,16 +99,20 @@ export class EdsoProcess {
   }
 }
 
+/** The process of a gateway, with its data directory. */
+export type GatewayProcess = EdsoProcess & { readonly directory: string };
+
 /** Starts the gateway of a data directory, and lets it trust this machine's clock. */
 export function startGateway(
   data: string,
   settings: NodeJS.ProcessEnv = {},
   launch: Omit<Launch, "settings"> = {},
-): EdsoProcess {
-  return new EdsoProcess(["start", "--data", data], {
+): GatewayProcess {
+  const started = new EdsoProcess(["start", "--data", data], {
     ...launch,
     settings: { ...TRUSTED_CLOCK, ...settings },
   });
+  return Object.assign(started, { directory: data });
 }
 
 /** Starts a gateway that takes its settings only from a configuration file. */

@@ -2,23 +2,24 @@
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
-import type { StatusView } from "../../../agent/api/status.ts";
 import { sitePolicyText, startHouse } from "../../rigs/site/simulatedHouse.ts";
-import type { EdsoProcess } from "./edsoProcess.ts";
+import type { EdsoProcess, GatewayProcess } from "./edsoProcess.ts";
+import { nextBlock } from "./nextBlock.ts";
 import { OwnNetwork } from "./ownNetwork.ts";
+import type { SteppedClock } from "./steppedClock.ts";
 
-const INTERVAL_SECONDS = 2;
+const INTERVAL_SECONDS = 900;
 
 /** The commands and processes of one site. */
 export class LoneSite {
   readonly #network: OwnNetwork;
-  #agent: EdsoProcess | null = null;
+  readonly #clock: SteppedClock;
+  #agent: GatewayProcess | null = null;
 
-  constructor(network: OwnNetwork) {
+  constructor(network: OwnNetwork, clock: SteppedClock) {
     this.#network = network;
+    this.#clock = clock;
   }
 
   /** Runs a command that must end with `exit`, and returns its standard output, or its errors if it failed. */
@@ -30,7 +31,7 @@ export class LoneSite {
 
   /** Starts the agent of a data directory, and returns its process. */
   start(data: string): EdsoProcess {
-    this.#agent = this.#network.start("start", "--no-page", "--data", data);
+    this.#agent = this.#network.startGateway(data, "--no-page");
     return this.#agent;
   }
 
@@ -39,27 +40,22 @@ export class LoneSite {
     await this.#agent?.stop(signal);
   }
 
-  /** Waits until the running agent's status meets the condition. */
-  async status(data: string, isWanted: (status: StatusView) => boolean): Promise<StatusView> {
-    for (; ; await sleep(200)) {
-      assert.ok(this.#agent?.isRunning, "the agent has ended");
-      const status = await agentClient(join(data, "agent.sock"))
-        .status()
-        .catch(() => null);
-      if (status !== null && isWanted(status)) return status;
-    }
+  /** Ends the current interval, and returns the height at which the running agent has settled it. */
+  nextBlock(): Promise<number> {
+    return nextBlock(this.#clock, [this.#agent!]);
   }
 }
 
 /** Sets a site of two flats up in `data`, with its input files in `scratch`, and ends its processes after `use`. */
 export async function withLoneSite(
+  clock: SteppedClock,
   data: string,
   scratch: string,
   use: (site: LoneSite) => Promise<void>,
 ): Promise<void> {
-  const house = await startHouse({ flats: 2, lines: 2, timeLapse: 10, isInstant: true });
+  const house = await startHouse({ flats: 2, lines: 2, isInstant: true, nowMs: clock.lastBoundaryMs });
   const network = await OwnNetwork.open();
-  const site = new LoneSite(network);
+  const site = new LoneSite(network, clock);
   try {
     const prices = join(scratch, "prices.yaml");
     const flats = join(scratch, "flats.csv");

@@ -3,14 +3,12 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { promisify } from "node:util";
 import { type CommandResult, PROGRAM } from "./demoProcess.ts";
-import { EdsoProcess } from "./edsoProcess.ts";
+import { EdsoProcess, type GatewayProcess, TRUSTED_CLOCK } from "./edsoProcess.ts";
 
 /** Both ends of the veth pair are in the namespace. The second is needed only so that the first is up. */
 const SET_UP = `ip link set lo up && ip link add lan0 type veth peer name lan1 &&
 ip address add 10.99.0.1/24 dev lan0 && ip link set lan0 up && ip link set lan1 up && echo ready && exec cat`;
 const run = promisify(execFile);
-/** The namespace has no time service. */
-const ENV = { ...process.env, EDSO_CLOCK_TRUST: "assume" };
 
 /** Keeps the namespace alive until it is closed. */
 export class OwnNetwork {
@@ -38,7 +36,7 @@ export class OwnNetwork {
   async edso(...args: readonly string[]): Promise<CommandResult> {
     try {
       const { stdout, stderr } = await run("nsenter", [...this.#into(), process.execPath, PROGRAM, ...args], {
-        env: ENV,
+        env: { ...process.env, ...TRUSTED_CLOCK },
       });
       return { code: 0, stdout, stderr };
     } catch (error) {
@@ -47,9 +45,17 @@ export class OwnNetwork {
     }
   }
 
-  /** Starts `edso` in this network. */
+  /** Starts `edso` in this network, which has no time service. */
   start(...args: readonly string[]): EdsoProcess {
-    return new EdsoProcess(args, { command: this.inside([process.execPath, PROGRAM]), env: ENV });
+    return new EdsoProcess(args, {
+      command: this.inside([process.execPath, PROGRAM]),
+      settings: TRUSTED_CLOCK,
+    });
+  }
+
+  /** Starts the gateway of a data directory in this network. */
+  startGateway(data: string, ...options: readonly string[]): GatewayProcess {
+    return Object.assign(this.start("start", ...options, "--data", data), { directory: data });
   }
 
   /** Requests a URL in this network, and returns the HTTP status. */

@@ -13,7 +13,8 @@ export type SoloOptions = {
   readonly meter: string;
   /** Further arguments of `edso init`. */
   readonly more?: readonly string[];
-  readonly intervalSeconds: number;
+  /** By default, an interval is a quarter hour, and the test runs on a stepped clock. */
+  readonly intervalSeconds?: number;
 };
 
 /** Sets a gateway up, and returns its data directory. The program must already be bundled. */
@@ -22,7 +23,7 @@ export async function setUpSolo({
   line,
   meter,
   more = [],
-  intervalSeconds,
+  intervalSeconds = 900,
 }: SoloOptions): Promise<string> {
   const data = join(directory, "solo");
   const [port] = await freePorts(1);

@@ -8,14 +8,14 @@ import { freePorts } from "../../../support/base/freePorts.ts";
 import { until } from "../../../support/base/until.ts";
 import { edso } from "../../../support/processes/demoProcess.ts";
 import { type EdsoProcess, startGateway } from "../../../support/processes/edsoProcess.ts";
-import type { HomeClock } from "./homeClock.ts";
+import type { SteppedClock } from "../../../support/processes/steppedClock.ts";
 import { HOUR_MS, type MeterKind, type Registers } from "./meterKinds.ts";
 
 export type Home = {
   readonly kind: MeterKind;
   readonly data: string;
   readonly registers: Registers;
-  readonly clock: HomeClock;
+  readonly clock: SteppedClock;
 };
 
 /** What the meter counted, what the statement shows, and the agent's log. */
@@ -57,8 +57,8 @@ export async function settle(home: Home): Promise<Settled> {
   assert.is(signed.code, 0, signed.stderr);
   const [port, pagePort] = await freePorts(2);
   const place = { EDSO_LISTEN: `/ip4/127.0.0.1/tcp/${port}`, EDSO_PAGE_PORT: `${pagePort}` };
-  if (kind.isHourly) clock.skipTo(hour * HOUR_MS - LEAD_MS);
-  const agent = startGateway(data, { ...place, ...(kind.isHourly && clock.environment) });
+  if (kind.isHourly) await clock.stepTo(hour * HOUR_MS - LEAD_MS);
+  const agent = startGateway(data, { ...place, ...(kind.isHourly && clock.env) });
   try {
     await agent.logged("metering.began", 1, LIMIT_MS);
     const countedWh = await (kind.isHourly ? countAnHour(home, agent, hour) : countInSteps(home, agent));
@@ -93,7 +93,7 @@ async function countAnHour(
 ): Promise<number> {
   await until("the first counters have passed", () => clock.nowMs() > hour * HOUR_MS + 15_000, LIMIT_MS);
   registers[kind.counts] += HOURLY_WH;
-  clock.skipTo((hour + 1) * HOUR_MS - LEAD_MS, agent.pid);
+  await clock.stepTo((hour + 1) * HOUR_MS - LEAD_MS);
   await agent.logged("block.committed", 1, LIMIT_MS);
   return HOURLY_WH;
 }

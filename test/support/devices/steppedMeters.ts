@@ -1,0 +1,88 @@
+/** Simulated meters on a terminal device, whose counters move only when a test adds energy. */
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { parseDocument, visit } from "yaml";
+import { boundaryToleranceMs } from "../../../agent/core/metering/interval.ts";
+import { unixMs } from "../../../agent/core/units.ts";
+import { knownMeter } from "../../../drivers/registry.ts";
+import { type RewirableLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
+import { QUARTER_MS } from "../processes/steppedClock.ts";
+import { SETTINGS } from "./simulatedLine.ts";
+
+/**
+ * Energy in Wh. The Eastron meters send kWh as 32-bit floats, which are exact only for multiples of 125 Wh.
+ */
+export type Energy = { readonly importWh?: number; readonly exportWh?: number };
+
+/** A meter and its first counters. By default it is an SDM120 whose counters are zero. */
+export type SteppedMeter = Energy & {
+  readonly unitId: number;
+  readonly serial: number;
+  readonly definition?: string;
+};
+
+type Display = { importWh: bigint; exportWh: bigint; powerW: number };
+
+/** Owns one bus. */
+export class SteppedMeters {
+  readonly line: RewirableLine;
+  readonly #displays = new Map<number, Display>();
+
+  private constructor(line: RewirableLine) {
+    this.line = line;
+  }
+
+  static async start(meters: readonly SteppedMeter[]): Promise<SteppedMeters> {
+    // The simulator's time stands still, so a meter's counters are its initial energies, whatever its power is.
+    const time = { nowMs: () => unixMs(0), startedAtMs: unixMs(0), startMinute: 0, timeLapse: 1 };
+    const wire = { settings: SETTINGS, thinkTimeMs: 0, hasWireTime: false };
+    const bus = new SteppedMeters(await startSimulatedLine({ ...time, ...wire, meters: [] }));
+    for (const meter of meters) bus.connect(meter);
+    return bus;
+  }
+
+  /** Connects a meter without load, in place of any at its unit id. */
+  connect({ unitId, serial, definition = "eastron-sdm120", importWh = 0, exportWh = 0 }: SteppedMeter): void {
+    const known = knownMeter(definition);
+    if (known.kind === "sunspec") throw new RangeError(`${definition} has no fixed registers`);
+    const display = { importWh: BigInt(importWh), exportWh: BigInt(exportWh), powerW: 0 };
+    const curve = { wattsInMinute: () => display.powerW };
+    this.line.connect({ definition: known, unitId, serial, curve, initial: display });
+    this.#displays.set(unitId, display);
+  }
+
+  /** Adds energy to a meter's counters. */
+  add(unitId: number, { importWh = 0, exportWh = 0 }: Energy): void {
+    const display = this.#displays.get(unitId)!;
+    display.importWh += BigInt(importWh);
+    display.exportWh += BigInt(exportWh);
+  }
+
+  /**
+   * Sets the power that a meter shows, which is positive for import. A gateway reports a meter as stuck if it shows
+   * power at both ends of an interval in which it counts nothing.
+   */
+  showPower(unitId: number, powerW: number): void {
+    this.#displays.get(unitId)!.powerW = powerW;
+  }
+
+  registers(unitId: number): Required<Energy> {
+    const { importWh, exportWh } = this.#displays.get(unitId)!;
+    return { importWh: Number(importWh), exportWh: Number(exportWh) };
+  }
+}
+
+/**
+ * Lets a gateway wait for each of its meters as long as a sample at a boundary stays valid. On a busy machine, a
+ * simulated meter can miss the half second that a real one gets.
+ */
+export async function waitLongerForMeters(directory: string): Promise<void> {
+  const file = join(directory, "edso.yaml");
+  const config = parseDocument(await readFile(file, "utf8"));
+  visit(config, {
+    Map: (_, map) => {
+      if (map.has("role") && map.has("unitId")) map.set("timeoutMs", boundaryToleranceMs(QUARTER_MS));
+    },
+  });
+  await writeFile(file, config.toString());
+}

@@ -1,0 +1,123 @@
+/** Takes real gateways with quarter hours from one interval to the next, on a stepped clock. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { agentClient } from "../../../agent/adapters/http/client.ts";
+import type { LocalApi } from "../../../agent/api/endpoints.ts";
+import type { StatusView } from "../../../agent/api/status.ts";
+import { graceMs } from "../../../agent/core/consensus/timing.ts";
+import { QUARTER_MS, type SteppedClock } from "./steppedClock.ts";
+
+const POLL_MS = 50;
+/** The test runner ends a file that makes no progress before this time is over. */
+const ANSWER_LIMIT_MS = 600_000;
+/** A gateway logs one of these events for a boundary at which it signs no reading. */
+const NO_READING = /metering\.began|reading\.withheld/g;
+
+/** A running gateway, with its data directory and its log so far. A gateway of the demo shows no log. */
+export type RunningGateway = { readonly directory: string; readonly output?: string };
+
+/** A gateway's status, and the number of times that it has had no reading to sign. */
+type Seen = StatusView & { readonly unsigned: number };
+
+/** Returns a client of the agent of a data directory. */
+export function agentAt(directory: string): LocalApi {
+  return agentClient(join(directory, "agent.sock"), { timeoutMs: ANSWER_LIMIT_MS });
+}
+
+/**
+ * Ends the current interval, and returns the height at which every gateway has settled it. A gateway's first boundary
+ * only begins its metering, and no block follows the street's first boundary.
+ */
+export async function nextBlock(clock: SteppedClock, gateways: readonly RunningGateway[]): Promise<number> {
+  await untilConnected(gateways);
+  await seenWhen(gateways, areSettled);
+  await passBoundary(clock, gateways);
+  const [first] = await seenWhen(gateways, areSettled);
+  return first?.ledger.height ?? 0;
+}
+
+/**
+ * Steps to the next interval boundary, and waits until the gateways have read their meters and exchanged their
+ * readings. It then steps to the end of the grace period, and does not wait for a block.
+ */
+export async function passBoundary(clock: SteppedClock, gateways: readonly RunningGateway[]): Promise<void> {
+  await untilConnected(gateways);
+  await clock.finishWrites();
+  const before = await seenWhen(gateways, () => true);
+  const boundaryMs = clock.lastBoundaryMs() + QUARTER_MS;
+  const cutOffMs = boundaryMs + graceMs(QUARTER_MS);
+  await clock.stepTo(boundaryMs);
+  // If a reading is missing, the grace period passes in real time, as it does in a real street.
+  await seenWhen(gateways, (after) => haveExchangedReadings(before, after) || clock.nowMs() >= cutOffMs);
+  const remark = clock.nowMs() >= cutOffMs ? ", and a reading is missing" : "";
+  console.log(`an interval ended at ${new Date(boundaryMs).toISOString().slice(11, 16)} UTC${remark}`);
+  await clock.stepTo(cutOffMs);
+}
+
+/** Waits until the gateways answer, and each is connected to those others that are on its roster. */
+export async function untilConnected(gateways: readonly RunningGateway[]): Promise<void> {
+  for (const { directory } of gateways)
+    while (
+      !(await agentAt(directory)
+        .status()
+        .then(Boolean, () => false))
+    )
+      await sleep(POLL_MS);
+  await seenWhen(gateways, (all) =>
+    all
+      .flatMap(({ neighbours = [] }) => neighbours)
+      .every(({ name, state }) => state === "connected" || !all.some((running) => running.name === name)),
+  );
+}
+
+async function seenWhen(
+  gateways: readonly RunningGateway[],
+  holds: (all: readonly Seen[]) => boolean,
+): Promise<readonly Seen[]> {
+  for (; ; await sleep(POLL_MS)) {
+    const all = await Promise.all(
+      gateways.map(async (gateway) => ({
+        ...(await agentAt(gateway.directory).status()),
+        unsigned: timesUnsigned(gateway),
+      })),
+    );
+    if (holds(all)) return all;
+  }
+}
+
+function timesUnsigned({ directory, output }: RunningGateway): number {
+  // A gateway of the demo begins to meter only once, and then stores its first counters.
+  if (output === undefined) return Number(existsSync(join(directory, "baselines.cbor")));
+  return output.match(NO_READING)?.length ?? 0;
+}
+
+function areSettled(all: readonly Seen[]): boolean {
+  return all.every(({ settlement }) => settlement.unsettledIntervals === 0);
+}
+
+function haveExchangedReadings(before: readonly Seen[], after: readonly Seen[]): boolean {
+  const changes = after.map((later, at) => {
+    const earlier = before[at]!;
+    return {
+      due: meteredMembers(later),
+      unsigned: later.unsigned - earlier.unsigned,
+      signed: later.outboxReadings - earlier.outboxReadings,
+      received: readingsReceived(later) - readingsReceived(earlier),
+    };
+  });
+  const total = changes.reduce((sum, { signed }) => sum + signed, 0);
+  return changes.every(
+    ({ due, unsigned, signed, received }) => signed + unsigned >= due && signed + received >= total,
+  );
+}
+
+/** Returns the number of members for which a gateway signs readings. They are the gateway and its metering points. */
+function meteredMembers({ points = [] }: Seen): number {
+  return 1 + new Set(points.map(({ point }) => point)).size;
+}
+
+function readingsReceived({ gossip }: Seen): number {
+  return gossip.reduce((sum, { channel, messages }) => sum + (channel === "readings" ? messages : 0), 0);
+}
