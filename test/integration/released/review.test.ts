@@ -105,13 +105,13 @@ test("a site's amount on no bill and its correction at a later price are found a
   }));
 
 test("a bill in the wrong currency is found and corrected, and the journal converts its balance", () =>
-  withAccounts("crowns", async ({ past, ok, data, review, follow, assertBalances }) => {
+  withAccounts("crowns", async ({ past, nowMs, ok, data, review, follow, assertBalances }) => {
     const findings = await review();
     assert.equal(summaries(findings), ["0002 wrong-currency 13068"]);
     await follow(findings[0]!);
     assert.equal(await review(), []);
     await assertBalances({ "Assets:Receivable:0002": "130.68 CZK" });
-    while (Date.now() < Date.parse("2027-01-03")) await past.settle(24);
+    while (nowMs() < Date.parse("2027-01-03")) await past.settle(24);
     await assertBalances({ "Assets:Receivable:0002": "5.23 EUR" });
     // December costs another 16.36 crowns, and is billed after the change.
     await ok(`bill 0002 --from 2026-12-01 --to 2027-01-02 --out ${data}/bills`);

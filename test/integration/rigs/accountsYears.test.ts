@@ -39,8 +39,8 @@ const PLANTED: readonly (readonly [fault: string, check: Check, edso: Edso])[] =
   [
     "a last debit that is never made",
     "settlement",
-    withArguments((args) =>
-      Date.now() > Date.parse("2027-07-01") && args[1] === "debits"
+    withArguments((args, nowMs) =>
+      nowMs > Date.parse("2027-07-01") && args[1] === "debits"
         ? args.slice(0, args.indexOf("--out")).concat(args.slice(-2))
         : args,
     ),
@@ -80,8 +80,8 @@ async function run(options: Pick<Options, "kind" | "months" | "seed"> & Partial<
   return simulate({ ...usual, ...options }, stopsAt).finally(() => rm(directory, { recursive: true }));
 }
 
-function withArguments(alter: (args: readonly string[]) => readonly string[]): Edso {
-  return (args, overrides) => edso(alter(args), overrides);
+function withArguments(alter: (args: readonly string[], nowMs: number) => readonly string[]): Edso {
+  return (args, overrides) => edso(alter(args, overrides?.nowMs?.() ?? 0), overrides);
 }
 
 function inBills(pattern: RegExp, replacement: string): Edso {
