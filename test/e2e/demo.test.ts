@@ -12,6 +12,7 @@ import { height } from "../../agent/core/units.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { demoLineFaults } from "../support/processes/demoInvariants.ts";
 import { buildProgram, DemoProcess, edso } from "../support/processes/demoProcess.ts";
+import { withSteppedDemo } from "../support/processes/steppedDemo.ts";
 
 const GATEWAYS = ["dep1", "dep2", "dep3", "dep5", "dep6", "dep7", "home4"] as const;
 
@@ -25,26 +26,27 @@ demo.before(buildProgram);
 demo(
   "seven gateways commit ten intervals with equal heads, and every ledger verifies until a byte is changed",
   () =>
-    withTemporaryDirectory(async (directory) => {
-      const dataDir = join(directory, "street");
-      // On a busy machine, seven gateways need up to 20 s to start, which must not cost more than two intervals.
-      const size = ["--gateways", "7", "--intervals", "10", "--interval-seconds", "10"];
-      const street = new DemoProcess(dataDir, ...size, "--seed", "42");
-      assert.is(await street.ended(), 0, street.stderr);
-      assert.is(street.lines.length, 10);
-      assert.equal(street.lines.flatMap(demoLineFaults), []);
-      assert.ok(street.lines.filter((line) => line.trades.length > 0).length >= 8, "intervals with trades");
-      assert.equal([...(await street.gateways())], [], "no gateway is left running");
-      const head = Object.values(street.lines.at(-1)?.heads ?? {})[0] ?? "";
-      for (const name of GATEWAYS) {
-        const verified = await edso("ledger", "verify", "--data", join(dataDir, name), "--json");
-        assert.is(verified.code, 0, verified.stderr);
-        const report = JSON.parse(verified.stdout);
-        assert.equal([report.height, report.head], [street.lines.at(-1)?.height, head]);
-        assert.ok(report.signatures > 0);
-      }
-      await assertEveryAlterationIsFound(dataDir);
-    }),
+    withSteppedDemo(
+      GATEWAYS,
+      ["--intervals", "10", "--seed", "42"],
+      async ({ demo: street, dataDir, nextLine }) => {
+        while (street.lines.length < 10) await nextLine();
+        assert.is(await street.ended(), 0, street.stderr);
+        assert.is(street.lines.length, 10);
+        assert.equal(street.lines.flatMap(demoLineFaults), []);
+        assert.ok(street.lines.filter((line) => line.trades.length > 0).length >= 8, "intervals with trades");
+        assert.equal([...(await street.gateways())], [], "no gateway is left running");
+        const head = Object.values(street.lines.at(-1)?.heads ?? {})[0] ?? "";
+        for (const name of GATEWAYS) {
+          const verified = await edso("ledger", "verify", "--data", join(dataDir, name), "--json");
+          assert.is(verified.code, 0, verified.stderr);
+          const report = JSON.parse(verified.stdout);
+          assert.equal([report.height, report.head], [street.lines.at(-1)?.height, head]);
+          assert.ok(report.signatures > 0);
+        }
+        await assertEveryAlterationIsFound(dataDir);
+      },
+    ),
 );
 
 demo("a grid-tied street orders no curtailment", () =>

@@ -9,12 +9,11 @@ import { height } from "../../agent/core/units.ts";
 import { type HouseholdPlan, planStreet } from "../../agent/demo/street/street.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { liveClock } from "../support/base/liveClock.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { SteppedMeters, waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { type GatewayProcess, startGateway } from "../support/processes/edsoProcess.ts";
 import { agentAt, nextBlock } from "../support/processes/nextBlock.ts";
-import { withSteppedClock } from "../support/processes/steppedClock.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 import { Board, initGateway, startPage, type WaitingGateway } from "../support/web/foundingStreet.ts";
 
 const test = suite("a street founded by codes");
@@ -23,44 +22,42 @@ const HOMES = 4;
 test.before(buildProgram);
 
 test("commits blocks on all four gateways, with the energy that their meters have counted", () =>
-  withSteppedClock((clock) =>
-    withTemporaryDirectory(async (parent) => {
-      const plans = planStreet(HOMES, "founded");
-      const buses = await Promise.all(plans.map(startMeters));
-      const pages: WaitingGateway[] = [];
-      const agents: GatewayProcess[] = [];
-      try {
-        const board = new Board();
-        const ports = await freePorts(HOMES);
-        for (const [at, plan] of plans.entries()) {
-          const directory = await initHome(parent, plan, ports[at]!, buses[at]!.line.path);
-          pages.push(await startPage(board, directory, { clock: { ...liveClock, nowMs: clock.nowMs } }));
-        }
-        await foundStreet(pages);
-        for (const { directory } of pages) agents.push(startGateway(directory));
-        await nextBlock(clock, agents);
-        for (const [at, { meters }] of plans.entries())
-          buses[at]!.add(meters.find(({ role }) => role === "consumption")!.unitId, { importWh: usedWh(at) });
-        assert.is(await nextBlock(clock, agents), 1);
-
-        const blocks = await Promise.all(agents.map((agent) => agent.logged("block.committed")));
-        assert.type(blocks[0]?.head, "string");
-        assert.equal(
-          blocks.map(({ head, missing }) => [head, missing]),
-          Array(HOMES).fill([blocks[0]?.head, 0]),
-        );
-        const [interval] = (await agentAt(agents[0]!.directory).intervals(height(1))) ?? [];
-        assert.equal(
-          Object.fromEntries(interval?.members.map(({ name, consumedWh }) => [name, consumedWh]) ?? []),
-          Object.fromEntries(plans.map(({ name }, at) => [name, usedWh(at)])),
-        );
-      } finally {
-        await Promise.all(agents.map((agent) => agent.stop()));
-        for (const page of pages) await page.stop();
-        for (const { line } of buses) await line.stop();
+  withSteppedDirectory(async (clock, parent) => {
+    const plans = planStreet(HOMES, "founded");
+    const buses = await Promise.all(plans.map(startMeters));
+    const pages: WaitingGateway[] = [];
+    const agents: GatewayProcess[] = [];
+    try {
+      const board = new Board();
+      const ports = await freePorts(HOMES);
+      for (const [at, plan] of plans.entries()) {
+        const directory = await initHome(parent, plan, ports[at]!, buses[at]!.line.path);
+        pages.push(await startPage(board, directory, { clock: { ...liveClock, nowMs: clock.nowMs } }));
       }
-    }),
-  ));
+      await foundStreet(pages);
+      for (const { directory } of pages) agents.push(startGateway(directory));
+      await nextBlock(clock, agents);
+      for (const [at, { meters }] of plans.entries())
+        buses[at]!.add(meters.find(({ role }) => role === "consumption")!.unitId, { importWh: usedWh(at) });
+      assert.is(await nextBlock(clock, agents), 1);
+
+      const blocks = await Promise.all(agents.map((agent) => agent.logged("block.committed")));
+      assert.type(blocks[0]?.head, "string");
+      assert.equal(
+        blocks.map(({ head, missing }) => [head, missing]),
+        Array(HOMES).fill([blocks[0]?.head, 0]),
+      );
+      const [interval] = (await agentAt(agents[0]!.directory).intervals(height(1))) ?? [];
+      assert.equal(
+        Object.fromEntries(interval?.members.map(({ name, consumedWh }) => [name, consumedWh]) ?? []),
+        Object.fromEntries(plans.map(({ name }, at) => [name, usedWh(at)])),
+      );
+    } finally {
+      await Promise.all(agents.map((agent) => agent.stop()));
+      for (const page of pages) await page.stop();
+      for (const { line } of buses) await line.stop();
+    }
+  }));
 
 test.run();
 

@@ -3,11 +3,10 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { blockAt } from "../support/processes/blockWith.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { type LoneSite, withLoneSite } from "../support/processes/loneSite.ts";
-import { withSteppedClock } from "../support/processes/steppedClock.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 /** The main meter, the solar plant and two flats. */
 const POINTS = 4;
@@ -17,10 +16,8 @@ const test = suite("a full backup");
 test.before(buildProgram);
 
 test("restores a site with one gateway, and settles the time since the backup from the meters' counters", () =>
-  withSteppedClock((clock) =>
-    withTemporaryDirectory((root) =>
-      withLoneSite(clock, join(root, "site"), root, (site) => loseCard(site, root)),
-    ),
+  withSteppedDirectory((clock, root) =>
+    withLoneSite(clock, join(root, "site"), root, (site) => loseCard(site, root)),
   ));
 
 test.run();

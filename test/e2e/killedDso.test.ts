@@ -4,22 +4,20 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { demoLineFaults } from "../support/processes/demoInvariants.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
-import { withSteppedDemo } from "../support/processes/steppedDemo.ts";
-
-const GATEWAYS = ["dep1", "dep2", "dep3", "home4"];
+import { FOUR_GATEWAYS, withSteppedDemo } from "../support/processes/steppedDemo.ts";
 
 const killed = suite("a killed DSO");
 
 killed.before(buildProgram);
 
 killed("is followed by another with a higher term and a mandate, and no interval is skipped", () =>
-  withSteppedDemo(GATEWAYS, ["--seed", "42"], async ({ demo: street, dataDir, nextLine }) => {
+  withSteppedDemo(FOUR_GATEWAYS, ["--seed", "42"], async ({ demo: street, dataDir, nextLine }) => {
     await nextLine();
     const before = await nextLine();
     const pid = (await street.gateways()).get(before.dso);
     assert.ok(pid, `${before.dso} runs`);
     process.kill(pid ?? 0, "SIGKILL");
-    const survivors = GATEWAYS.filter((name) => name !== before.dso);
+    const survivors = FOUR_GATEWAYS.filter((name) => name !== before.dso);
     await nextLine(survivors);
     await nextLine(survivors);
     const after = await nextLine(survivors);

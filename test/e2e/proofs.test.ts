@@ -12,9 +12,11 @@ import { checkProof } from "../../agent/core/ledger/proofs/checkProof.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { until } from "../support/base/until.ts";
 import { Chromium } from "../support/browser/chromium.ts";
-import { withDemoPage } from "../support/browser/householdTour.ts";
+import { printedPage } from "../support/browser/householdTour.ts";
 import { PHONE } from "../support/browser/pageFlaws.ts";
 import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
+import { stepDuring } from "../support/processes/nextBlock.ts";
+import { FOUR_GATEWAYS, type SteppedDemo, withSteppedDemo } from "../support/processes/steppedDemo.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const test = suite("proofs of a running street");
@@ -22,20 +24,17 @@ const test = suite("proofs of a running street");
 if (hasPrograms("proofs in a browser", "chromium"))
   test("are checked by the command, by a light node and by a browser", async () => {
     await buildProgram();
-    await withDemoPage((street) =>
+    await withSteppedDemo(FOUR_GATEWAYS, ["--seed", "42", "--grid-tied"], ({ demo, dataDir, nextLine }) =>
       withTemporaryDirectory(async (cwd) => {
+        const street = await printedPage(demo, dataDir);
         const program = (...args: string[]) =>
           execFileSync(process.execPath, [PROGRAM, ...args], { cwd, encoding: "utf8", stdio: "pipe" });
         await copyFile(
           loadGatewayPaths(join(street.data, "edso.yaml"), {}).genesisFile,
           join(cwd, "genesis.cbor"),
         );
-        // On a busy computer, the first intervals have no readings.
-        const measured = () =>
-          street.demo.lines.filter(({ members }) =>
-            members.some(({ name, missing }) => name === street.name && !missing),
-          );
-        await until("two blocks have the home's reading", () => measured().length >= 2, 120_000);
+        await nextLine();
+        await nextLine();
         program("proof", "statement", "--data", street.data, "--out", "proof");
         assert.match(program("verify", "proof", "--genesis", "genesis.cbor"), "Proven");
         assert.match(program("proof", "ocmf", "--data", street.data), '"MS":"');
@@ -43,7 +42,7 @@ if (hasPrograms("proofs in a browser", "chromium"))
           join(cwd, "key"),
           program("owner", "key", "regulator", "--light", "--data", street.data),
         );
-        await followsNewBlocks(street.url, cwd);
+        await followsNewBlocks(street.url, cwd, nextLine);
         assert.match(
           program("verify", "proof", "--genesis", "genesis.cbor", "--light", "light"),
           "has seen the same",
@@ -54,7 +53,7 @@ if (hasPrograms("proofs in a browser", "chromium"))
     );
   });
 
-async function followsNewBlocks(url: string, cwd: string): Promise<void> {
+async function followsNewBlocks(url: string, cwd: string, nextLine: SteppedDemo["nextLine"]): Promise<void> {
   const headers = { authorization: `Bearer ${(await readFile(join(cwd, "key"), "utf8")).trim()}` };
   assert.is(
     (await fetch(new URL("/api/v1/blocks/1", url), { headers })).status,
@@ -67,7 +66,15 @@ async function followsNewBlocks(url: string, cwd: string): Promise<void> {
   const heads = [] as Buffer[];
   const ended = once(node, "exit");
   node.stdout.on("data", (head) => heads.push(head));
-  await until("a second head", () => heads.length >= 2, 120_000).finally(() => node.kill("SIGINT"));
+  try {
+    await until("a first head", () => heads.length >= 1);
+    await stepDuring(
+      until("a second head", () => heads.length >= 2),
+      nextLine,
+    );
+  } finally {
+    node.kill("SIGINT");
+  }
   assert.equal(await ended, [0, null]);
 }
 

@@ -7,9 +7,10 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { inNetwork } from "../support/processes/inNetwork.ts";
+import { nextBlock } from "../support/processes/nextBlock.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 const test = suite("a street by commands");
 const NAMES = ["haus1", "haus2", "haus3", "haus4"];
@@ -17,7 +18,7 @@ const NAMES = ["haus1", "haus2", "haus3", "haus4"];
 test.before(buildProgram);
 
 test("is found, confirmed and started, commits blocks, and serves each gateway's web UI on one computer", () =>
-  withTemporaryDirectory((root) =>
+  withSteppedDirectory((clock, root) =>
     inNetwork(async (network, running) => {
       const data = (name: string) => ["--data", join(root, name)];
       const edso = async (...args: readonly string[]) => {
@@ -44,12 +45,13 @@ test("is found, confirmed and started, commits blocks, and serves each gateway's
       const passphrase = join(root, "passphrase");
       await writeFile(passphrase, "kettle orbit velvet sandal\n");
       const key = ["--admin-key", join(root, "admin.sealed"), "--passphrase-file", passphrase];
-      const terms = ["--street", "lindenweg", "--mode", "grid-tied", "--interval-seconds", "5"];
+      const terms = ["--street", "lindenweg", "--mode", "grid-tied"];
       const begun = await edso("street", "create", ...terms, ...key, ...data(founder));
       assert.equal([begun.members, begun.waiting], [NAMES, []]);
-      const agents = NAMES.map((name) => network.start("start", ...data(name)));
+      const agents = NAMES.map((name) => network.startGateway(join(root, name)));
       running.push(...agents);
-      await Promise.all(agents.map((agent) => agent.logged("block.committed")));
+      await nextBlock(clock, agents);
+      assert.is(await nextBlock(clock, agents), 1);
       const last = `http://10.99.0.1:${8079 + NAMES.length}`;
       assert.equal(
         [await network.statusOf(`${last}/readyz`), await network.statusOf(`${last}/api/v1/status`)],

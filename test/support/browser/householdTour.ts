@@ -40,14 +40,19 @@ export function withDemoPage(
   return withTemporaryDirectory(async (directory) => {
     const demo = new DemoProcess(directory, "--interval-seconds", String(intervalSeconds), ...flags);
     try {
-      await until("the demo prints its page", () => PRINTED.test(demo.stderr), 120_000);
-      const [, name = "", url = "", code = ""] = PRINTED.exec(demo.stderr) ?? [];
-      await act({ demo, url, code, name, data: join(directory, name) });
+      await act(await printedPage(demo, directory));
     } finally {
       demo.kill("SIGTERM");
       await demo.ended();
     }
   });
+}
+
+/** Waits until the demo in a directory has printed the address of its web UI. */
+export async function printedPage(demo: DemoProcess, directory: string): Promise<DemoWithPage> {
+  await until("the demo prints its page", () => PRINTED.test(demo.stderr), 280_000);
+  const [, name = "", url = "", code = ""] = PRINTED.exec(demo.stderr) ?? [];
+  return { demo, url, code, name, data: join(directory, name) };
 }
 
 /** Returns the name and the dashboard of the household that only buys, in a demo with `--showcase`. */

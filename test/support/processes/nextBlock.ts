@@ -9,14 +9,21 @@ import type { StatusView } from "../../../agent/api/status.ts";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
 import { QUARTER_MS, type SteppedClock } from "./steppedClock.ts";
 
-const POLL_MS = 50;
+const POLL_MS = 100;
+const CHANGES_POLL_MS = 250;
+/** Commands and pages ask their agent about once a second, and more steps would only cost CPU time. */
+const STEP_PAUSE_MS = 1_500;
 /** The test runner ends a file that makes no progress before this time is over. */
 const ANSWER_LIMIT_MS = 600_000;
 /** A gateway logs one of these events for a boundary at which it signs no reading. */
 const NO_READING = /metering\.began|reading\.withheld/g;
 
 /** A running gateway, with its data directory and its log so far. A gateway of the demo shows no log. */
-export type RunningGateway = { readonly directory: string; readonly output?: string };
+export type RunningGateway = {
+  readonly directory: string;
+  readonly output?: string;
+  readonly isRunning?: boolean;
+};
 
 /** A gateway's status, and the number of times that it has had no reading to sign. */
 type Seen = StatusView & { readonly unsigned: number };
@@ -56,35 +63,71 @@ export async function passBoundary(clock: SteppedClock, gateways: readonly Runni
   await clock.stepTo(cutOffMs);
 }
 
-/** Waits until the gateways answer, and each is connected to those others that are on its roster. */
-export async function untilConnected(gateways: readonly RunningGateway[]): Promise<void> {
-  for (const { directory } of gateways)
-    while (
-      !(await agentAt(directory)
-        .status()
-        .then(Boolean, () => false))
-    )
-      await sleep(POLL_MS);
-  await seenWhen(gateways, (all) =>
-    all
-      .flatMap(({ neighbours = [] }) => neighbours)
-      .every(({ name, state }) => state === "connected" || !all.some((running) => running.name === name)),
-  );
+/**
+ * Waits for `done`, and ends one interval after another until then. Use it only if the number of intervals does not
+ * matter, because a slow machine takes more of them.
+ */
+export function stepDuring<Result>(done: Promise<Result>, step: () => Promise<unknown>): Promise<Result> {
+  return repeatUntil(done, step, STEP_PAUSE_MS);
 }
 
+/** Waits for `done`, and ends an interval only while the gateways have a quorum and a change waits for its block. */
+export function applyChangesDuring<Result>(
+  done: Promise<Result>,
+  clock: SteppedClock,
+  gateways: readonly RunningGateway[],
+): Promise<Result> {
+  const hasWaiting = async ({ directory }: RunningGateway) => {
+    const { changes } = await agentAt(directory).changes();
+    if (!changes.some(({ state }) => state === "waiting")) return false;
+    const { voters } = await agentAt(directory).status();
+    return voters.connected >= voters.quorum;
+  };
+  const step = async () => {
+    const answers = await Promise.all(gateways.map((gateway) => hasWaiting(gateway).catch(() => false)));
+    if (answers.includes(true)) await nextBlock(clock, gateways);
+  };
+  return repeatUntil(done, step, CHANGES_POLL_MS);
+}
+
+/** Waits until the gateways answer, and each is connected to the voters among the others. */
+export async function untilConnected(gateways: readonly RunningGateway[]): Promise<void> {
+  await seenWhen(gateways, (all) => {
+    const voters = all.filter(({ participation }) => participation === "voter").map(({ name }) => name);
+    return all
+      .flatMap(({ neighbours = [] }) => neighbours)
+      .every(({ name, state }) => state === "connected" || !voters.includes(name));
+  });
+}
+
+async function repeatUntil<Result>(
+  done: Promise<Result>,
+  act: () => Promise<unknown>,
+  pauseMs: number,
+): Promise<Result> {
+  const ended = done.then(
+    () => true,
+    () => true,
+  );
+  while (!(await Promise.race([ended, sleep(pauseMs, false)]))) await act();
+  return done;
+}
+
+/** An agent does not answer while it starts or takes changed settings over, so a failed request is repeated. */
 async function seenWhen(
   gateways: readonly RunningGateway[],
   holds: (all: readonly Seen[]) => boolean,
 ): Promise<readonly Seen[]> {
   for (; ; await sleep(POLL_MS)) {
-    const all = await Promise.all(
-      gateways.map(async (gateway) => ({
-        ...(await agentAt(gateway.directory).status()),
-        unsigned: timesUnsigned(gateway),
-      })),
-    );
-    if (holds(all)) return all;
+    const ended = gateways.find(({ isRunning }) => isRunning === false);
+    if (ended !== undefined) throw new Error(`${ended.directory} has ended:\n${ended.output?.slice(-1_500)}`);
+    const all = await Promise.all(gateways.map(seen)).catch(() => null);
+    if (all !== null && holds(all)) return all;
   }
+}
+
+async function seen(gateway: RunningGateway): Promise<Seen> {
+  return { ...(await agentAt(gateway.directory).status()), unsigned: timesUnsigned(gateway) };
 }
 
 function timesUnsigned({ directory, output }: RunningGateway): number {

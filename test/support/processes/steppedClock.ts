@@ -121,3 +121,10 @@ export function withSteppedClock<Result>(
     }
   });
 }
+
+/** Runs a test with a new clock and a new directory. */
+export function withSteppedDirectory<Result>(
+  use: (clock: SteppedClock, directory: string) => Promise<Result>,
+): Promise<Result> {
+  return withSteppedClock((clock) => withTemporaryDirectory((directory) => use(clock, directory)));
+}

@@ -1,9 +1,11 @@
 /** Runs `edso demo` with quarter hours on a stepped clock, for tests that need a block at a known moment. */
 import { join } from "node:path";
-import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { type DemoLine, DemoProcess } from "./demoProcess.ts";
-import { nextBlock } from "./nextBlock.ts";
-import { type SteppedClock, withSteppedClock } from "./steppedClock.ts";
+import { passBoundary } from "./nextBlock.ts";
+import { type SteppedClock, withSteppedDirectory } from "./steppedClock.ts";
+
+/** The gateways of a demo of the default size. */
+export const FOUR_GATEWAYS = ["dep1", "dep2", "dep3", "home4"] as const;
 
 export type SteppedDemo = {
   readonly demo: DemoProcess;
@@ -23,27 +25,29 @@ export function withSteppedDemo(
   options: readonly string[],
   use: (street: SteppedDemo) => Promise<void>,
 ): Promise<void> {
-  return withSteppedClock((clock) =>
-    withTemporaryDirectory(async (directory) => {
-      const dataDir = join(directory, "street");
-      const demo = new DemoProcess(
-        dataDir,
-        "--gateways",
-        `${names.length}`,
-        "--interval-seconds",
-        "900",
-        ...options,
-      );
-      const gatewaysOf = (running: readonly string[]) =>
-        running.map((name) => ({ directory: join(dataDir, name) }));
-      const nextLine = async (running = names) => demo.lineAt(await nextBlock(clock, gatewaysOf(running)));
-      try {
-        await nextBlock(clock, gatewaysOf(names));
-        await use({ demo, dataDir, clock, nextLine });
-      } finally {
-        demo.kill("SIGINT");
-        await demo.ended();
-      }
-    }),
-  );
+  return withSteppedDirectory(async (clock, directory) => {
+    const dataDir = join(directory, "street");
+    const demo = new DemoProcess(
+      dataDir,
+      "--gateways",
+      `${names.length}`,
+      "--interval-seconds",
+      "900",
+      ...options,
+    );
+    const gatewaysOf = (running: readonly string[]) =>
+      running.map((name) => ({ directory: join(dataDir, name) }));
+    const nextLine = async (running = names) => {
+      const height = demo.lines.length + 1;
+      await passBoundary(clock, gatewaysOf(running));
+      return demo.lineAt(height);
+    };
+    try {
+      await passBoundary(clock, gatewaysOf(names));
+      await use({ demo, dataDir, clock, nextLine });
+    } finally {
+      demo.kill("SIGINT");
+      await demo.ended();
+    }
+  });
 }
