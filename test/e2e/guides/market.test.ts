@@ -2,33 +2,24 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { ExplainedLine, MeterProof, StatementLineView } from "../../../agent/api/printed/statement.ts";
-import { until } from "../../support/base/until.ts";
-import { type GuideShell, withGuideShell } from "../../support/guides/guideShell.ts";
+import { type GuideShell, withSteppedShell } from "../../support/guides/guideShell.ts";
 
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 const OFFLINE = "home4";
-/** Matches the offline home's row in the demo's table if its reading is in the block. */
-const MEASURED = new RegExp(`^ +${OFFLINE} +\\d`, "gm");
 const ONLINE = ["dep1", "dep2", "dep3"];
 /** What each meter of the offline home has counted during the gap. */
 const GAP_WH = 500;
 
 test("the GridAdmin closes the gap of an offline home, revokes it, names a critical home and enables records", () =>
-  withGuideShell(async (shell) => {
-    const demo = shell.start("edso demo --grid-tied --seed guide --interval-seconds 2 --data street");
-    // On a busy computer, the first intervals have no readings, and a gap needs a reading before it.
-    await until(
-      "the home has three readings",
-      () => (demo.output.match(MEASURED) ?? []).length >= 3,
-      120_000,
-    );
+  withSteppedShell(async (shell) => {
+    const demo = await shell.startDemo("--grid-tied --seed guide");
+    while ((await shell.nextBlock()) < 3);
     await shell.stop(demo);
     await shell.run("edso admin seal street/grid-admin/keys --out street/dep1/admin.key", PASSPHRASE);
-    for (const name of ONLINE) shell.start(`edso start --data street/${name}`);
+    await Promise.all(ONLINE.map((name) => shell.startGateway(`street/${name}`)));
     shell.gateway = "street/dep1";
-    await shell.until("edso street-info", new RegExp(`${OFFLINE}: energy is not yet settled`));
-    // On a busy computer, some of the demo's own readings are late too.
-    const { lines, energyWh } = JSON.parse(await shell.run(`edso statement --member ${OFFLINE} --json`));
+    await shell.stepUntil("edso street-info", new RegExp(`${OFFLINE}: energy is not yet settled`));
+    const { lines } = JSON.parse(await shell.run(`edso statement --member ${OFFLINE} --json`));
     const options = (await lastReadMeters(shell, lines))
       .map(({ serial, endWh: [endWh = 0] }) => `--meter ${serial}=${(endWh + GAP_WH) / 1000} `)
       .join("");
@@ -38,7 +29,7 @@ test("the GridAdmin closes the gap of an offline home, revokes it, names a criti
       answers: () => `${PASSPHRASE}y\n`,
     });
 
-    assert.match(shell.printed, new RegExp(`reported late, consumed +${energyWh.lateConsumed + GAP_WH} Wh`));
+    assert.match(shell.printed, new RegExp(`reported late, consumed +${GAP_WH} Wh`));
 
     const gridAdmin = {
       adapt: (text: string) => text.replace("oak-1", "dep1"),

@@ -1,23 +1,21 @@
 /** Follows the guides that a newcomer reads first. The test does what systemd and the other homes would do. */
+
+import { join } from "node:path";
 import { test } from "uvu";
+import * as assert from "uvu/assert";
 import { startHouse } from "../../rigs/site/simulatedHouse.ts";
+import { waitLongerForMeters } from "../../support/devices/steppedMeters.ts";
 import {
   type GuideShell,
   outputWith,
   type Started,
   withGuideShell,
+  withSteppedShell,
 } from "../../support/guides/guideShell.ts";
 
-const INTERVAL_SECONDS = 2;
-const SHORT_INTERVALS = `--interval-seconds ${INTERVAL_SECONDS}`;
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 /** The direction check waits up to a minute for the counters to advance. */
 const QUICK_METER_TEST = "meter test --sign-seconds 0";
-/**
- * The old meter counts on while the test reports its replacement, and the ledger refuses a closing reading below its
- * last one. The gateway believes 55 Wh in an interval of 2 s, and this much takes the simulated home minutes.
- */
-const CLOSING_AHEAD_WH = 40;
 
 /** Returns the text with each key replaced by its value. */
 function replaced(text: string, values: Readonly<Record<string, string>>): string {
@@ -36,7 +34,7 @@ async function startUntil(shell: GuideShell, command: string, expected: string):
 }
 
 function startAgent(shell: GuideShell, gateway: string): Promise<Started> {
-  return startUntil(shell, `edso start --no-page --data ${gateway}`, "agent.started");
+  return shell.startGateway(gateway, "--no-page");
 }
 
 function startPage(shell: GuideShell, gateway: string, port: number): Promise<Started> {
@@ -65,9 +63,9 @@ async function setupCode(shell: GuideShell, gateway: string): Promise<string> {
 /** Returns a closing reading for the consumption meter on a gateway's bus, in kWh. */
 async function closingKwh(shell: GuideShell, gateway: string): Promise<string> {
   const output = await shell.run(
-    `edso meter read --port ./${gateway}-bus --definition eastron-sdm630 --unit 2`,
+    `edso meter read --port ./${gateway}-bus --definition eastron-sdm630 --unit 2 --timeout-ms 30000`,
   );
-  return ((Number(/activeEnergyImport +(\d+)/.exec(output)?.[1]) + CLOSING_AHEAD_WH) / 1000).toFixed(3);
+  return (Number(/activeEnergyImport +(\d+)/.exec(output)?.[1]) / 1000).toFixed(3);
 }
 
 test("the demo runs as its guide says", () =>
@@ -75,7 +73,7 @@ test("the demo runs as its guide says", () =>
     shell.follow("docs/guides/demo.md#run-a-street", {
       adapt: (text) =>
         replaced(text, {
-          "npm start --": `edso demo --showcase ${SHORT_INTERVALS}`,
+          "npm start --": "edso demo --showcase --interval-seconds 2",
           "node dist/edso.js": "edso",
           "/tmp/": "./",
         }),
@@ -86,7 +84,7 @@ test("the setup code of a new installation is where the guide says", () =>
   withGuideShell((shell) => shell.follow("docs/guides/install.md")));
 
 test("a street is set up from the command line, and a meter is replaced in it", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     const [oldMeters] = await Promise.all([
       startMeters(shell, "oak-2", 2),
       startMeters(shell, "oak-1", 1),
@@ -99,7 +97,6 @@ test("a street is set up from the command line, and a meter is replaced in it", 
       "20239881": "90000012",
       "K7QM-2X9F": await setupCode(shell, "oak-2"),
       "meter test": QUICK_METER_TEST,
-      "--mode": `${SHORT_INTERVALS} --mode`,
     };
     await shell.follow("docs/guides/command-line.md#prepare-each-gateway,create-the-street", {
       adapt: (text) => replaced(text, values),
@@ -108,9 +105,11 @@ test("a street is set up from the command line, and a meter is replaced in it", 
         shell.gateway = text.includes("street code") ? "oak-2" : "oak-1";
         if (text.includes("street find")) await shell.until("edso street find", /oak-2/);
         if (text.includes("edso status")) {
+          for (const name of ["oak-1", "oak-2"]) await waitLongerForMeters(join(shell.directory, name));
           await Promise.all([startAgent(shell, "oak-1"), startAgent(shell, "oak-2")]);
-          await shell.until("edso status --data oak-2", /consumption .* measured/);
-          await shell.until("edso status", /2 of 2/);
+          await shell.nextBlock();
+          await shell.nextBlock();
+          assert.match(await shell.run("edso status --data oak-2"), /consumption .* measured/);
         }
         if (text.includes("street admit")) {
           await initNeighbour(shell, 3);
@@ -140,7 +139,7 @@ test("a street is set up from the command line, and a meter is replaced in it", 
   }));
 
 test("a street is created by files, and a home is admitted and removed", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await Promise.all([initNeighbour(shell, 2), initNeighbour(shell, 5)]);
     await shell.run("cp oak-2/enrolment.cbor oak-2.cbor && cp oak-5/enrolment.cbor oak-5.cbor");
     shell.gateway = "oak-1";
@@ -149,7 +148,6 @@ test("a street is created by files, and a home is admitted and removed", () =>
       "192.0.2.11": "10.99.0.1",
       // Two founders show the same commands at half the cost.
       " oak-3.cbor oak-4.cbor": "",
-      "--mode": `${SHORT_INTERVALS} --mode`,
       "-o edso -g edso ": "",
     };
     await shell.follow("docs/guides/command-line.md#create-a-street-from-files", {
@@ -157,11 +155,13 @@ test("a street is created by files, and a home is admitted and removed", () =>
       before: async (text) => {
         if (text.includes("systemctl restart")) {
           await shell.run("cp genesis.cbor oak-2 && cp genesis.cbor oak-5");
-          await Promise.all(["oak-1", "oak-2", "oak-5"].map((gateway) => startAgent(shell, gateway)));
+          // The third home gets no blocks before it is admitted, so a step does not wait for it.
+          const newcomer = startUntil(shell, "edso start --no-page --data oak-5", "agent.started");
+          await Promise.all([startAgent(shell, "oak-1"), startAgent(shell, "oak-2"), newcomer]);
         }
         if (text.includes("admin admit"))
           await shell.run("edso admin seal grid-admin --out oak-1/admin.key", PASSPHRASE);
-        if (text.includes("admin revoke")) await shell.until("edso status --data oak-5", /role +voter/);
+        if (text.includes("admin revoke")) await shell.stepUntil("edso status --data oak-5", /role +voter/);
       },
       answers: () => `${PASSPHRASE}y\n`,
     });
@@ -170,14 +170,13 @@ test("a street is created by files, and a home is admitted and removed", () =>
 test("a building is set up", async () => {
   const house = await startHouse({ flats: 1, lines: 1, isInstant: true });
   try {
-    await withGuideShell(async (shell) => {
+    await withSteppedShell(async (shell) => {
       await startPage(shell, "site", 8001);
       shell.gateway = "site";
       const values = {
         ...localPaths("site"),
         "./site-bus": house.lines[0]?.path ?? "",
         SDM630: "SDM120",
-        "--currency": `${SHORT_INTERVALS} --currency`,
       };
       await shell.follow(
         "docs/guides/building.md#1-list-the-meters,2-create-the-site,3-enrol-the-meters,4-check-the-site",

@@ -6,11 +6,22 @@ import { dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { buildProgram, PROGRAM } from "../processes/demoProcess.ts";
+import {
+  applyChangesDuring,
+  nextBlock,
+  type RunningGateway,
+  untilConnected,
+} from "../processes/nextBlock.ts";
 import { OwnNetwork } from "../processes/ownNetwork.ts";
+import { type SteppedClock, withSteppedClock } from "../processes/steppedClock.ts";
+import { FOUR_GATEWAYS } from "../processes/steppedDemo.ts";
 import { type GuideStep, guideSteps, guideText, missingLines } from "./guideSteps.ts";
 
-const WAIT_LIMIT_MS = 120_000;
+/** A wait fails with its output shortly before the test runner would end the file for making no progress. */
+const WAIT_LIMIT_MS = 280_000;
 const POLL_MS = 250;
+/** Nothing that a guide waits for takes this many blocks. */
+const MAX_BLOCKS = 20;
 /** The commands run as the test's user, so `sudo` only drops its own arguments. */
 const SHIMS = {
   edso: `exec "${process.execPath}" "${PROGRAM}" "$@"`,
@@ -49,27 +60,43 @@ export class GuideShell {
   /** Everything that the blocks of guides have printed, for later blocks to refer to. */
   printed = "";
   readonly #network: OwnNetwork;
+  readonly #clock: SteppedClock | null;
   readonly #running = new Set<Started>();
+  /** The gateways that take part in a step, by the command that runs them. */
+  readonly #gateways = new Map<Started, readonly RunningGateway[]>();
 
-  constructor(directory: string, network: OwnNetwork) {
+  constructor(directory: string, network: OwnNetwork, clock: SteppedClock | null) {
     this.directory = directory;
+    this.#clock = clock;
     this.#network = network;
     // No time server can be reached from the test's network.
     this.env = { ...process.env, PATH: `${directory}/.bin:${process.env.PATH}`, EDSO_CLOCK_TRUST: "assume" };
   }
 
+  get clock(): SteppedClock {
+    if (this.#clock === null) throw new Error("only the shell of withSteppedShell has a stepped clock");
+    return this.#clock;
+  }
+
   /** Runs every step of a page or of some sections (see `guideText`), and throws at the first that fails or prints something else. */
   async follow(page: string, reader: Reader = {}): Promise<void> {
-    for (const step of guideSteps(guideText(page)))
+    for (const step of guideSteps(guideText(page))) {
       await this.#take(step, reader).catch((error) => {
         throw new Error(`${page}:${step.line}: ${error.message}`);
       });
+      console.log(`${page.split("#")[0]}:${step.line}: done`);
+    }
   }
 
-  /** Runs a script and returns its output. It must end with that exit status. */
+  /**
+   * Runs a script and returns its output. It must end with that exit status. If it waits for a change to reach a block,
+   * the shell ends the interval.
+   */
   async run(script: string, input = "", status = 0): Promise<string> {
     const started = this.#spawn(script, input);
-    const exit = await started.exit;
+    const exit = await (this.#clock === null
+      ? started.exit
+      : applyChangesDuring(started.exit, this.#clock, this.#steppedGateways()));
     if (exit !== status) throw new Error(`exit status ${exit} of\n${script}\n${started.output}`);
     return started.output;
   }
@@ -77,6 +104,49 @@ export class GuideShell {
   /** Starts one command that keeps running until it is stopped, or until the test ends. */
   start(command: string, input = ""): Started {
     return this.#spawn(`exec ${command.trim()}`, input);
+  }
+
+  /** Starts the gateway of a subdirectory, whose street has quarter hours, and waits until it answers. */
+  async startGateway(data: string, options = ""): Promise<Started> {
+    const started = this.start(`edso start ${options} --data ${data}`);
+    const gateway = {
+      directory: resolve(this.directory, data),
+      get output() {
+        return started.output;
+      },
+      get isRunning() {
+        return started.child.exitCode === null;
+      },
+    };
+    this.#gateways.set(started, [gateway]);
+    await untilConnected([gateway]);
+    return started;
+  }
+
+  /** Starts a demo of four gateways with quarter hours in the subdirectory `street`, and passes its first boundary. */
+  async startDemo(options: string): Promise<Started> {
+    const started = this.start(`edso demo ${options} --interval-seconds 900 --data street`);
+    this.#gateways.set(
+      started,
+      FOUR_GATEWAYS.map((name) => ({ directory: join(this.directory, "street", name) })),
+    );
+    await this.nextBlock();
+    return started;
+  }
+
+  /** Ends the current interval on the gateways of `startGateway` and `startDemo`, and returns their height. */
+  nextBlock(): Promise<number> {
+    return nextBlock(this.clock, this.#steppedGateways());
+  }
+
+  /** Runs a script after each further block until it succeeds and its output matches, and returns that output. */
+  async stepUntil(script: string, wanted: RegExp): Promise<string> {
+    for (let blocks = 0; ; blocks++) {
+      const started = this.#spawn(script, "");
+      if ((await started.exit) === 0 && wanted.test(started.output)) return started.output;
+      if (blocks === MAX_BLOCKS) throw new Error(`${script} did not print ${wanted}:\n${started.output}`);
+      await this.nextBlock();
+    }
   }
 
   async stop({ child, exit }: Started): Promise<void> {
@@ -95,6 +165,10 @@ export class GuideShell {
 
   async stopAll(): Promise<void> {
     for (const started of [...this.#running].reverse()) await this.stop(started);
+  }
+
+  #steppedGateways(): readonly RunningGateway[] {
+    return [...this.#running].flatMap((started) => this.#gateways.get(started) ?? []);
   }
 
   async #take(step: GuideStep, { adapt = (text) => text, answers, before }: Reader): Promise<void> {
@@ -146,12 +220,25 @@ export class GuideShell {
 /** Gives a shell in an empty directory, and stops whatever still runs in it afterwards. */
 export async function withGuideShell(use: (shell: GuideShell) => Promise<void>): Promise<void> {
   await buildProgram();
+  await withShell(null, use);
+}
+
+/** Does the same on a stepped clock, for a guide whose gateways run with quarter hours. */
+export async function withSteppedShell(use: (shell: GuideShell) => Promise<void>): Promise<void> {
+  await buildProgram();
+  await withSteppedClock((clock) => withShell(clock, use));
+}
+
+async function withShell(
+  clock: SteppedClock | null,
+  use: (shell: GuideShell) => Promise<void>,
+): Promise<void> {
   await withTemporaryDirectory(async (directory) => {
     await mkdir(join(directory, ".bin"));
     for (const [name, script] of Object.entries(SHIMS))
       await writeFile(join(directory, ".bin", name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     const network = await OwnNetwork.open();
-    const shell = new GuideShell(directory, network);
+    const shell = new GuideShell(directory, network, clock);
     try {
       await use(shell);
     } finally {
