@@ -21,7 +21,6 @@ import { testEnrolment } from "../../support/ledger/chainBuilder.ts";
 import { meterOf, RegisterChain } from "../../support/ledger/registerChain.ts";
 import { buildProgram } from "../../support/processes/demoProcess.ts";
 import {
-  assertSameEnergy,
   PASSPHRASE,
   type RewiredHome,
   type RewiredStreet,
@@ -42,14 +41,14 @@ const revisionOf = async ({ access }: RewiredHome) => (await readHome(access)).s
 
 test("a home's meters change without a loss, and bad input changes nothing", async () => {
   await buildProgram();
-  await withRewiredStreet(3, async (street) => {
+  await withRewiredStreet(async (street) => {
     const [anna, bert] = await Promise.all([street.enrol("anna", 101), street.enrol("bert", 201)]);
     const keyFile = await street.found([anna, bert]);
     await Promise.all(["anna", "bert"].map((name) => street.commands.start(name)));
     await bert.settled();
     for (const name of ["anna", "nobody"])
       await failsWith(() => reviewReplacement(anna.access, name), "REPLACEMENT_NO_HOME");
-    await bert.flow({ 1: 600 });
+    await bert.flow({ 1: 500 });
     const request = await requestAndWithdraw(street, bert);
     const plan = await planApproval(anna.access, request);
     await failsWith(
@@ -61,7 +60,7 @@ test("a home's meters change without a loss, and bad input changes nothing", asy
     await connectWithdrawnMeter(street, bert);
     await replaceDeadGenerator(bert);
     await bert.flow({ 1: 0 });
-    assertSameEnergy((await bert.settled()).consumed, bert.registers(1).importWh - 100_000);
+    assert.is((await bert.settled()).consumed, bert.registers(1).importWh - 100_000);
     await street.commands.end("bert");
     await street.commands.until(
       "anna",
@@ -109,16 +108,20 @@ async function requestAndWithdraw(street: RewiredStreet, home: RewiredHome): Pro
 /** The ledger now lists a meter that the configuration lacks, as after the restore of an older backup. */
 async function connectWithdrawnMeter(street: RewiredStreet, home: RewiredHome): Promise<void> {
   const stateOf = async () => (await metersView(home.access).catch(() => null))?.meters[1];
-  await street.commands.until(home.name, async () => (await stateOf())?.state === "silent");
+  await street.commands.stepDuring(
+    street.commands.until(home.name, async () => (await stateOf())?.state === "silent"),
+  );
   await home.settled();
   const unchanged = { revision: await revisionOf(home), oldSerial: "202", oldEndWh: null, newStartWh: null };
   await replaceMeter(home.access, { ...unchanged, meter: found(home, 2, 202) });
-  await street.commands.until(home.name, async () => (await stateOf())?.state === "measured");
+  await street.commands.stepDuring(
+    street.commands.until(home.name, async () => (await stateOf())?.state === "measured"),
+  );
 }
 
 async function replaceDeadGenerator(home: RewiredHome): Promise<void> {
   await home.settled();
-  await home.flow({ 2: -1_200 });
+  await home.flow({ 2: -1_000 });
   await home.flow({ 2: 0 });
   await home.settled();
   const oldWh = home.registers(2).exportWh - 40_000;
@@ -140,8 +143,8 @@ async function replaceDeadGenerator(home: RewiredHome): Promise<void> {
   await failsWith(() => replace({ oldEndWh: [1] }), "METER_CHANGE_READING");
   await failsWith(() => replace({ oldEndWh: [900_000_000] }), "METER_SWAP_REFUSED");
   await replace({});
-  await home.flow({ 3: -1_200 });
+  await home.flow({ 3: -1_000 });
   await home.settled();
   await home.flow({ 3: 0 });
-  assertSameEnergy((await home.settled()).generated, oldWh + home.registers(3).exportWh - 7_000);
+  assert.is((await home.settled()).generated, oldWh + home.registers(3).exportWh - 7_000);
 }

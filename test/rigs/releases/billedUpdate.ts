@@ -7,9 +7,9 @@ import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
-import type { CommandStreet } from "../../support/processes/commandStreet.ts";
+import { type CommandStreet, withCommandStreet } from "../../support/processes/commandStreet.ts";
 import { PROGRAM } from "../../support/processes/demoProcess.ts";
-import { type RewiredHome, withRewiredStreet } from "../../support/processes/rewiredStreet.ts";
+import { type RewiredHome, RewiredStreet } from "../../support/processes/rewiredStreet.ts";
 import { sitePolicyText } from "../site/simulatedHouse.ts";
 
 /** The first protocol version whose release has sites. */
@@ -50,8 +50,8 @@ type Counted = {
 
 export function billStreet(earlier: string): Promise<void> {
   console.log("== the earlier release founds a street, which is updated and billed");
-  return withRewiredStreet(INTERVAL_S, async (street) => {
-    const { commands } = street;
+  return withCommandStreet(INTERVAL_S, async (commands) => {
+    const street = new RewiredStreet(commands);
     commands.program = earlier;
     const seller = await street.wire("oak-1", 101);
     seller.connect(2, 102, 0, START_WH);
@@ -83,8 +83,8 @@ export function billStreet(earlier: string): Promise<void> {
 /** A site has no time lapse, so its meters show little power. They count 60 times as fast as real ones. */
 export function billSite(earlier: string): Promise<void> {
   console.log("== the earlier release founds a site, which is updated and billed");
-  return withRewiredStreet(INTERVAL_S, async (street) => {
-    const { commands } = street;
+  return withCommandStreet(INTERVAL_S, async (commands) => {
+    const street = new RewiredStreet(commands);
     commands.program = earlier;
     const house = await street.wire("house", 101);
     const flats = await street.wire("flats", 103);

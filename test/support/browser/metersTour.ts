@@ -8,8 +8,8 @@ import { en as enMeters } from "../../../agent/ui/meters/texts/en.ts";
 import { de } from "../../../agent/ui/texts/de.ts";
 import { en } from "../../../agent/ui/texts/en.ts";
 import { freePorts } from "../base/freePorts.ts";
+import { waitLongerForMeters } from "../devices/steppedMeters.ts";
 import {
-  assertSameEnergy,
   PASSPHRASE,
   type RewiredHome,
   type RewiredStreet,
@@ -18,7 +18,6 @@ import {
 import type { Chromium, Tab } from "./chromium.ts";
 import { PHONE } from "./pageFlaws.ts";
 
-const INTERVAL_S = 3;
 const TEXTS = { en: { t: en, m: enMeters }, de: { t: de, m: deMeters } };
 
 type Language = keyof typeof TEXTS;
@@ -53,7 +52,7 @@ function withTour(
   names: readonly string[],
   use: (tour: Tour, home: RewiredHome) => Promise<void>,
 ): Promise<void> {
-  return withRewiredStreet(INTERVAL_S, async (street) => {
+  return withRewiredStreet(async (street) => {
     const { t, m } = TEXTS[language];
     const { commands } = street;
     const homes = await Promise.all(names.map((name, at) => street.enrol(name, 100 * at + 101)));
@@ -77,14 +76,15 @@ async function changeMeters(
   { t, m, street, inspect, keyFile, admin, open }: Tour,
   home: RewiredHome,
 ): Promise<void> {
+  const { commands } = street;
   const phone = await open(home.name);
-  await home.flow({ 1: 600 });
+  await home.flow({ 1: 500 });
   await phone.sees(t.meters.uses);
   await inspect(phone, "meters");
   await home.flow({ 1: 0 });
   const oldEndWh = home.registers(1).importWh;
   home.connect(1, 202, 5_000);
-  await home.flow({ 1: 600 });
+  await home.flow({ 1: 500 });
   await phone.does(m.replace.open, t.meters.search);
   await stopScanAt(phone, t.meters.serialOf("202"));
   await phone.sees(t.meters.kettle);
@@ -96,7 +96,9 @@ async function changeMeters(
   await phone.press(m.replace.save);
   await phone.sees(m.solar.title);
   await phone.sees(t.meters.serialOf("202"));
-  await phone.waitsFor(`!document.body.innerText.includes(${JSON.stringify(m.swaps.reported)})`);
+  await commands.stepDuring(
+    phone.waitsFor(`!document.body.innerText.includes(${JSON.stringify(m.swaps.reported)})`),
+  );
 
   home.connect(2, 203, 0, 40_000);
   await phone.does(m.solar.title, m.solar.behind.title, t.meters.search);
@@ -109,7 +111,7 @@ async function changeMeters(
   const countedWh = oldEndWh - 100_000 + home.registers(1).importWh - 5_000;
   assert.ok((await home.settled()).consumed > countedWh, "the home is metered while its request waits");
   await phone.press(m.request.download);
-  const request = await phone.saveDownload(street.commands.path());
+  const request = await phone.saveDownload(commands.path());
 
   await admin.evaluate(`location.hash = "#/meters/approve"`);
   await admin.selectFile(m.approve.file, keyFile);
@@ -118,26 +120,23 @@ async function changeMeters(
   await admin.sees(m.approve.was(m.roles.consumption));
   await inspect(admin, "meters-approve");
   await admin.does([t.settled.keyFile, { file: keyFile }], [t.key.first, PASSPHRASE], t.change.sign);
-  await admin.sees(m.approve.signed);
-  await phone.waitsFor(
-    `document.querySelectorAll(".power").length === 2 && !document.querySelector(".notice")`,
+  await commands.applyChangesDuring(admin.sees(m.approve.signed));
+  await commands.stepDuring(
+    phone.waitsFor(`document.querySelectorAll(".power").length === 2 && !document.querySelector(".notice")`),
   );
   await home.settled();
-  // The meters are read one after the other. If both began or ended at once, that delay could count as unmetered export.
-  await home.flow({ 2: -1_800 });
-  await home.settled();
-  await home.flow({ 1: -1_200 });
+  await home.flow({ 2: -2_000 });
+  await home.flow({ 1: -1_000 });
   await phone.sees(t.meters.feeds);
   await inspect(phone, "meters-with-solar");
   await home.flow({ 1: 0 });
-  await home.settled();
   await home.flow({ 2: 0 });
   const grid = home.registers(1);
   const generated = home.registers(2).exportWh - 40_000;
   const consumed = oldEndWh - 100_000 + (grid.importWh - 5_000) - grid.exportWh + generated;
   const settled = await home.settled();
-  assertSameEnergy(settled.generated, generated);
-  assertSameEnergy(settled.consumed, consumed);
+  assert.is(settled.generated, generated);
+  assert.is(settled.consumed, consumed);
 }
 
 async function replaceGateway(
@@ -145,11 +144,11 @@ async function replaceGateway(
   home: RewiredHome,
 ): Promise<void> {
   const { commands } = street;
-  await home.flow({ 1: 600 });
+  await home.flow({ 1: 500 });
   await admin.evaluate(`location.hash = "#/meters/replace-gateway/cleo"`);
   await admin.sees(m.gateway.online.title);
   await commands.end("cleo", "SIGKILL");
-  await admin.sees(m.gateway.gap("").split("  ")[1]!);
+  await commands.stepDuring(admin.sees(m.gateway.gap("").split("  ")[1]!));
   await admin.does(
     [t.settled.keyFile, { file: keyFile }],
     [t.key.first, PASSPHRASE],
@@ -166,12 +165,13 @@ async function replaceGateway(
   const invitation = await admin.saveDownload(commands.path());
   await rename(commands.path("cleo"), commands.path("cleo-dead"));
   await street.init(home, "cleo", 301);
-  await commands.run(`street join --file ${invitation} --data ~/cleo`);
+  await waitLongerForMeters(commands.path("cleo"));
+  await commands.applyChangesDuring(commands.run(`street join --file ${invitation} --data ~/cleo`));
   await copyFile(commands.path("cleo", "genesis.cbor"), commands.path("genesis.cbor"));
   await commands.start("cleo");
-  await admin.sees(m.gateway.active);
+  await commands.stepDuring(admin.sees(m.gateway.active));
   await home.flow({ 1: 0 });
-  assertSameEnergy((await home.settled()).consumed, home.registers(1).importWh - 100_000);
+  assert.is((await home.settled()).consumed, home.registers(1).importWh - 100_000);
 }
 
 /** The rest of the scan would find nothing. */

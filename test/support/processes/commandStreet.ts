@@ -4,16 +4,16 @@ import { copyFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
-import { unixMs } from "../../../agent/core/units.ts";
+import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import type { PlannedMeter } from "../../../agent/ports/simulatedLine.ts";
 import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
 import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { freePorts } from "../base/freePorts.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { PROGRAM, runBuild } from "./demoProcess.ts";
-import { type EdsoProcess, startGateway } from "./edsoProcess.ts";
+import { type GatewayProcess, startGateway } from "./edsoProcess.ts";
+import { agentAt } from "./nextBlock.ts";
 
 /** The metered seconds of an interval. */
 const QUARTER_S = 900;
@@ -24,13 +24,23 @@ export class CommandStreet {
   readonly lines = new Map<string, SimulatedLine>();
   /** The build that runs the next commands and starts the next gateways. */
   program = PROGRAM;
+  readonly intervalS: number;
   readonly #root: string;
-  readonly #intervalS: number;
-  readonly #running = new Map<string, EdsoProcess>();
+  readonly #started = new Map<string, GatewayProcess>();
 
   constructor(root: string, intervalS: number) {
     this.#root = root;
-    this.#intervalS = intervalS;
+    this.intervalS = intervalS;
+  }
+
+  /** The gateways whose processes run. */
+  get running(): readonly GatewayProcess[] {
+    return [...this.#started.values()].filter(({ isRunning }) => isRunning);
+  }
+
+  /** Returns the time by which the simulated meters count. */
+  meterTimeMs(): UnixMs {
+    return unixMs(Date.now());
   }
 
   path(...parts: readonly string[]): string {
@@ -69,12 +79,12 @@ export class CommandStreet {
       meter(source?.kind === "battery" ? "grid" : "consumption", 1, { kind: "household", seed }),
       ...(source ? [meter("generation", 2, source)] : []),
     ];
-    const nowMs = () => unixMs(Date.now());
+    const nowMs = () => this.meterTimeMs();
     const line = await startPlannedLine(
       {
         baudRate: 38_400,
         meters,
-        timeLapse: QUARTER_S / this.#intervalS,
+        timeLapse: QUARTER_S / this.intervalS,
         startedAtMs: nowMs(),
         startMinute: 600,
       },
@@ -96,7 +106,7 @@ export class CommandStreet {
   async found(names: readonly string[], ...options: readonly string[]): Promise<void> {
     const day = (ahead: number) => new Date(Date.now() + ahead * 86_400_000).toISOString().slice(0, 10);
     const tariff = [{ from: "00:00", trade: 0.18, supplierSells: 0.3, supplierBuys: 0.08 }];
-    const span = { intervalSeconds: this.#intervalS, timeZone: "UTC", from: day(-1), to: day(20) };
+    const span = { intervalSeconds: this.intervalS, timeZone: "UTC", from: day(-1), to: day(20) };
     const policy = {
       microgrid: "street",
       version: 1,
@@ -111,7 +121,7 @@ export class CommandStreet {
     await writeFile(this.path("policy.yaml"), JSON.stringify(policy));
     await this.run("admin regulator-key --keys ~/admin");
     await this.run("policy sign ~/policy.yaml --keys ~/admin --out ~/policy");
-    const terms = `--mode grid-tied --interval-seconds ${this.#intervalS} --time-lapse ${QUARTER_S / this.#intervalS}`;
+    const terms = `--mode grid-tied --interval-seconds ${this.intervalS} --time-lapse ${QUARTER_S / this.intervalS}`;
     const files = names.map((name) => `~/${name}/enrolment.cbor`);
     await this.run(
       [
@@ -128,7 +138,7 @@ export class CommandStreet {
     await copyFile(this.path("genesis.cbor"), this.path(name, "genesis.cbor"));
     const command = [process.execPath, this.program];
     const gateway = startGateway(this.path(name), { EDSO_PAGE_PORT: "0", ...settings }, { command });
-    this.#running.set(name, gateway);
+    this.#started.set(name, gateway);
     await gateway.logged("agent.started");
     await this.until(name, (agent) => agent.status().catch(() => null));
   }
@@ -138,27 +148,23 @@ export class CommandStreet {
     name: string,
     ask: (agent: LocalApi) => Promise<Found | null | undefined | false>,
   ): Promise<Found> {
-    for (
-      const agent = agentClient(this.path(name, "agent.sock"), { timeoutMs: 60_000 });
-      ;
-      await sleep(ASK_EVERY_MS)
-    ) {
+    for (const agent = agentAt(this.path(name)); ; await sleep(ASK_EVERY_MS)) {
       const found = await ask(agent);
       if (found) return found;
     }
   }
 
   async end(name: string, signal: NodeJS.Signals = "SIGTERM"): Promise<void> {
-    await this.#running.get(name)?.stop(signal);
+    await this.#started.get(name)?.stop(signal);
   }
 
   async close(): Promise<void> {
-    await Promise.all([...this.#running.keys()].map((name) => this.end(name)));
+    await Promise.all([...this.#started.keys()].map((name) => this.end(name)));
     await Promise.all([...this.lines.values()].map((line) => line.stop()));
   }
 }
 
-/** Runs a test with a new street. `intervalS` must divide 900. */
+/** Runs a rig with a new street on the real clock. `intervalS` must divide 900. A test uses `withSteppedStreet`. */
 export function withCommandStreet(
   intervalS: number,
   use: (street: CommandStreet) => Promise<void>,

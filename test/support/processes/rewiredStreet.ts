@@ -5,14 +5,14 @@ import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { type MeterGateway, readHome } from "../../../agent/app/meters/homeMeters.ts";
 import { readOwnStreet } from "../../../agent/config/stored/directoryFiles.ts";
-import { unixMs } from "../../../agent/core/units.ts";
 import { kindInfo } from "../../../drivers/commissioning/definitionSummary.ts";
 import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
 import { type RewirableLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { freePorts } from "../base/freePorts.ts";
 import { SETTINGS } from "../devices/simulatedLine.ts";
 import { Board, optionsOf } from "../web/foundingStreet.ts";
-import { type CommandStreet, withCommandStreet } from "./commandStreet.ts";
+import type { CommandStreet } from "./commandStreet.ts";
+import { SteppedStreet, withSteppedStreet } from "./steppedStreet.ts";
 
 export const PASSPHRASE = "lantern meadow cobalt orbit";
 const QUARTER_S = 900;
@@ -64,12 +64,17 @@ export class RewiredHome {
     this.#steps.set(unitId, steps);
   }
 
-  /** Sets the power of meters by their unit ids, and waits until it flows. A multiple of 60 W gives whole Wh. */
+  /**
+   * Sets the power of meters by their unit ids, and waits until it flows. In a stepped street, it flows from the next
+   * boundary on, and a multiple of 500 W then gives counters that the meters send exactly.
+   */
   async flow(powers: Readonly<Record<number, number>>): Promise<void> {
-    const minute = this.line.stateOf(1).virtualMinute + 2;
+    const street = this.#street;
+    const minute = this.line.stateOf(1).virtualMinute + (street instanceof SteppedStreet ? 15 : 2);
     for (const [unitId, watts] of Object.entries(powers))
       this.#steps.get(Number(unitId))?.push({ minute, watts });
-    await this.#street.until(this.name, async () => this.line.stateOf(1).virtualMinute >= minute);
+    if (street instanceof SteppedStreet) await street.nextBlock();
+    else await street.until(this.name, async () => this.line.stateOf(1).virtualMinute >= minute);
   }
 
   /** Returns what a meter's display shows. */
@@ -78,15 +83,18 @@ export class RewiredHome {
     return { importWh: Number(importMilliWh / 1_000n), exportWh: Number(exportMilliWh / 1_000n) };
   }
 
-  /** Waits until all energy up to now is settled, and returns the home's timely and late energy together. */
+  /** Ends intervals until all energy up to now is settled, and returns the home's timely and late energy together. */
   settled(): Promise<{ readonly generated: number; readonly consumed: number }> {
-    const sinceMs = Date.now();
-    return this.#street.until(this.name, async () => {
+    const street = this.#street;
+    if (!(street instanceof SteppedStreet))
+      throw new TypeError("only a stepped street can end its intervals");
+    const sinceMs = street.meterTimeMs();
+    return street.stepUntil(this.name, async () => {
       const home = await readHome(this.access).catch(() => null);
       const own = home?.state.members.get(home.member.id);
       if (!home || !own?.coverage.edge || own.coverage.gaps.some(({ before }) => before !== null))
         return null;
-      if ((home.state.nextInterval - 1) * home.next.genesis.intervalMs < sinceMs) return null;
+      if (home.state.nextInterval * home.next.genesis.intervalMs <= sinceMs) return null;
       const { generated, consumed, corrected } = own.totals;
       return {
         generated: Number(generated + corrected.generated),
@@ -96,21 +104,11 @@ export class RewiredHome {
   }
 }
 
-/** The meters send kWh as 32-bit floats, so a register may be read 1 Wh too low. */
-export function assertSameEnergy(settledWh: number, countedWh: number): void {
-  assert.ok(
-    Math.abs(settledWh - countedWh) <= 3,
-    `${settledWh} Wh are settled, and ${countedWh} Wh were counted`,
-  );
-}
+export class RewiredStreet<Commands extends CommandStreet = SteppedStreet> {
+  readonly commands: Commands;
 
-export class RewiredStreet {
-  readonly commands: CommandStreet;
-  readonly #intervalS: number;
-
-  constructor(commands: CommandStreet, intervalS: number) {
+  constructor(commands: Commands) {
     this.commands = commands;
-    this.#intervalS = intervalS;
   }
 
   /** Sets up a home with one consumption meter, which has unit id 1 and reads 100 kWh. */
@@ -122,8 +120,13 @@ export class RewiredStreet {
 
   /** Starts such a home's bus, and sets up no gateway. */
   async wire(name: string, serial: number): Promise<RewiredHome> {
-    const nowMs = () => unixMs(Date.now());
-    const time = { nowMs, startedAtMs: nowMs(), startMinute: 0, timeLapse: QUARTER_S / this.#intervalS };
+    const nowMs = () => this.commands.meterTimeMs();
+    const time = {
+      nowMs,
+      startedAtMs: nowMs(),
+      startMinute: 0,
+      timeLapse: QUARTER_S / this.commands.intervalS,
+    };
     const line = await startSimulatedLine({
       ...time,
       settings: SETTINGS,
@@ -160,10 +163,7 @@ export class RewiredStreet {
   }
 }
 
-/** `intervalS` must divide 900. */
-export function withRewiredStreet(
-  intervalS: number,
-  use: (street: RewiredStreet) => Promise<void>,
-): Promise<void> {
-  return withCommandStreet(intervalS, (commands) => use(new RewiredStreet(commands, intervalS)));
+/** Runs a test with a new stepped street. */
+export function withRewiredStreet(use: (street: RewiredStreet) => Promise<void>): Promise<void> {
+  return withSteppedStreet((commands) => use(new RewiredStreet(commands)));
 }

@@ -1,0 +1,65 @@
+/** A street of real gateways with quarter hours, whose intervals end and whose meters count only at a step. */
+import type { LocalApi } from "../../../agent/api/endpoints.ts";
+import type { UnixMs } from "../../../agent/core/units.ts";
+import { waitLongerForMeters } from "../devices/steppedMeters.ts";
+import { CommandStreet } from "./commandStreet.ts";
+import { agentAt, applyChangesDuring, nextBlock, stepDuring, untilConnected } from "./nextBlock.ts";
+import { QUARTER_MS, type SteppedClock, withSteppedDirectory } from "./steppedClock.ts";
+
+/** Nothing that a test waits for takes this many blocks. */
+const MAX_BLOCKS = 40;
+
+export class SteppedStreet extends CommandStreet {
+  readonly clock: SteppedClock;
+
+  constructor(root: string, clock: SteppedClock) {
+    super(root, QUARTER_MS / 1_000);
+    this.clock = clock;
+  }
+
+  override meterTimeMs(): UnixMs {
+    return this.clock.lastBoundaryMs();
+  }
+
+  override async found(names: readonly string[], ...options: readonly string[]): Promise<void> {
+    for (const name of names) await waitLongerForMeters(this.path(name));
+    await super.found(names, ...options);
+  }
+
+  /** Ends the current interval, and returns the height at which all running gateways have settled it. */
+  nextBlock(): Promise<number> {
+    return nextBlock(this.clock, this.running);
+  }
+
+  /** Asks a gateway after each further block, and returns the first answer that has a result. */
+  async stepUntil<Found>(
+    name: string,
+    ask: (agent: LocalApi) => Promise<Found | null | undefined | false>,
+  ): Promise<Found> {
+    await untilConnected(this.running);
+    for (let blocks = 0; blocks < MAX_BLOCKS; blocks++) {
+      const found = await ask(agentAt(this.path(name)));
+      if (found) return found;
+      await this.nextBlock();
+    }
+    throw new Error(`${name} has no answer after ${MAX_BLOCKS} blocks: ${ask}`);
+  }
+
+  /** Ends one interval after another until `done` has settled. */
+  stepDuring<Result>(done: Promise<Result>): Promise<Result> {
+    return stepDuring(done, () => this.nextBlock());
+  }
+
+  /** Ends an interval whenever a change waits for its block, until `done` has settled. */
+  applyChangesDuring<Result>(done: Promise<Result>): Promise<Result> {
+    return applyChangesDuring(done, this.clock, this.running);
+  }
+}
+
+/** Runs a test with a new street. */
+export function withSteppedStreet(use: (street: SteppedStreet) => Promise<void>): Promise<void> {
+  return withSteppedDirectory((clock, root) => {
+    const street = new SteppedStreet(root, clock);
+    return use(street).finally(() => street.close());
+  });
+}
