@@ -78,6 +78,7 @@ test("a backup is out of date by what has changed since its download, and the do
       const charter = async () => ({ rules: { inForce: { edition: 6 } }, gridAdmin: { successor: null } });
       const access = {
         agentClient: () => ({ charter, treasurer: async () => ({ treasurer: null }) }),
+        nowMs: Date.now,
       } as never;
       const config = join(directory, "edso.yaml");
       const advice = async () =>

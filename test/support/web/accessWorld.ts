@@ -59,9 +59,9 @@ export class Browser {
   }
 }
 
-/** Runs `edso owner` on a data directory, and returns its output. */
+/** Runs `edso owner` on a data directory, and returns its output. Like the web UI, it has the system time. */
 export async function ownerCommand(directory: string, ...words: readonly string[]): Promise<string> {
   await writeFile(join(directory, "edso.yaml"), "dataDirectory: .\n");
-  const { out, error } = await edso(["owner", ...words, "--data", directory]);
+  const { out, error } = await edso(["owner", ...words, "--data", directory], { nowMs: Date.now });
   return out.trim() || error;
 }
