@@ -2,7 +2,6 @@
 
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { SignerError } from "../../../agent/adapters/signer/signerError.ts";
 import { outputJsonSchemas } from "../../../agent/api/printed/outputs.ts";
 import type { MeterTarget } from "../../../agent/app/dependencies.ts";
@@ -19,7 +18,7 @@ import type { Identity } from "../../../agent/ports/signer.ts";
 import { DEFINITION_GRAMMAR, definitionSummary } from "../../../drivers/commissioning/definitionSummary.ts";
 import { defineMeter } from "../../../drivers/definition/definition.ts";
 import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
-import { publicKeyOf, signMessage } from "../ledger/fixtureSignatures.ts";
+import { publicKeyOf, signMessage, verifyOnce } from "../ledger/fixtureSignatures.ts";
 import { heldToSchemas } from "./heldToSchemas.ts";
 
 /** The time at which commands run, unless a test gives them another clock. */
@@ -159,7 +158,7 @@ function fakeDependencies(): Omit<
     env: {},
     scryptCost: CHEAP_SCRYPT,
     nowMs: () => NOW_MS,
-    verify: nodeVerifier().verify,
+    verify: verifyOnce,
     machine: SOUND_MACHINE,
     verifyKeys: async () => {},
     startAgent: never("startAgent"),

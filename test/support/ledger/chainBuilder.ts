@@ -2,7 +2,6 @@
  * Builds a street's genesis, readings, certificates and blocks with real signatures, without running an agent. A test
  * can replace each part by a value that it expects to be refused.
  */
-import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { encodeCommitCertificate } from "../../../agent/core/consensus/certificateCodec.ts";
 import { mandateFor } from "../../../agent/core/consensus/mandate.ts";
 import { hashBytes, hashOf } from "../../../agent/core/hash.ts";
@@ -48,11 +47,11 @@ import {
   wh,
 } from "../../../agent/core/units.ts";
 import { secretKeyOf } from "../streets/memoryStreet.ts";
-import { publicKeyOf, signMessage } from "./fixtureSignatures.ts";
+import { publicKeyOf, signMessage, verifyOnce } from "./fixtureSignatures.ts";
 import { commitCertificate, recallOf } from "./testCertificates.ts";
 
 /** Verifies as the product does. */
-export const { verify } = nodeVerifier();
+export const verify = verifyOnce;
 /** The first interval of the test streets. */
 export const FIRST_INTERVAL = intervalIndex(1_000);
 /** A member's interval: its generation and consumption in Wh, the reason why it is missing, or no reading at all. */

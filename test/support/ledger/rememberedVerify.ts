@@ -1,4 +1,4 @@
-/** Caches signature checks, because a rig reads the same blocks a hundred times. */
+/** Caches signature checks, because tests and rigs read the same blocks many times. */
 import { createHash } from "node:crypto";
 import type { Verify } from "../../../agent/core/signature.ts";
 

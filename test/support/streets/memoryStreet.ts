@@ -3,7 +3,6 @@
  * The test moves the clock and sets the meters' counters.
  */
 
-import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import type { AgentView } from "../../../agent/api/agentView.ts";
 import { hashBytes, hashOf } from "../../../agent/core/hash.ts";
 import type { LedgerContext } from "../../../agent/core/ledger/state/context.ts";
@@ -39,12 +38,10 @@ import { emptyStoreDisk, memoryStore } from "../fakes/memoryStore.ts";
 import { MemoryHub } from "../fakes/memoryTransport.ts";
 import { emptyVoteJournalDisk, memoryVoteJournal } from "../fakes/memoryVoteJournal.ts";
 import { type Power, powered } from "../fakes/poweredModules.ts";
-import { publicKeyOf, signMessage } from "../ledger/fixtureSignatures.ts";
+import { publicKeyOf, signMessage, verifyOnce } from "../ledger/fixtureSignatures.ts";
 
 /** The length of an interval in the tests. It is 5 s, as in the demo. */
 export const INTERVAL_MS = 5_000;
-
-const verifier = nodeVerifier();
 
 /** One gateway of the street. */
 export type StreetGateway = {
@@ -153,7 +150,7 @@ export class MemoryStreet {
       options,
       laterInterval(intervalAt(this.clock.nowMs(), options.intervalMs ?? INTERVAL_MS), 1),
     );
-    this.context = ledgerContext(this.genesis, verifier.verify);
+    this.context = ledgerContext(this.genesis, verifyOnce);
     this.gateways = names.map((name) => {
       const lasting = this.#lasting(name);
       return Object.assign(lasting, { ...notRunning(name), power: this.#power(lasting, names) });
@@ -186,7 +183,7 @@ export class MemoryStreet {
   async restart(name: string): Promise<StartedAgent> {
     const gateway = this.gateway(name);
     const names = this.gateways.map((one) => one.name);
-    const signing = { signer: signerOf(name), verify: verifier.verify, roster: this.context.roster };
+    const signing = { signer: signerOf(name), verify: verifyOnce, roster: this.context.roster };
     const outboxes = await outboxesInEpoch(
       {
         outbox: memoryOutbox(gateway.outboxDisk),
