@@ -1,6 +1,6 @@
 /** Divides test files among processes, and puts those in the order in which they start. */
 import { relative } from "node:path";
-import { type Group, groupOf } from "./tiers.ts";
+import { GROUPS, type Group, groupOf } from "./tiers.ts";
 
 /** The files that one process runs, one after another. */
 export type Job = {
@@ -18,12 +18,12 @@ export type PlanFacts = {
   /** Returns the recorded CPU time of a file in seconds, by its path from the test directory. */
   readonly costOf: (path: string) => number;
   readonly canIsolate: boolean;
-  /** True if files that only compute may share a process, which then loads and optimises their modules once. */
+  /** False to give every file its own process. Otherwise some groups share one, which then loads and optimises their modules once. */
   readonly mayShare: boolean;
 };
 
 /** The recorded cost of the files in one process. With more, one core would finish long after the others. */
-const SHARED_SECONDS = 25;
+const SHARED_SECONDS = 40;
 /** Such a file must not meet modules that have already read the global, as a date format reads the time zone. */
 const SETS_GLOBAL = /\bglobalThis\b|\bprocess\.env\.\w+ = /;
 
@@ -31,9 +31,13 @@ const SETS_GLOBAL = /\bglobalThis\b|\bprocess\.env\.\w+ = /;
 export function planOf(testDir: string, files: readonly string[], facts: PlanFacts): readonly Job[] {
   const pathOf = (file: string) => relative(testDir, file);
   const costOf = (file: string) => facts.costOf(pathOf(file));
-  const canShare = (file: string) =>
-    facts.mayShare && groupOf(pathOf(file)).needs === "nothing" && !SETS_GLOBAL.test(facts.sourceOf(file));
-  const shared = batches(files.filter(canShare), costOf);
+  const sharing = facts.mayShare ? files.filter((file) => !SETS_GLOBAL.test(facts.sourceOf(file))) : [];
+  const shared = GROUPS.filter(({ isShared }) => isShared).flatMap((group) =>
+    batches(
+      sharing.filter((file) => groupOf(pathOf(file)) === group),
+      costOf,
+    ),
+  );
   const single = files.filter((file) => !shared.some((batch) => batch.includes(file))).map((file) => [file]);
   const costOfJob = (job: Job) => job.files.reduce((sum, file) => sum + costOf(file), 0);
   const isComputing = (job: Job) => Number(job.needs === "nothing");

@@ -15,6 +15,8 @@ export type Group = {
    * packages, so they keep the machine's network.
    */
   readonly needs: "nothing" | "loopback" | "registry";
+  /** True if the files mostly compute, so that several gain from sharing a process. */
+  readonly isShared?: true;
   readonly files: RegExp;
 };
 
@@ -39,7 +41,13 @@ export const GROUPS: readonly Group[] = [
     files:
       /^unit\/rigs\/(site\/\w+Life|sim\/(seeds|sharedWork|sizes|rulesBugs|caughtBugs|suspension|complianceBook|rosterBook))\.test/,
   },
-  { name: "computing", tier: "commit", needs: "nothing", files: /^(unit\/|integration\/services\/|[^/]+$)/ },
+  {
+    name: "computing",
+    tier: "commit",
+    needs: "nothing",
+    isShared: true,
+    files: /^(unit\/|integration\/services\/|[^/]+$)/,
+  },
   { name: "npm package", tier: "commit", needs: "registry", files: /^integration\/package\// },
   {
     name: "Debian packages",
@@ -48,7 +56,14 @@ export const GROUPS: readonly Group[] = [
     files: /^integration\/deploy\/(deb|installed|regionDeb)\.test/,
   },
   { name: "short runs of rigs", tier: "full", needs: "loopback", files: /^integration\/rigs\/short\// },
-  { name: "integration", tier: "commit", needs: "loopback", files: /^(integration|contract)\// },
+  {
+    name: "commands and routes",
+    tier: "commit",
+    needs: "loopback",
+    isShared: true,
+    files: /^integration\/(accounts|cli|community|founding|page|records|totals)\//,
+  },
+  { name: "other integration", tier: "commit", needs: "loopback", files: /^(integration|contract)\// },
   { name: "journeys", tier: "commit", needs: "loopback", files: RegExp(`^(${COMMIT_JOURNEYS.join("|")})$`) },
   { name: "other journeys and guides", tier: "full", needs: "loopback", files: /^e2e\// },
 ];

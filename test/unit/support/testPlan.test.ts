@@ -14,8 +14,11 @@ import { COMMIT_JOURNEYS, GROUPS, groupOf, isQuick } from "../../support/runner/
 
 const TEST_DIR = join(import.meta.dirname, "../..");
 const PATHS = findTestFiles(TEST_DIR).map((file) => relative(TEST_DIR, file));
-/** Two cores have 40 minutes of CPU time in 20 minutes. The other parts of `.ci/run` need about a fifth of that. */
-const COMMIT_BUDGET_MINUTES = 32;
+/**
+ * Two cores have 40 minutes of CPU time in 20 minutes. The records are those of files in processes of their own, and
+ * sharing processes saves about as much as the other parts of `.ci/run` need.
+ */
+const COMMIT_BUDGET_MINUTES = 40;
 const FACTS: PlanFacts = { sourceOf: () => "", costOf: () => 1, canIsolate: true, mayShare: true };
 
 const plan = (paths: readonly string[], facts: Partial<PlanFacts> = {}) =>
@@ -79,10 +82,12 @@ test("files that wait start first, and among them the most expensive", () => {
 test("files that compute share a process up to a cost, unless they set a global or the run is a full one", () => {
   const paths = ["unit/a", "unit/b", "unit/c"];
   assert.equal(filesOf(paths), ["unit/a unit/b unit/c"]);
-  assert.equal(filesOf(paths, { costOf: () => 10 }), ["unit/a unit/b", "unit/c"]);
+  assert.equal(filesOf(paths, { costOf: () => 20 }), ["unit/a unit/b", "unit/c"]);
   const sourceOf = (file: string) => (file === "unit/b" ? 'process.env.TZ = "UTC";' : "");
   assert.equal(filesOf(paths, { sourceOf }), ["unit/a unit/c", "unit/b"]);
   assert.equal(filesOf(paths, { mayShare: false }), paths);
+  const ofTwoGroups = ["integration/cli/a", "integration/page/b", "unit/c"];
+  assert.equal(filesOf(ofTwoGroups), ["integration/cli/a integration/page/b", "unit/c"]);
 });
 
 test("a file that waits gets a network of its own if it can, and a place in a queue if not", () => {
@@ -121,7 +126,7 @@ test("a long run ends with its most expensive files and the cost of each group",
   assert.is(lines[1], "20 11 unit/11");
   assert.equal(lines.slice(-3), [
     "200 65 computing, 10 files",
-    "40 1 integration, 2 files",
+    "40 1 other integration, 2 files",
     "240 66 all 12 files",
   ]);
   assert.equal(costLines("", results.slice(0, 10)), []);
