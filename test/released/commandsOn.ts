@@ -11,6 +11,7 @@ export function withCommands<Result>(
   data: string,
   clock: readonly string[],
   use: (command: Command) => Promise<Result>,
+  program: string = PROGRAM,
 ): Promise<Result> {
   return withProgram(
     (run) =>
@@ -20,7 +21,7 @@ export function withCommands<Result>(
         assert.is(exit, 0, `${line}: ${stderr}`);
         return stdout;
       }),
-    PROGRAM,
+    program,
     clock,
   );
 }
