@@ -30,6 +30,9 @@ export class TestProcess {
   async run(job: Job, cpuLimitMs: number): Promise<JobEnd> {
     const child = this.#child ?? (await this.#start());
     const end = await answerTo(child, job, cpuLimitMs);
+    // A failed integration test can leave gateways running, whose errors would count against the next mutant.
+    if (typeof end !== "string" && end.failure !== null && job.file.startsWith("test/integration/"))
+      this.stop();
     if (typeof end !== "string") return end;
     this.stop();
     return end === "ready" ? "crash" : end;

@@ -1,7 +1,6 @@
-/** The code that the rig mutates, and the quick tests that must catch the mutations of each area. */
-import { readdirSync, readFileSync } from "node:fs";
+/** The code that the rig mutates, and the tests that must catch the mutations of each area. */
+import { readdirSync } from "node:fs";
 import { join, posix, resolve } from "node:path";
-import { isQuick } from "../../support/runner/testPlan.ts";
 
 /** Both patterns match paths from the root of the repository. */
 export type Area = { readonly name: string; readonly sources: RegExp; readonly tests: RegExp };
@@ -11,6 +10,25 @@ export const REPO = resolve(import.meta.dirname, "../../..");
 /** The market runs inside settlement, so the two share their tests. */
 const MARKET_TESTS =
   /^test\/unit\/agent\/core\/((market|grid|site)\/|ledger\/settlement\/|ledger\/transactions\/(grid\/|applyGrid|applyPayment|bids)|ledger\/tables|releasedFormats)/;
+
+/** The bills' texts and the layout of their pages. Tests do not compare every word and every margin. */
+const TEXTS_AND_LAYOUT =
+  /\w+Messages\.ts|mailTexts|reasonText|document\/(pdf\/|billPdf|billHtml|billContent|billTables|chargeTables)/;
+const ACCOUNTS_TESTS = [
+  /^test\/unit\/agent\/(app\/(accounts|community)\/|cli\/(bankImport|site\/))/,
+  /^test\/integration\/(accounts\/|community\/|services\/newCard\.)/,
+];
+const METERING_TESTS = [
+  /^test\/unit\/agent\/core\/(metering\/|ledger\/settlement\/|releasedFormats)/,
+  /^test\/unit\/agent\/services\/(metering\/|pools\/|health\/faults|network\/mismatchSharing)/,
+  /^test\/unit\/drivers\/(reading\/|published|registry)/,
+  /^test\/integration\/services\/(meter\w+|\w+Clock|late|httpReadings|firstInterval|peerTime|lostDisk|badInput|street)\./,
+];
+/** These files run very many cases of rules that other tests also cover. */
+const MANY_CASES = /\.(property|street)\.test\.ts$/;
+
+/** The areas of a run that names none. A seed draws other mutations if this list changes. */
+export const DEFAULT_AREAS = "market,settlement,council,dispatch";
 
 export const AREAS: readonly Area[] = [
   { name: "market", sources: /^agent\/core\/(market|grid)\//, tests: MARKET_TESTS },
@@ -26,6 +44,16 @@ export const AREAS: readonly Area[] = [
     sources: /^agent\/services\/grid\//,
     tests: /^test\/unit\/agent\/services\/grid\//,
   },
+  {
+    name: "accounts",
+    sources: RegExp(`^agent/app/(accounts|community)/(?!.*(${TEXTS_AND_LAYOUT.source}))`),
+    tests: anyOf(ACCOUNTS_TESTS),
+  },
+  {
+    name: "metering",
+    sources: /^(agent\/(core|services)\/metering|drivers\/reading)\//,
+    tests: anyOf(METERING_TESTS),
+  },
 ];
 
 /** Returns the area of a source file. @throws Error when the file belongs to none */
@@ -35,16 +63,23 @@ export function areaOf(source: string): Area {
   return area;
 }
 
-/** Returns the source files of all areas, sorted. */
-export function sourceFiles(): readonly string[] {
-  return filesBelow("agent").filter((path) => AREAS.some(({ sources }) => sources.test(path)));
+/** Returns the source files of these areas, sorted. */
+export function sourceFiles(areas: readonly Area[]): readonly string[] {
+  return ["agent", "drivers"]
+    .flatMap(filesBelow)
+    .filter((path) => areas.some(({ sources }) => sources.test(path)));
 }
 
-/** Returns the test files of these areas that `npm test` runs, sorted. */
-export function quickTestFiles(areas: readonly Area[]): readonly string[] {
-  return filesBelow("test/unit")
-    .filter((path) => path.endsWith(".test.ts") && areas.some(({ tests }) => tests.test(path)))
-    .filter((path) => isQuick(posix.relative("test", path), readFileSync(join(REPO, path), "utf8")));
+/** Returns the test files of these areas, with the unit tests first. */
+export function testFilesOf(areas: readonly Area[]): readonly string[] {
+  return ["test/unit", "test/integration"]
+    .flatMap(filesBelow)
+    .filter((path) => path.endsWith(".test.ts") && !MANY_CASES.test(path))
+    .filter((path) => areas.some(({ tests }) => tests.test(path)));
+}
+
+function anyOf(patterns: readonly RegExp[]): RegExp {
+  return RegExp(patterns.map(({ source }) => source).join("|"));
 }
 
 function filesBelow(folder: string): readonly string[] {

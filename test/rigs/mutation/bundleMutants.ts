@@ -1,5 +1,5 @@
 /** Bundles test files with switches in the mutated sources. No file of the working tree changes. */
-import { readFile } from "node:fs/promises";
+import { readFile, symlink } from "node:fs/promises";
 import { dirname, join, relative } from "node:path";
 import { pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
@@ -10,7 +10,7 @@ import { SWITCH, withSwitches } from "./switches.ts";
 
 /**
  * `path` is a module that exports the bundle as a function, so that each call makes fresh modules. The function sets
- * `module.exports` to a loader for each test file, and gets `packages` through `require`.
+ * `$module.exports` to a loader for each test file, and gets `packages` through `$require`.
  */
 export type MutantBundle = { readonly path: string; readonly packages: readonly string[] };
 
@@ -26,24 +26,44 @@ export async function bundleMutants(
 ): Promise<MutantBundle> {
   const loaders = testFiles.map((file) => `"${file}": () => import("./${file}")`);
   const outfile = join(directory, "mutants.mjs");
-  const { metafile } = await build({
+  // The bundle itself loads the packages that the sources import with `import()`.
+  await symlink(join(REPO, "node_modules"), join(directory, "node_modules"));
+  const packages = new Set<string>();
+  await build({
     absWorkingDir: REPO,
-    stdin: { contents: `module.exports = { ${loaders.join(", ")} };`, resolveDir: REPO },
+    stdin: { contents: `$module.exports = { ${loaders.join(", ")} };`, resolveDir: REPO },
     bundle: true,
     outfile,
-    banner: { js: `export default function (module, require, ${SWITCH}) {` },
+    banner: { js: `export default function ($module, $require, ${SWITCH}) {` },
     footer: { js: "}" },
-    metafile: true,
     platform: "node",
-    format: "cjs",
+    // Only this format lets a test file use `await` at its top level.
+    format: "esm",
     target: "node20",
-    packages: "external",
-    plugins: [mutating(mutations)],
+    plugins: [requiring(packages), mutating(mutations)],
     logLevel: "silent",
   });
-  const imports = Object.values(metafile.outputs).flatMap((output) => output.imports);
-  const packages = imports.filter(({ kind }) => kind === "require-call").map(({ path }) => path);
-  return { path: outfile, packages: [...new Set(packages)] };
+  return { path: outfile, packages: [...packages] };
+}
+
+/** Turns each import of a package into a call of `$require`, because a function cannot contain import statements. */
+function requiring(packages: Set<string>): Plugin {
+  return {
+    name: "requiring",
+    setup(bundler) {
+      bundler.onResolve({ filter: /^[\w@]/ }, ({ path, kind, namespace }) => {
+        if (kind === "dynamic-import") return { path, external: true };
+        packages.add(path);
+        return { path, namespace: namespace === "package" ? "names" : "package" };
+      });
+      bundler.onLoad({ filter: /./, namespace: "package" }, ({ path }) => ({
+        contents: `export * from "${path}"; export default $require("${path}").default;`,
+      }));
+      bundler.onLoad({ filter: /./, namespace: "names" }, ({ path }) => ({
+        contents: `module.exports = $require("${path}");`,
+      }));
+    },
+  };
 }
 
 function mutating(mutations: readonly Mutation[]): Plugin {

@@ -1,4 +1,4 @@
-/** Measures how many random mutations of the market, settlement, council and dispatch code the quick tests catch. */
+/** Measures how many random mutations of some areas of the code their tests catch. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -13,7 +13,7 @@ import {
   valueFlag,
   whole,
 } from "../rig.ts";
-import { AREAS, areaOf, quickTestFiles, REPO, sourceFiles } from "./areas.ts";
+import { AREAS, type Area, areaOf, DEFAULT_AREAS, REPO, sourceFiles, testFilesOf } from "./areas.ts";
 import { bundleMutants } from "./bundleMutants.ts";
 import { describeMutation, drawMutations, type Mutation, mutationsOf } from "./mutations.ts";
 import { type Baseline, baselineOf, type Outcome, runMutant, selectionsFor } from "./runMutant.ts";
@@ -30,9 +30,11 @@ type Judged = { readonly mutation: Mutation; readonly outcome: Outcome };
 /** Some mutations change no behaviour, so no set of tests can catch them all. */
 const REQUIRED_PERCENT = 90;
 const WORKER = join(import.meta.dirname, "worker.ts");
-const USAGE = `npm run rig -- mutation [--seed N] [--count 100] [--only WORD] [--tests WORD]
+const USAGE = `npm run rig -- mutation [--seed N] [--count 100] [--area NAMES] [--only WORD] [--tests WORD]
 
   --count N     how many mutations to draw; a number above the total takes all of them
+  --area NAMES  the areas to mutate, with commas between them (default: ${DEFAULT_AREAS});
+                the areas are ${AREAS.map(({ name }) => name).join(", ")}
   --only WORD   mutate only the source files whose path contains the word
   --tests WORD  run only the test files whose path contains the word
 
@@ -44,12 +46,16 @@ function read(args: readonly string[]): Options {
   const options = {
     seed: valueFlag(drawnSeed()),
     count: valueFlag(100),
+    area: valueFlag(DEFAULT_AREAS),
     only: valueFlag(""),
     tests: valueFlag(""),
   };
   const { values } = parseFlags({ args: [...args], options });
-  const sources = sourceFiles().filter((file) => file.includes(values.only));
-  if (sources.length === 0) throw new UsageError(`no source file of an area contains "${values.only}"`);
+  const sources = sourceFiles(values.area.split(",").map(areaNamed)).filter((file) =>
+    file.includes(values.only),
+  );
+  if (sources.length === 0)
+    throw new UsageError(`no source file of ${values.area} contains "${values.only}"`);
   return {
     seed: whole("seed", values.seed),
     count: whole("count", values.count, 1),
@@ -58,12 +64,18 @@ function read(args: readonly string[]): Options {
   };
 }
 
+function areaNamed(name: string): Area {
+  const area = AREAS.find((one) => one.name === name);
+  if (area === undefined) throw new UsageError(`there is no area "${name}"`);
+  return area;
+}
+
 async function run({ seed, count, sources, tests }: Options): Promise<Totals> {
   const all = mutationsOf(new Map(sources.map((file) => [file, readFileSync(join(REPO, file), "utf8")])));
   const mutations = drawMutations(all, count, seed);
   console.log(`seed ${seed}: ${mutations.length} of ${all.length} mutations in ${sources.length} files`);
   const areas = mutations.map(({ file }) => areaOf(file));
-  const testFiles = quickTestFiles(areas).filter((file) => file.includes(tests));
+  const testFiles = testFilesOf(areas).filter((file) => file.includes(tests));
   return withTemporaryDirectory(async (directory) => {
     const bundle = await bundleMutants(testFiles, mutations, directory);
     const worker = await bundleTests([WORKER]);

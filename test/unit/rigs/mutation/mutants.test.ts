@@ -1,6 +1,7 @@
 /** The mutation rig changes what it says it changes, and counts a mutant as caught only for a real failure. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { AREAS, areaOf, sourceFiles, testFilesOf } from "../../../rigs/mutation/areas.ts";
 import { describeMutation, drawMutations, mutationsOf } from "../../../rigs/mutation/mutations.ts";
 import { type Baseline, baselineOf, runMutant, selectionsFor } from "../../../rigs/mutation/runMutant.ts";
 import { SWITCH, withSwitches } from "../../../rigs/mutation/switches.ts";
@@ -58,6 +59,20 @@ test("a seed repeats its sample, and another seed draws another", () => {
   assert.is(new Set(drawMutations(MUTATIONS, 4, 1)).size, 4);
   assert.equal(drawMutations(MUTATIONS, 4, 1), drawMutations(MUTATIONS, 4, 1));
   assert.not.equal(drawMutations(MUTATIONS, 4, 1), drawMutations(MUTATIONS, 4, 2));
+});
+
+test("every area has sources and tests, and none of its tests runs very many cases", () => {
+  for (const area of AREAS) {
+    const tests = testFilesOf([area]);
+    assert.ok(sourceFiles([area]).length > 0 && tests.length > 0, area.name);
+    assert.not.match(tests.join(), /\.(property|street)\.test/, area.name);
+  }
+});
+
+test("the accounts include the amounts of a bill, but neither its texts nor its layout", () => {
+  assert.is(areaOf("agent/app/accounts/document/billDocument.ts").name, "accounts");
+  for (const file of ["bills/billMessages.ts", "document/pdf/tables.ts"])
+    assert.throws(() => areaOf(`agent/app/accounts/${file}`), /belongs to no area/);
 });
 
 test("only the area's tests that execute a mutation run: the source's own first, then the cheapest", () => {
