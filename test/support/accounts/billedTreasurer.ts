@@ -95,6 +95,7 @@ async function treasurerOf(billed: BilledStreet, directory: string) {
       for (let block = 0; block < 4; block += 1) await billed.nextBlock();
       await jumpTo(`2026-0${month + 1}-02`);
       await ok(`bill 2 3 4 --from 2026-0${month} --to 2026-0${month + 1} --yes --out ${directory}/bills`);
+      console.log(`month ${month} is billed`);
     },
     async order(words: string) {
       const { file, warnings }: SepaPlanView = JSON.parse(

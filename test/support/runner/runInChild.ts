@@ -74,5 +74,6 @@ async function untilIdle(): Promise<void> {
 /** Returns what a file could leave changed for the next one. */
 function globalState(): readonly unknown[] {
   const { env, cwd, geteuid, getegid } = process;
-  return [Date, Date.now, Math.random, setTimeout, JSON.stringify(env), cwd(), geteuid?.(), getegid?.()];
+  const clocks = [Date, Date.now, performance.now, setTimeout];
+  return [...clocks, Math.random, JSON.stringify(env), cwd(), geteuid?.(), getegid?.()];
 }

@@ -158,7 +158,7 @@ export function signing({ kind, directory }: World): readonly string[] {
 function drawParties(draw: Draw, { events }: Plan): readonly Party[] {
   const moves = events.filter((event) => event.kind === "move");
   const arrivals = [
-    ...Array.from({ length: HOMES }, (_, home) => ({ home, from: FIRST_DAY, INTERVAL_MS })),
+    ...Array.from({ length: HOMES }, (_, home) => ({ home, from: FIRST_DAY })),
     ...moves.map(({ home, first, vacantDays }) => ({ home, from: addDays(first, vacantDays) })),
   ];
   return arrivals.map(({ home, from }, index) => ({
