@@ -62,12 +62,8 @@ export type Figure = {
   readonly unit: string;
   /** Null if the figure could not be measured on this machine. The baseline then says why. */
   readonly value: number | null;
-  /** `ofEarlier` limits the figure to a share of the earlier release's. Null means that the row has no target. */
-  readonly target:
-    | { readonly atMost: number }
-    | { readonly atLeast: number }
-    | { readonly ofEarlier: number }
-    | null;
+  /** Null means that the row has no target. */
+  readonly target: { readonly atMost: number } | { readonly atLeast: number } | null;
   /** The value of the earlier release in the same run, if `--against` named one. */
   readonly earlier?: number | null;
   /** A description of what was measured for comparison in the same run. */

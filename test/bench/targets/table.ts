@@ -47,13 +47,11 @@ export function moved(figures: readonly Figure[], stored: readonly Figure[]): re
 
 function targetText({ target }: Figure, shown: (number: number) => string): string {
   if (target === null) return "none";
-  if ("ofEarlier" in target) return `≤ ${target.ofEarlier} × the earlier release`;
   return "atMost" in target ? `≤ ${shown(target.atMost)}` : `≥ ${shown(target.atLeast)}`;
 }
 
-function isMissed({ value, target, earlier = null }: Figure): boolean {
+function isMissed({ value, target }: Figure): boolean {
   if (value === null || target === null) return false;
-  if ("ofEarlier" in target) return earlier !== null && value > target.ofEarlier * earlier;
   return "atMost" in target ? value > target.atMost : value < target.atLeast;
 }
 

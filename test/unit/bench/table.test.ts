@@ -36,12 +36,9 @@ test("keeps a stored figure that was not measured again, and marks a miss", () =
   ]);
 });
 
-test("judges a target that is a share of the earlier release's figure", () => {
-  const memory: Figure = { ...COST, unit: "MiB", target: { ofEarlier: 0.85 } };
-  const rowOf = (value: number) =>
-    targetTable(withEarlier([{ ...memory, value }], [RATE, { ...memory, value: 100 }])).split("\n")[2];
-  assert.is(rowOf(85), "| `dues` | cost | ≤ 0.85 × the earlier release | 100 MiB | 85 MiB | a |");
-  assert.match(rowOf(86) ?? "", "86 MiB, **missed**");
+test("shows the earlier release's figure of the same row", () => {
+  const rows = withEarlier([COST], [RATE, { ...COST, value: 100 }]);
+  assert.is(targetTable(rows).split("\n")[2], "| `dues` | cost | ≤ 20 ms | 100 ms | 10 ms | a |");
 });
 
 test.run();
