@@ -1,15 +1,16 @@
-/**
- * Accepted changes in the built program, with real processes, disks and libp2p. The intervals have a few seconds,
- * except where a test must not see a block.
- */
+/** Accepted changes in the built program, with real processes, disks and libp2p. */
 
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ChangesView } from "../../agent/api/changes.ts";
 import { submitJoinRequest } from "../../agent/app/founding/invitations/joinRequest.ts";
 import { liveClock } from "../support/base/liveClock.ts";
-import { type GuideShell, type Started, withGuideShell } from "../support/guides/guideShell.ts";
+import { until } from "../support/base/until.ts";
+import { type GuideShell, outputWith, type Started, withSteppedShell } from "../support/guides/guideShell.ts";
+import { untilConnected } from "../support/processes/nextBlock.ts";
+import { QUARTER_MS } from "../support/processes/steppedClock.ts";
 
 const test = suite("accepted changes");
 
@@ -22,14 +23,12 @@ async function createStreet(shell: GuideShell, homes: number, founders: number, 
     await shell.run(`edso init --name h${home} --street lab --data h${home} --no-open-port --line $PWD/no-tty \\
       --meter consumption:eastron-sdm630:1:9000000${home} --listen ${addressOf(home)} --address ${addressOf(home)}`);
   await shell.run(`edso admin genesis h[1-${founders}]/enrolment.cbor --out genesis.cbor --admin-keys admin --street lab \\
-      --mode grid-tied --interval-seconds 4 ${PRICES} --supplier-paid-by homes ${options}
+      --mode grid-tied ${PRICES} --supplier-paid-by homes ${options}
     for home in h[1-${founders}]; do cp genesis.cbor $home; done`);
 }
 
-async function start(shell: GuideShell, name: string): Promise<Started> {
-  const started = shell.start(`edso start --no-page --data ${name}`);
-  await shell.until(`edso dso --data ${name}`, /admin/);
-  return started;
+function start(shell: GuideShell, name: string): Promise<Started> {
+  return shell.startGateway(name, "--no-page");
 }
 
 async function kill({ child, exit }: Started): Promise<void> {
@@ -39,13 +38,13 @@ async function kill({ child, exit }: Started): Promise<void> {
 
 async function decided(shell: GuideShell) {
   const { changes }: ChangesView = JSON.parse(
-    await shell.until("edso changes --json --data h1", /^(?!.*"waiting")/),
+    await shell.stepUntil("edso changes --json --data h1", /^(?!.*"waiting")/),
   );
   return changes.map(({ kind, state, code }) => `${kind} ${code ?? state}`);
 }
 
 test("a payment and prices survive a restart and a power cut, and expired prices can be signed again", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await createStreet(shell, 2, 2);
     // One of two gateways makes no block, so the changes are certain to be waiting.
     const first = await start(shell, "h1");
@@ -56,14 +55,15 @@ test("a payment and prices survive a restart and a power cut, and expired prices
     const one = await start(shell, "h1");
     const two = await start(shell, "h2");
     assert.equal(await decided(shell), ["payment applied", "policy applied"]);
-    await shell.until("edso accounts --data h2", /h2.*31\.20/);
+    await shell.stepUntil("edso accounts --data h2", /h2.*31\.20/);
 
     await kill(two);
-    await shell.until("edso status --json --data h1 || true", /no-quorum/);
+    await shell.clock.stepTo(shell.clock.nowMs() + 2 * QUARTER_MS);
+    assert.match(await shell.run("edso status --json --data h1 || true"), "no-quorum");
     assert.match(await shell.run(`edso tariff set --trade 0.21 --yes ${ADMIN}`), "makes no blocks");
     await kill(one);
     // The outage lasts beyond the start of the prices.
-    await shell.run("sleep 32");
+    await shell.clock.stepTo(shell.clock.nowMs() + 8 * QUARTER_MS);
     for (const name of ["h1", "h2"]) await start(shell, name);
     assert.is((await decided(shell)).at(-1), "policy POLICY_PAST");
     assert.match(await shell.run("edso status --data h1 || true"), /policy.*refused/);
@@ -72,15 +72,13 @@ test("a payment and prices survive a restart and a power cut, and expired prices
       await shell.run(`edso changes sign --all ${ADMIN}`, "n\n", 64),
       /0\.21.*SIGNING_UNCONFIRMED/s,
     );
-    await shell.until(
-      `edso changes sign --all --yes ${ADMIN}; edso tariff show --data h2 | sed 's/^/shown/'`,
-      /^shown.*0\.21 EUR/m,
-    );
+    await shell.run(`edso changes sign --all --yes ${ADMIN}`);
+    await shell.stepUntil("edso tariff show --data h2", /0\.21 EUR/);
     assert.not.match(await shell.run("edso status --json --data h1 || true"), "CHANGE_REFUSED");
   }));
 
 test("a payment before two invited homes join and a price change after them all survive a power cut", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await createStreet(shell, 4, 2, "--protocol-version 5");
     const first = await start(shell, "h1");
     await shell.run(`edso admin payment --account h1 --paid-in 5 --reason rent --yes ${ADMIN}
@@ -101,38 +99,46 @@ test("a payment before two invited homes join and a price change after them all 
   }));
 
 test("an invitation from the setup wizard admits a home through a relay", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await createStreet(shell, 2, 1);
-    shell.start(`edso relay genesis.cbor --data relay --listen ${addressOf(0)} > relay.log`);
-    const relay = await shell.until("grep -o '/p2p/[[:alnum:]]*' relay.log | head -1", /p2p/);
-    await shell.run(`echo 'relays: [${addressOf(0)}${relay.trim()}]' >> h1/edso.yaml`);
+    const server = shell.start(`edso relay genesis.cbor --data relay --listen ${addressOf(0)}`);
+    const relay = /\/p2p\/\w+/.exec(await outputWith(["/p2p/"], server));
+    await shell.run(`echo 'relays: [${addressOf(0)}${relay}]' >> h1/edso.yaml`);
     await start(shell, "h1");
     const { code, ways } = JSON.parse(await shell.run(`edso street invite h2 --json ${ADMIN} 2> /dev/null`));
     assert.equal(ways, [addressOf(0)]);
     await Promise.all([
       submitJoinRequest(join(shell.directory, "h2"), code, [], liveClock),
-      shell.until("ls h2/founding/join-asked && edso street join --from-page --data h2", /asked/),
+      until("the wizard has stored its request", () =>
+        existsSync(join(shell.directory, "h2/founding/join-asked")),
+      ).then(() => shell.run("edso street join --from-page --data h2")),
     ]);
     assert.equal(await decided(shell), ["roster applied"]);
   }));
 
 test("a site keeps what was submitted through its socket before an import, and reports a damaged queue", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await shell.run(
       `edso site init --name elm --data elm --line a=$PWD/no-tty --listen ${addressOf(1)} ${PRICES}`,
     );
-    const first = await start(shell, "elm");
+    // The shell does not know this gateway, so it ends no interval, and the changes stay in the queue.
+    const startSite = async () => {
+      const started = shell.start("edso start --no-page --data elm");
+      await untilConnected([{ directory: join(shell.directory, "elm") }]);
+      return started;
+    };
+    const first = await startSite();
     await shell.run(`edso admin payment --account supplier --paid-out 5 --reason invoice --yes --data elm --out one.tx
       edso submit one.tx --socket elm/agent.sock`);
     await kill(first);
     await shell.run(`printf 'name,meter,line,unit,serial\\nflat-1,eastron-sdm120,a,1,101\\n' > meters.csv
       edso site import meters.csv --no-compare --yes --data elm`);
-    const second = await start(shell, "elm");
+    const second = await startSite();
     const info = JSON.parse(await shell.run("edso street-info --json --data elm"));
     assert.is(info.nextAdminSequence + (info.waitingAdminTransactions?.length ?? 0), 3);
     await kill(second);
     await shell.run("sed -i s/invoice/invoicx/ elm/changes.cbor");
-    await start(shell, "elm");
+    await startSite();
     const codes = async () =>
       JSON.parse(await shell.run("edso status --json --data elm || true")).notices.map(
         ({ code }: { code: string }) => code,

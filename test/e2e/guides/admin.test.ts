@@ -4,14 +4,12 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
-import { type GuideShell, outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
+import { type GuideShell, withSteppedShell } from "../../support/guides/guideShell.ts";
 
-const INTERVAL_SECONDS = 2;
 const PASSPHRASE = "kettle orbit velvet sandal\n";
 const CONFIRMED = `${PASSPHRASE}y\n`;
 const DAY_MS = 86_400_000;
-/** The guides' amounts of energy are for 15 minutes, so short intervals need a far higher rating. */
-const HOME = "--street oak-road --area feeder-1 --rating-watts 5000000";
+const HOME = "--street oak-road --area feeder-1 --rating-watts 50000";
 
 /** Stand-ins that run the gateway's commands locally. */
 const REMOTE_SHIMS = {
@@ -19,12 +17,11 @@ const REMOTE_SHIMS = {
   scp: 'exec cp "$1" gateway-tmp/',
 };
 
-const dayIn = (days: number) => new Date(Date.now() + days * DAY_MS).toISOString().slice(0, 10);
+const dayIn = ({ clock }: GuideShell, days: number) =>
+  new Date(clock.nowMs() + days * DAY_MS).toISOString().slice(0, 10);
 
 function onGateway(text: string): string {
-  return text
-    .replaceAll("/tmp/", "gateway-tmp/")
-    .replace("intervalSeconds: 900", `intervalSeconds: ${INTERVAL_SECONDS}`);
+  return text.replaceAll("/tmp/", "gateway-tmp/");
 }
 
 /** Replaces a guide's example of `--sequence` with the number that the reader would look up. */
@@ -46,20 +43,22 @@ async function prepareGateway(shell: GuideShell): Promise<void> {
 
 async function startGateway(shell: GuideShell): Promise<void> {
   shell.gateway = "gateway";
-  const output = await outputWith(["block.committed"], shell.start("edso start --no-page --data gateway"));
-  assert.match(output, "block.committed");
+  await shell.startGateway("gateway", "--no-page");
+  await shell.nextBlock();
+  assert.is(await shell.nextBlock(), 1);
 }
 
 test("a street from `edso street create` gets prices, payments and grid instructions", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await prepareGateway(shell);
     await shell.run(
       `edso street create --street oak-road --alone --mode grid-tied --data gateway \
-        --interval-seconds ${INTERVAL_SECONDS} --admin-key oak-road-key.edso`,
+        --admin-key oak-road-key.edso`,
       PASSPHRASE,
     );
     await startGateway(shell);
-    const until = (command: string, wanted: RegExp) => shell.until(`edso ${command} --data gateway`, wanted);
+    const until = (command: string, wanted: RegExp) =>
+      shell.stepUntil(`edso ${command} --data gateway`, wanted);
 
     await shell.run("edso admin unseal oak-road-key.edso --out grid-admin", PASSPHRASE);
     await shell.follow("docs/guides/keys.md#sign-with-a-command,sign-offline", {
@@ -67,7 +66,7 @@ test("a street from `edso street create` gets prices, payments and grid instruct
       answers: () => CONFIRMED,
     });
     await shell.follow("docs/guides/prices.md#change-the-prices-with-a-command", {
-      adapt: (text) => text.replace("2027-02-01", dayIn(4)),
+      adapt: (text) => text.replace("2027-02-01", dayIn(shell, 4)),
       answers: () => CONFIRMED,
       before: (text) => text.includes("weekend") && until("tariff show", /policy 1, in force/),
     });
@@ -76,7 +75,7 @@ test("a street from `edso street create` gets prices, payments and grid instruct
       adapt: (text) =>
         withNextSequence(
           shell,
-          onGateway(text).replace("2027-03-01", dayIn(5)).replace("2030-01-01", dayIn(400)),
+          onGateway(text).replace("2027-03-01", dayIn(shell, 5)).replace("2030-01-01", dayIn(shell, 400)),
         ),
       answers: () => CONFIRMED,
       before: (text) => text.includes("bid list") && until("bid list", /sell/),
@@ -85,7 +84,7 @@ test("a street from `edso street create` gets prices, payments and grid instruct
       adapt: (text) =>
         // This street has no settled month, so test/integration/accounts/street.test.ts runs these commands.
         onGateway(/edso (bill|pay) /.test(text) ? "true" : text)
-          .replace("2027-01", `${dayIn(0).slice(0, 7)} --time-zone UTC`)
+          .replace("2027-01", `${dayIn(shell, 0).slice(0, 7)} --time-zone UTC`)
           .replace("--reverses 4", `--reverses ${shell.printed.match(/\d+(?= of the GridAdmin)/g)?.at(-1)}`),
       answers: () => CONFIRMED,
     });
@@ -93,7 +92,8 @@ test("a street from `edso street create` gets prices, payments and grid instruct
     await shell.follow(
       "docs/guides/batteries.md#grid-instructions,offer-a-device-by-hand,buy-only-from-certain-sources",
       {
-        adapt: (text) => onGateway(text).replaceAll("2027-01-04", dayIn(2)).replace("2027-04-01", dayIn(3)),
+        adapt: (text) =>
+          onGateway(text).replaceAll("2027-01-04", dayIn(shell, 2)).replace("2027-04-01", dayIn(shell, 3)),
         answers: () => CONFIRMED,
         before: async (text) => {
           if (text.includes("admin instruction")) await shell.run("cp supply.cbor gateway-tmp/");
@@ -105,11 +105,11 @@ test("a street from `edso street create` gets prices, payments and grid instruct
   }));
 
 test("a street upgrades its protocol version and replaces both keys", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await prepareGateway(shell);
     await shell.run(
       `edso admin genesis gateway/enrolment.cbor --out genesis.cbor --admin-keys grid-admin --street oak-road \
-        --mode grid-tied --interval-seconds ${INTERVAL_SECONDS} --protocol-version 4
+        --mode grid-tied --protocol-version 4
       cp genesis.cbor gateway/
       edso admin seal grid-admin --out gateway/admin.key`,
       PASSPHRASE,
@@ -120,7 +120,7 @@ test("a street upgrades its protocol version and replaces both keys", () =>
       answers: () => CONFIRMED,
       before: (text) =>
         text.includes("edso status") &&
-        shell.until(
+        shell.stepUntil(
           "edso street-info --json --data gateway",
           new RegExp(`"inForce":{"edition":${NEWEST_PROTOCOL_VERSION}`),
         ),

@@ -2,16 +2,17 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { edsoArguments } from "../../support/commands/commandLines.ts";
 import { guideSteps, guideText } from "../../support/guides/guideSteps.ts";
-import { withCommandStreet } from "../../support/processes/commandStreet.ts";
+import { withSteppedStreet } from "../../support/processes/steppedStreet.ts";
 
 const PAGE = "docs/guides/my-data.md#see-what-your-street-uploads";
 
 test("a household gives and withdraws its consent, as the guide says", () =>
-  withCommandStreet(3, async (street) => {
+  withSteppedStreet(async (street) => {
     await street.enrol("oak-1");
     await street.found(["oak-1"], "--protocol-version 5");
     await street.start("oak-1");
-    await street.until("oak-1", async (agent) => (await agent.status()).ledger.height > 0);
+    await street.nextBlock();
+    await street.nextBlock();
     await street.run("upload --out ~/uploads --data ~/oak-1");
     const lines = guideSteps(guideText(PAGE)).flatMap(({ text }) => edsoArguments(text));
     const consents = [];

@@ -3,14 +3,14 @@ import { readFile, stat, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
+import { outputWith, withSteppedShell } from "../../support/guides/guideShell.ts";
 
 const MOCK = resolve(import.meta.dirname, "../../support/devices/httpMeterProgram.ts");
 const ADDRESS = "http://127.0.0.1:8070";
 const PASSWORD = "plum-harbour-41";
 
 test("the guide for network meters works, a site settles their channels, and nothing shows the password", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     const mock = `"${process.execPath}" --import "${import.meta.resolve("tsx")}" "${MOCK}" 8070 ${PASSWORD}`;
     await outputWith([ADDRESS], shell.start(mock));
     await shell.follow("docs/reference/http-meters.md#commands", {
@@ -32,9 +32,7 @@ test("the guide for network meters works, a site settles their channels, and not
     }
 
     const tariff = "--currency EUR --time-zone UTC --supplier-sells 0.32 --supplier-buys 0.08 --trade 0.22";
-    await shell.run(
-      `edso site init --name elm --data ./site --line a=${ADDRESS} ${tariff} --interval-seconds 4`,
-    );
+    await shell.run(`edso site init --name elm --data ./site --line a=${ADDRESS} ${tariff}`);
     const file = join(shell.directory, "site/edso.yaml");
     const config = await readFile(file, "utf8");
     await writeFile(
@@ -51,8 +49,8 @@ test("the guide for network meters works, a site settles their channels, and not
     ];
     await writeFile(join(shell.directory, "flats.csv"), rows.join("\n"));
     await shell.run("edso site import flats.csv --data ./site --yes");
-    const agent = shell.start("edso start --no-page --data ./site");
-    await shell.until("edso ledger export --data ./site", /flat-1[^}]*"positionWh":0,"reason":null/);
+    const agent = await shell.startGateway("site", "--no-page");
+    await shell.stepUntil("edso ledger export --data ./site", /flat-1[^}]*"positionWh":0,"reason":null/);
     const doctor = await shell.run("edso doctor --data ./site || true");
     assert.match(doctor, /flat-1, unit 2: read/);
     const read = await shell.run("edso meter read --data ./site --json");

@@ -1,15 +1,18 @@
 /** Follows the operator's guides in one street of four gateways, from routine checks to a lost quorum. */
+
+import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { startHouse } from "../../rigs/site/simulatedHouse.ts";
+import { type House, startHouse } from "../../rigs/site/simulatedHouse.ts";
+import { waitLongerForMeters } from "../../support/devices/steppedMeters.ts";
 import {
   type GuideShell,
+  outputWith,
   type Reader,
   type Started,
-  withGuideShell,
+  withSteppedShell,
 } from "../../support/guides/guideShell.ts";
-
-type House = Awaited<ReturnType<typeof startHouse>>;
+import { QUARTER_MS } from "../../support/processes/steppedClock.ts";
 
 const HOMES = [1, 2, 3, 4];
 const PASSPHRASE = "plum tractor velvet harbour\n";
@@ -33,18 +36,20 @@ class OakRoad {
       const serial = this.#house.meters[home - 1 + UNUSED_METERS]?.serial;
       await this.#shell.run(`edso init --name oak-${home} --street oak-road --data oak-${home} \
         --line ${this.#port(home)} --meter consumption:eastron-sdm120:1:${serial} ${networkFlags(home)}`);
+      await waitLongerForMeters(join(this.#shell.directory, `oak-${home}`));
     }
     await this.#shell.run(`edso admin genesis oak-?/enrolment.cbor --street oak-road --mode grid-tied \
-        --interval-seconds 3 --admin-keys grid-admin --out genesis.cbor
+        --admin-keys grid-admin --out genesis.cbor
       for home in oak-?; do cp genesis.cbor $home; done`);
     this.#shell.gateway = "oak-1";
-    this.start(...HOMES);
-    await this.#shell.until("edso status --verbose", /interval \d+ settled[\s\S]*4 of 4 gateways/);
+    await this.start(...HOMES);
+    await this.#shell.stepUntil("edso status --verbose", /interval \d+ settled[\s\S]*4 of 4 gateways/);
   }
 
-  start(...homes: readonly number[]): void {
-    for (const home of homes)
-      this.#agents.set(home, this.#shell.start(`edso start --no-page --data oak-${home}`));
+  async start(...homes: readonly number[]): Promise<void> {
+    const start = async (home: number) =>
+      this.#agents.set(home, await this.#shell.startGateway(`oak-${home}`, "--no-page"));
+    await Promise.all(homes.map(start));
   }
 
   async stop(...homes: readonly number[]): Promise<void> {
@@ -67,21 +72,29 @@ class OakRoad {
   }
 }
 
-test("the operator's guides work as written", async () => {
-  const meters = HOMES.length + UNUSED_METERS;
-  const house = await startHouse({ flats: HOMES.length, lines: meters, isInstant: true });
-  await withGuideShell(async (shell) => {
-    const street = new OakRoad(shell, house);
-    await street.create();
-    await shell.follow("docs/guides/maintenance.md#update-the-gateways");
-    await monitor(shell, street);
-    await replaceGateway(shell, street);
-    await troubleshoot(shell, street);
-    await recoverQuorum(shell, street);
-    await replaceKeys(shell, street);
-    await clearGateway(shell, street);
-  }).finally(house.stop);
-});
+test("the operator's guides work as written", () =>
+  withSteppedShell(async (shell) => {
+    const lines = HOMES.length + UNUSED_METERS;
+    const house = await startHouse({
+      flats: HOMES.length,
+      lines,
+      isInstant: true,
+      nowMs: shell.clock.lastBoundaryMs,
+    });
+    try {
+      const street = new OakRoad(shell, house);
+      await street.create();
+      await shell.follow("docs/guides/maintenance.md#update-the-gateways");
+      await monitor(shell, street);
+      await replaceGateway(shell, street);
+      await troubleshoot(shell, street);
+      await recoverQuorum(shell, street);
+      await replaceKeys(shell, street);
+      await clearGateway(shell, street);
+    } finally {
+      await house.stop();
+    }
+  }));
 
 test.run();
 
@@ -92,7 +105,7 @@ function networkFlags(home: number): string {
 
 async function monitor(shell: GuideShell, street: OakRoad): Promise<void> {
   const webUi = shell.start("edso page --data oak-1 --port 8080");
-  await shell.until("curl -sf http://127.0.0.1:8080/readyz", /^/);
+  await outputWith(["page.listening"], webUi);
   await shell.follow("docs/guides/maintenance.md#monitor-gateways-with-prometheus", street.reader());
   await shell.stop(webUi);
 }
@@ -103,8 +116,8 @@ async function replaceGateway(shell: GuideShell, street: OakRoad): Promise<void>
       await street.stop(1);
       await shell.run("rm -r oak-1");
     }
-    if (text.includes("systemctl restart")) street.start(1);
-    if (text.includes("edso status")) await shell.until("edso status", VOTER);
+    if (text.includes("systemctl restart")) await street.start(1);
+    if (text.includes("edso status")) await shell.stepUntil("edso status", VOTER);
   };
   const reader = street.reader({ before, answers: () => PASSPHRASE });
   await shell.follow("docs/guides/backup.md#make-a-backup,replace-a-gateway", reader);
@@ -112,10 +125,11 @@ async function replaceGateway(shell: GuideShell, street: OakRoad): Promise<void>
 
 /** Leaves the street without a quorum, with oak-3 and oak-4 stopped. */
 async function troubleshoot(shell: GuideShell, street: OakRoad): Promise<void> {
-  await shell.until("edso doctor", /read \d+ s ago[\s\S]*4 of 4 gateways[\s\S]*settling/);
+  await shell.stepUntil("edso doctor", /read \d+ s ago[\s\S]*4 of 4 gateways[\s\S]*settling/);
   const before = async (text: string) => {
     if (!text.includes("edso peers")) return;
     await street.stop(3, 4);
+    await shell.clock.stepTo(shell.clock.nowMs() + 4 * QUARTER_MS);
     await shell.until("edso status --verbose", /settled: 2 of 4 gateways online[\s\S]*LEDGER_STANDS/);
   };
   const reader = street.reader({ before, answers: () => "y\n" });
@@ -138,8 +152,8 @@ async function recoverQuorum(shell: GuideShell, street: OakRoad): Promise<void> 
     if (text.includes("edso admin recover")) await exportLongestChain(shell);
     if (text.includes("systemctl restart")) {
       await shell.run("cp next.cbor oak-2/genesis.cbor; cp next.cbor genesis.cbor");
-      street.start(1, 2);
-      await shell.until("edso status", VOTER);
+      await street.start(1, 2);
+      await shell.stepUntil("edso status", VOTER);
     }
   };
   await shell.run("edso admin seal grid-admin --out oak-road-key.edso", PASSPHRASE);
@@ -149,7 +163,7 @@ async function recoverQuorum(shell: GuideShell, street: OakRoad): Promise<void> 
   );
   assert.match(shell.printed, /waiting +31\.2.* oak-2/);
   const signed = await shell.run("edso changes sign --all --yes --admin-keys grid-admin");
-  await shell.until(
+  await shell.stepUntil(
     "edso changes",
     new RegExp(`${/(\w{8}) {2}(waiting|applied)/.exec(signed)?.[1]} {2}applied`),
   );
@@ -166,7 +180,7 @@ async function replaceKeys(shell: GuideShell, street: OakRoad): Promise<void> {
   await shell.run("cp oak-road-key.edso oak-1/admin.key");
   const before = async (text: string) => {
     if (text.includes("edso admin rekey")) await shell.run("cp oak-3-new/enrolment.cbor .");
-    if (text.includes("edso status")) await shell.until(text, VOTER);
+    if (text.includes("edso status")) await shell.stepUntil(text, VOTER);
   };
   const answers = () => `${PASSPHRASE}y\n`;
   await shell.follow(

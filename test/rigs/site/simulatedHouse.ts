@@ -23,6 +23,8 @@ export type HousePlan = {
   readonly nowMs?: () => UnixMs;
 };
 
+export type House = Awaited<ReturnType<typeof startHouse>>;
+
 export async function startHouse({
   flats,
   lines: count,
