@@ -1,24 +1,21 @@
 /** The USB adapter of a running agent is unplugged and reconnected under another name, or lent to a scan. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { eastronSdm120 } from "../../drivers/definitions/eastronSdm120.ts";
-import { eastronSdm630 } from "../../drivers/definitions/eastronSdm630.ts";
-import { constantCurve } from "../../drivers/simulator/curve.ts";
-import { startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
-import { SETTINGS, systemNowMs } from "../support/devices/simulatedLine.ts";
+import { SteppedMeters, waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
+import { nextBlock } from "../support/processes/nextBlock.ts";
 import { pullAndReplug } from "../support/processes/pullAndReplug.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 const test = suite("the adapter of a running agent");
 
 test.before(buildProgram);
 
 test("after the adapter returns under another name, the same process logs two lines and measures the interval", () =>
-  withTemporaryDirectory(async (directory) => {
-    const seen = await pullAndReplug({ directory, outageMs: 5_000, intervalSeconds: 30 });
+  withSteppedDirectory(async (clock, directory) => {
+    const seen = await pullAndReplug({ directory, outageMs: 5_000, clock });
     assert.equal(
       seen.lines.map(({ event }) => event),
       ["line.port-gone", "line.port-back"],
@@ -29,28 +26,18 @@ test("after the adapter returns under another name, the same process logs two li
   }));
 
 test("a scan borrows the bus, lists its meters and returns it, and the agent continues to read", () =>
-  withTemporaryDirectory(async (directory) => {
-    const none = { importWh: 1_000n, exportWh: 0n };
-    const common = { curve: constantCurve(500), initial: none };
-    const device = await startSimulatedLine({
-      settings: SETTINGS,
-      nowMs: systemNowMs,
-      startedAtMs: systemNowMs(),
-      startMinute: 0,
-      timeLapse: 1,
-      thinkTimeMs: 0,
-      hasWireTime: false,
-      meters: [
-        { definition: eastronSdm630, unitId: 1, serial: 20_239_784, ...common },
-        { definition: eastronSdm120, unitId: 4, serial: 20_239_785, ...common },
-      ],
-    });
+  withSteppedDirectory(async (clock, directory) => {
+    const { line: device } = await SteppedMeters.start([
+      { definition: "eastron-sdm630", unitId: 1, serial: 20_239_784, importWh: 1_000 },
+      { definition: "eastron-sdm120", unitId: 4, serial: 20_239_785, importWh: 1_000 },
+    ]);
     const meter = "grid:eastron-sdm630:1:20239784";
-    const data = await setUpSolo({ directory, line: device.path, meter, intervalSeconds: 5 });
+    const data = await setUpSolo({ directory, line: device.path, meter });
+    await waitLongerForMeters(data);
     const agent = startGateway(data);
     try {
-      await agent.logged("block.committed", 1);
-      const sweep = ["--baud", "9600", "--parity", "none", "--units", "1-5", "--timeout-ms", "400"];
+      await nextBlock(clock, [agent]);
+      const sweep = ["--baud", "9600", "--parity", "none", "--units", "1-5", "--timeout-ms", "5000"];
       // The scan uses the kernel's name for the adapter, while the agent uses another name.
       const scan = await edso(
         "meter",
@@ -77,8 +64,8 @@ test("a scan borrows the bus, lists its meters and returns it, and the agent con
         agent.events.map(({ event }) => event).filter((event) => event.startsWith("line.")),
         ["line.lent", "line.returned"],
       );
-      const heights = agent.named("block.committed").length;
-      await agent.logged("block.committed", heights + 3);
+      await nextBlock(clock, [agent]);
+      assert.is((await agent.logged("block.committed")).missing, 0);
       const status = JSON.parse((await edso("status", "--data", data, "--json")).stdout);
       assert.is(status.meters[0].state, "measured");
       assert.is(await agent.stop(), 0);

@@ -5,31 +5,39 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { listAudit } from "../../agent/app/access/audit.ts";
-import { householdMeter, startMeters } from "../rigs/image/meterLine.ts";
 import { withServer } from "../support/base/loopbackServer.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { SteppedMeters, waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { blockWith } from "../support/processes/blockWith.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
+import { nextBlock, stepDuring } from "../support/processes/nextBlock.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
+import { QUARTER_MS, withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 test.before(buildProgram);
 
 test("the agent takes changes over, undoes one that it cannot start with, and settles all metered energy", () =>
-  withTemporaryDirectory(async (directory) => {
-    const curve = { kind: "steady", ratedW: 9_000 } as const;
-    const line = await startMeters([
-      householdMeter(1),
-      { ...householdMeter(2), role: "generation", unitId: 2, curve },
-    ]);
+  withSteppedDirectory(async (clock, directory) => {
+    const bus = await SteppedMeters.start(
+      [1, 2].map((unitId) => ({ unitId, serial: 20_239_800 + unitId, definition: "eastron-sdm630" })),
+    );
+    const { line } = bus;
     const more = ["--meter", "generation:eastron-sdm630:2:20239802:solar"];
     const meter = "consumption:eastron-sdm630:1:20239801";
-    const data = await setUpSolo({ directory, line: line.path, meter, more, intervalSeconds: 2 });
+    const data = await setUpSolo({ directory, line: line.path, meter, more });
+    await waitLongerForMeters(data);
     const agent = startGateway(data);
     const set = (...words: readonly string[]) => edso("config", "set", ...words, "--data", data);
+    const generateAndStep = (exportWh: number) => {
+      bus.add(2, { exportWh });
+      return nextBlock(clock, [agent]);
+    };
     try {
+      await nextBlock(clock, [agent]);
       const from = Number((await agent.logged("metering.began")).interval);
+      await generateAndStep(1_000);
       assert.match((await set("log.level", "debug")).stdout, "the agent runs with the change");
+      await generateAndStep(500);
       await agent.logged("metering.began", 2);
 
       const accept = (socket: Socket) => socket.once("data", () => socket.end("HTTP/1.1 200 OK\r\n\r\n"));
@@ -50,11 +58,11 @@ test("the agent takes changes over, undoes one that it cannot start with, and se
       );
       assert.is(readFileSync(join(data, "edso.yaml"), "utf8"), before);
       assert.match((await set("clock.trust", "rtc")).stderr, "EDSO_CLOCK_TRUST overrides the file");
-      const to = Math.ceil(Date.now() / 2_000);
-
-      const { settledWh, countedWh, catchUps } = await energyOnceClosed(data, from, to);
-      assert.is(settledWh, countedWh);
-      assert.ok(countedWh > 0n && catchUps > 0, "the meter counted, and the restarts interrupted intervals");
+      await generateAndStep(250);
+      const closed = energyOnceClosed(data, from, clock.lastBoundaryMs() / QUARTER_MS);
+      const { settledWh, countedWh, catchUps } = await stepDuring(closed, () => nextBlock(clock, [agent]));
+      assert.equal([settledWh, countedWh], [1_750n, 1_750n]);
+      assert.ok(catchUps > 0, "the restarts interrupted intervals");
       assert.is((await listAudit(data)).at(-1)?.subject, "log", "the audit log has the first change");
     } finally {
       assert.is(await agent.stop(), 0);

@@ -7,30 +7,31 @@ import { copyFile, readdir, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
+import { nextBlock } from "../support/processes/nextBlock.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 const test = suite("a second genesis");
 
 test.before(buildProgram);
 
 test("is refused by `edso start`, and leaves the ledger alone", () =>
-  withTemporaryDirectory(async (directory) => {
+  withSteppedDirectory(async (clock, directory) => {
     // No meter is needed: blocks are made without its readings.
     const line = join(directory, "no-such-line");
     const meter = "consumption:eastron-sdm630:1:77";
-    const data = await setUpSolo({ directory, line, meter, intervalSeconds: 2 });
+    const data = await setUpSolo({ directory, line, meter });
     const own = join(data, "genesis.cbor");
     const first = join(directory, "first");
     const second = join(directory, "second");
     await copyFile(own, first);
-    const rules = ["--microgrid", "lab", "--interval-seconds", "2", "--mode", "islanded"];
+    const rules = ["--microgrid", "lab", "--mode", "islanded"];
     const files = ["--out", second, "--admin-keys", join(directory, "admin"), join(data, "enrolment.cbor")];
     assert.is((await edso("admin", "genesis", ...rules, ...files)).code, 0);
     const gateway = startGateway(data);
-    await gateway.logged("block.committed", 2);
+    while ((await nextBlock(clock, [gateway])) < 2);
     assert.is(await gateway.stop(), 0);
     const height = gateway.named("block.committed").at(-1)?.height;
     await rm(join(data, "outbox.journal"));

@@ -2,29 +2,29 @@
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { StatusView } from "../../agent/api/status.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
-import { buildProgram, DemoProcess, edso } from "../support/processes/demoProcess.ts";
-import { type EdsoProcess, startConfigured } from "../support/processes/edsoProcess.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { startGateway } from "../support/processes/edsoProcess.ts";
+import { agentAt, nextBlock } from "../support/processes/nextBlock.ts";
+import { FOUR_GATEWAYS, withSteppedDemo } from "../support/processes/steppedDemo.ts";
 
 const rejoin = suite("a gateway that comes back");
 
 rejoin.before(buildProgram);
 
 rejoin("has every block that was decided without it, and those that follow", () =>
-  withTemporaryDirectory(async (directory) => {
-    const dataDir = join(directory, "street");
-    const configOf = (name: string) => join(dataDir, name, "edso.yaml");
-    const street = new DemoProcess(dataDir, "--gateways", "4", "--seed", "7");
-    const first = await lineAfter(street, 1);
+  withSteppedDemo(FOUR_GATEWAYS, ["--seed", "7"], async ({ demo: street, dataDir, clock, nextLine }) => {
+    const first = await nextLine();
     const [gone = "", witness = ""] = Object.keys(first.heads).filter((name) => name !== first.dso);
     const pid = (await street.gateways()).get(gone) ?? assert.unreachable(`${gone} runs`);
     process.kill(pid as number, "SIGKILL");
-    await lineAfter(street, first.height + 3);
-    const again = startConfigured(configOf(gone));
+    const survivors = FOUR_GATEWAYS.filter((name) => name !== gone);
+    for (let missed = 0; missed < 3; missed++) await nextLine(survivors);
+    const again = startGateway(join(dataDir, gone), { EDSO_PAGE_PORT: "0" });
     try {
-      const { ledger, sync } = await caughtUp(configOf(gone), configOf(witness), first.height + 4, again);
-      assert.ok(ledger.height >= first.height + 4);
+      await nextBlock(clock, [again, ...survivors.map((name) => ({ directory: join(dataDir, name) }))]);
+      const { ledger, sync } = await agentAt(again.directory).status();
+      assert.is(ledger.height, first.height + 4);
+      assert.is(ledger.head, (await agentAt(join(dataDir, witness)).status()).ledger.head);
       assert.is(sync.behindBy, 0);
       street.kill("SIGINT");
       assert.is(await street.ended(), 0, street.stderr);
@@ -37,33 +37,3 @@ rejoin("has every block that was decided without it, and those that follow", () 
 );
 
 rejoin.run();
-
-/** Waits until both gateways report the same head at or above a height. The runner's time limit bounds the wait. */
-async function caughtUp(
-  behind: string,
-  ahead: string,
-  height: number,
-  gateway: EdsoProcess,
-): Promise<StatusView> {
-  for (;;) {
-    assert.ok(gateway.isRunning, "the gateway that came back still runs");
-    // Both are asked at once, because on a busy machine the next block can arrive between two status calls.
-    const [mine, theirs] = await Promise.all([statusOf(behind), statusOf(ahead)]);
-    const isSame = mine !== null && mine.ledger.head === theirs?.ledger.head;
-    if (isSame && mine.ledger.height >= height) return mine;
-    await new Promise((resolve) => setTimeout(resolve, 100));
-  }
-}
-
-async function statusOf(config: string): Promise<StatusView | null> {
-  const status = await edso("status", "--config", config, "--json");
-  return status.code === 0 ? (JSON.parse(status.stdout) as StatusView) : null;
-}
-
-async function lineAfter(street: DemoProcess, height: number) {
-  for (;;) {
-    const line = street.lines.find((candidate) => candidate.height >= height);
-    if (line !== undefined) return line;
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  }
-}

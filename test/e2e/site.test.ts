@@ -8,18 +8,19 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Block } from "../../agent/core/ledger/blocks/block.ts";
 import { sitePolicyText, startHouse } from "../rigs/site/simulatedHouse.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { blockWith } from "../support/processes/blockWith.ts";
 import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 import { inNetwork } from "../support/processes/inNetwork.ts";
+import { applyChangesDuring, nextBlock, stepDuring } from "../support/processes/nextBlock.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 const test = suite("a site");
 
 test.before(buildProgram);
 
 test("settles what its main meter counts, and continues on a successor from the witness's blocks", () =>
-  withTemporaryDirectory(async (root) => {
-    const house = await startHouse({ flats: 2, lines: 2, timeLapse: 10, isInstant: true });
+  withSteppedDirectory(async (clock, root) => {
+    const house = await startHouse({ flats: 2, lines: 2, isInstant: true, nowMs: clock.lastBoundaryMs });
     await inNetwork(async (network, running) => {
       const wordsOf = (line: string) => line.replaceAll("~", root).split(" ");
       const edso = async (line: string, exit = 0) => {
@@ -27,33 +28,35 @@ test("settles what its main meter counts, and continues on a successor from the 
         assert.is(code, exit, `${line}\n${stdout}${stderr}`);
         return stdout + stderr;
       };
-      const start = (name: string) => {
-        running.push(network.start(...wordsOf(`start --no-page --data ~/${name}`)));
-        return running.at(-1)!.logged("agent.started");
+      const start = async (name: string) => {
+        const gateway = network.startGateway(`${root}/${name}`, "--no-page");
+        running.push(gateway);
+        await gateway.logged("agent.started");
+        return gateway;
       };
       const killOldest = async () => {
         await running.shift()!.stop("SIGKILL");
       };
-      await writeFile(`${root}/prices.yaml`, sitePolicyText(2));
+      await writeFile(`${root}/prices.yaml`, sitePolicyText(900));
       await writeFile(`${root}/flats.csv`, house.list);
       const lines = house.lines.map(({ path }) => `--line ${path}`).join(" ");
       const listen = "--listen /ip4/127.0.0.1/tcp/400";
       const admin = "--genesis ~/site/genesis.cbor --admin-keys ~/site/grid-admin";
 
-      await edso(
-        `site init --name elm-house --data ~/site ${lines} --policy ~/prices.yaml --interval-seconds 2 ${listen}1`,
-      );
+      await edso(`site init --name elm-house --data ~/site ${lines} --policy ~/prices.yaml ${listen}1`);
       assert.match(await edso("site import ~/flats.csv --data ~/site --yes"), "points: 4 new");
-      await start("site");
+      const site = await start("site");
       assert.match(await edso("site import ~/flats.csv --data ~/site --yes", 75), "SITE_AGENT_RUNS");
       await edso(`site init --join ~/site/genesis.cbor --name witness --data ~/witness ${listen}2`);
       await edso(`site init --join ~/site/genesis.cbor --name gateway-2 --data ~/next ${lines} ${listen}3`);
       await edso(`admin admit ~/witness/enrolment.cbor --guest ${admin} --sequence 2 --out ~/admit.tx`);
-      await blockWith(`${root}/site`, 2, () => true);
-      await edso("submit ~/admit.tx --wait --data ~/site");
+      while ((await nextBlock(clock, [site])) < 2);
+      await applyChangesDuring(edso("submit ~/admit.tx --wait --data ~/site"), clock, [site]);
       await start("witness");
       const isWhole = ({ body }: Block) => body.intervals[0]?.main?.rule === "consumption";
-      const { header } = await blockWith(`${root}/witness`, 1, isWhole);
+      const { header } = await stepDuring(blockWith(`${root}/witness`, 1, isWhole), () =>
+        nextBlock(clock, [site]),
+      );
       assert.match(
         await edso(`ledger show ${header.height} --data ~/site`),
         /flat-1[\s\S]*main +metering difference -?\d+ Wh/,
@@ -81,9 +84,9 @@ test("settles what its main meter counts, and continues on a successor from the 
         await edso("site import ~/flats.csv --data ~/next --admin-keys ~/site/grid-admin --yes"),
         "points: 4 unchanged",
       );
-      await Promise.all([start("next"), start("witness")]);
+      const [successor] = await Promise.all([start("next"), start("witness")]);
       const spanned = new Map<string, string>();
-      await blockWith(`${root}/witness`, head.height + 1, ({ body }) => {
+      const caughtUp = blockWith(`${root}/witness`, head.height + 1, ({ body }) => {
         for (const { signed, correction } of body.late) {
           const { content } = signed.reading;
           if (content.kind === "spanning" && content.meters.length > 0)
@@ -91,6 +94,7 @@ test("settles what its main meter counts, and continues on a successor from the 
         }
         return spanned.size === 4;
       });
+      await stepDuring(caughtUp, () => nextBlock(clock, [successor]));
       assert.equal([...spanned.values()].sort(), ["house", "house", "house", "supplier"]);
       await edso("ledger verify --data ~/next");
     }).finally(house.stop);

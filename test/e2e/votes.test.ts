@@ -5,8 +5,8 @@ import { votesView } from "../../agent/api/votes.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { Chromium } from "../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
-import { withCommandStreet } from "../support/processes/commandStreet.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
+import { withSteppedStreet } from "../support/processes/steppedStreet.ts";
 
 const test = suite("votes, as shipped");
 const HOMES = ["haus1", "haus2"];
@@ -15,7 +15,7 @@ const PASSWORD = "kettle orbit velvet sandal";
 test.before(buildProgram);
 
 test("the GridAdmin only proposes, a stop is undone by phone, and a price from the dashboard takes effect", () =>
-  withCommandStreet(5, async (street) => {
+  withSteppedStreet(async (street) => {
     for (const name of HOMES) await street.enrol(name);
     await street.found(HOMES);
     const [port] = await freePorts(1);
@@ -25,12 +25,12 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
       await street.run(
         `admin ${line} --genesis ~/genesis.cbor --admin-keys ~/admin --sequence ${sequence} --out ~/${sequence}.tx`,
       );
-      const told = await second(`submit ~/${sequence}.tx${wait}`);
-      await street.until("haus2", async (agent) => (await agent.dso()).nextAdminSequence > sequence);
+      const told = await street.applyChangesDuring(second(`submit ~/${sequence}.tx${wait}`));
+      await street.stepUntil("haus2", async (agent) => (await agent.dso()).nextAdminSequence > sequence);
       return told;
     };
     assert.match(await second("vote", 65), "code: SHARE_NONE");
-    await admin(1, "majority 2/3 --open-for 1h");
+    await admin(1, "majority 2/3 --open-for 7d");
     await admin(2, "stop haus2");
     assert.match(await second("vote no 1", 77), "code: KEY_STOPPED");
 
@@ -46,7 +46,7 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
       await tab.sees("Disable a stolen key: haus2");
       assert.equal(await pageFlaws(tab), []);
       await tab.press("Vote no", "button");
-      await tab.sees("Rejected.");
+      await street.stepDuring(tab.sees("Rejected."));
       await tab.choose("Subject", "Price per kWh");
       for (const [typed, told] of [
         ["cheap", "Enter a number"],
@@ -55,15 +55,15 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
       ] as const) {
         await tab.fill("Price per kWh (units)", typed);
         await tab.type("Enter");
-        await tab.sees(told);
+        await street.applyChangesDuring(tab.sees(told));
       }
-      await street.until("haus2", async (agent) => (await agent.votes()).open.length > 0);
+      await street.stepUntil("haus2", async (agent) => (await agent.votes()).open.length > 0);
       assert.match(await second("status --json"), "VOTE_DUE");
-      await second("vote yes 2");
-      await tab.sees("Passed. 2 in favour, 0 against, 2 needed.");
+      await street.applyChangesDuring(second("vote yes 2"));
+      await street.stepDuring(tab.sees("Passed. 2 in favour, 0 against, 2 needed."));
       const price =
         "fetch('/api/v1/household/now').then((got) => got.json()).then(({ home }) => home.prices.trade)";
-      await street.until("haus1", async () => (await tab.evaluate(price)) === "120000");
+      await street.stepUntil("haus1", async () => (await tab.evaluate(price)) === "120000");
       const bad = (path: string) =>
         tab.evaluate(
           `fetch("/api/v1/${path}", { method: "POST", body: '{"kind":"critical","member":"haus1","reason":"x"}' }).then((got) => got.json())`,

@@ -12,8 +12,8 @@ import { de as deSetup } from "../../../agent/ui/texts/de.ts";
 import { en as enSetup } from "../../../agent/ui/texts/en.ts";
 import { freePorts } from "../base/freePorts.ts";
 import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
-import { type CommandStreet, withCommandStreet } from "../processes/commandStreet.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../processes/edsoProcess.ts";
+import { type SteppedStreet, withSteppedStreet } from "../processes/steppedStreet.ts";
 import { Browser, PASSWORD } from "../web/accessWorld.ts";
 import type { Chromium, Tab } from "./chromium.ts";
 import { PHONE } from "./pageFlaws.ts";
@@ -24,7 +24,7 @@ const [ADMIN, MOVER] = HOMES;
 const LANGUAGES = { "en-GB": { texts: en, t: enSetup }, "de-AT": { texts: de, t: deSetup } };
 
 type Tour = (typeof LANGUAGES)["en-GB"] & {
-  readonly street: CommandStreet;
+  readonly street: SteppedStreet;
   /** Starts a home's web UI, and returns a tab that is signed in at the list of homes. */
   open(home: string): Promise<Tab>;
   /** Waits for a text, and passes the screen on under this name. */
@@ -37,7 +37,7 @@ export function adminTour(
   locale: keyof typeof LANGUAGES,
   onScreen: (tab: Tab, name: string) => Promise<void>,
 ): Promise<void> {
-  return withCommandStreet(3, async (street) => {
+  return withSteppedStreet(async (street) => {
     for (const name of HOMES) await street.enrol(name);
     await street.found(HOMES);
     await writeFile(
@@ -45,6 +45,8 @@ export function adminTour(
       await sealAdminKey(await loadKeys(street.path("admin")), PASSPHRASE, CHEAP_SCRYPT),
     );
     await Promise.all(HOMES.map((name) => street.start(name)));
+    await street.nextBlock();
+    await street.nextBlock();
     const pages: EdsoProcess[] = [];
     const { texts, t } = LANGUAGES[locale];
     const open = async (home: string) => {
@@ -118,7 +120,7 @@ async function inviteAndWithdraw(tour: Tour, tab: Tab): Promise<void> {
 }
 
 async function setNightPrice(tour: Tour, tab: Tab): Promise<void> {
-  const { t, shows } = tour;
+  const { street, t, shows } = tour;
   const price = t.prices.windows.price("").slice(0, -1);
   await tab.press("", "nav [href='#/prices']");
   await tab.choose(t.prices.labels.currency, "EUR");
@@ -127,9 +129,12 @@ async function setNightPrice(tour: Tour, tab: Tab): Promise<void> {
   await tab.does([price, "0,24"], t.change.review);
   await enterKey(tour, tab);
   await shows(tab, `${t.prices.days[0]}–${t.prices.days[5]} · 22:00–24:00`, "prices-review");
-  await tab.does(t.change.sign, t.change.again);
+  await tab.press(t.change.sign);
+  await street.applyChangesDuring(tab.press(t.change.again));
   await tab.sees(t.change.current);
-  await tab.waitsFor(`/^0[.,]24$/.test(document.getElementById("supplierSells-0-price")?.value)`);
+  await street.stepDuring(
+    tab.waitsFor(`/^0[.,]24$/.test(document.getElementById("supplierSells-0-price")?.value)`),
+  );
   await shows(tab, t.prices.windows.overnight("22:00", "06:00"), "prices");
   await tab.press("", "nav [href='#/admin']");
 }
@@ -137,6 +142,7 @@ async function setNightPrice(tour: Tour, tab: Tab): Promise<void> {
 async function moveOut(tour: Tour, tab: Tab): Promise<void> {
   const { street, texts, t, shows } = tour;
   await street.end(MOVER);
+  await street.nextBlock();
   await tab.sees(texts.states.offline("…").slice(0, -1));
   await tab.does(MOVER, texts.homes.moveOut);
   await shows(tab, texts.move.gaps.open, "move");
@@ -152,14 +158,14 @@ async function moveOut(tour: Tour, tab: Tab): Promise<void> {
   await enterKey(tour, tab);
   await shows(tab, texts.gaps.final, "gap-review");
   await tab.press(t.change.sign);
-  await tab.sees(texts.gaps.again);
+  await street.applyChangesDuring(tab.sees(texts.gaps.again));
   await tab.press(t.back, ".buttons a");
-  await tab.sees(texts.move.gaps.closed);
+  await street.applyChangesDuring(tab.sees(texts.move.gaps.closed));
   await tab.press(texts.move.review);
   await enterKey(tour, tab);
   await shows(tab, texts.move.reviewTitle, "move-review");
   await tab.press(t.change.sign);
-  await tab.sees(texts.move.bill);
+  await street.stepDuring(tab.sees(texts.move.bill));
   await tab.page.reload();
   await shows(tab, texts.move.reset, "moved-out");
 }
@@ -182,11 +188,13 @@ async function reset({ street, texts, t, open, shows }: Tour): Promise<void> {
 
 async function moveIn(tour: Tour, tab: Tab): Promise<void> {
   const { street, texts, t, shows } = tour;
+  await street.end(MOVER);
   await street.lines.get(MOVER)?.stop();
   await street.enrol(MOVER);
   await tab.press(t.invite.title);
   await writeFile(street.path("invitation.txt"), await invite(tour, tab));
   await tab.sees(t.invite.until(""));
-  await street.run(`street join --file ~/invitation.txt --data ~/${MOVER}`);
+  await street.applyChangesDuring(street.run(`street join --file ~/invitation.txt --data ~/${MOVER}`));
+  await street.stepDuring(tab.sees(texts.move.openAccount("0004")));
   await shows(tab, texts.move.openAccount("0004"), "moved-in");
 }

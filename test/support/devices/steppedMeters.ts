@@ -5,6 +5,7 @@ import { parseDocument, visit } from "yaml";
 import { boundaryToleranceMs } from "../../../agent/core/metering/interval.ts";
 import { unixMs } from "../../../agent/core/units.ts";
 import { knownMeter } from "../../../drivers/registry.ts";
+import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type RewirableLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { QUARTER_MS } from "../processes/steppedClock.ts";
 import { SETTINGS } from "./simulatedLine.ts";
@@ -21,54 +22,46 @@ export type SteppedMeter = Energy & {
   readonly definition?: string;
 };
 
-type Display = { importWh: bigint; exportWh: bigint; powerW: number };
+type Counters = { importWh: bigint; exportWh: bigint };
 
 /** Owns one bus. */
 export class SteppedMeters {
   readonly line: RewirableLine;
-  readonly #displays = new Map<number, Display>();
+  readonly #counters = new Map<number, Counters>();
 
   private constructor(line: RewirableLine) {
     this.line = line;
   }
 
   static async start(meters: readonly SteppedMeter[]): Promise<SteppedMeters> {
-    // The simulator's time stands still, so a meter's counters are its initial energies, whatever its power is.
     const time = { nowMs: () => unixMs(0), startedAtMs: unixMs(0), startMinute: 0, timeLapse: 1 };
     const wire = { settings: SETTINGS, thinkTimeMs: 0, hasWireTime: false };
     const bus = new SteppedMeters(await startSimulatedLine({ ...time, ...wire, meters: [] }));
-    for (const meter of meters) bus.connect(meter);
+    for (const meter of meters) bus.#connect(meter);
     return bus;
-  }
-
-  /** Connects a meter without load, in place of any at its unit id. */
-  connect({ unitId, serial, definition = "eastron-sdm120", importWh = 0, exportWh = 0 }: SteppedMeter): void {
-    const known = knownMeter(definition);
-    if (known.kind === "sunspec") throw new RangeError(`${definition} has no fixed registers`);
-    const display = { importWh: BigInt(importWh), exportWh: BigInt(exportWh), powerW: 0 };
-    const curve = { wattsInMinute: () => display.powerW };
-    this.line.connect({ definition: known, unitId, serial, curve, initial: display });
-    this.#displays.set(unitId, display);
   }
 
   /** Adds energy to a meter's counters. */
   add(unitId: number, { importWh = 0, exportWh = 0 }: Energy): void {
-    const display = this.#displays.get(unitId)!;
-    display.importWh += BigInt(importWh);
-    display.exportWh += BigInt(exportWh);
+    const counters = this.#counters.get(unitId)!;
+    counters.importWh += BigInt(importWh);
+    counters.exportWh += BigInt(exportWh);
   }
 
-  /**
-   * Sets the power that a meter shows, which is positive for import. A gateway reports a meter as stuck if it shows
-   * power at both ends of an interval in which it counts nothing.
-   */
-  showPower(unitId: number, powerW: number): void {
-    this.#displays.get(unitId)!.powerW = powerW;
-  }
-
-  registers(unitId: number): Required<Energy> {
-    const { importWh, exportWh } = this.#displays.get(unitId)!;
-    return { importWh: Number(importWh), exportWh: Number(exportWh) };
+  /** The meter has no load, so its counters are always the energies in the object `initial`. */
+  #connect({
+    unitId,
+    serial,
+    definition = "eastron-sdm120",
+    importWh = 0,
+    exportWh = 0,
+  }: SteppedMeter): void {
+    const known = knownMeter(definition);
+    if (known.kind === "sunspec") throw new RangeError(`${definition} has no fixed registers`);
+    const counters = { importWh: BigInt(importWh), exportWh: BigInt(exportWh) };
+    const curve = constantCurve(0);
+    this.line.connect({ definition: known, unitId, serial, curve, initial: counters });
+    this.#counters.set(unitId, counters);
   }
 }
 

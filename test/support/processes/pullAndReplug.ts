@@ -5,16 +5,19 @@ import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { eastronSdm630 } from "../../../drivers/definitions/eastronSdm630.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { SETTINGS, systemNowMs } from "../devices/simulatedLine.ts";
+import { SETTINGS } from "../devices/simulatedLine.ts";
+import { waitLongerForMeters } from "../devices/steppedMeters.ts";
 import { edso } from "./demoProcess.ts";
 import { type LogEvent, startGateway } from "./edsoProcess.ts";
+import { nextBlock } from "./nextBlock.ts";
 import { setUpSolo } from "./soloGateway.ts";
+import type { SteppedClock } from "./steppedClock.ts";
 
 /** The options of a run. */
 export type ReplugOptions = {
   readonly directory: string;
   readonly outageMs: number;
-  readonly intervalSeconds: number;
+  readonly clock: SteppedClock;
 };
 
 /** The results of a run. */
@@ -27,37 +30,34 @@ export type ReplugFigures = {
   readonly interval: "measured" | "missing" | "spanning" | "none";
 };
 
-const MS_PER_SECOND = 1_000;
-const MARGIN_MS = 60_000;
 /** The test waits this long for any unexpected further log line. */
 const AFTERWARDS_MS = 2_000;
-/** A block may be committed meanwhile, and these events of it are not about the bus. */
+/** These events of the last boundary are not about the bus. */
 const ABOUT_BLOCKS = /^(block|consensus|round|office|metering|agreement|totals)\./;
 
 /** Runs an agent, unplugs its adapter, plugs it in again, and returns the results. */
 export async function pullAndReplug(options: ReplugOptions): Promise<ReplugFigures> {
-  const { directory, outageMs, intervalSeconds } = options;
-  const device = await startDevice();
+  const { directory, outageMs, clock } = options;
+  const device = await startDevice(clock);
   const meter = "grid:eastron-sdm630:1:20239784";
-  const data = await setUpSolo({ directory, line: device.path, meter, intervalSeconds });
+  const data = await setUpSolo({ directory, line: device.path, meter });
+  await waitLongerForMeters(data);
   // A process inherits the terminals that are open when it starts, and a terminal that it holds would never disappear.
   await device.unplug();
   const agent = startGateway(data);
   await device.replug();
   try {
-    // The interval counts once its first boundary has been read.
-    const limitMs = intervalSeconds * MS_PER_SECOND + MARGIN_MS;
-    await agent.logged("metering.began", 1, limitMs);
+    await nextBlock(clock, [agent]);
     const pid = agent.pid;
     const before = agent.events.length;
     await device.unplug();
+    await agent.logged("line.port-gone");
     await sleep(outageMs);
     await device.replug("ttyUSB1");
-    await agent.logged("line.port-back", 1, MARGIN_MS);
+    await agent.logged("line.port-back");
     await sleep(AFTERWARDS_MS);
     const lines = agent.events.slice(before).filter(({ event }) => !ABOUT_BLOCKS.test(event));
-    // Wait for one more block. The first may be for the interval before the first boundary, which was not measured.
-    await agent.logged("block.committed", agent.named("block.committed").length + 1, limitMs);
+    await nextBlock(clock, [agent]);
     const isSameProcess = agent.isRunning && agent.pid === pid;
     await agent.stop();
     return {
@@ -72,11 +72,11 @@ export async function pullAndReplug(options: ReplugOptions): Promise<ReplugFigur
   }
 }
 
-function startDevice(): Promise<SimulatedLine> {
+function startDevice(clock: SteppedClock): Promise<SimulatedLine> {
   return startSimulatedLine({
     settings: SETTINGS,
-    nowMs: systemNowMs,
-    startedAtMs: systemNowMs(),
+    nowMs: clock.lastBoundaryMs,
+    startedAtMs: clock.lastBoundaryMs(),
     startMinute: 720,
     timeLapse: 1,
     thinkTimeMs: 20,
