@@ -54,7 +54,7 @@ if (hasPrograms("the field engineer's commands", "promtool", "tmux")) {
     () =>
       withMeteredSolo(async (solo) => {
         const agent = solo.start();
-        await agent.logged("block.committed", 2);
+        while ((await solo.nextBlock()) < 2);
         for (const [words, schema] of Object.entries(SCHEMAS)) {
           const { stdout, stderr } = await edso(...words.split(" "), "--data", solo.data, "--json");
           assert.ok(stdout, stderr);
@@ -112,7 +112,7 @@ async function testsHardware({ directory, data }: MeteredSolo): Promise<void> {
   assert.ok(Number(measured["meters.0.reads"]) > 0, JSON.stringify(measured));
 }
 
-async function watches({ directory, data }: MeteredSolo, agent: EdsoProcess): Promise<void> {
+async function watches({ directory, data, nextBlock }: MeteredSolo, agent: EdsoProcess): Promise<void> {
   const terminal = new Tmux(directory);
   try {
     await terminal.start([
@@ -127,6 +127,7 @@ async function watches({ directory, data }: MeteredSolo, agent: EdsoProcess): Pr
       data,
     ]);
     const [height] = /height \d+,/.exec(await terminal.shows(/height \d+,.*q quit/s)) ?? [];
+    await nextBlock();
     await terminal.shows(new RegExp(`^(?!${height})height`, "m"));
     await terminal.type("w?");
     const [file = ""] = /edso-top-\S+/.exec(await terminal.shows(/this help.*wrote \S+txt/s)) ?? [];

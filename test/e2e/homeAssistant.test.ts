@@ -50,7 +50,9 @@ if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
           await next(heard, DISCOVERY);
 
           await broker.stop();
-          await agent.logged("block.committed", agent.named("block.committed").length + 1);
+          await agent.logged("mqtt.failed");
+          await solo.nextBlock();
+          assert.is(await solo.nextBlock(), 1);
           await broker.start();
           const resubscribed = broker.subscribe();
           await Promise.all([next(resubscribed, DISCOVERY), next(resubscribed, AVAILABILITY)]);

@@ -7,14 +7,14 @@ import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { telegramServer, withServer } from "../support/base/loopbackServer.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { heldToSchemas } from "../support/commands/heldToSchemas.ts";
+import { waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
+import { nextBlock } from "../support/processes/nextBlock.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
+import { type SteppedClock, withSteppedDirectory } from "../support/processes/steppedClock.ts";
 import { LUXEMBOURG_KEY, TELEGRAMS } from "../vectors/telegrams.ts";
-
-const MOST_BLOCKS = 20;
 
 const test = suite("meters that people bring");
 
@@ -22,7 +22,7 @@ test.before(buildProgram);
 
 test("a simulated roof and an encrypted P1 port are one household, whose readings are settled", () =>
   withServer(telegramServer(TELEGRAMS.luxembourg.bytes), (address) =>
-    withTemporaryDirectory(async (directory) => {
+    withSteppedDirectory(async (clock, directory) => {
       const line = join(directory, "meters");
       const simulator = spawn(process.execPath, [
         PROGRAM,
@@ -44,11 +44,12 @@ test("a simulated roof and an encrypted P1 port are one household, whose reading
           "--meter",
           `grid:p1:1:${TELEGRAMS.luxembourg.shows[3]}`,
         ];
-        const data = await setUpSolo({ directory, line, meter, more, intervalSeconds: 3 });
+        const data = await setUpSolo({ directory, line, meter, more });
         assert.match((await edso("meter", "read", "--data", data)).stderr, "encrypted");
         await writeFile(join(data, "p1.key"), LUXEMBOURG_KEY.encryption.toString("hex"));
         await writeFile(join(data, "edso.yaml"), "    keyFile: p1.key\n", { flag: "a" });
-        await untilSettled(data);
+        await waitLongerForMeters(data);
+        await settleOneInterval(clock, data);
       } finally {
         simulator.kill("SIGINT");
         await once(simulator, "exit");
@@ -59,14 +60,12 @@ test("a simulated roof and an encrypted P1 port are one household, whose reading
 
 test.run();
 
-async function untilSettled(data: string): Promise<void> {
+async function settleOneInterval(clock: SteppedClock, data: string): Promise<void> {
   const agent = startGateway(data);
   try {
-    for (let blocks = 2; ; blocks++) {
-      await agent.logged("block.committed", blocks);
-      if (/"positionWh":0,"reason":null/.test((await edso("ledger", "export", "--data", data)).stdout)) break;
-      assert.ok(blocks < MOST_BLOCKS, "no reading was settled");
-    }
+    await nextBlock(clock, [agent]);
+    await nextBlock(clock, [agent]);
+    assert.match((await edso("ledger", "export", "--data", data)).stdout, '"positionWh":0,"reason":null');
     assert.equal(agent.named("frames.not-kept"), []);
   } finally {
     await agent.stop();

@@ -12,9 +12,9 @@ import { HTTP_DEFINITIONS } from "../../../drivers/registry.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
 import { startHttpMeter } from "../../support/devices/httpMeters.ts";
 import { SETTINGS } from "../../support/devices/simulatedLine.ts";
-import { withCommandStreet } from "../../support/processes/commandStreet.ts";
 import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { meterGatewayOf } from "../../support/processes/rewiredStreet.ts";
+import { withSteppedStreet } from "../../support/processes/steppedStreet.ts";
 
 const HOME = "oak-1";
 const DEFINITION = "http-shelly-em";
@@ -36,13 +36,15 @@ test("a device's meters share its new password and its new address, and a furthe
     invert: false,
     key: { user: null, secret: "new", certificate: null },
   });
-  await withCommandStreet(3, async (street) => {
+  await withSteppedStreet(async (street) => {
     const access = meterGatewayOf(street, HOME, HTTP_DEFINITIONS.map(kindInfo));
     const stored = () => street.until(HOME, async () => (await readHome(access).catch(() => null))?.stored);
     const lines = async () => (await stored()).config.lines.map((one) => [one.port, one.meters.length]);
     const shows = (state: string) =>
-      street.until(HOME, async () =>
-        (await metersView(access).catch(() => null))?.meters.every((meter) => meter.state === state),
+      street.stepDuring(
+        street.until(HOME, async () =>
+          (await metersView(access).catch(() => null))?.meters.every((meter) => meter.state === state),
+        ),
       );
     await writeFile(street.path("shelly.key"), "password: old\n");
     const listen = `/ip4/127.0.0.1/tcp/${await freePorts(1)}`;

@@ -37,8 +37,10 @@ export function startMeters(meters: readonly PlannedMeter[]): Promise<Meters> {
 }
 
 /** Starts a bus with one meter that answers only at 9600 baud. */
-export function startMeterOfOneSpeed(meter: PlannedMeter): Promise<SimulatedLine> {
-  const nowMs = () => unixMs(Date.now());
+export function startMeterOfOneSpeed(
+  meter: PlannedMeter,
+  nowMs = () => unixMs(Date.now()),
+): Promise<SimulatedLine> {
   const time = { timeLapse: 1, startedAtMs: nowMs(), startMinute: NOON_MINUTE };
   const settings = { baudRate: BAUD, parity: "none", dataBits: 8, stopBits: 1 } as const;
   const meters = [{ ...plannedMeter(meter, time), requiredBaudRate: BAUD }];

@@ -18,7 +18,7 @@ import { enAdvice } from "../../../agent/ui/backup/texts/enAdvice.ts";
 import { de as deWizard } from "../../../agent/ui/texts/de.ts";
 import { en as enWizard } from "../../../agent/ui/texts/en.ts";
 import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
-import { type CommandStreet, withCommandStreet } from "../processes/commandStreet.ts";
+import { type SteppedStreet, withSteppedStreet } from "../processes/steppedStreet.ts";
 import { Browser, PASSWORD } from "../web/accessWorld.ts";
 import { OWN_CODE } from "../web/pageWorld.ts";
 import { withGatewayPage } from "../web/recoveryWorld.ts";
@@ -40,7 +40,7 @@ export type OnScreen = (tab: Tab, name: string) => Promise<void>;
 type Visit = (typeof TEXTS)[TourLocale] & {
   readonly tab: Tab;
   readonly url: string;
-  readonly street: CommandStreet;
+  readonly street: SteppedStreet;
   take(name: string): Promise<void>;
   /** Loads a page anew, because a change of the fragment alone may reload it while the tour is reading it. */
   go(fragment: string): Promise<void>;
@@ -48,19 +48,23 @@ type Visit = (typeof TEXTS)[TourLocale] & {
 type Kept = Readonly<Record<"adminKey" | "spareKey" | "sparePassphrase" | "code", string>>;
 
 export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: OnScreen): Promise<void> {
-  return withCommandStreet(3, async (street) => {
+  return withSteppedStreet(async (street) => {
     const visit = (ports: readonly string[], use: (visit: Visit) => Promise<void>) =>
-      withGatewayPage(street.path(HOME), { ports, agentState: async () => AGENT }, async ({ url }) => {
-        const tab = await browser.open(`${url}/#${OWN_CODE}`, PHONE, { locale });
-        const go = (fragment: string) => tab.go("about:blank").then(() => tab.go(`${url}/${fragment}`));
-        await use({ ...TEXTS[locale], tab, url, street, go, take: (name) => onScreen(tab, name) });
-        // Chromium logs each refused request.
-        assert.equal(
-          tab.faults.filter((fault) => !/status of 40[19]/.test(fault)),
-          [],
-        );
-        await tab.close();
-      });
+      withGatewayPage(
+        street.path(HOME),
+        { ports, nowMs: street.clock.nowMs, agentState: async () => AGENT },
+        async ({ url }) => {
+          const tab = await browser.open(`${url}/#${OWN_CODE}`, PHONE, { locale });
+          const go = (fragment: string) => tab.go("about:blank").then(() => tab.go(`${url}/${fragment}`));
+          await use({ ...TEXTS[locale], tab, url, street, go, take: (name) => onScreen(tab, name) });
+          // Chromium logs each refused request.
+          assert.equal(
+            tab.faults.filter((fault) => !/status of 40[19]/.test(fault)),
+            [],
+          );
+          await tab.close();
+        },
+      );
     const port = await startFounder(street);
     let kept = {} as Kept;
     let backup = "";
@@ -78,7 +82,7 @@ export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: On
 }
 
 /** Starts a gateway as the wizard leaves it after it has created a street, and returns its serial port. */
-async function startFounder(street: CommandStreet): Promise<string> {
+async function startFounder(street: SteppedStreet): Promise<string> {
   await street.enrol(HOME);
   await street.found([HOME]);
   const { path: port } = street.lines.get(HOME)!;
@@ -88,6 +92,8 @@ async function startFounder(street: CommandStreet): Promise<string> {
   const sealed = await sealAdminKey(await loadKeys(street.path("admin")), ADMIN_PASSPHRASE, CHEAP_SCRYPT);
   await writeFile(street.path(HOME, "grid-admin.sealed"), sealed);
   await street.start(HOME);
+  await street.nextBlock();
+  await street.nextBlock();
   return port;
 }
 
@@ -111,7 +117,7 @@ async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
   await tab.press(t.keys.saved);
   await take("setup-spare-key");
   await tab.press(t.keys.name);
-  await tab.sees(t.keys.confirmed);
+  await street.applyChangesDuring(tab.sees(t.keys.confirmed));
   await go("#/gateway");
   for (const text of [code, w.sheet.keyFiles.admin, w.sheet.keyFiles.spare]) await tab.sees(text);
   await take("handover");
@@ -128,7 +134,7 @@ async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
 async function backUpLater({ tab, t, advice, street, url, take, go }: Visit, kept: Kept): Promise<string> {
   const code = await new OwnerFiles(street.path(HOME), randomBytes).newCode();
   await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
-  await street.until(HOME, async (agent) => (await agent.charter()).regulator.successor);
+  await street.stepUntil(HOME, async (agent) => (await agent.charter()).regulator.successor);
   await street.run(`street recipient 0001 --name Recipient --data ~/${HOME}`);
   await go("#/backup");
   await tab.sees(advice.gaps.accounts);
@@ -167,7 +173,7 @@ async function restore(visit: Visit, file: string, { code }: Kept, port: string)
   await take("restored");
   await street.start(HOME);
   const { ledger } = await street.until(HOME, (agent) => agent.status());
-  await street.until(HOME, async (agent) => {
+  await street.stepUntil(HOME, async (agent) => {
     const status = await agent.status();
     return status.ledger.height > ledger.height && status.meters[0]?.activePowerW !== null;
   });
@@ -188,7 +194,7 @@ async function takeOver({ tab, t, w, advice, street, take, go }: Visit, kept: Ke
   await tab.sees(t.accounts.has(true, 0, 0));
   await take("accounts");
   await tab.press(t.accounts.takeOver);
-  await tab.sees(t.accounts.current);
+  await street.applyChangesDuring(tab.sees(t.accounts.current));
   assert.match(await street.run(`street recipient 0001 --data ~/${HOME}`), "Later");
   await go("#/backup/keys");
   await tab.does(
@@ -198,5 +204,5 @@ async function takeOver({ tab, t, w, advice, street, take, go }: Visit, kept: Ke
   );
   await take("keys");
   await tab.press(t.keys.takeOver);
-  await tab.sees(t.keys.pendingText);
+  await street.applyChangesDuring(tab.sees(t.keys.pendingText));
 }
