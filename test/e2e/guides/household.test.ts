@@ -3,11 +3,14 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { type GuideShell, outputWith, withGuideShell } from "../../support/guides/guideShell.ts";
+import { waitLongerForMeters } from "../../support/devices/steppedMeters.ts";
+import { type GuideShell, outputWith, withSteppedShell } from "../../support/guides/guideShell.ts";
+import { startOfTestMs } from "../../support/processes/steppedClock.ts";
 
-const INTERVAL_SECONDS = 3;
 const DAY_MS = 86_400_000;
-const STARTED_MS = Date.now();
+const STARTED_MS = startOfTestMs();
+/** The test starts at noon in this time zone, so that the sun shines and "today" outlasts the test. */
+const ZONE = "Etc/GMT-4";
 const OWNER_ADDRESS = /meter1\w+\.oak-road\.grid1\w+/;
 const FINGERPRINT = /\b[\da-f]{24}\b/;
 const TRADE_REFERENCE = /\d+-\d+-t\d+/;
@@ -16,12 +19,12 @@ const dayIn = (days: number) => new Date(STARTED_MS + days * DAY_MS).toISOString
 
 const POLICY = `microgrid: oak-road
 version: 1
-timeZone: ${zoneAtNoon()}
+timeZone: ${ZONE}
 currency: EUR
 supplierPaidBy: homes
 from: ${dayIn(-1)}
 to: ${dayIn(2)}
-intervalSeconds: ${INTERVAL_SECONDS}
+intervalSeconds: 900
 tariff:
   - { from: "00:00", trade: 0.18, supplierSells: 0.30, supplierBuys: 0.08 }
 floor: 0
@@ -30,12 +33,6 @@ creditLimit: 1000
 fee: 0.01
 carbonRate: 0
 `;
-
-/** Returns a time zone in which it is about noon, so that the sun shines and "today" outlasts the test. */
-function zoneAtNoon(): string {
-  const hoursWest = new Date(STARTED_MS).getUTCHours() - 12;
-  return `Etc/GMT${hoursWest < 0 ? "" : "+"}${hoursWest}`;
-}
 
 async function createGateway(shell: GuideShell, home: number, solarWatts: number): Promise<void> {
   const port = join(shell.directory, `bus-${home}`);
@@ -48,21 +45,21 @@ async function createGateway(shell: GuideShell, home: number, solarWatts: number
   const address = `/ip4/127.0.0.1/tcp/400${home}`;
   await shell.run(`edso init --name oak-${home} --street oak-road --data oak-${home} --line ${port} ${meters} \
     --listen ${address} --address ${address}`);
+  await waitLongerForMeters(join(shell.directory, `oak-${home}`));
 }
 
 async function startStreet(shell: GuideShell): Promise<void> {
-  shell.env.TZ = zoneAtNoon();
+  shell.env.TZ = ZONE;
   await Promise.all([createGateway(shell, 1, 9_000), createGateway(shell, 2, 100)]);
   await writeFile(join(shell.directory, "policy.yaml"), POLICY);
   const regulator = /[\da-f]{66}/.exec(await shell.run("edso admin regulator-key --keys regulator --json"));
   await shell.run(`edso policy sign policy.yaml --keys regulator --out policy
     edso admin genesis oak-?/enrolment.cbor --out genesis.cbor --admin-keys grid-admin --street oak-road \
-      --mode grid-tied --interval-seconds ${INTERVAL_SECONDS} --regulator ${regulator} --policy policy-1.cbor \
+      --mode grid-tied --regulator ${regulator} --policy policy-1.cbor \
       --majority 2/3 --records --inquiry-days 30
     cp genesis.cbor oak-1
     cp genesis.cbor oak-2`);
-  shell.start("edso start --data oak-1");
-  shell.start("edso start --no-page --data oak-2");
+  await Promise.all([shell.startGateway("oak-1"), shell.startGateway("oak-2", "--no-page")]);
   shell.gateway = "oak-1";
 }
 
@@ -84,7 +81,7 @@ function withValueFrom(output: string, pattern: RegExp): (text: string) => strin
 }
 
 async function followStatements(shell: GuideShell): Promise<void> {
-  const statement = await shell.until(
+  const statement = await shell.stepUntil(
     "edso statement --from today",
     /sold to oak-2[\s\S]*exported to supplier/,
   );
@@ -96,9 +93,9 @@ async function followStatements(shell: GuideShell): Promise<void> {
 
 async function followVoting(shell: GuideShell): Promise<void> {
   await shell.run("edso vote propose bylaws --price 0.20 --wait --data oak-2");
-  await shell.until("edso vote", /proposal 1 by oak-2/);
+  await shell.stepUntil("edso vote", /proposal 1 by oak-2/);
   await shell.follow("docs/guides/voting.md#vote-with-commands");
-  await shell.until("edso vote", /proposal 1 carried/);
+  await shell.stepUntil("edso vote", /proposal 1 carried/);
 }
 
 /** The reader's guide pauses for the owner's approval, and the owner's guide waits for the reader's request. */
@@ -113,22 +110,22 @@ async function followDataSharing(shell: GuideShell): Promise<void> {
       requested.reach();
       await granted.reached;
       // The owner's list shows a grant before a block contains it, and until then the request still waits.
-      await shell.until(adapt(text), /time,meter/);
+      await shell.stepUntil(adapt(text), /time,meter/);
     },
   });
   await Promise.race([requested.reached, fetching]);
-  await shell.until("ls oak-1/profile", /\S/);
+  await shell.stepUntil("ls oak-1/profile", /\S/);
   await shell.follow("docs/guides/my-data.md#use-commands", {
     adapt: withValueFrom(await shell.run("edso access list"), FINGERPRINT),
     answers: () => "erase\n",
     before: async (text) => {
-      if (text.includes("records list")) await shell.until(text, /here, oak-2/);
-      if (text.includes("records receipts")) await shell.until(text, /oak-1, oak-2/);
+      if (text.includes("records list")) await shell.stepUntil(text, /here, oak-2/);
+      if (text.includes("records receipts")) await shell.stepUntil(text, /oak-1, oak-2/);
       if (!text.includes("access revoke")) return;
-      await shell.until("edso access list", /active[\s\S]*active/);
+      await shell.stepUntil("edso access list", /active[\s\S]*active/);
       // The reader may reach either gateway, so both must have the grant.
       const height = /"height":(\d+)/.exec(await shell.run("edso status --json"))?.[1];
-      await shell.until(`edso ledger show ${Number(height) + 2} --data oak-2`, /./);
+      await shell.stepUntil(`edso ledger show ${Number(height) + 2} --data oak-2`, /./);
       granted.reach();
       await fetching;
       await followInquiry(shell, adapt);
@@ -140,7 +137,8 @@ async function followInquiry(shell: GuideShell, adapt: (text: string) => string)
   await shell.follow("docs/guides/records-and-proofs.md#make-an-inquiry-as-the-regulator", {
     // Either gateway may respond, and one can be a block behind the other.
     adapt: (text) => adapt(text).replace(/access inquiries .*/, "access inquiries --keys regulator"),
-    before: (text) => text.includes("access inquiries") && shell.until("edso access inquiries", / answered/),
+    before: (text) =>
+      text.includes("access inquiries") && shell.stepUntil("edso access inquiries", / answered/),
   });
   assert.match(await shell.run("cat inquiry.csv"), "consumption");
 }
@@ -159,7 +157,7 @@ function milestone(): { readonly reached: Promise<void>; readonly reach: () => v
 }
 
 test("a household follows its guides", () =>
-  withGuideShell(async (shell) => {
+  withSteppedShell(async (shell) => {
     await startStreet(shell);
     await followStatements(shell);
     await shell.follow("docs/guides/dashboard.md");

@@ -99,15 +99,18 @@ export class SteppedClock {
   }
 }
 
+/** Returns 08:01 UTC tomorrow, which is later than anything that the test has created on the real clock. */
+export function startOfTestMs(): number {
+  return (Math.floor(Date.now() / DAY_MS) + 1) * DAY_MS + START_OF_DAY_MS;
+}
+
 /**
  * Puts every Node process that starts during `use` on a new clock. The test's own process keeps the real time, so it
  * asks `clock.nowMs`.
- *
- * @param startMs By default, this is 08:01 UTC tomorrow, which is later than anything that the test has created.
  */
 export function withSteppedClock<Result>(
   use: (clock: SteppedClock) => Promise<Result>,
-  startMs = (Math.floor(Date.now() / DAY_MS) + 1) * DAY_MS + START_OF_DAY_MS,
+  startMs = startOfTestMs(),
 ): Promise<Result> {
   return withTemporaryDirectory(async (directory) => {
     const clock = await SteppedClock.start(directory, startMs);
