@@ -9,7 +9,7 @@ import { INTERVAL_MS } from "../../bench/agedLedger/writeLedger.ts";
 import { SETTINGS } from "../../support/devices/simulatedLine.ts";
 import { PROGRAM } from "../../support/processes/demoProcess.ts";
 import { EdsoProcess, type LogEvent } from "../../support/processes/edsoProcess.ts";
-import { SteppedClock } from "../../support/processes/steppedClock.ts";
+import { FOLLOW_CLOCK, SteppedClock } from "../../support/processes/steppedClock.ts";
 import type { Part, SmallComputer } from "./controlGroups.ts";
 import type { Place, Scenario } from "./scenarios.ts";
 
@@ -54,7 +54,8 @@ export async function withProcesses<Result>(
   await run("sh", ["-c", UNCACHE, "sh", root]);
   const clock = await SteppedClock.start(root, time.startedAtMs);
   const env = { PATH: process.env.PATH, TZ: TIME_ZONE, ...clock.env };
-  const edsoIn = (part: Part) => computer.inside(part, [node, PROGRAM]);
+  // The environment of a systemd unit may replace `NODE_OPTIONS`.
+  const edsoIn = (part: Part) => computer.inside(part, [node, ...FOLLOW_CLOCK, PROGRAM]);
   const start = (command: readonly string[], ...words: readonly string[]) => {
     interrupted.throwIfAborted();
     started.push(new EdsoProcess(words, { command, env }));
