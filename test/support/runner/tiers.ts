@@ -55,6 +55,13 @@ export const GROUPS: readonly Group[] = [
     needs: "registry",
     files: /^integration\/deploy\/(deb|installed|regionDeb)\.test/,
   },
+  {
+    // A commit still runs the region's suite on PostgreSQL, the accounts over years, and the other tests of updates.
+    name: "long variants of integration tests",
+    tier: "full",
+    needs: "loopback",
+    files: /^integration\/(region\/pglite|accounts\/sepaMonths|deploy\/updateCut)\.test/,
+  },
   { name: "short runs of rigs", tier: "full", needs: "loopback", files: /^integration\/rigs\/short\// },
   {
     name: "commands and routes",
