@@ -73,6 +73,13 @@ test("the GridAdmin only proposes, a stop is undone by phone, and a price from t
     } finally {
       await browser.close();
     }
+    // A proposal to revoke a home names its unsettled energy. The reading that was refused during the stop reaches the
+    // DSO only with the next periodic sync, which a step does not bring forward.
+    await street.stepDuring(
+      street.until("haus2", async (agent) =>
+        (await agent.charter()).members.every(({ openGaps = [] }) => openGaps.length === 0),
+      ),
+    );
     assert.match(await admin(3, "revoke haus2", " --wait"), "became a proposal");
     const { households, open } = votesView.parse(JSON.parse(await second("vote --json")));
     assert.equal([households, open.map(({ motion }) => motion.what)], [HOMES, ["revoke haus2"]]);
