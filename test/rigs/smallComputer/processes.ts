@@ -97,6 +97,7 @@ export async function withProcesses<Result>(
       const logged = await agent.logged("block.committed", count, PATIENCE_MS);
       const delayMs = clock.nowMs() - endMs;
       for (const one of agents) await one.logged("block.committed", count, PATIENCE_MS);
+      console.log(`The gateway has committed block ${logged.height}.`);
       return { logged, delayMs };
     };
     const backUp = async (file: string) => {

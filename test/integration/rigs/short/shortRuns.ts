@@ -76,6 +76,8 @@ function runNode(args: readonly string[], scratch: string) {
     const child = execFile(process.execPath, args, options, (_, stdout, stderr) =>
       done({ code: child.exitCode, stdout, stderr }),
     );
+    // The runner takes output as progress.
+    child.stdout?.pipe(process.stdout, { end: false });
   });
 }
 
