@@ -6,14 +6,13 @@ import { once } from "node:events";
 import { renameSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
-import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
+import { DAY_MS, type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 
 export const QUARTER_MS = 900_000;
 /** The flags for Node that put a process on the clock, for a launcher that does not pass `NODE_OPTIONS` on. */
 export const FOLLOW_CLOCK = ["--require", join(import.meta.dirname, "followClock.cjs")] as const;
 
-const DAY_MS = 86_400_000;
 /** At 08:01 UTC, the next interval boundary is 14 minutes away, and midnight in Europe is more than 50 intervals away. */
 const START_OF_DAY_MS = (8 * 60 + 1) * 60_000;
 

@@ -18,7 +18,7 @@ export type PlanFacts = {
   /** Returns the recorded CPU time of a file in seconds, by its path from the test directory. */
   readonly costOf: (path: string) => number;
   readonly canIsolate: boolean;
-  /** False to give every file its own process. Otherwise some groups share one, which then loads and optimises their modules once. */
+  /** False if every file must have a process of its own. */
   readonly mayShare: boolean;
 };
 
@@ -65,6 +65,7 @@ function jobOf(files: readonly string[], path: string, canIsolate: boolean): Job
   const { needs } = groupOf(path);
   if (needs === "nothing") return { files, needs, isIsolated: false, queue: null };
   if (needs === "loopback" && canIsolate) return { files, needs, isIsolated: true, queue: null };
-  // Files in the machine's network would take each other's fixed ports. Those of the two queues differ.
+  // Files in the machine's network would take each other's fixed ports. The end-to-end files use other ports
+  // than the rest, so two queues can run side by side.
   return { files, needs, isIsolated: false, queue: path.startsWith("e2e/") ? "end to end" : "integration" };
 }
