@@ -1,5 +1,6 @@
 /** Serves the web UI's files. They contain no data, so they need no login. */
-import { type Asset, assetsOf, buildNow, serveAsset } from "../../web/shared/assets.ts";
+import { type Asset, assetsOf, serveAsset } from "../../web/shared/assets.ts";
+import { buildNow } from "../../web/shared/buildNow.ts";
 import { publicRoute, type Route } from "../http/route.ts";
 
 /** The files in the form that `assetsOf` reads. `build.js` injects them. */

@@ -2,13 +2,13 @@
  * The web UI's static files. They are embedded in the bundle. When edso runs from source, `build.js` builds
  * them on first use.
  */
-import { execFileSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { realpathSync } from "node:fs";
 import { dirname, extname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gunzipSync } from "node:zlib";
 import type { Context } from "hono";
+import { buildNow } from "./buildNow.ts";
 
 /** A JSON object that maps each path to the gzipped file in base64. `build.js` injects it. */
 declare const EDSO_PAGE: string | undefined;
@@ -64,12 +64,6 @@ export function serveAsset(context: Context, { type, gzipped, etag }: Asset): Re
   const takesGzip = /\bgzip\b/.test(context.req.header("accept-encoding") ?? "");
   if (takesGzip) context.header("content-encoding", "gzip");
   return context.body(takesGzip ? gzipped : new Uint8Array(gunzipSync(gzipped)));
-}
-
-/** Builds the files of a web UI from the sources, and returns their JSON. */
-export function buildNow(flag: "--page" | "--region-ui"): string {
-  const program = fileURLToPath(new URL("../../../build.js", import.meta.url));
-  return execFileSync(process.execPath, [program, flag], { encoding: "utf8", maxBuffer: 16_777_216 });
 }
 
 /** Returns the folder of the built program. When edso runs from source, that is the folder of the last build. */

@@ -32,6 +32,7 @@ const REPO = fileURLToPath(new URL("../../..", import.meta.url));
 const ENTRY = join(REPO, "test/support/runner/runInChild.ts");
 const COUNTED_UVU = join(REPO, "test/support/runner/countedUvu.ts");
 const NOTING_ASSERT = join(REPO, "test/support/runner/notingAssert.ts");
+const BUILD_ONCE = join(REPO, "test/support/runner/buildOnce.ts");
 const MEASURES_CODES = process.env[CODES_FILE] !== undefined;
 const BUNDLED_PACKAGES = /^(zod|cborg|multiformats|hono|@noble\/\w+|@scure\/base|@ipld\/dag-cbor)(\/|$)/;
 const PLACE = /(?:file:\/\/)?(\/[^\s():]+\.js):(\d+):(\d+)/g;
@@ -78,8 +79,12 @@ async function bundle(files: readonly string[], outdir: string): Promise<void> {
     target: "node20",
     sourcemap: "linked",
     sourcesContent: false,
-    define: { "import.meta.url": "sourceUrl", "import.meta.dirname": "sourceDirectory" },
-    plugins: [PLACES, UVU, PACKAGES],
+    define: {
+      "import.meta.url": "sourceUrl",
+      "import.meta.dirname": "sourceDirectory",
+      BUNDLE_DIRECTORY: JSON.stringify(outdir),
+    },
+    plugins: [PLACES, WRAPPERS, PACKAGES],
     logLevel: "silent",
   });
 }
@@ -99,10 +104,13 @@ const PLACES: Plugin = {
   },
 };
 
-/** Resolves "uvu" to countedUvu.ts for every importer except that file. It replaces the assertions in the same way. */
-const UVU: Plugin = {
-  name: "uvu",
+/** Resolves each of these modules to the runner's wrapper, for every importer except that wrapper. */
+const WRAPPERS: Plugin = {
+  name: "wrappers",
   setup(bundler) {
+    bundler.onResolve({ filter: /\/buildNow\.ts$/ }, ({ importer }) =>
+      importer === BUILD_ONCE ? null : { path: BUILD_ONCE },
+    );
     bundler.onResolve({ filter: /^uvu$/ }, ({ importer }) =>
       importer === COUNTED_UVU ? null : { path: COUNTED_UVU },
     );

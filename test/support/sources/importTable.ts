@@ -171,7 +171,7 @@ export const ROWS: readonly Row[] = [
     may: [APP, BASE, /^agent\/api\/changes\.ts$/, /^node:(?!readline|tty)/, NPM],
     mayTypes: [CONTRACTS, /^agent\/services\/startAgent\.ts$/],
   },
-  { rule: "web-imports", from: /^agent\/web\/shared\//, may: [NODE, NPM] },
+  { rule: "web-imports", from: /^agent\/web\/shared\//, may: [/^agent\/web\/shared\//, NODE, NPM] },
   { rule: "web-imports", from: /^agent\/web\//, may: [/^agent\/web\//, APP, CONTRACTS, BASE, NODE, NPM] },
   { rule: "ui-imports", from: /^agent\/ui\/shared\//, may: [/^agent\/(ui\/shared|core)\//, BASE, NPM] },
   // A browser can also run the few files of other layers that only compute or format.
