@@ -10,6 +10,7 @@ import { findCycles } from "../support/sources/findCycles.ts";
 import { formatViolation, violations } from "../support/sources/importRules.ts";
 import { RULES } from "../support/sources/importTable.ts";
 import { readImports } from "../support/sources/readImports.ts";
+import { tokens } from "../support/sources/tokens.ts";
 import { PLANTS, type Plant } from "./plantedViolations.ts";
 
 const REPO = fileURLToPath(new URL("../..", import.meta.url));
@@ -130,7 +131,11 @@ reading("every form of import is seen, with its line and whether it is type-only
     'import { q }\n  from "q"',
     'export { r } from "r" with { type: "json" };',
   ].join("\n");
-  const seen = readImports(source).map(({ specifier, isTypeOnly, line }) => [specifier, isTypeOnly, line]);
+  const seen = readImports(tokens(source)).map(({ specifier, isTypeOnly, line }) => [
+    specifier,
+    isTypeOnly,
+    line,
+  ]);
   assert.equal(seen, [
     ["a", false, 1],
     ["c", true, 2],

@@ -53,11 +53,15 @@ const COMMENT_LINE = /^\s*(\/\/|\/?\*)/;
 export function violations(files: ReadonlyMap<string, string>): readonly Violation[] {
   const paths = [...files.keys()];
   const sources = [...files].filter(([path]) => SOURCE.test(path));
-  const edges = sources.flatMap(([path, source]) => edgesOf(path, source));
+  const checked = sources.map(([path, source]) => {
+    const all = tokens(source);
+    return { edges: edgesOf(path, all), ofFile: fileViolations(path, source, all) };
+  });
+  const edges = checked.flatMap((file) => file.edges);
   return [
     ...paths.filter((path) => !LAYERS.some((layer) => layer.test(path))).map(misplaced),
     ...edges.flatMap((edge) => edgeViolations(edge)),
-    ...sources.flatMap(([path, source]) => fileViolations(path, source)),
+    ...checked.flatMap(({ ofFile }) => ofFile),
     ...cycleViolations(edges),
   ];
 }
@@ -67,8 +71,8 @@ export function formatViolation({ rule, file, line, message }: Violation): strin
   return `${rule}: ${file}${line === 0 ? "" : `:${line}`} ${message}`;
 }
 
-function edgesOf(file: string, source: string): readonly Edge[] {
-  return readImports(source).flatMap(({ specifier, isTypeOnly, line }) =>
+function edgesOf(file: string, all: readonly Token[]): readonly Edge[] {
+  return readImports(all).flatMap(({ specifier, isTypeOnly, line }) =>
     specifier === null ? [] : [{ file, target: targetOf(file, specifier), isTypeOnly, line }],
   );
 }
@@ -141,18 +145,18 @@ function mainBreach(edge: Edge): Violation | undefined {
   return breach("main-imported", edge, "only main.ts imports the composition");
 }
 
-function fileViolations(file: string, source: string): readonly Violation[] {
+function fileViolations(file: string, source: string, all: readonly Token[]): readonly Violation[] {
   if (!PRODUCT.test(file)) return [];
   const lines = source
     .replace(/\n$/, "")
     .split("\n")
     .filter((line) => !COMMENT_LINE.test(line)).length;
-  const imports = readImports(source);
+  const imports = readImports(all);
   return [
     ...(lines > MAX_LINES ? [at("file-length", file, 0, `${lines} lines, more than ${MAX_LINES}`)] : []),
     ...imports.filter(({ specifier }) => specifier === null).map((found) => computed(file, found)),
-    ...(file.startsWith("agent/core/") ? impureNames(file, tokens(source)) : []),
-    ...(WITHOUT_SYSTEM_TIME.test(file) ? systemTimeReads(file, tokens(source)) : []),
+    ...(file.startsWith("agent/core/") ? impureNames(file, all) : []),
+    ...(WITHOUT_SYSTEM_TIME.test(file) ? systemTimeReads(file, all) : []),
     ...(file.startsWith("agent/ports/") ? runningPort(file, source) : []),
     ...(file === MAIN ? compatFirst(imports) : []),
   ];

@@ -1,5 +1,5 @@
 /** Reads what a source file imports: statements, re-exports, `import()`, `require()`. */
-import { type Token, tokens } from "./tokens.ts";
+import type { Token } from "./tokens.ts";
 
 /** One import. */
 export type Import = {
@@ -10,9 +10,8 @@ export type Import = {
   readonly line: number;
 };
 
-/** Returns the imports of a TypeScript source in order. */
-export function readImports(source: string): readonly Import[] {
-  const all = tokens(source);
+/** Returns the imports among the tokens of a TypeScript source, in order. */
+export function readImports(all: readonly Token[]): readonly Import[] {
   return all.flatMap((token, at) => {
     if (token.kind !== "word" || isMember(all, at)) return [];
     if (token.text === "import") return importAt(all, at);

@@ -21,7 +21,7 @@ export function tokens(source: string): readonly Token[] {
   const found: Token[] = [];
   const openBraces: number[] = [];
   let line = 1;
-  let lineEnd = 0;
+  let lineEnd = source.indexOf("\n");
   for (let kind = scanner.scan(); kind !== SyntaxKind.EndOfFile; kind = scanner.scan()) {
     if (isSlash(kind) && beginsRegex(found.at(-1))) scanner.reScanSlashToken();
     if (kind === SyntaxKind.TemplateHead) openBraces.push(0);
@@ -32,9 +32,10 @@ export function tokens(source: string): readonly Token[] {
       if (depth > 0) openBraces.push(depth - 1);
       else if (scanner.reScanTemplateToken(false) === SyntaxKind.TemplateMiddle) openBraces.push(0);
     }
-    const start = scanner.getTokenStart();
-    line += newlines(source.slice(lineEnd, start));
-    lineEnd = start;
+    while (lineEnd !== -1 && lineEnd < scanner.getTokenStart()) {
+      line += 1;
+      lineEnd = source.indexOf("\n", lineEnd + 1);
+    }
     found.push({ kind: tokenKind(scanner.getToken()), text: tokenText(scanner), line });
   }
   return found;
@@ -60,8 +61,4 @@ function beginsRegex(previous: Token | undefined): boolean {
   if (previous === undefined) return true;
   if (previous.kind === "word") return OPERATOR_WORDS.has(previous.text);
   return previous.kind === "other" && !/^([)\]}]|\+\+|--|[\d.].*)$/.test(previous.text);
-}
-
-function newlines(text: string): number {
-  return text.split("\n").length - 1;
 }
