@@ -8,6 +8,7 @@ import { equalBytes, toHex } from "../../../agent/core/bytes.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { wh } from "../../../agent/core/units.ts";
 import {
+  type Case,
   caseOf,
   caseOfLate,
   claimCases,
@@ -28,6 +29,7 @@ import {
   GRID_FAULTS,
   lackingForSecond,
   PLANTED_FAULTS,
+  type PlantedFault,
   settleSecond,
   TARIFF_FAULTS,
 } from "../../rigs/secondMarket/settleSecond.ts";
@@ -45,6 +47,8 @@ import { HAND_TERMS } from "../../vectors/marketTerms.ts";
 const FIXED = { count: 400, seed: 1 } as const;
 /** The number of intervals that are drawn from this run's seed. */
 const FRESH = 400;
+/** The search for a planted fault divides the cases into this many samples. The first shows most faults. */
+const SAMPLES = 10;
 
 /** All intervals that were worked out from the specification. */
 const BY_HAND = [...HAND_INTERVALS, ...HAND_TERMS];
@@ -126,12 +130,12 @@ if (lacking === null) {
     second(`a second market with ${fault} is found`, () => {
       const isIn = (faults: readonly string[]) => faults.includes(fault);
       const detecting = isIn(TARIFF_FAULTS) ? withTariffs : isIn(GRID_FAULTS) ? withGrid : cases;
-      assert.ok(compare(detecting, fault).length > 0);
+      assert.ok(firstDisagreement(detecting, fault));
     });
   }
 
   second("a disagreement shows the interval and both results", () => {
-    const [found] = compare(cases, "unrotated-ties");
+    const found = firstDisagreement(cases, "unrotated-ties");
     const [interval, edso, python] = found!.split("\n");
     assert.match(interval!, /^case {4}\{"interval":/);
     assert.match(edso!, /^edso/);
@@ -143,3 +147,12 @@ if (lacking === null) {
 }
 
 second.run();
+
+function firstDisagreement(cases: readonly Case[], fault: PlantedFault): string | undefined {
+  for (let sample = 0; sample < SAMPLES; sample += 1) {
+    const sampled = cases.filter((_, index) => index % SAMPLES === sample);
+    const [found] = compare(sampled, fault);
+    if (found !== undefined) return found;
+  }
+  return undefined;
+}
