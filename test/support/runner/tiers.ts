@@ -35,11 +35,11 @@ export const COMMIT_JOURNEYS: readonly string[] = [
 /** The first group that matches a file is its group. */
 export const GROUPS: readonly Group[] = [
   {
+    // A commit runs the simulator's seeds in a step of their own, and every test that plants a bug in them.
     name: "long simulations",
     tier: "full",
     needs: "nothing",
-    files:
-      /^unit\/rigs\/(site\/\w+Life|sim\/(seeds|sharedWork|sizes|rulesBugs|caughtBugs|suspension|complianceBook|rosterBook))\.test/,
+    files: /^unit\/rigs\/sim\/(seeds|sharedWork|sizes|suspension)\.test/,
   },
   {
     name: "computing",
