@@ -6,7 +6,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { costLines } from "../../support/runner/costTables.ts";
-import { recordedCosts } from "../../support/runner/fileCosts.ts";
+import { recordedCosts, withMeasured } from "../../support/runner/fileCosts.ts";
 import { findTestFiles } from "../../support/runner/findTestFiles.ts";
 import { runInLanes } from "../../support/runner/runTests.ts";
 import { type PlanFacts, planOf } from "../../support/runner/testPlan.ts";
@@ -130,6 +130,13 @@ test("a long run ends with its most expensive files and the cost of each group",
     "240 66 all 12 files",
   ]);
   assert.equal(costLines("", results.slice(0, 10)), []);
+});
+
+test("a log of a slower machine changes only the records of changed and new files", () => {
+  const records = { a: 1, b: 2, c: 3, d: 4, changed: 5, unrun: 6 };
+  const measured = { a: 2, b: 4, c: 6, d: 8, changed: 30, added: 9 };
+  assert.equal(withMeasured(records, measured), { ...records, changed: 15, added: 4.5 });
+  assert.equal(withMeasured(records, { changed: 30 }), { ...records, changed: 30 });
 });
 
 test.run();
