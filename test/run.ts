@@ -18,9 +18,10 @@ const HELP = `npm test              the quick tests
 npm test -- WORD …    the files whose path contains one of the words, quick or not
 
   --commit            the tests that every commit must pass
-  --full              every test, each file in a process of its own
+  --full              every test
+  --separate          give each file a process of its own
   --without WORD      leave out the files whose path contains the word; may be repeated
-  --record-costs LOG  run no test, but store the files' CPU times from the saved output of --full
+  --record-costs LOG  run no test, but store the files' CPU times from the saved output of --separate
   --help              this text
 
 The last line is "N passed, N failed". The exit code is 0 only when something passed and nothing failed.`;
@@ -28,6 +29,7 @@ The last line is "N passed, N failed". The exit code is 0 only when something pa
 const FLAGS = {
   commit: { type: "boolean", default: false },
   full: { type: "boolean", default: false },
+  separate: { type: "boolean", default: false },
   without: { type: "string", multiple: true },
   "record-costs": { type: "string" },
   help: { type: "boolean", default: false },
@@ -82,7 +84,7 @@ async function runChosen(choice: Choice): Promise<Totals> {
     sourceOf: (file) => readFileSync(file, "utf8"),
     costOf,
     canIsolate: canIsolate(),
-    mayShare: !choice.full,
+    mayShare: !choice.separate,
   });
   // Files that start side by side would otherwise each build the program.
   if (plan.filter(({ needs }) => needs !== "nothing").length > 1) await buildProgram();

@@ -249,7 +249,7 @@ closing("npm's command narrows the named files by their tier and by --without", 
 closing("npm's command lists each of its flags, and refuses others", () => {
   const help = npmTest("--help");
   assert.is(help.status, 0);
-  for (const flag of ["--commit", "--full", "--without WORD", "--record-costs", "--help"])
+  for (const flag of ["--commit", "--full", "--separate", "--without WORD", "--record-costs", "--help"])
     assert.match(help.stdout, flag);
   assert.is(npmTest("--quick").status, 1);
 });

@@ -6,6 +6,7 @@ import { promisify } from "node:util";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { buildProgram } from "../../support/processes/demoProcess.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const run = promisify(execFile);
@@ -24,9 +25,13 @@ const lack = await run("npm", ["view", "classic-level", "version"], {
 
 const test = suite("package");
 
-/** Packs the package, and returns the tarball's path and its files. */
+test.before(buildProgram);
+
+/** Packs the built program, and returns the tarball's path and its files. */
 async function pack(directory: string): Promise<{ tarball: string; files: readonly string[] }> {
-  const { stdout } = await run("npm", ["pack", "--silent", "--pack-destination", directory], { cwd: ROOT });
+  // The script `prepare` would build the program again while other tests use it.
+  const args = ["pack", "--ignore-scripts", "--silent", "--pack-destination", directory];
+  const { stdout } = await run("npm", args, { cwd: ROOT });
   const tarball = join(directory, stdout.trim().split("\n").at(-1) ?? "");
   const listed = await run("tar", ["--list", "--gzip", "--file", tarball]);
   return {
