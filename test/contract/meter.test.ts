@@ -7,7 +7,12 @@ import { DriverError } from "../../drivers/driverError.ts";
 import { type Line, openLine } from "../../drivers/line.ts";
 import { hasValidCrc } from "../../drivers/modbus/crc16.ts";
 import { lackingForLibmodbus, startLibmodbusMeter } from "../support/devices/libmodbusMeter.ts";
-import { SETTINGS, startThreeMeters, systemNowMs } from "../support/devices/simulatedLine.ts";
+import {
+  EXTERNAL_SDM630,
+  SETTINGS,
+  startThreeMeters,
+  systemNowMs,
+} from "../support/devices/simulatedLine.ts";
 import { leaveOut } from "../support/runner/leaveOut.ts";
 
 type Device = { readonly path: string; readonly meterSerial: string; stop(): Promise<void> };
@@ -37,7 +42,7 @@ function contract(name: string, start: () => Promise<Device>): void {
     context.device = await start();
     const { path } = context.device;
     context.line = await openLine({ ...SETTINGS, path, nowMs: systemNowMs, onEvent: () => {} });
-    context.meter = context.line.meter({ definition: eastronSdm630, unitId: 1 });
+    context.meter = context.line.meter({ definition: EXTERNAL_SDM630, unitId: 1 });
   });
 
   test.after(async ({ line, device }: Partial<Context>) => {
@@ -82,7 +87,7 @@ function contract(name: string, start: () => Promise<Device>): void {
   });
 
   test("a meter mounted the other way round swaps its registers and its sign", async ({ meter, line }) => {
-    const inverted = line.meter({ definition: eastronSdm630, unitId: 1, invert: true });
+    const inverted = line.meter({ definition: EXTERNAL_SDM630, unitId: 1, invert: true });
     const before = await meter.sample();
     const sample = await inverted.sample();
     const after = await meter.sample();
@@ -100,8 +105,8 @@ function contract(name: string, start: () => Promise<Device>): void {
 
   test("a request to a missing unit times out, is counted, and does not affect the next request", async ({
     line,
-    meter,
   }) => {
+    const meter = line.meter({ definition: eastronSdm630, unitId: 1 });
     const definition = { ...eastronSdm630, timing: { ...eastronSdm630.timing, answerTimeoutMs: 100 } };
     const absent = line.meter({ definition, unitId: ABSENT_UNIT });
     const outcome = await absent.sample().catch((error: unknown) => error);

@@ -5,10 +5,15 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterReadOut, MeterSample } from "../../../agent/ports/meter.ts";
-import { eastronSdm630 } from "../../../drivers/definitions/eastronSdm630.ts";
 import { openLine } from "../../../drivers/line.ts";
 import { mbpoll } from "../../support/devices/libmodbusMeter.ts";
-import { INITIAL_WH, SETTINGS, startThreeMeters, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import {
+  EXTERNAL_SDM630,
+  INITIAL_WH,
+  SETTINGS,
+  startThreeMeters,
+  systemNowMs,
+} from "../../support/devices/simulatedLine.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 import {
   JSMODBUS_UNIT_ID,
@@ -27,7 +32,7 @@ import {
 } from "./pymodbusMeter.ts";
 
 /** jsmodbus has no holding register where an SDM630 has its serial number. */
-const WITHOUT_SERIAL = { ...eastronSdm630, identification: {} };
+const WITHOUT_SERIAL = { ...EXTERNAL_SDM630, identification: {} };
 
 type Read = { readonly sample: MeterSample; readonly readOut: MeterReadOut };
 
@@ -45,7 +50,7 @@ if (lacking !== null) {
     test(`the drivers and mbpoll read the same values from a pymodbus meter on ${where}`, async () => {
       const device = await start();
       try {
-        const read = await readByDrivers(device.port, PYMODBUS_UNIT_ID, eastronSdm630);
+        const read = await readByDrivers(device.port, PYMODBUS_UNIT_ID, EXTERNAL_SDM630);
         await comparedWithMbpoll(read, device.mbpollAt, PYMODBUS_UNIT_ID);
         assert.is(read.readOut.meterSerial, PYMODBUS_SERIAL);
         // 1234.567 and 89.5 kWh are 1234.5670166015625 and 89.5 as float32, worked out from IEEE 754.
@@ -92,7 +97,11 @@ if (lacking !== null) {
   test.run();
 }
 
-async function readByDrivers(path: string, unitId: number, definition: typeof eastronSdm630): Promise<Read> {
+async function readByDrivers(
+  path: string,
+  unitId: number,
+  definition: typeof EXTERNAL_SDM630,
+): Promise<Read> {
   const line = await openLine({ ...SETTINGS, path, nowMs: systemNowMs, onEvent: () => {} });
   try {
     const meter = line.meter({ definition, unitId });

@@ -8,6 +8,7 @@ import { client, server } from "jsmodbus";
 import { SerialPort } from "serialport";
 import { openTtyPair } from "../../support/devices/ttyPair.ts";
 
+const HANG_LIMIT_MS = 120_000;
 const BAUD_RATE = 9600;
 /** jsmodbus answers for any unit id. */
 export const JSMODBUS_UNIT_ID = 3;
@@ -70,7 +71,7 @@ export async function readByJsmodbus(
 ): Promise<readonly number[]> {
   const { unitId, address, count } = options;
   const port = new SerialPort({ path: device, baudRate: BAUD_RATE });
-  const modbus = new client.RTU(port, unitId, 2_000);
+  const modbus = new client.RTU(port, unitId, HANG_LIMIT_MS);
   await once(port, "open");
   try {
     const { response } = await modbus.readInputRegisters(address, count);

@@ -5,7 +5,6 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { MeterReadOut, MeterSample } from "../../../agent/ports/meter.ts";
-import { eastronSdm630 } from "../../../drivers/definitions/eastronSdm630.ts";
 import { openLine } from "../../../drivers/line.ts";
 import {
   type LibmodbusMeter,
@@ -13,7 +12,13 @@ import {
   mbpoll,
   startLibmodbusMeter,
 } from "../../support/devices/libmodbusMeter.ts";
-import { INITIAL_WH, SETTINGS, startThreeMeters, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import {
+  EXTERNAL_SDM630,
+  INITIAL_WH,
+  SETTINGS,
+  startThreeMeters,
+  systemNowMs,
+} from "../../support/devices/simulatedLine.ts";
 import { passThroughTcp } from "../../support/devices/ttyPair.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 
@@ -81,7 +86,7 @@ async function readByDrivers({
   unitId,
 }: LibmodbusMeter): Promise<{ sample: MeterSample; readOut: MeterReadOut }> {
   const line = await openLine({ ...SETTINGS, path, nowMs: systemNowMs, onEvent: () => {} });
-  const meter = line.meter({ definition: eastronSdm630, unitId });
+  const meter = line.meter({ definition: EXTERNAL_SDM630, unitId });
   const sample = await meter.sample();
   const readOut = await meter.readOut();
   await line.close();

@@ -51,7 +51,7 @@ async def serve(kind, where, baud):
 def read(device, baud, unit, address, count):
     from pymodbus.client import ModbusSerialClient
 
-    client = ModbusSerialClient(port=device, framer=ModbusRtuFramer, baudrate=int(baud), timeout=2)
+    client = ModbusSerialClient(port=device, framer=ModbusRtuFramer, baudrate=int(baud), timeout=120)
     client.connect()
     answer = client.read_input_registers(int(address), int(count), slave=int(unit))
     client.close()

@@ -26,6 +26,11 @@ export const QUICK_SDM120 = {
   ...eastronSdm120,
   timing: { ...eastronSdm120.timing, answerTimeoutMs: 150, gapMs: 5 },
 };
+/** An SDM630 in another process, which simulated timers cannot wait for. Its timeout only ends a hang. */
+export const EXTERNAL_SDM630 = {
+  ...eastronSdm630,
+  timing: { ...eastronSdm630.timing, answerTimeoutMs: 120_000 },
+};
 /** The initial registers of units 1, 2 and 3. */
 export const INITIAL_WH = { 1: 5_000_000n, 2: 7_654_321n, 3: 1_000n } as const;
 
