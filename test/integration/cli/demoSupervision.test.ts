@@ -155,13 +155,17 @@ demo("continues when a gateway is killed, reports it, and sends it no more reque
 });
 
 demo("prints every height once and in order, even when a gateway dies", async () => {
-  const run = start(["--gateways", "3", "--intervals", "120", "--json"]);
+  const run = start(["--gateways", "3", "--json"]);
   await until("intervals are told", () => run.out().length >= 2);
   process.kill(gatewayOf(run, "dep2").pid, "SIGKILL");
+  await until("its death is told", () => run.errors().includes("is not restarted"));
+  const told = run.out().length;
+  await until("later intervals are told", () => run.out().length >= told + 120);
+  run.child.kill("SIGTERM");
   assert.is(await run.exit, 0, run.errors());
   assert.equal(
     run.out().map((line) => JSON.parse(line).height),
-    Array.from({ length: 120 }, (_, index) => index + 1),
+    run.out().map((_, index) => index + 1),
   );
 });
 

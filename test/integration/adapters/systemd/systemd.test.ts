@@ -1,4 +1,4 @@
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -13,7 +13,11 @@ const CHILD = fileURLToPath(new URL("../../../support/processes/livingChild.ts",
 const SILENCE_MS = 600;
 
 /** A service, and the notifications that its manager received. */
-type Service = { readonly heard: () => readonly string[]; readonly standIn: ChildProcess };
+type Service = {
+  readonly heard: () => readonly string[];
+  readonly standIn: ChildProcess;
+  readonly socketPath: string;
+};
 
 async function serving(
   way: "descriptor" | "socket",
@@ -22,7 +26,8 @@ async function serving(
   await withTemporaryDirectory(async (directory) => {
     const program = [process.execPath, "--import", "tsx", CHILD];
     const env = { ...process.env, WATCHDOG_USEC: String(SILENCE_MS * 1_000) };
-    const standIn = spawn("perl", [STAND_IN, way, join(directory, "notify"), ...program], {
+    const socketPath = join(directory, "notify");
+    const standIn = spawn("perl", [STAND_IN, way, socketPath, ...program], {
       env,
       stdio: ["ignore", "pipe", "inherit"],
     });
@@ -31,7 +36,7 @@ async function serving(
       output += text;
     });
     try {
-      await use({ heard: () => output.split("\n").slice(0, -1), standIn });
+      await use({ heard: () => output.split("\n").slice(0, -1), standIn, socketPath });
     } finally {
       if (standIn.exitCode === null && standIn.kill("SIGINT")) await once(standIn, "exit");
     }
@@ -49,7 +54,7 @@ for (const way of ["descriptor", "socket"] as const)
       assert.is(count(service, "READY=1"), 1);
       assert.is(count(service, "STOPPING=1"), 0);
       service.standIn.kill("SIGTERM");
-      const [code] = await once(service.standIn, "exit");
+      const [code] = await once(service.standIn, "close");
       assert.is(code, 0);
       assert.is(count(service, "STOPPING=1"), 1);
     }));
@@ -60,7 +65,11 @@ test("a blocked event loop stops the watchdog notifications", () =>
     const processId = Number(/process (\d+)/.exec(service.heard().join(" "))?.[1]);
     process.kill(processId, "SIGUSR2");
     await until("the hang", () => service.heard().includes("hangs"));
-    await sleep(100);
+    // The socket keeps the order of its messages, so all earlier notifications are printed before this one.
+    execFileSync("systemd-notify", ["--no-block", "STATUS=marker"], {
+      env: { ...process.env, NOTIFY_SOCKET: service.socketPath },
+    });
+    await until("the marker", () => count(service, "STATUS=marker") === 1);
     const before = count(service, "WATCHDOG=1");
     await sleep(2 * SILENCE_MS);
     assert.is(count(service, "WATCHDOG=1"), before);

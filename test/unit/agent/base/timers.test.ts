@@ -1,7 +1,7 @@
-import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { after } from "../../../../agent/base/timers.ts";
+import { until } from "../../../support/base/until.ts";
 
 const realNow = performance.now;
 let nowMs = 0;
@@ -28,7 +28,7 @@ test("callbacks that are due in the same millisecond share a timer, and run in t
   after(2, again);
   assert.is(armedTimers() - before, 1);
   nowMs = 2;
-  await sleep(4);
+  await until("the timer has fired", () => calls.length > 0);
   assert.equal(calls, ["first", "again", "again"]);
 });
 
@@ -50,8 +50,7 @@ test("a callback can cancel a later one of the same millisecond, and ask for a n
   });
   const cancel = after(1, () => calls.push("cancelled"));
   nowMs = 1;
-  await sleep(3);
-  await sleep(3);
+  await until("a callback has run", () => calls.length > 0);
   assert.equal(calls, ["new"]);
 });
 

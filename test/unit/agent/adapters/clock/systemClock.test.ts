@@ -2,6 +2,7 @@ import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promi
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { systemClock } from "../../../../../agent/adapters/clock/systemClock.ts";
+import { until } from "../../../../support/base/until.ts";
 
 const clock = systemClock({ trust: "assume" });
 const fired = (delayMs: number) => new Promise<void>((resolve) => clock.after(delayMs, resolve));
@@ -47,7 +48,7 @@ test("a timer that wakes early waits for what is left", async () => {
     await sleep(4);
     assert.is(calls, 0);
     monotonicMs = 2;
-    await sleep(4);
+    await until("the callback has run", () => calls > 0);
     assert.is(calls, 1);
   } finally {
     performance.now = now;
