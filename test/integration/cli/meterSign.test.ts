@@ -11,7 +11,8 @@ import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { edso, writeConfig } from "../../support/commands/cliWorld.ts";
-import { QUICK_SDM120, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { QUICK_SDM120, SETTINGS } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers, timersNowMs } from "../../support/fakes/simulatedTimers.ts";
 
 type Case = {
   readonly name: string;
@@ -36,6 +37,7 @@ const CASES: readonly Case[] = [
 ];
 
 const test = suite("edso meter test: sign");
+simulateTimers(test);
 
 for (const { name, powerW, invert, exit, told } of CASES)
   test(`a load's meter, ${name}`, async () => {
@@ -49,8 +51,8 @@ test.run();
 async function testFitted(powerW: number, invert: boolean): ReturnType<typeof edso> {
   const device = await startSimulatedLine({
     settings: SETTINGS,
-    nowMs: systemNowMs,
-    startedAtMs: systemNowMs(),
+    nowMs: timersNowMs,
+    startedAtMs: timersNowMs(),
     startMinute: 0,
     timeLapse: 1,
     thinkTimeMs: 0,
@@ -79,7 +81,7 @@ async function testFitted(powerW: number, invert: boolean): ReturnType<typeof ed
 }
 
 async function realLine(path: string): Promise<OpenLine> {
-  const line = await openLine({ ...SETTINGS, path, rs485: "adapter", nowMs: systemNowMs, onEvent: () => {} });
+  const line = await openLine({ ...SETTINGS, path, rs485: "adapter", nowMs: timersNowMs, onEvent: () => {} });
   const meterOf = ({ unitId, invert }: { readonly unitId: number; readonly invert: boolean }) =>
     line.meter({ definition: QUICK_SDM120, unitId, invert });
   return {

@@ -13,6 +13,7 @@ import { plannedMeter } from "../../../drivers/simulator/plannedLine.ts";
 import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 /** Returns the length that the header states and the PDU, or null for no response. */
 type Responder = (code: number, address: number, count: number) => readonly [number, Buffer] | null;
@@ -21,6 +22,7 @@ const SERIAL_ADVICE = /wir(es|ing)|A and B|baud|parity|adapter|8N1|terminator/;
 const REAL = { openLine: openBus, scanLine, testLine, meterDefinitions: () => METER_KINDS.map(kindInfo) };
 
 const test = suite("edso meter with network devices");
+simulateTimers(test);
 
 for (const [what, stated] of [
   ["always 6", () => 6],

@@ -10,10 +10,12 @@ import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
 import { QUICK_SDM120, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 const HINT = /no response: swap A and B/;
 
 const test = suite<{ device: SimulatedLine }>("edso meter on swapped wires");
+simulateTimers(test);
 
 test.before.each(async (context) => {
   const meter = { definition: QUICK_SDM120, unitId: 1, serial: 1, curve: constantCurve(500) };

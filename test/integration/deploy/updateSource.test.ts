@@ -5,6 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { bytesOf, type TransferBounds } from "../../../deploy/update/source.ts";
 import type { UpdateError } from "../../../deploy/update/updateError.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 const BOUNDS: TransferBounds = { silenceMs: 300, totalMs: 20_000, attempts: 3, pauseMs: 1 };
 const BODY = Buffer.from(Array.from({ length: 50_000 }, (_, index) => index % 251));
@@ -14,6 +15,7 @@ const PART = 20_000;
 type Answer = (request: IncomingMessage, response: ServerResponse, received: () => number) => void;
 
 const test = suite("fetching an update");
+simulateTimers(test);
 
 async function fetchFrom(answer: Answer, path = "/bundle"): Promise<{ bytes: Buffer; asked: string[] }> {
   const asked: string[] = [];

@@ -18,6 +18,7 @@ import { failsWith } from "../../support/base/failure.ts";
 import { INVERTER_REGISTERS, inverterSpace } from "../../support/devices/inverterSpace.ts";
 import { QUICK_SDM120, QUICK_TUNING, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine; space: WritableSpace; clock: { nowMs: UnixMs } };
 
@@ -29,6 +30,7 @@ const OFF: LineRequest = { kind: "coil", address: 0, isOn: false };
 const TWO_WORDS: LineRequest = { kind: "registers", address: LIMIT, words: [10, 258] };
 
 const test = suite<Context>("drivers/actuator on a line");
+simulateTimers(test);
 
 test.before.each(async (context) => {
   context.clock = { nowMs: unixMs(1_700_000_000_000) };

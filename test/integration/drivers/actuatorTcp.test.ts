@@ -17,6 +17,7 @@ import { INVERTER_REGISTERS, inverterSpace } from "../../support/devices/inverte
 import { startLineOverTcp } from "../../support/devices/lineOverTcp.ts";
 import { QUICK_SDM120, QUICK_TUNING, SETTINGS } from "../../support/devices/simulatedLine.ts";
 import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 import { startModbusTcpDevice } from "./modbusTcpDevice.ts";
 
 /** A device on the network, and the faults that a test can cause in it. */
@@ -104,6 +105,7 @@ for (const [where, start] of [
   ["through a serial server", rtuOverTcp],
 ] as const) {
   const test = suite<{ far: Far }>(`drivers/actuator ${where}`);
+  simulateTimers(test);
   test.before.each(async (context) => {
     context.far = await start();
   });

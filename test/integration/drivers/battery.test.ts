@@ -6,8 +6,10 @@ import { openLine } from "../../../drivers/line.ts";
 import { startPlannedLine } from "../../../drivers/simulator/plannedLine.ts";
 import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
 import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 const test = suite("a battery on a line");
+simulateTimers(test);
 
 test("discharges until its revert time, charges, and is released after a restart", async () => {
   const clock = new FakeClock();

@@ -15,6 +15,7 @@ import {
   startThreeMeters,
   systemNowMs,
 } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine; bus: Bus; events: LineEvent[] };
 
@@ -28,6 +29,7 @@ const IMPORT_WORDS = [0x459c, 0x4000];
 const ONE_KWH_WORDS = [0x3f80, 0x0000];
 
 const test = suite<Context>("drivers/modbus/bus");
+simulateTimers(test);
 
 test.before.each(async (context) => {
   context.device = await startThreeMeters();

@@ -15,6 +15,7 @@ import {
   startThreeMeters,
   systemNowMs,
 } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine; events: LineEvent[]; sent: number };
 
@@ -23,6 +24,7 @@ const IMPORT: RegisterRead = { table: "input", address: 0x0048, count: 2 };
 const IMPORT_WORDS = [0x459c, 0x4000];
 
 const test = suite<Context>("drivers/modbus/portKeeper");
+simulateTimers(test);
 
 test.before.each(async (context) => {
   context.device = await startThreeMeters();

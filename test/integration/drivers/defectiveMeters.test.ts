@@ -12,6 +12,7 @@ import {
   startThreeMeters,
   systemNowMs,
 } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine; bus: Bus };
 
@@ -19,6 +20,7 @@ const IMPORT: RegisterRead = { table: "input", address: 0x0048, count: 2 };
 const ONE_KWH_WORDS = [0x3f80, 0x0000];
 
 const test = suite<Context>("drivers/modbus/bus: defective meters");
+simulateTimers(test);
 
 test.before.each(async (context) => {
   context.device = await startThreeMeters();

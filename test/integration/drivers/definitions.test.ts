@@ -13,6 +13,7 @@ import { KNOWN_METERS, meterDefinition } from "../../../drivers/registry.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { QUICK_TUNING, SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 const UNITS = [
   { id: "carlo-gavazzi-em300", importWh: 12_345_600n, model: "Carlo Gavazzi EM330" },
@@ -27,6 +28,7 @@ const TIMING = { thinkTimeMs: 1, answerTimeoutMs: 300, gapMs: 2, source: "the si
 type Context = { device: SimulatedLine };
 
 const test = suite<Context>("meters of several makers");
+simulateTimers(test);
 
 test.before(async (context) => {
   context.device = await startSimulatedLine({

@@ -18,6 +18,7 @@ import { until } from "../../support/base/until.ts";
 import { spaceOf } from "../../support/devices/registerSpace.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 import { INVERTER_BODY, METER_BODY, oneDevice, solarEdge } from "../../support/devices/sunspecDevice.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 import { BUILT_DEVICES } from "../../vectors/builtDevices.ts";
 
 const TEST = {
@@ -46,6 +47,7 @@ const SUNSPEC = ["Fronius", "KOSTAL"].flatMap((maker) => [
 ]);
 
 const test = suite("drivers/devices");
+simulateTimers(test);
 
 for (const { definitionId, trap, space, sample } of [
   ...BUILT_DEVICES.map((each) => ({ ...each, space: spaceOf(each) })),
@@ -122,6 +124,7 @@ test("a read that fails names the other program on the port", async () => {
   const tty = await SimulatedTty.open(() => {});
   const descriptor = openSync(tty.path, constants.O_RDONLY | constants.O_NOCTTY);
   const other = spawn("sleep", ["300"], { stdio: [descriptor, "ignore", "ignore"] });
+  other.unref();
   closeSync(descriptor);
   try {
     await withMeter(tty.path, "eastron-sdm120", 1, 20, async (meter) => {
@@ -131,6 +134,7 @@ test("a read that fails names the other program on the port", async () => {
       );
     });
   } finally {
+    other.ref();
     other.kill();
     await Promise.all([once(other, "exit"), tty.close()]);
   }

@@ -9,6 +9,7 @@ import { THREE_MAKES } from "../../bench/threeMakes.ts";
 import { faultCases } from "../../support/devices/faultCases.ts";
 import { isHarmless, type MatrixOptions, runCase } from "../../support/devices/faultMatrix.ts";
 import { QUICK_TUNING } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 const TIMEOUT_MS = 150;
 const OPTIONS: MatrixOptions = {
@@ -20,6 +21,7 @@ const OPTIONS: MatrixOptions = {
 };
 
 const test = suite("fault matrix");
+simulateTimers(test);
 
 for (const fault of faultCases({ lateByMs: 2 * TIMEOUT_MS }))
   for (const meters of [1, THREE_MAKES.length])

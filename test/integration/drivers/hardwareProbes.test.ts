@@ -16,9 +16,11 @@ import {
   startThreeMeters,
   systemNowMs,
 } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 
 const test = suite("probes of the hardware");
+simulateTimers(test);
 
 /** Opens files whose writes are changed by `damage`, as a failing card would. */
 function opening(damage: (piece: Buffer) => Buffer): typeof open {
@@ -78,9 +80,8 @@ test("ports and meters are tested on a bus that is in use", () =>
       });
       const missing = await probeSerialPort(join(directory, "ttyUSB0"), consoles);
       assert.equal([missing.errno, missing.isConsole], ["ENOENT", false]);
-      const patient = { ...QUICK_SDM630, timing: { ...QUICK_SDM630.timing, answerTimeoutMs: 5_000 } };
       const meters = [1, 9].map((unitId): ProbedMeter => {
-        const meter = line.meter({ definition: unitId === 1 ? patient : QUICK_SDM630, unitId });
+        const meter = line.meter({ definition: QUICK_SDM630, unitId });
         return { serial: "", name: "", definition: "", unitId, isUtility: false, meter };
       });
       const [present, absent] = await probeMeters(meters, { monotonicMs: () => performance.now() });

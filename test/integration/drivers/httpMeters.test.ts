@@ -18,8 +18,10 @@ import {
   startHttpMeter,
 } from "../../support/devices/httpMeters.ts";
 import { FakeClock } from "../../support/fakes/fakeClock.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 const test = suite("HTTP meters");
+simulateTimers(test);
 const started: HttpMeterMock[] = [];
 test.after.each(async () => {
   await Promise.all(started.splice(0).map((mock) => mock.close()));

@@ -4,7 +4,6 @@
  */
 import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
-import { setTimeout as sleep } from "node:timers/promises";
 import modbusSerial from "modbus-serial";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -20,6 +19,7 @@ import {
   startThreeMeters,
   systemNowMs,
 } from "../../support/devices/simulatedLine.ts";
+import { elapse, simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine };
 type Library = InstanceType<typeof modbusSerial.default>;
@@ -33,6 +33,7 @@ const IMPORT_WORDS = [0x459c, 0x4000];
 const SETTLED_BY_MS = 400;
 
 const test = suite<Context>("faults of modbus-serial");
+simulateTimers(test);
 
 test.before.each(async (context) => {
   context.device = await startThreeMeters();
@@ -116,7 +117,7 @@ test("4: the library's close never settles once a TCP server has dropped it", as
   const server = await startServer((socket) => socket.destroy());
   const client = new modbusSerial.default();
   await client.connectTCP("127.0.0.1", { port: server.port });
-  await sleep(SETTLED_BY_MS / 2);
+  await elapse(SETTLED_BY_MS / 2);
   const closed = new Promise<void>((resolve) => client.close(() => resolve()));
   assert.is(await stateOf(closed), "pending");
   await server.stop();
@@ -126,7 +127,7 @@ test("4: a bus that a TCP server has dropped closes at once", async () => {
   const server = await startServer((socket) => socket.destroy());
   const bus = newBus(`tcp://127.0.0.1:${server.port}`);
   await bus.open(true);
-  await sleep(SETTLED_BY_MS / 2);
+  await elapse(SETTLED_BY_MS / 2);
   assert.is(await stateOf(bus.close()), "settled");
   await server.stop();
 });
@@ -269,7 +270,7 @@ async function stateOf(promise: Promise<unknown>): Promise<"settled" | "pending"
     () => "settled" as const,
     () => "settled" as const,
   );
-  return await Promise.race([settled, sleep(SETTLED_BY_MS, "pending" as const)]);
+  return await Promise.race([settled, elapse(SETTLED_BY_MS).then(() => "pending" as const)]);
 }
 
 function outcomeOf(promise: Promise<unknown>): Promise<"fulfilled" | "rejected"> {

@@ -20,6 +20,7 @@ import {
   mbusOnTty,
 } from "../../support/devices/mbusSlaves.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 const VALUES = () => ({ importWh: 5_000, exportWh: 300, powerW: 900 });
 const PATIENT_MS = 20_000;
@@ -32,6 +33,7 @@ const LOOK = {
 } as const;
 
 const test = suite("drivers/mbus");
+simulateTimers(test);
 
 async function withLine(
   converter: MbusConverter,

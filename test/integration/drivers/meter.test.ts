@@ -13,10 +13,12 @@ import {
   SETTINGS,
   systemNowMs,
 } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine; line: Line };
 
 const test = suite<Context>("drivers/meter");
+simulateTimers(test);
 
 test.before(async (context) => {
   context.device = await startSimulatedLine({

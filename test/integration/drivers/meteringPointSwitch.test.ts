@@ -11,9 +11,11 @@ import { meteringPointSwitch } from "../../../drivers/actuator/meteringPointSwit
 import { openLine } from "../../../drivers/line.ts";
 import { actuatorDefinition } from "../../../drivers/registry.ts";
 import { inverterSpace } from "../../support/devices/inverterSpace.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 import { startModbusTcpDevice } from "./modbusTcpDevice.ts";
 
 const test = suite("meteringPointSwitch");
+simulateTimers(test);
 
 for (const [id, cutPermille] of [
   ["relay-coil", 0],

@@ -17,6 +17,7 @@ import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulat
 import { THREE_MAKES } from "../../bench/threeMakes.ts";
 import { failsWith } from "../../support/base/failure.ts";
 import { SETTINGS, startThreeMeters, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine };
 
@@ -27,6 +28,7 @@ const AT_19200: CharacterSettings = { baudRate: 19_200, parity: "none", stopBits
 const PATIENT_MS = 400;
 
 const scanning = suite<Context>("drivers/scan");
+simulateTimers(scanning);
 
 scanning.before(async (context) => {
   const [first, second, third] = THREE_MAKES;
@@ -132,6 +134,7 @@ scanning("tries factory settings first, and no setting twice", () => {
 scanning.run();
 
 const testing = suite<Context>("drivers/lineTest");
+simulateTimers(testing);
 
 testing.before.each(async (context) => {
   context.device = await startThreeMeters();
@@ -176,6 +179,7 @@ testing("an adapter that echoes is reported", async ({ device }) => {
 testing.run();
 
 const silent = suite<Context>("drivers/lineTest on a line that does not answer");
+simulateTimers(silent);
 
 silent.before.each(async (context) => {
   const [first] = THREE_MAKES;

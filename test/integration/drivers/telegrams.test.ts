@@ -16,6 +16,7 @@ import { until } from "../../support/base/until.ts";
 import { DLMS_LISTS, hdlcFrames, notification, sealed } from "../../support/devices/dlmsFrames.ts";
 import { LINKY_SERIAL, linkyHistoric, linkyStandard } from "../../support/devices/linkyFrames.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
+import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 import { LUXEMBOURG_KEY, TELEGRAMS } from "../../vectors/telegrams.ts";
 
 type Opened = { readonly meter: Meter; readonly line: TelegramLine; readonly events: readonly string[] };
@@ -35,6 +36,7 @@ const PIECE_BYTES = 61;
 const PIECE_EVERY_MS = 20;
 
 const test = suite("drivers/telegrams");
+simulateTimers(test);
 
 for (const [name, { definitionId, bytes, shows }] of Object.entries(TELEGRAMS))
   test(`${name}, sent in pieces, is found by a scan and sampled with its frames`, () =>
@@ -184,11 +186,7 @@ test("intact data in another format is named when the wait for a telegram ends",
       `tcp://${address}`,
       "p1",
       async ({ meter }) => {
-        const why = () => meter.sample().catch(({ detail }) => detail.why);
-        // On a slow machine, the first waits can end before any data has arrived.
-        let cause = await why();
-        for (let left = 50; left > 0 && cause === "silent"; left--) cause = await why();
-        assert.is(cause, "unknown-text");
+        assert.is(await meter.sample().catch(({ detail }) => detail.why), "unknown-text");
       },
       300,
     ),

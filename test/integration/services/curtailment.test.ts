@@ -19,6 +19,7 @@ import { until } from "../../support/base/until.ts";
 import { memoryHolds } from "../../support/fakes/actuatorHolds.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
 import { type FakeActuator, fakeActuator } from "../../support/fakes/fakeActuator.ts";
+import { simulateTimers, timersNowMs } from "../../support/fakes/simulatedTimers.ts";
 import { memberNamed, testContext } from "../../support/ledger/chainBuilder.ts";
 import { consumptionOrder } from "../../support/market/marketCases.ts";
 import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
@@ -55,9 +56,14 @@ test("a gateway that can act acknowledges and obeys an order, and its readings d
   assert.is(actuators.get("dep2")?.limitPermille, 1000, "put back at the stop");
 });
 
-test("on a terminal device the load follows the limit, and returns to normal afterwards", async () => {
+test.run();
+
+const onDevice = suite("curtailment on a terminal device");
+simulateTimers(onDevice);
+
+onDevice("on a terminal device the load follows the limit, and returns to normal afterwards", async () => {
   const INTERVAL_MS = 4_000;
-  const { nowMs } = systemClock({ trust: "assume" });
+  const nowMs = timersNowMs;
   const startedAtMs = unixMs(Math.ceil(nowMs() / INTERVAL_MS + 1) * INTERVAL_MS);
   const device = await startPlannedLine(
     {
@@ -117,7 +123,7 @@ test("on a terminal device the load follows the limit, and returns to normal aft
       },
     ],
     lastSamples: () => [],
-    clock: systemClock({ trust: "assume" }),
+    clock: { ...systemClock({ trust: "assume" }), nowMs },
     ledger: { state, onCommit: () => () => {} },
     isBehind: () => false,
     own: { submit: () => Promise.reject(new Error("acknowledged already")), waiting: () => [] },
@@ -145,7 +151,7 @@ test("on a terminal device the load follows the limit, and returns to normal aft
   }
 });
 
-test.run();
+onDevice.run();
 
 /** Returns the compliance results of the first interval that had orders. */
 async function firstCompliance(

@@ -2,7 +2,6 @@
  * Applies each fault to a single meter, and to one meter of three. It compares the accepted samples and intervals with
  * what the simulated registers held at that moment, and checks that the readings recover after the fault.
  */
-import { setTimeout as sleep } from "node:timers/promises";
 import { type BoundarySample, intervalContent } from "../../../agent/core/metering/intervalContent.ts";
 import { intervalIndex, unixMs, wh } from "../../../agent/core/units.ts";
 import type { Meter, MeterSample } from "../../../agent/ports/meter.ts";
@@ -11,8 +10,9 @@ import { type Line, openLine } from "../../../drivers/line.ts";
 import type { BusTuning } from "../../../drivers/modbus/bus.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
+import { elapse, timersNowMs } from "../fakes/simulatedTimers.ts";
 import type { FaultCase } from "./faultCases.ts";
-import { SETTINGS, systemNowMs } from "./simulatedLine.ts";
+import { SETTINGS } from "./simulatedLine.ts";
 
 /** The options of a run of the matrix. */
 export type MatrixOptions = {
@@ -176,7 +176,7 @@ async function rounds(rig: Rig, count: number): Promise<readonly (readonly Outco
   const done: (readonly Outcome[])[] = [];
   while (done.length < count) {
     done.push(await Promise.all(rig.meters.map((meter, index) => sampled(rig, meter, index + 1))));
-    await sleep(PAUSE_MS);
+    await elapse(PAUSE_MS);
   }
   return done;
 }
@@ -196,8 +196,8 @@ async function startRig(count: number, options: MatrixOptions): Promise<Rig> {
   const definitions = options.definitions.slice(0, count);
   const device = await startSimulatedLine({
     settings: SETTINGS,
-    nowMs: systemNowMs,
-    startedAtMs: systemNowMs(),
+    nowMs: timersNowMs,
+    startedAtMs: timersNowMs(),
     startMinute: 0,
     timeLapse: TIME_LAPSE,
     thinkTimeMs: 0,
@@ -211,7 +211,7 @@ async function startRig(count: number, options: MatrixOptions): Promise<Rig> {
     })),
   });
   const { path } = device;
-  const line = await openLine({ ...SETTINGS, path, nowMs: systemNowMs, tuning, onEvent: () => {} });
+  const line = await openLine({ ...SETTINGS, path, nowMs: timersNowMs, tuning, onEvent: () => {} });
   const meters = definitions.map((definition, index) =>
     line.meter({ definition: readAs(definition), unitId: index + 1 }),
   );

@@ -10,6 +10,7 @@ import {
 } from "../../../../agent/adapters/clock/clockWatch.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { until } from "../../../support/base/until.ts";
+import { elapse, simulateTimers } from "../../../support/fakes/simulatedTimers.ts";
 
 const BOOT = "0f1c7d5e-30a4-4a0e-9a53-3c9a6f0de001\n";
 const LOOK_EVERY_MS = 20;
@@ -94,21 +95,26 @@ test("after the next boot the clock is not trusted until there is new evidence",
     });
   }));
 
-test("a daemon is asked again until it says that it has set the clock, and never after that", () =>
+// With real timers, a slow query could overlap the next one and still be running when the clock is trusted.
+const querying = suite("clock watch with one query at a time");
+simulateTimers(querying);
+
+querying("a daemon is asked again until it says that it has set the clock, and never after that", () =>
   withSystem(async ({ path, options }) => {
     const script = `echo "$@" >> ${path("asked")}; test -e ${path("set")}`;
     const question = { program: await program(path("chronyc"), script), args: ["waitsync", "1"] };
     await watching({ ...options, questions: [question] }, async (watch) => {
-      while ((await lines(path("asked"))) < 2) await sleep(5);
+      while ((await lines(path("asked"))) < 2) await elapse(5);
       assert.is(watch.trust(), "unsynchronised");
       await writeFile(path("set"), "");
       await trusted(watch);
       const asked = await lines(path("asked"));
-      await sleep(10 * LOOK_EVERY_MS);
+      await elapse(10 * LOOK_EVERY_MS);
       assert.is(await lines(path("asked")), asked);
       assert.match(await readFile(path("asked"), "utf8"), /^waitsync 1\n/);
     });
-  }));
+  }),
+);
 
 test("a program that is missing, fails or is killed does not make the clock trusted", () =>
   withSystem(async ({ path, options }) => {
@@ -173,3 +179,4 @@ test("a real-time clock counts as evidence once the wall clock follows it", () =
   }));
 
 test.run();
+querying.run();

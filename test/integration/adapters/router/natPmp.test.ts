@@ -4,8 +4,10 @@ import { once } from "node:events";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { externalHostByNatPmp, mapByNatPmp } from "../../../../agent/adapters/router/natPmp.ts";
+import { simulateTimers } from "../../../support/fakes/simulatedTimers.ts";
 
 const test = suite("NAT-PMP");
+simulateTimers(test);
 
 /**
  * Runs a router that replies to each datagram with `answer`. The bytes are worked out from RFC 6886, sections 3.2 and

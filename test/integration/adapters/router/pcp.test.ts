@@ -7,8 +7,10 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { nonceOf, pinholeByPcp } from "../../../../agent/adapters/router/pcp.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { simulateTimers } from "../../../support/fakes/simulatedTimers.ts";
 
 const test = suite("PCP");
+simulateTimers(test);
 /** IPv4's loopback in IPv6's form: not every machine has ::1. */
 const HOST = "::ffff:127.0.0.1";
 const HEX = "00000000000000000000ffff7f000001";

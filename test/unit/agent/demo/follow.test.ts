@@ -13,6 +13,7 @@ import {
   type FollowedInterval,
   silentGateways,
 } from "../../../../agent/demo/street/follow.ts";
+import { simulateTimers } from "../../../support/fakes/simulatedTimers.ts";
 
 const hash = (digit: string): Hash => digit.repeat(64) as Hash;
 
@@ -211,6 +212,7 @@ follow("reports a stall only once", async () => {
 follow.run();
 
 const ready = suite("silent gateways");
+simulateTimers(ready);
 
 ready("are none once all answer", async () => {
   const gateways = new Map([["dep1", new FakeGateway()]]);
