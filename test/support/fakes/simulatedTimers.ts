@@ -1,7 +1,7 @@
 /**
  * Puts the global timers and `performance.now` on a fake clock, for drivers whose devices are in the same process.
  *
- * The clock advances by at most one millisecond between two polls for input. It stops while a file operation, an
+ * The clock advances by only one short step between two polls for input. It stops while a file operation, an
  * operation on a serial port or a child process is pending. A stall of the process therefore cannot make a timeout
  * expire before an answer that is due earlier. `Date`, `AbortSignal.timeout` and `node:timers` stay real.
  */
@@ -11,6 +11,9 @@ import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import { FakeClock } from "./fakeClock.ts";
 
 const MAX_TIMER_MS = 2 ** 31 - 1;
+/** A step is 1 ms. Once no timer has been set or has fired for this long, longer steps save CPU time. */
+const QUIET_MS = 20;
+const LONG_STEP_MS = 10;
 const PENDING_WORK = /^(FSReq|CloseReq|GetAddrInfoReq|ProcessWrap)/;
 /** Matches serialport's work in the thread pool, which `getActiveResourcesInfo` does not list. */
 const SERIAL_WORK = /^node-serialport:\w+Baton$/;
@@ -39,6 +42,7 @@ export function timersNowMs(): UnixMs {
 function replaceTimers(): () => void {
   const clock = new FakeClock();
   const cancels = new Map<NodeJS.Timeout, () => void>();
+  let activeAtMs = 0;
   const clear = (timer: NodeJS.Timeout) => {
     cancels.get(timer)?.();
     cancels.delete(timer);
@@ -51,10 +55,12 @@ function replaceTimers(): () => void {
       const timer = real.setTimeout(() => {}, MAX_TIMER_MS);
       const schedule = () => cancels.set(timer, clock.after(Math.max(1, Math.ceil(delayMs)), fire));
       const fire = () => {
+        activeAtMs = clock.monotonicMs();
         if (repeats) schedule();
         else clear(timer);
         callback(...args);
       };
+      activeAtMs = clock.monotonicMs();
       schedule();
       return timer;
     };
@@ -68,7 +74,7 @@ function replaceTimers(): () => void {
     clearTimeout: clear,
     clearInterval: clear,
   });
-  const stop = keepAdvancing(clock);
+  const stop = keepAdvancing(clock, () => (clock.monotonicMs() - activeAtMs < QUIET_MS ? 1 : LONG_STEP_MS));
   return () => {
     stop();
     performance.now = now;
@@ -76,7 +82,7 @@ function replaceTimers(): () => void {
   };
 }
 
-function keepAdvancing(clock: FakeClock): () => void {
+function keepAdvancing(clock: FakeClock, stepMs: () => number): () => void {
   const serialWork = new Set<number>();
   const hook = createHook({
     init: (id, type) => void (SERIAL_WORK.test(type) && serialWork.add(id)),
@@ -84,13 +90,16 @@ function keepAdvancing(clock: FakeClock): () => void {
   }).enable();
   const isIdle = () =>
     serialWork.size === 0 && !process.getActiveResourcesInfo().some((type) => PENDING_WORK.test(type));
-  const step = real.setTimeout(async () => {
-    if (isIdle()) await clock.advance(1);
-    step.refresh();
-  }, 1);
-  step.unref();
+  let isStopped = false;
+  const step = async () => {
+    if (isStopped) return;
+    // The step ends at the first timer, so that what its callback sends is read before the next timer fires.
+    if (isIdle()) await clock.advance(stepMs(), () => true);
+    real.setTimeout(step, stepMs()).unref();
+  };
+  void step();
   return () => {
-    real.clearTimeout(step);
+    isStopped = true;
     hook.disable();
   };
 }
