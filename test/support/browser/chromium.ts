@@ -1,5 +1,4 @@
 /** Drives the `chromium` on the PATH with Playwright, and gives tests the actions of a user. */
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import {
   type Browser,
@@ -62,7 +61,7 @@ export class Chromium {
   static async start(language = "en-GB", hosts: Readonly<Record<string, string>> = {}): Promise<Chromium> {
     const names = Object.entries(hosts).map(([name, address]) => `MAP ${name} ${address}, `);
     const browser = await chromium.launch({
-      executablePath: execFileSync("which", ["chromium"], { encoding: "utf8" }).trim(),
+      executablePath: join(import.meta.dirname, "startChromium.sh"),
       args: [...FLAGS, `--host-resolver-rules=${names.join("")}MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`],
       env: { ...process.env, LANGUAGE: language },
       // Playwright's handlers would keep this process alive. The browser exits when its pipe closes.
