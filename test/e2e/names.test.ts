@@ -4,11 +4,17 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../agent/adapters/http/client.ts";
 import { height } from "../../agent/core/units.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { inNetwork } from "../support/processes/inNetwork.ts";
+import {
+  agentAt,
+  applyChangesDuring,
+  nextBlock,
+  type RunningGateway,
+  stepDuring,
+} from "../support/processes/nextBlock.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 const test = suite("names off the ledger");
 const NAMES = ["planted-a", "planted-b", "planted-c"] as const;
@@ -17,11 +23,11 @@ const PLANTED = /planted/i;
 test.before(buildProgram);
 
 test("are readable by founders and later members, and occur in no genesis, transaction or block", () =>
-  withTemporaryDirectory((root) =>
+  withSteppedDirectory((clock, root) =>
     inNetwork(async (network, running) => {
       const [first, second, later] = NAMES;
       const at = (...path: string[]) => join(root, ...path);
-      const agentOf = (name: string) => agentClient(at(name, "agent.sock"));
+      const agentOf = (name: string) => agentAt(at(name));
       const edso = async (line: string) => {
         const { code, stdout, stderr } = await network.edso(...line.split(" "), "--json");
         assert.is(code, 0, stderr);
@@ -34,15 +40,17 @@ test("are readable by founders and later members, and occur in no genesis, trans
         );
       const admin = `--admin-keys ${at("admin")}`;
       const genesis = `admin genesis ${at(first, "enrolment.cbor")} ${at(second, "enrolment.cbor")} ${admin} --microgrid street`;
-      await edso(`${genesis} --interval-seconds 2 --out ${at("genesis.cbor")}`);
+      await edso(`${genesis} --out ${at("genesis.cbor")}`);
       await edso(`${genesis} --plain-names --out ${at("plain.cbor")}`);
       await edso(
         `admin admit ${at(later, "enrolment.cbor")} ${admin} --genesis ${at("genesis.cbor")} --sequence 1 --out ${at("admit.tx")}`,
       );
+      const gateways: RunningGateway[] = [];
       const start = async (name: string) => {
         await copyFile(at("genesis.cbor"), at(name, "genesis.cbor"));
-        running.push(network.start("start", "--data", at(name)));
-        await running.at(-1)!.logged("block.committed");
+        const gateway = network.startGateway(at(name));
+        running.push(gateway);
+        gateways.push(gateway);
       };
       const knowsAll = async (name: string) => {
         const known = async () =>
@@ -54,13 +62,14 @@ test("are readable by founders and later members, and occur in no genesis, trans
         while (`${await known()}` !== `${NAMES}`) await sleep(200);
       };
       await Promise.all([start(first), start(second)]);
+      await nextBlock(clock, gateways);
       const bid = { side: "buy", limit: "1", capWh: 1, from: null, to: null, fuel: null } as const;
-      const admitted = await edso(`submit ${at("admit.tx")} --wait --data ${at(first)}`);
+      const submitted = edso(`submit ${at("admit.tx")} --wait --data ${at(first)}`);
+      const admitted = await applyChangesDuring(submitted, clock, gateways);
       await agentOf(first).placeBid({ ...bid, area: "planted-lane" });
-      await knowsAll(second);
       await start(later);
-      await knowsAll(later);
-      while ((await agentOf(later).bids()).bids[0]?.area !== "planted-lane") await sleep(200);
+      await stepDuring(Promise.all([knowsAll(second), knowsAll(later)]), () => nextBlock(clock, gateways));
+      while ((await agentOf(later).bids()).bids[0]?.area !== "planted-lane") await nextBlock(clock, gateways);
 
       const shown = await edso(`ledger show ${admitted.height} --data ${at(second)}`);
       assert.is(shown.transactions[0].what, `admit ${later}`);

@@ -3,18 +3,18 @@ import { mkdir, readFile, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../agent/adapters/http/client.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
 import { de } from "../../agent/ui/texts/de.ts";
 import { Screenshots, WHOLE_PAGE } from "../rigs/screenshots/screenshots.ts";
-import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
-import { eventually } from "../support/base/until.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { PHONE } from "../support/browser/pageFlaws.ts";
 import { announceMeter, openPrivateNetwork } from "../support/devices/announcedMeters.ts";
 import { startHttpMeter } from "../support/devices/httpMeters.ts";
+import { waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../support/processes/edsoProcess.ts";
+import { nextBlock } from "../support/processes/nextBlock.ts";
+import { type SteppedClock, withSteppedDirectory } from "../support/processes/steppedClock.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 import { leaveOut } from "../support/runner/leaveOut.ts";
 
@@ -28,17 +28,7 @@ const p1 = (isOn: boolean) => ({
   type: "hwenergy",
   txt: { api_enabled: isOn ? "1" : "0", path: "/api/v1", product_type: "HWE-P1" },
 });
-/** Three seconds stand for a quarter of an hour. */
-const STREET = [
-  "--street",
-  "street",
-  "--mode",
-  "grid-tied",
-  "--interval-seconds",
-  "3",
-  "--time-lapse",
-  "300",
-];
+const STREET = ["--street", "street", "--mode", "grid-tied"];
 /** A file of hosts takes the place of libnss-mdns. It has only the Shelly's name. */
 const WITH_HOSTS = 'mount --bind "$0" /etc/hosts && exec "$@"';
 
@@ -48,14 +38,14 @@ if (!openPrivateNetwork()) leaveOut(WHAT, "no network namespace: run it as root,
 else if (hasPrograms(WHAT, "chromium"))
   test("the wizard finds a Shelly and a HomeWizard, and the blocks settle what they count", async () => {
     await buildProgram();
-    await withTemporaryDirectory(async (root) => {
+    await withSteppedDirectory(async (clock, root) => {
       const ends: (() => Promise<unknown>)[] = [];
       try {
         const home = await openHome(root, ends);
         const tab = await signIn(home, "en-GB", "Setup code", "Continue");
         await setUp(home, tab);
         await checkStored(home, tab);
-        await settle(home);
+        await settle(home, clock);
         await offerSecondChannel(home, tab);
         assert.equal([home.neighbour.requests.length, home.shots.flaws], [0, []]);
       } finally {
@@ -165,20 +155,14 @@ async function checkStored({ data, page }: Home, tab: Tab): Promise<void> {
   assert.not.match(shown + page.output + (await readFile(join(data, "edso.yaml"), "utf8")), PASSWORD);
 }
 
-async function settle({ data, solar, grid, shelly, place, start }: Home): Promise<void> {
+async function settle({ data, solar, grid, shelly, place, start }: Home, clock: SteppedClock): Promise<void> {
   const files = ["--out", join(data, "genesis.cbor"), "--admin-keys", `${data}-admin`];
   const signed = await edso("admin", "genesis", join(data, "enrolment.cbor"), ...files, ...STREET);
   assert.is(signed.code, 0, signed.stderr);
   solar.powerW = grid.powerW = 0;
-  const agent = start("start", "--no-page");
-  const client = agentClient(join(data, "agent.sock"));
-  const nextBlock = () => agent.logged("block.committed", agent.named("block.committed").length + 1);
-  const untilMeasured = () =>
-    eventually("a measured interval", async () => {
-      const intervals = await client.intervals((await nextBlock()).height as never);
-      return intervals?.at(-1)?.members.every(({ missing }) => !missing) === true;
-    });
-  await untilMeasured();
+  await waitLongerForMeters(data);
+  const gateways = [Object.assign(start("start", "--no-page"), { directory: data })];
+  await nextBlock(clock, gateways);
   const before = { solar: { ...solar }, grid: { ...grid } };
   for (const [generatedWh, importWh, exportWh] of [
     [310, 0, 120],
@@ -190,19 +174,16 @@ async function settle({ data, solar, grid, shelly, place, start }: Home): Promis
     grid.exportWh += exportWh;
     // The router gives the Shelly another address.
     if (importWh === 260) await place(shelly, "10.99.0.24", SHELLY);
-    await nextBlock();
+    await nextBlock(clock, gateways);
   }
   const generatedWh = solar.exportWh - before.solar.exportWh;
   const netWh = grid.importWh - before.grid.importWh - (grid.exportWh - before.grid.exportWh);
-  let settled: readonly number[] = [];
-  // The energy of a missed interval is settled after the next measured one.
-  for (let round = 0; round < 6 && settled.join() !== [generatedWh, generatedWh + netWh].join(); round++) {
-    await untilMeasured();
-    const { generated, lateGenerated, consumed, lateConsumed } = JSON.parse(
-      (await edso("statement", "--data", data, "--json")).stdout,
-    ).energyWh;
-    settled = [generated + lateGenerated, consumed + lateConsumed];
-  }
+  // If the gateway missed an interval at the change of address, this block settles that energy late.
+  await nextBlock(clock, gateways);
+  const { generated, lateGenerated, consumed, lateConsumed } = JSON.parse(
+    (await edso("statement", "--data", data, "--json")).stdout,
+  ).energyWh;
+  const settled = [generated + lateGenerated, consumed + lateConsumed];
   assert.equal(settled, [generatedWh, generatedWh + netWh]);
 }
 
