@@ -2,11 +2,13 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { type DemoWithPage, householdTour, withDemoPage } from "../support/browser/householdTour.ts";
+import { type DemoWithPage, householdTour, printedPage } from "../support/browser/householdTour.ts";
 import { pageFlaws } from "../support/browser/pageFlaws.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { withSteppedDemo } from "../support/processes/steppedDemo.ts";
 import { askAllDescribed } from "../support/web/describedApi.ts";
 
+const HOMES = ["solar-house", "hill-farm", "water-mill", "cottage"];
 const FIRST_SCREEN_BYTES = 45_000;
 const EVERYTHING_BYTES = 180_000;
 const LOADED_BYTES = `performance.getEntries().filter(({ name, encodedBodySize }) => encodedBodySize > 0 && !name.includes("/v1/"))
@@ -22,23 +24,24 @@ const test = suite("the dashboard");
 test.before(buildProgram);
 
 test("works in the demo: first run, live figures, the API, a verified line, a killed gateway, a lockout and its reset", () =>
-  withDemoPage(
-    (street) =>
-      householdTour(street, {
-        intervals: 2,
-        at: async (screen, tab) => {
-          const bytes = await tab.evaluate(LOADED_BYTES);
-          assert.ok(
-            bytes > 0 && bytes <= (screen === "now" ? FIRST_SCREEN_BYTES : EVERYTHING_BYTES),
-            `${bytes} bytes at ${screen}`,
-          );
-          assert.equal(await pageFlaws(tab), [], screen);
-          if (screen === "why") await askApi(street);
-        },
-      }),
-    2,
-    ["--showcase"],
-  ));
+  withSteppedDemo(HOMES, ["--showcase"], async ({ demo, dataDir, nextLine }) => {
+    const street = await printedPage(demo, dataDir);
+    do await nextLine();
+    while (!demo.lines.at(-1)?.trades.some(({ from }) => from === street.name));
+    await householdTour(street, {
+      intervals: 2,
+      step: nextLine,
+      at: async (screen, tab) => {
+        const bytes = await tab.evaluate(LOADED_BYTES);
+        assert.ok(
+          bytes > 0 && bytes <= (screen === "now" ? FIRST_SCREEN_BYTES : EVERYTHING_BYTES),
+          `${bytes} bytes at ${screen}`,
+        );
+        assert.equal(await pageFlaws(tab), [], screen);
+        if (screen === "why") await askApi(street);
+      },
+    });
+  }));
 
 test.run();
 

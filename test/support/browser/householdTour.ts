@@ -28,6 +28,8 @@ export type DemoWithPage = {
 export type Tour = {
   /** The number of intervals that are settled before the tour opens the history. */
   readonly intervals: number;
+  /** Ends the current interval of a demo on a stepped clock. */
+  readonly step?: () => Promise<unknown>;
   /** Called on each screen. */
   at(screen: string, tab: Tab, street: DemoWithPage): Promise<void>;
 };
@@ -75,7 +77,7 @@ export async function openFirstDay(tab: Tab, demo: DemoProcess, screen: "history
 }
 
 /** Tours the dashboard of a demo with `--showcase`. */
-export async function householdTour(street: DemoWithPage, { intervals, at }: Tour): Promise<void> {
+export async function householdTour(street: DemoWithPage, { intervals, step, at }: Tour): Promise<void> {
   const { demo, url, code, name } = street;
   // Use a host name as on an SD card, because browsers trust loopback more than they trust a real gateway.
   const origin = url.replace("127.0.0.1", "edso.local");
@@ -89,7 +91,7 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
     };
     await tab.sees("Settled up to");
     await shows("now", "Saved");
-    await changes(tab, ".headline .figure");
+    await changes(tab, ".headline .figure", step);
     await shows("start", "Enter your owner code", "My data", "Set password");
     await choosePassword(tab, code);
     await shows("compare", "kWh");
@@ -143,10 +145,12 @@ export async function householdTour(street: DemoWithPage, { intervals, at }: Tou
   }
 }
 
-/** Waits until the text of an element changes. */
-export async function changes(tab: Tab, selector: string): Promise<void> {
+/** Waits until the text of an element changes. `cause` runs after the text has been read. */
+export async function changes(tab: Tab, selector: string, cause?: () => Promise<unknown>): Promise<void> {
   const read = () => tab.evaluate(`document.querySelector(${JSON.stringify(selector)}).textContent`);
-  for (const before = await read(); (await read()) === before; ) await sleep(50);
+  const before = await read();
+  await cause?.();
+  while ((await read()) === before) await sleep(50);
 }
 
 async function savesLines(tab: Tab, downloadPath: string): Promise<void> {
