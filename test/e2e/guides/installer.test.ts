@@ -4,11 +4,17 @@ import { join } from "node:path";
 import { test } from "uvu";
 import { writeBootPartition } from "../../support/deploy/bootPartition.ts";
 import { electricityMeter, heatMeter, mbusOnTty } from "../../support/devices/mbusSlaves.ts";
-import { type GuideShell, withGuideShell } from "../../support/guides/guideShell.ts";
+import { waitLongerForMeters } from "../../support/devices/steppedMeters.ts";
+import {
+  type GuideShell,
+  outputWith,
+  withGuideShell,
+  withSteppedShell,
+} from "../../support/guides/guideShell.ts";
 import { guideText } from "../../support/guides/guideSteps.ts";
 
 const PASSPHRASE = "correct horse battery staple\n";
-/** Short intervals, so that an invited home takes part within seconds. */
+/** The guide for the clock reads the real time with `date`, so its gateway needs short intervals. */
 const INTERVAL = "--interval-seconds 4";
 /** The address of the test's own network. */
 const OWN_ADDRESS = "/ip4/10.99.0.1/tcp/4001";
@@ -53,22 +59,23 @@ test("the guide for M-Bus works, and its flats are settled in a block", async ()
     electricityMeter("gavazzi", 0, "77979797", values),
     heatMeter(7, "97979797"),
   ]);
-  await withGuideShell(async (shell) => {
+  await withSteppedShell(async (shell) => {
     await symlink(converter.port, join(shell.directory, "meters"));
     await shell.follow("docs/reference/mbus.md#commands", {
       adapt: (text) =>
         text
           .replace("/dev/ttyUSB0", "./meters")
-          .replace("scan --mbus", "scan --mbus --units 1 --timeout-ms 400")
-          .replace("--trade 0.22", `--trade 0.22 ${INTERVAL}`),
+          .replace("scan --mbus", "scan --mbus --units 1 --timeout-ms 400"),
     });
-    shell.start("edso start --no-page --data ./site");
-    await shell.until("edso ledger export --data ./site", /flat-2[^}]*"positionWh":0,"reason":null/);
+    await shell.startGateway("site", "--no-page");
+    await shell.nextBlock();
+    await shell.nextBlock();
+    await shell.stepUntil("edso ledger export --data ./site", /flat-2[^}]*"positionWh":0,"reason":null/);
   }).finally(converter.close);
 });
 
 test("the guides for invitations, networking and batteries work", async () => {
-  await withGuideShell(async (shell) => {
+  await withSteppedShell(async (shell) => {
     await simulateMeters(shell, "meters-1");
     await simulateMeters(shell, "meters-2", "--home 2 --battery");
     await shell.follow("docs/guides/command-line.md#invite-a-home", {
@@ -76,17 +83,19 @@ test("the guides for invitations, networking and batteries work", async () => {
         text
           .replace("--open-port --line /dev/ttyUSB0", '--open-port --line "$PWD/meters-1"')
           .replace("--line /dev/ttyUSB0", `--line "$PWD/meters-2" ${BATTERY_HOME}`)
-          .replace("--alone", `--alone ${INTERVAL}`)
           .replace("/dns4/oak-1.example.org/tcp/4001", OWN_ADDRESS),
       answers: () => PASSPHRASE,
       before: async (text) => {
-        if (text.includes("street invite")) await shell.until("edso status --data oak-1", /oak-road/);
+        if (text.includes("street invite")) await shell.includeGateway("oak-1");
+        const [, data] = /edso start --data (\S+)/.exec(text) ?? [];
+        if (data !== undefined) await waitLongerForMeters(join(shell.directory, data));
         // This start stands in for the restart in the guide for batteries.
-        if (text.includes("edso start --data ./oak-2")) await addBattery(shell, "oak-2/edso.yaml");
+        if (data === "./oak-2") await addBattery(shell, "oak-2/edso.yaml");
       },
     });
+    // The invited home has no connection before it is admitted, so a step does not wait for it.
     shell.gateway = "oak-2";
-    await shell.until("edso status --verbose", /role +voter[\s\S]*may discharge and charge(?!; OFFER)/);
+    await shell.stepUntil("edso status --verbose", /role +voter[\s\S]*may discharge and charge(?!; OFFER)/);
     await shell.follow("docs/guides/batteries.md#connect-a-battery-or-generator");
     await shell.run("cp oak-1/genesis.cbor .");
     await shell.follow("docs/guides/add-a-home.md", {
@@ -108,7 +117,7 @@ test("the guide for the clock works on a gateway whose ledger is ahead", async (
     );
     await writeFile(join(shell.directory, "ahead.cjs"), CLOCK_AHEAD);
     const agent = shell.start("env NODE_OPTIONS='--require ./ahead.cjs' edso start");
-    await shell.until("edso status", /ledger +height [1-9]/);
+    await outputWith(["block.committed"], agent);
     await shell.follow("docs/guides/troubleshooting.md#set-the-clock", {
       adapt: (text) => text.replace("2027-03-01T14:05:00+01:00", '"$(date -Iseconds)"'),
     });
@@ -122,11 +131,9 @@ test("the guide for the clock works on a gateway whose ledger is ahead", async (
 test.run();
 
 async function simulateMeters(shell: GuideShell, port: string, options = ""): Promise<void> {
-  shell.start(`edso meter simulate --port ./${port} ${options}`);
-  await shell.until(`ls ${port}`, /meters/);
+  await outputWith(["edso init"], shell.start(`edso meter simulate --port ./${port} ${options}`));
 }
 
-/** Copies edso's boot files and enables the board's overlay, as the guide tells the reader to. */
 /** Adds the guide's example of a battery to a configuration file. */
 async function addBattery({ directory }: GuideShell, config: string): Promise<void> {
   const page = guideText("docs/guides/batteries.md#connect-a-battery-or-generator");

@@ -107,8 +107,14 @@ export class GuideShell {
   }
 
   /** Starts the gateway of a subdirectory, whose street has quarter hours, and waits until it answers. */
-  async startGateway(data: string, options = ""): Promise<Started> {
-    const started = this.start(`edso start ${options} --data ${data}`);
+  startGateway(data: string, options = ""): Promise<Started> {
+    this.start(`edso start ${options} --data ${data}`);
+    return this.includeGateway(data);
+  }
+
+  /** Includes the gateway that the last command has started in each step, and waits until it answers. */
+  async includeGateway(data: string): Promise<Started> {
+    const started = [...this.#running].at(-1)!;
     const gateway = {
       directory: resolve(this.directory, data),
       get output() {
