@@ -326,6 +326,8 @@ async function shows(tab: Tab, text: string): Promise<void> {
     await tab.look(look);
     assert.equal(await pageFlaws(tab), [], text);
   }
+  // The runner ends a file after five minutes without output, and a busy machine needs longer for one journey.
+  console.log(`checked: ${text}`);
 }
 
 async function download(tab: Tab, { directory }: MonthGateway, button: string): Promise<Uint8Array> {
