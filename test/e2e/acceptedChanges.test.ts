@@ -7,10 +7,10 @@ import * as assert from "uvu/assert";
 import type { ChangesView } from "../../agent/api/changes.ts";
 import { submitJoinRequest } from "../../agent/app/founding/invitations/joinRequest.ts";
 import { liveClock } from "../support/base/liveClock.ts";
+import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { until } from "../support/base/until.ts";
 import { type GuideShell, outputWith, type Started, withSteppedShell } from "../support/guides/guideShell.ts";
 import { untilConnected } from "../support/processes/nextBlock.ts";
-import { QUARTER_MS } from "../support/processes/steppedClock.ts";
 
 const test = suite("accepted changes");
 

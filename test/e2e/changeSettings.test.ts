@@ -6,13 +6,14 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { listAudit } from "../../agent/app/access/audit.ts";
 import { withServer } from "../support/base/loopbackServer.ts";
+import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { SteppedMeters, waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { blockWith } from "../support/processes/blockWith.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
 import { nextBlock, stepDuring } from "../support/processes/nextBlock.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
-import { QUARTER_MS, withSteppedDirectory } from "../support/processes/steppedClock.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 test.before(buildProgram);
 

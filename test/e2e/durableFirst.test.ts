@@ -10,16 +10,12 @@ import * as assert from "uvu/assert";
 import type { StatusView } from "../../agent/api/status.ts";
 import { PowercutStreet } from "../rigs/powercut/powercutStreet.ts";
 import { buildProgram, PRODUCT, type Replacement } from "../rigs/powercut/program.ts";
+import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { eventually } from "../support/base/until.ts";
 import { waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { agentAt, nextBlock, passBoundary, type RunningGateway } from "../support/processes/nextBlock.ts";
-import {
-  FOLLOW_CLOCK,
-  QUARTER_MS,
-  type SteppedClock,
-  withSteppedClock,
-} from "../support/processes/steppedClock.ts";
+import { FOLLOW_CLOCK, type SteppedClock, withSteppedClock } from "../support/processes/steppedClock.ts";
 import { readTrace, TRACED_CALLS } from "../support/processes/straceTrace.ts";
 import { leaveOut } from "../support/runner/leaveOut.ts";
 import { type DurableFirst, durableFirst } from "./durableFirst.ts";

@@ -4,7 +4,7 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { readDeliveredBills, readOwnBillText } from "../../agent/config/stored/deliveredBillsFiles.ts";
 import type { MemberId } from "../../agent/core/membership/address.ts";
-import { QUARTER_MS } from "../support/processes/steppedClock.ts";
+import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { type SteppedStreet, withSteppedStreet } from "../support/processes/steppedStreet.ts";
 
 const HOMES = ["oak-1", "oak-2", "oak-3", "oak-4"];

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { type House, startHouse } from "../../rigs/site/simulatedHouse.ts";
+import { QUARTER_MS } from "../../support/base/quarterMs.ts";
 import { waitLongerForMeters } from "../../support/devices/steppedMeters.ts";
 import {
   type GuideShell,
@@ -12,7 +13,6 @@ import {
   type Started,
   withSteppedShell,
 } from "../../support/guides/guideShell.ts";
-import { QUARTER_MS } from "../../support/processes/steppedClock.ts";
 
 const HOMES = [1, 2, 3, 4];
 const PASSPHRASE = "plum tractor velvet harbour\n";

@@ -28,13 +28,15 @@ import { LocalTime } from "../../../agent/input/localTime.ts";
 import { ledgerHistory } from "../../../agent/services/ledger/ledgerHistory.ts";
 import { transactionPool } from "../../../agent/services/pools/transactionPool.ts";
 import { transactionView } from "../../../agent/services/views/governanceView.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { type CliOverrides, type CliRun, edso, NOW_MS } from "../commands/cliWorld.ts";
 import { REAL_DISK } from "../storage/realDisk.ts";
 
+export { QUARTER_MS };
+
 /** In this zone the clocks go forward in the house's second night. */
 export const HOUSE_TIME = new LocalTime("Europe/Berlin");
-export const QUARTER_MS = 900_000;
 export const HOUR_MS = 3_600_000;
 
 export type BilledHouse = {

@@ -2,6 +2,7 @@
 
 import { type PointDirection, QUALITIES } from "../../../agent/app/operator/operatorFile.ts";
 import { LocalTime } from "../../../agent/input/localTime.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
 import { zipOf } from "./bankFiles.ts";
 
 /** The values of one point in mWh. NaN leaves a cell empty. */
@@ -28,7 +29,6 @@ export type EdaYear = 2022 | 2023 | 2024 | 2026;
 /** A number is stored as one, and `{ date }` as a date cell with that local time. */
 export type Cell = string | number | { readonly date: string };
 
-const QUARTER_MS = 900_000;
 const VIENNA = new LocalTime("Europe/Vienna");
 const PRAGUE = new LocalTime("Europe/Prague");
 

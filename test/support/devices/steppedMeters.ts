@@ -7,7 +7,7 @@ import { unixMs } from "../../../agent/core/units.ts";
 import { knownMeter } from "../../../drivers/registry.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { type RewirableLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
-import { QUARTER_MS } from "../processes/steppedClock.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
 import { SETTINGS } from "./simulatedLine.ts";
 
 /**

@@ -7,7 +7,8 @@ import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
-import { QUARTER_MS, type SteppedClock } from "./steppedClock.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
+import type { SteppedClock } from "./steppedClock.ts";
 
 const POLL_MS = 100;
 const CHANGES_POLL_MS = 250;

@@ -7,9 +7,9 @@ import { renameSync, writeFileSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { DAY_MS, type UnixMs, unixMs } from "../../../agent/core/units.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 
-export const QUARTER_MS = 900_000;
 /** The flags for Node that put a process on the clock, for a launcher that does not pass `NODE_OPTIONS` on. */
 export const FOLLOW_CLOCK = ["--require", join(import.meta.dirname, "followClock.cjs")] as const;
 

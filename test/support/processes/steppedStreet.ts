@@ -1,10 +1,11 @@
 /** A street of real gateways with quarter hours, whose intervals end and whose meters count only at a step. */
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import type { UnixMs } from "../../../agent/core/units.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
 import { waitLongerForMeters } from "../devices/steppedMeters.ts";
 import { CommandStreet } from "./commandStreet.ts";
 import { agentAt, applyChangesDuring, nextBlock, stepDuring, untilConnected } from "./nextBlock.ts";
-import { QUARTER_MS, type SteppedClock, withSteppedDirectory } from "./steppedClock.ts";
+import { type SteppedClock, withSteppedDirectory } from "./steppedClock.ts";
 
 /** Nothing that a test waits for takes this many blocks. */
 const MAX_BLOCKS = 40;

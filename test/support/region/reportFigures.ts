@@ -6,9 +6,9 @@ import type { Group } from "../../../agent/core/ledger/settlement/exposure.ts";
 import type { Policy } from "../../../agent/core/membership/policy.ts";
 import type { Figures } from "../../../agent/region/reports/reportsApi.ts";
 import type { SimulatedStreet } from "../../../agent/region/simulation/simulatedStreet.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
 import { TEST_SETTINGS } from "./testRegion.ts";
 
-const QUARTER_MS = 900_000;
 const FUELS = ["solar", "wind", "hydro", "biogas", "diesel", "battery", "grid-mix", "undeclared"] as const;
 const LOCAL = new Intl.DateTimeFormat("sv-SE", {
   timeZone: TEST_SETTINGS.timeZone,

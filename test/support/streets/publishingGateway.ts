@@ -12,6 +12,7 @@ import { intervalIndex, pricePerKwh } from "../../../agent/core/units.ts";
 import type { PriceQueueStore, PriceSource } from "../../../agent/ports/prices.ts";
 import { type Closers, closeAll } from "../../../agent/services/base/closers.ts";
 import { type DatedPrices, startDatedPrices } from "../../../agent/services/prices/datedPrices.ts";
+import { QUARTER_MS } from "../base/quarterMs.ts";
 import { eventLog } from "../fakes/eventLog.ts";
 import { FakeClock } from "../fakes/fakeClock.ts";
 import { testContext } from "../ledger/chainBuilder.ts";
@@ -20,7 +21,6 @@ import { euroPolicy, NEW_STREET } from "../ledger/testTariff.ts";
 
 /** The street's first interval, 2027-01-01 00:00 UTC. */
 export const FIRST: number = NEW_STREET.earliest;
-export const QUARTER_MS = 900_000;
 
 /** A queue file in memory. */
 export function memoryQueue(): PriceQueueStore & {

@@ -2,7 +2,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { pricePerKwh } from "../../../../../agent/core/units.ts";
 import type { PriceAnswer, PriceQuery } from "../../../../../agent/ports/prices.ts";
-import { FIRST, PublishingGateway, QUARTER_MS } from "../../../../support/streets/publishingGateway.ts";
+import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
+import { FIRST, PublishingGateway } from "../../../../support/streets/publishingGateway.ts";
 
 const test = suite("fetcher of day-ahead prices");
 const DAY = 96;

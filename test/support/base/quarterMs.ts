@@ -1,0 +1,2 @@
+/** The length of a quarter hour, which is the interval of a real street. */
+export const QUARTER_MS = 900_000;
