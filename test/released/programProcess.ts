@@ -39,6 +39,8 @@ export async function withProgram<T>(
   await answer();
   try {
     return await use((args, until) => {
+      // The runner takes output as progress, and one test may run a hundred commands.
+      console.log(`edso ${args.join(" ")}`);
       child.send({ args, until: until ?? null });
       return answer();
     });
