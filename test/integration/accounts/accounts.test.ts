@@ -14,7 +14,8 @@ import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints
 import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { type AccountStep, CASH } from "../../../agent/core/site/accountSteps.ts";
 import { cashierKeyOf, MAX_TENANCIES, NO_ACCOUNTS, tillOf } from "../../../agent/core/site/accountsRecord.ts";
-import { agentOver, houseInterval, QUARTER_MS, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { agentOver, houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
+import { QUARTER_MS } from "../../support/base/quarterMs.ts";
 
 const test = suite("a site's accounts");
 const at = houseInterval("2025-03-29");

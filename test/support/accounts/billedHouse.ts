@@ -33,8 +33,6 @@ import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { type CliOverrides, type CliRun, edso, NOW_MS } from "../commands/cliWorld.ts";
 import { REAL_DISK } from "../storage/realDisk.ts";
 
-export { QUARTER_MS };
-
 /** In this zone the clocks go forward in the house's second night. */
 export const HOUSE_TIME = new LocalTime("Europe/Berlin");
 export const HOUR_MS = 3_600_000;
