@@ -56,7 +56,7 @@ export async function request(
     if (isSecure && endpoint.pinned !== null && certificate !== endpoint.pinned)
       throw otherCertificate(certificate);
     const headers = { host: url.host, connection: "close", ...(authorization && { authorization }) };
-    return { ...(await exchange(socket, path, headers, signal)), certificate };
+    return { ...(await roundTrip(socket, path, headers, signal)), certificate };
   } catch (error) {
     throw error instanceof DriverError ? error : explained(error, signal.aborted, isConnected);
   } finally {
@@ -64,7 +64,7 @@ export async function request(
   }
 }
 
-async function exchange(socket: Socket, path: string, headers: Record<string, string>, signal: AbortSignal) {
+async function roundTrip(socket: Socket, path: string, headers: Record<string, string>, signal: AbortSignal) {
   const sent = get({ createConnection: () => socket, path, headers, signal });
   sent.on("error", () => {});
   const [response] = (await once(sent, "response", { signal })) as [IncomingMessage];

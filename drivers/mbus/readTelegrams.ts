@@ -78,13 +78,13 @@ export async function readTelegrams(asking: Asking, extent: Extent = {}): Promis
   const knownBit = extent.skipsReset === true ? link.frameCountBits.get(unitId) : undefined;
   link.frameCountBits.delete(unitId);
   const opening = id === null ? resetRequest(unitId) : selectRequest(id, ELECTRICITY);
-  const opened = knownBit === undefined ? await exchange(asking, opening, "acknowledged", () => {}) : null;
+  const opened = knownBit === undefined ? await roundTrip(asking, opening, "acknowledged", () => {}) : null;
   const telegrams: Telegram[] = [];
   let bit = knownBit ?? true;
   do {
     const request = dataRequest(id === null ? unitId : SELECTED_ADDRESS, bit);
     const expectedId = id ?? telegrams[0]?.response.identity?.id;
-    const reply = await exchange(asking, request, "frame", (frame) =>
+    const reply = await roundTrip(asking, request, "frame", (frame) =>
       checkSender(parseResponse(frame), unitId, expectedId),
     );
     telegrams.push({ request, reply, response: parseResponse(reply.bytes) });
@@ -114,7 +114,7 @@ function goesOn(telegrams: Telegram[], { isEnough }: Extent): boolean {
 }
 
 /** Sends a request until it succeeds. A repeated data request has the same frame count bit. */
-async function exchange(
+async function roundTrip(
   { link, unitId, attempts, timeoutMs, onOutcome }: Asking,
   bytes: Uint8Array,
   expects: Request["expects"],

@@ -214,9 +214,9 @@ export class Bus {
           why: "a late response to an earlier request may still arrive",
         });
       // An exception response is enough, because it proves that the oldest outstanding read has finished.
-      await this.#exchange(request, probe, attempt).catch(rethrowUnlessRefused);
+      await this.#roundTrip(request, probe, attempt).catch(rethrowUnlessRefused);
     }
-    return await this.#exchange(request, asked, attempt);
+    return await this.#roundTrip(request, asked, attempt);
   }
 
   async #needsProbe(unitId: number, asked: LineRequest): Promise<boolean> {
@@ -224,7 +224,7 @@ export class Bus {
     return isSingleWriteCode(functionCodeOf(asked)) && !(await this.#port.connection()).isEchoKnown;
   }
 
-  async #exchange(request: BusTask, asked: LineRequest, attempt: number): Promise<LineAnswer> {
+  async #roundTrip(request: BusTask, asked: LineRequest, attempt: number): Promise<LineAnswer> {
     const { unitId } = request;
     const shape = shapeOfRequest(asked);
     const connection = await this.#port.connection();

@@ -119,7 +119,7 @@ export function matchesWrite(write: LineWrite, words: readonly number[]): boolea
 }
 
 /** Returns the total length in characters of the RTU request frame and its response. */
-export function exchangeCharacters(request: LineRequest): number {
+export function roundTripCharacters(request: LineRequest): number {
   const code = functionCodeOf(request);
   const count = countOf(request);
   const asks = code === 16 ? WRITE_OVERHEAD_BYTES + 2 * count : READ_REQUEST_BYTES;

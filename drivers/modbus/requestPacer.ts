@@ -4,8 +4,8 @@
  */
 import type { DriverError } from "../driverError.ts";
 import type { BusOptions, BusTask } from "./busOptions.ts";
-import { exchangeCharacters, type LineRequest } from "./lineRequest.ts";
-import { exchangeMs, silentIntervalMs } from "./timing.ts";
+import { type LineRequest, roundTripCharacters } from "./lineRequest.ts";
+import { roundTripMs, silentIntervalMs } from "./timing.ts";
 
 /**
  * Upper limit of the timeouts allowed on one connection. Some dongles ignore requests in the first seconds of
@@ -54,7 +54,7 @@ export class RequestPacer {
   /** Returns the timeout in ms for one request of a task, from sending to the last byte of the response. */
   timeoutMs({ canWait, onceWithinMs, definition: { timing } }: BusTask, asked: LineRequest): number {
     const mostMs = canWait === true && this.#isShared ? SHARED_LINE_TIMEOUT_MS : Number.POSITIVE_INFINITY;
-    const wireMs = exchangeMs(this.#options.settings, exchangeCharacters(asked));
+    const wireMs = roundTripMs(this.#options.settings, roundTripCharacters(asked));
     return Math.ceil(wireMs + Math.min(timing.answerTimeoutMs, onceWithinMs ?? mostMs));
   }
 

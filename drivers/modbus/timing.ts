@@ -37,7 +37,7 @@ export function requestMs(settings: LineSettings): number {
  * Returns the time in ms for a request and response of `characters` in total, including the silent interval
  * after each.
  */
-export function exchangeMs(settings: LineSettings, characters: number): number {
+export function roundTripMs(settings: LineSettings, characters: number): number {
   return transmissionMs(settings, characters) + 2 * silentIntervalMs(settings);
 }
 
