@@ -63,7 +63,10 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
   const blockers = facts.votingRight.blockers();
   return withoutEffectsOfWaiting<FoundFault>(facts, [
     ...blockers.map(({ code, because, next }) => ({
-      ...({ code, severity: "error", part: partOf(code), subject: null } as const),
+      code,
+      severity: "error" as const,
+      part: partOf(code),
+      subject: null,
       says: sentence(`this gateway is not voting: ${because()}`),
       next,
     })),
