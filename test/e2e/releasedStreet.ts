@@ -1,7 +1,7 @@
 /**
  * Tests that a street that an earlier release stored opens intact, gives the same answers as before, and continues to
  * agree on blocks. The gateways' clock starts soon after the newest stored block, however old that is. A stored genesis
- * fixes intervals of a few seconds, so the tests assert only what holds on a machine of any speed.
+ * fixes intervals of a few seconds, so that clock stops while a gateway computes.
  */
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
@@ -9,12 +9,15 @@ import * as assert from "uvu/assert";
 import { askSocket } from "../released/askSocket.ts";
 import { notHeld } from "../released/heldAnswer.ts";
 import { type Run, withProgram } from "../released/programProcess.ts";
-import { type StoredGateway, startGateways, stopGateways } from "../released/storedGateway.ts";
+import { type StoredGateway, startGateways, stopGateways, withClockOf } from "../released/storedGateway.ts";
 import { QUESTIONS, type StoredStreet, unpackStreet } from "../released/storedStreet.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 
 type MemberOfInterval = { readonly name: string; readonly missing: boolean };
+
+/** A restarted street needs about four blocks, and a meter that misses its real timeout costs two more. */
+const MAX_BLOCKS = 20;
 
 /** The oldest and the newest stored street. */
 export const OUTER_VERSIONS: readonly string[] = ["a8c1630", "version6"];
@@ -44,15 +47,17 @@ export function testStoredStreets(versions: readonly string[]): void {
 /** Runs the street, and returns the height at which new blocks hold a measured reading of every member. */
 async function goOn(street: StoredStreet): Promise<number> {
   const before = await withProgram((run) => storedBlocks(street, run), PROGRAM);
-  const gateways = await startGateways(street, street.members, PROGRAM);
-  let reached = 0;
-  try {
-    reached = await heightWithAll(gateways, street.height + 1);
-    const hashes = await Promise.all(gateways.map((gateway) => hashAt(gateway, reached)));
-    assert.is(new Set(hashes).size, 1, `one block at height ${reached}: ${hashes.join(" ")}`);
-  } finally {
-    await stopGateways(gateways);
-  }
+  const reached = await withClockOf(street, async (clock) => {
+    const gateways = await startGateways(street, street.members, PROGRAM, { clock });
+    try {
+      const height = await heightWithAll(gateways, street.height + 1);
+      const hashes = await Promise.all(gateways.map((gateway) => hashAt(gateway, height)));
+      assert.is(new Set(hashes).size, 1, `one block at height ${height}: ${hashes.join(" ")}`);
+      return height;
+    } finally {
+      await stopGateways(gateways);
+    }
+  });
   await withProgram(async (run) => {
     assert.equal(await storedBlocks(street, run), before, "the stored blocks are the same bytes");
     await areSound(street, reached, run);
@@ -102,7 +107,7 @@ async function storedBlocks(street: StoredStreet, run: Run): Promise<readonly st
   return found;
 }
 
-/** Waits until new blocks hold a measured reading of each member; the runner's time limit bounds the wait. */
+/** Waits until new blocks hold a measured reading of each member. */
 async function heightWithAll(gateways: readonly StoredGateway[], from: number): Promise<number> {
   const [witness] = gateways;
   const awaited = new Set(gateways.map(({ name }) => name));
@@ -117,7 +122,9 @@ async function heightWithAll(gateways: readonly StoredGateway[], from: number): 
     for (const { name, missing } of intervals.flatMap(({ members }) => members))
       if (!missing) awaited.delete(name);
     if (awaited.size === 0) return height;
+    console.log(`block ${height} is committed, and the test still waits for ${[...awaited].join(", ")}`);
     height += 1;
+    assert.ok(height < from + MAX_BLOCKS, "a member has no measured reading");
   }
 }
 

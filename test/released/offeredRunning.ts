@@ -29,7 +29,7 @@ const FRAMES = "61dd12a6e2e2e73c5fd663bf0f43e2d5a48e6ed99e008a47d502f0e52eed9800
 export function offeredRunning(program: string, onLogLine?: (line: string) => void): Promise<Surface> {
   return withTemporaryDirectory(async (directory) => {
     const street = await unpackStreet(STREET, directory);
-    const gateways = await startGateways(street, [RUNNING], program, onLogLine);
+    const gateways = await startGateways(street, [RUNNING], program, { onLogLine });
     try {
       return await withProgram(
         async (run) => ({

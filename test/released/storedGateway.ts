@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 import { EdsoProcess } from "../support/processes/edsoProcess.ts";
+import { type IdleClock, withIdleClock } from "../support/processes/idleClock.ts";
 import { clockFrom } from "./commandsOn.ts";
 import type { StoredStreet } from "./storedStreet.ts";
 
@@ -23,28 +24,43 @@ export type StoredGateway = {
   readonly startWith: (program: string) => EdsoProcess;
 };
 
+type StartOptions = {
+  /** By default, the gateways' clock runs at real speed. */
+  readonly clock?: IdleClock | undefined;
+  /** Receives each log line down to the level `debug`. */
+  readonly onLogLine?: ((line: string) => void) | undefined;
+};
+
+/** Runs `use` with an idle clock for the gateways of a street. */
+export function withClockOf<Result>(
+  street: StoredStreet,
+  use: (clock: IdleClock) => Promise<Result>,
+): Promise<Result> {
+  return withIdleClock(street.untilMs + STOOD_STILL_MS, use);
+}
+
 /**
  * Starts the gateways of the named members together, each with its meters.
  * @param program one bundle for all gateways, or the bundle of each
- * @param onLogLine receives each log line down to the level `debug`; without it, the logs are dropped
  */
 export async function startGateways(
   street: StoredStreet,
   names: readonly string[],
   program: string | ((name: string) => string),
-  onLogLine?: (line: string) => void,
+  { clock, onLogLine }: StartOptions = {},
 ): Promise<readonly StoredGateway[]> {
   await portsAreFree(street);
-  const options = clockFrom(street.untilMs + STOOD_STILL_MS);
-  const logging = onLogLine && { settings: { EDSO_LOG_LEVEL: "debug" }, onLine: onLogLine };
+  const options = clock ? [] : clockFrom(street.untilMs + STOOD_STILL_MS);
+  const settings = { ...clock?.env, ...(onLogLine && { EDSO_LOG_LEVEL: "debug" }) };
+  const logging = onLogLine && { onLine: onLogLine };
   const households = await Promise.all(
-    names.map(async (name) => ({ name, line: await street.startMeters(name) })),
+    names.map(async (name) => ({ name, line: await street.startMeters(name, clock?.nowMs) })),
   );
   return households.map(({ name, line }) => {
     const directory = street.directoryOf(name);
     const args = ["start", "--config", join(directory, "edso.yaml")];
     const startWith = (bundle: string) =>
-      new EdsoProcess(args, { command: [process.execPath, ...options, bundle], ...logging });
+      new EdsoProcess(args, { command: [process.execPath, ...options, bundle], settings, ...logging });
     const child = startWith(typeof program === "string" ? program : program(name));
     return { name, directory, socket: join(directory, "agent.sock"), process: child, line, startWith };
   });

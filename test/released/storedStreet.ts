@@ -8,6 +8,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { systemClock } from "../../agent/adapters/clock/systemClock.ts";
+import type { UnixMs } from "../../agent/core/units.ts";
 import { plannedMeter } from "../../drivers/simulator/plannedLine.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../drivers/simulator/simulatedLine.ts";
 
@@ -64,7 +65,7 @@ export type StoredStreet = {
   /** Returns what the release printed for a member's `verify`, `statement` or `trades`. */
   expected(member: string, question: string): Promise<string>;
   /** Starts a household's meters, and writes their bus into its configuration. */
-  startMeters(member: string): Promise<SimulatedLine>;
+  startMeters(member: string, nowMs?: () => UnixMs): Promise<SimulatedLine>;
 };
 
 /** Lists the releases that have a stored street. */
@@ -99,10 +100,11 @@ export async function unpackStreet(
     ports,
     directoryOf,
     expected: (member, question) => readFile(join(kept, "expected", `${member}.${question}.json`), "utf8"),
-    startMeters: async (member) => {
+    startMeters: async (member, nowMs = systemClock({ trust: "assume" }).nowMs) => {
       const line = await startLine(
         meters.filter((meter) => meter.member === member),
         plantW(member, soleProducer),
+        nowMs,
       );
       const config = join(directoryOf(member), "edso.yaml");
       const text = await readFile(config, "utf8");
@@ -118,8 +120,11 @@ function plantW(member: string, soleProducer: string | undefined): number {
   return member === soleProducer ? SOLE_PRODUCER_W : 0;
 }
 
-function startLine(meters: readonly StoredMeter[], ratedW: number): Promise<SimulatedLine> {
-  const { nowMs } = systemClock({ trust: "assume" });
+function startLine(
+  meters: readonly StoredMeter[],
+  ratedW: number,
+  nowMs: () => UnixMs,
+): Promise<SimulatedLine> {
   const time = { startedAtMs: nowMs(), startMinute: NOON, timeLapse: TIME_LAPSE };
   return startSimulatedLine({
     ...time,

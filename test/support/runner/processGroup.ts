@@ -18,6 +18,12 @@ export function isLiving(pid: number): boolean {
   return readStat(pid).isLiving;
 }
 
+/** Returns true if the main thread of a child of this process runs, or waits for a core or the disk. */
+export function hasBusyChild(): boolean {
+  const children = readFileSync(`/proc/self/task/${process.pid}/children`, "latin1").split(" ");
+  return children.some((pid) => pid !== "" && readStat(Number(pid)).isBusy);
+}
+
 /** Kills every process in the group that `groupId` leads. An empty group is not an error. */
 export function killGroup(groupId: number): void {
   try {
@@ -44,11 +50,12 @@ function readStat(pid: number) {
     const [state, _parent, group, ...rest] = stat.slice(stat.lastIndexOf(")") + 2).split(" ");
     return {
       isLiving: state !== "Z" && state !== "X",
+      isBusy: state === "R" || state === "D",
       group: Number(group),
       cpuMs: rest.slice(8, 12).reduce((sum, ticks) => sum + 10 * Number(ticks), 0),
     };
   } catch {
-    return { isLiving: false, group: 0, cpuMs: 0 };
+    return { isLiving: false, isBusy: false, group: 0, cpuMs: 0 };
   }
 }
 
