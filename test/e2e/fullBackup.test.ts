@@ -1,5 +1,5 @@
 /** A site with one gateway loses its SD card, and continues from a full backup that was made while its agent ran. */
-import { writeFile } from "node:fs/promises";
+import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -35,6 +35,11 @@ async function loseCard(site: LoneSite, root: string): Promise<void> {
   assert.is((await blockAt(data, kept)).body.intervals[0]?.main?.rule, "consumption");
   const made = await site.edso(["backup", "--full", "--data", data, "--out", file, ...passphrase]);
   assert.match(made, `the ledger up to height ${kept}`);
+  // Other tests lower the cost of scrypt, so this one checks the cost in the headers that the program writes.
+  const keyFile = join(root, "sealed.key");
+  await site.edso(["admin", "seal", join(data, "keys"), "--out", keyFile, ...passphrase]);
+  for (const path of [file, keyFile])
+    assert.equal([...(await readFile(path)).subarray(13, 16)], [16, 8, 2], path);
   await site.nextBlock();
   assert.is(await site.nextBlock(), kept + 2);
   await site.end("SIGKILL");

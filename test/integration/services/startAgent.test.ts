@@ -1,10 +1,11 @@
-/** A start that fails undoes everything that it had begun. */
+/** An agent starts its background work, and a stop or a failed start ends everything that it had begun. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { unixMs } from "../../../agent/core/units.ts";
+import { passStepMs } from "../../../agent/services/ledger/ledgerAudit.ts";
 import { type FakeActuator, fakeActuator } from "../../support/fakes/fakeActuator.ts";
 import { wrappedTransport } from "../../support/fakes/wrappedTransport.ts";
-import { MemoryStreet, type StreetOptions } from "../../support/streets/memoryStreet.ts";
+import { INTERVAL_MS, MemoryStreet, type StreetOptions } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("a start that fails");
 
@@ -41,3 +42,16 @@ for (const [where, options] of FAILURES) {
 }
 
 test.run();
+
+const started = suite("a started agent");
+
+started("audits its ledger, and leaves no timer when it stops", async () => {
+  const street = new MemoryStreet({ gateways: 1 });
+  await street.start();
+  await street.clock.advance(passStepMs(INTERVAL_MS) + INTERVAL_MS);
+  await street.stop();
+  assert.ok(street.gateway("dep1").log.events.some(({ event }) => event === "ledger.audit-pass"));
+  assert.is(street.clock.pendingCount(), 0);
+});
+
+started.run();
