@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildProgram } from "./support/processes/demoProcess.ts";
 import { costLines } from "./support/runner/costTables.ts";
-import { recordCosts, recordedCosts } from "./support/runner/fileCosts.ts";
+import { recordCosts, recordedCosts, SEPARATE_LINE } from "./support/runner/fileCosts.ts";
 import { findTestFiles } from "./support/runner/findTestFiles.ts";
 import { canIsolate } from "./support/runner/isolation.ts";
 import { propertySeed, SEED_VARIABLE } from "./support/runner/propertySeed.ts";
@@ -53,15 +53,22 @@ async function main(args: readonly string[]): Promise<boolean> {
     console.log(HELP);
     return true;
   }
-  if (choice["record-costs"] !== undefined) {
-    const count = recordCosts(readFileSync(choice["record-costs"], "utf8"));
-    console.log(`The log has the costs of ${count} files.`);
-    return count > 0;
-  }
+  if (choice["record-costs"] !== undefined) return recordLog(readFileSync(choice["record-costs"], "utf8"));
+  if (choice.separate) console.log(SEPARATE_LINE);
   process.env[SEED_VARIABLE] = `${propertySeed("all files")}`;
   const totals = await runChosen(choice);
   console.log(closingLine(totals));
   return isPassed(totals);
+}
+
+function recordLog(log: string): boolean {
+  if (!log.includes(SEPARATE_LINE)) {
+    console.error("The file is not the output of a run with --separate.");
+    return false;
+  }
+  const count = recordCosts(log);
+  console.log(`The log has the costs of ${count} files.`);
+  return count > 0;
 }
 
 function parse(args: readonly string[]) {
@@ -80,6 +87,9 @@ async function runChosen(choice: Choice): Promise<Totals> {
   for (const word of unmatched) console.log(`no test file matches "${word}"`);
   if (unmatched.length > 0) return { passed: 0, failed: unmatched.length };
   const chosen = all.filter((file) => isChosen(file, choice));
+  for (const word of choice.words)
+    if (!chosen.some((file) => file.includes(word)))
+      console.log(`the flags exclude every file that matches "${word}"`);
   const plan = planOf(TEST_DIR, chosen, {
     sourceOf: (file) => readFileSync(file, "utf8"),
     costOf,

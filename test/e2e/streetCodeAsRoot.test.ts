@@ -3,7 +3,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { runTool } from "../../deploy/runTool.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
-import { edso } from "../support/processes/demoProcess.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { leaveOut } from "../support/runner/leaveOut.ts";
 
 const NOBODY = "65534";
@@ -11,6 +11,8 @@ const HOME = "--name oak-1 --line /dev/ttyUSB0 --address /ip4/127.0.0.1/tcp/4101
 const METER = "--meter consumption:eastron-sdm630:1:90000011";
 
 const test = suite("edso street code as root");
+
+test.before(buildProgram);
 
 if (process.geteuid?.() !== 0) leaveOut("reading another user's gateway", "it needs root");
 else

@@ -86,7 +86,7 @@ const FILES: readonly Expected[] = [
 /** Files of which there is no bundle. */
 const UNBUNDLED: ReadonlySet<string> = new Set(["importsNothing", "noSuchFile"]);
 
-const OTHERS = ["floods", "leavesOut", "changesGlobal", "printsProcess", "forgetsRun"];
+const OTHERS = ["floods", "leavesOut", "changesGlobal", "printsProcess", "forgetsRun", "ignoresRejections"];
 
 const bundle = await bundleTests(
   [...OTHERS, ...FILES.map(({ file }) => file)].filter((file) => !UNBUNDLED.has(file)).map(bad),
@@ -177,6 +177,16 @@ sharing(
     assert.equal(await runTests(plan, {}, () => {}), { passed: 6, failed: 2 });
   },
 );
+
+sharing("a listener of one file does not hide the failure of the next", async () => {
+  const totals = await runTests([job("ignoresRejections", "unawaitedRejection")], {}, () => {});
+  assert.equal(totals, { passed: 2, failed: 1 });
+});
+
+sharing("a process that is left running counts against the file that started it", async () => {
+  const results = await runTestProcess(job("leavesProcess", "good"), bundle, { limits: NO_LEFTOVERS });
+  assert.equal(counts(results), ["1/1"]);
+});
 sharing.run();
 
 const closing = suite("runner: runs");
@@ -215,6 +225,11 @@ closing("prints one line for a good file and the whole output of a bad one", asy
   ]);
 });
 
+closing("counts each file that an interrupted run has not started as a failure", async () => {
+  const totals = await runTests([job("good", "printsProcess")], { signal: AbortSignal.abort() }, () => {});
+  assert.equal(totals, { passed: 0, failed: 2 });
+});
+
 closing("passes when all passed", async () => {
   assert.ok(isPassed(await runTests([job("good")], {}, () => {})));
 });
@@ -241,9 +256,14 @@ closing("npm's command fails on a pattern that matches no file", () => {
 
 closing("npm's command narrows the named files by their tier and by --without", () => {
   const filesOf = (...flags: string[]) =>
-    npmTest(...flags, "core/units.test", "sim/suspension.test").stdout.match(/\S+\.test\.ts/g);
-  assert.equal(filesOf("--commit"), ["test/unit/agent/core/units.test.ts"]);
-  assert.equal(filesOf("--full", "--without", "sim/"), ["test/unit/agent/core/units.test.ts"]);
+    npmTest(...flags, "contract/frameStore.test", "sim/suspension.test").stdout.match(/\S+\.test\.ts/g);
+  assert.equal(filesOf("--commit"), ["test/contract/frameStore.test.ts"]);
+  assert.equal(filesOf("--full", "--without", "sim/"), ["test/contract/frameStore.test.ts"]);
+});
+
+closing("npm's command records no costs from a file that --separate has not written", () => {
+  const { status, stderr } = npmTest("--record-costs", RUNNER);
+  assert.equal([status, stderr.includes("--separate")], [1, true]);
 });
 
 closing("npm's command lists each of its flags, and refuses others", () => {

@@ -14,6 +14,9 @@ const UNRECORDED_SECONDS = 0.3;
 /** With fewer files, a changed file cannot be told from a slower machine. */
 const LEAST_RATIOS = 5;
 
+/** `--separate` prints this. In a shared process, the first file pays for the modules of the others. */
+export const SEPARATE_LINE = "Each file has a process of its own.";
+
 /** Returns a function that gives the cost of a file in seconds, by its path from test/. */
 export function recordedCosts(): (path: string) => number {
   const costs = readCosts();

@@ -58,8 +58,9 @@ function suiteProblems(events: readonly TestEvent[]): string[] {
   if (ofKind(events, "importFailed").length > 0) return [];
   const registered = new Set(ofKind(events, "registered").map((event) => event.suite));
   const run = new Set(ofKind(events, "run").map((event) => event.suite));
+  const mayBeEmpty = ofKind(events, "leftOut").length > 0;
   return ofKind(events, "suite").flatMap(({ suite, name }) => [
-    ...(registered.has(suite) ? [] : [`suite "${name}" has no test`]),
+    ...(registered.has(suite) || mayBeEmpty ? [] : [`suite "${name}" has no test`]),
     ...(run.has(suite) ? [] : [`suite "${name}" never calls .run()`]),
   ]);
 }

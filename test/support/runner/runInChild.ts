@@ -5,7 +5,7 @@
 import { once } from "node:events";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import { ownCpuMs } from "./processGroup.ts";
+import { livingProcesses, ownCpuMs } from "./processGroup.ts";
 import { CODES_FILE, codesTo } from "./reachedCodes.ts";
 import { NEXT_FILE, REPORT_VARIABLE, record } from "./testEvents.ts";
 
@@ -48,6 +48,8 @@ for (const [index, { file, program, report }] of order.files.entries()) {
   process.exitCode = 0;
   // The runner starts a new process for the remaining files.
   if (globalState().some((value, place) => value !== globals[place])) break;
+  // The runner blames the last file for the processes that outlive this one.
+  if (livingProcesses(process.pid).length > 1) break;
 }
 
 async function orExit(kind: "importFailed" | "uncaught", work: () => Promise<unknown>): Promise<void> {
@@ -75,5 +77,6 @@ async function untilIdle(): Promise<void> {
 function globalState(): readonly unknown[] {
   const { env, cwd, geteuid, getegid } = process;
   const clocks = [Date, Date.now, performance.now, setTimeout];
-  return [...clocks, Math.random, JSON.stringify(env), cwd(), geteuid?.(), getegid?.()];
+  const handlers = ["unhandledRejection", "uncaughtException"].map((event) => process.listenerCount(event));
+  return [...clocks, ...handlers, Math.random, JSON.stringify(env), cwd(), geteuid?.(), getegid?.()];
 }

@@ -49,7 +49,7 @@ const WENT_ON: ProcessEnd = { exitCode: 0, signal: null, hang: null, leftRunning
 
 /**
  * Runs the files of a job, and returns a result for each that began, and always for the first. The process ends early
- * if a file hangs, crashes or leaves a global changed. A failure of a file never makes this function throw.
+ * if a file hangs, crashes, or leaves a changed global or a process. A file's failure never makes this function throw.
  */
 export async function runTestProcess(
   job: Job,

@@ -1,5 +1,5 @@
 /** Every test file belongs to a tier, the tiers keep their budgets, and the runner schedules the files as planned. */
-import { existsSync, mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { test } from "uvu";
@@ -25,6 +25,16 @@ const plan = (paths: readonly string[], facts: Partial<PlanFacts> = {}) =>
   planOf("", paths, { ...FACTS, ...facts });
 const filesOf = (paths: readonly string[], facts: Partial<PlanFacts> = {}) =>
   plan(paths, facts).map(({ files }) => files.join(" "));
+
+test("every file that is named like a test has the ending that the runner looks for", () => {
+  const named = readdirSync(TEST_DIR, { recursive: true, encoding: "utf8" }).filter((path) =>
+    /\.(test|spec)\.\w+$/.test(path),
+  );
+  assert.equal(
+    named.filter((path) => !PATHS.includes(path)),
+    [],
+  );
+});
 
 test("finds test files wherever they are", () =>
   withTemporaryDirectory(async (root) => {
