@@ -9,11 +9,13 @@ import { sealAdminKey } from "../../../../agent/app/admin/sealedAdminKey.ts";
 import { OwnerFiles } from "../../../../agent/config/stored/ownerFiles.ts";
 import { graceMs } from "../../../../agent/core/consensus/timing.ts";
 import { makeDemoSite } from "../../../../agent/demo/site/demoSite.ts";
+import { clockFrom } from "../../../released/commandsOn.ts";
 import { BilledStreet, HOUR_MS, hourAt, VIENNA } from "../../accounts/billedStreet.ts";
 import { freePorts } from "../../base/freePorts.ts";
 import { withTemporaryDirectory } from "../../base/temporaryDirectory.ts";
 import { CHEAP_SCRYPT } from "../../fakes/cheapScrypt.ts";
 import { EdsoProcess } from "../../processes/edsoProcess.ts";
+import { SteppedClock } from "../../processes/steppedClock.ts";
 import { REAL_DISK } from "../../storage/realDisk.ts";
 import { secretKeyOf } from "../../streets/memoryStreet.ts";
 import type { Tab } from "../chromium.ts";
@@ -25,12 +27,8 @@ export type MonthGateway = {
   readonly agent: LocalApi;
   /** The temporary directory that holds the data directory, `data`. */
   readonly directory: string;
-  /**
-   * Lets an interval pass without waiting for it.
-   *
-   * @param attempt counts from 0; a house's gateway gets twice as long to start with each attempt
-   */
-  nextBlock(attempt: number): Promise<void>;
+  /** Lets an interval pass without waiting for it. */
+  nextBlock(): Promise<void>;
   /** Returns the process id of the web UI. */
   readonly pageId: number;
   stop(): Promise<void>;
@@ -50,11 +48,9 @@ const SOLAR_PEAK_W = 10_000;
 /** A street's block takes four payments, and a change may miss the first block. */
 const MAX_BLOCKS = 8;
 const POLL_MS = 200;
-/** A restarted gateway must have submitted the pending changes before its block is due. */
-const LEAD_MS = 8_000;
 /** The limits of systemd/edso-page.service. */
 const PAGE_HEAP = ["--max-old-space-size=160", "--max-semi-space-size=4"];
-/** How far the clocks of the gateways and their meters are ahead of the system time. */
+/** How far the clock of the month is ahead of the system time. */
 let offsetMs = 0;
 
 /** Runs `use` with a started gateway. Its clock is set to `MONTH.today`. */
@@ -63,7 +59,7 @@ export function withMonth<Gateway extends MonthGateway>(
   use: (gateway: Gateway) => Promise<void>,
 ): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
-    setClock(VIENNA.instantOf(`${MONTH.today} 10:05`));
+    offsetMs = VIENNA.instantOf(`${MONTH.today} 10:05`) - Date.now();
     await mkdir(join(directory, "data"));
     const gateway = await start(directory);
     await use(gateway).finally(gateway.stop);
@@ -86,17 +82,16 @@ export async function untilFinal(tab: Tab, gateway: MonthGateway): Promise<void>
   const ask = `(async () => {
     let job = await (await fetch("/page/v1/accounts/state", { method: "POST", body: "{}", headers: { "content-type": "application/json" } })).json();
     while (job.kind === "running") job = await (await fetch("/page/v1/accounts/jobs/" + job.id)).json();
-    return job.result.waiting === 0 && job.result.changing === null;
+    return { waiting: job.result.waiting, changing: job.result.changing };
   })()`;
-  for (let blocks = 0; !(await tab.evaluate(ask)); blocks += 1) {
+  for (let blocks = 0; ; ) {
+    const { waiting, changing } = await tab.evaluate(ask);
+    if (waiting === 0 && changing === null) return;
     if (blocks === MAX_BLOCKS) throw new Error(`a change is not final after ${MAX_BLOCKS} blocks`);
-    await gateway.nextBlock(blocks);
+    await gateway.nextBlock();
+    // The number of blocks that pass while the web UI still submits a change depends on the machine.
+    if (changing === null) blocks += 1;
   }
-}
-
-/** Sets the clock of the simulated meters, and of the processes that start from now on. */
-function setClock(nowMs: number): void {
-  offsetMs = nowMs - Date.now();
 }
 
 /** Runs the demo's house of 24 flats as a real gateway on simulated meters. */
@@ -110,25 +105,29 @@ export async function startHouse(directory: string): Promise<MonthGateway> {
     timeZone: VIENNA.zone,
     report: () => {},
   };
-  const lines = await (await makeDemoSite(plan, REAL_DISK, () => Date.now() + offsetMs)).startLines();
+  const clock = await SteppedClock.start(directory, Date.now() + offsetMs);
+  const lines = await (await makeDemoSite(plan, REAL_DISK, clock.nowMs)).startLines();
   const agent = agentClient(join(dataDirectory, "agent.sock"));
-  const start = () => started(["start", "--data", dataDirectory, "--no-page"], () => agent.status());
-  let child = await start();
+  const child = new EdsoProcess(["start", "--data", dataDirectory, "--no-page"], { settings: clock.env });
   const ledger = async () => (await answered(child, () => agent.status())).ledger;
+  await ledger();
   const page = await startPage(dataDirectory);
   return {
     ...page,
     agent,
     directory,
-    nextBlock: async (attempt) => {
+    nextBlock: async () => {
       const { height, lastInterval } = await ledger();
-      await child.stop();
-      setClock(((lastInterval ?? 0) + 2) * HOUR_MS + graceMs(HOUR_MS) - LEAD_MS * 2 ** attempt);
-      child = await start();
+      await clock.stepTo(((lastInterval ?? 0) + 2) * HOUR_MS + graceMs(HOUR_MS));
       while ((await ledger()).height === height) await sleep(POLL_MS);
     },
     stop: async () =>
-      void (await Promise.all([page.stop(), child.stop(), ...lines.map((line) => line.stop())])),
+      void (await Promise.all([
+        page.stop(),
+        child.stop(),
+        clock.stop(),
+        ...lines.map((line) => line.stop()),
+      ])),
   };
 }
 
@@ -162,23 +161,11 @@ export async function startPage(dataDirectory: string) {
   const [port] = await freePorts(1);
   const url = `http://127.0.0.1:${port}`;
   const words = ["page", "--data", dataDirectory, "--port", `${port}`, "--address", "127.0.0.1"];
-  const child = await started(words, () => fetch(`${url}/healthz`), PAGE_HEAP);
+  const NODE_OPTIONS = [...PAGE_HEAP, ...clockFrom(Date.now() + offsetMs)].join(" ");
+  const child = new EdsoProcess(words, { settings: { NODE_OPTIONS } });
+  await answered(child, () => fetch(`${url}/healthz`));
   const ownerCode = await new OwnerFiles(dataDirectory, randomBytes).newCode();
   return { url, ownerCode, pageId: child.pid, stop: async () => void (await child.stop()) };
-}
-
-async function started(
-  words: readonly string[],
-  probe: () => Promise<unknown>,
-  options: readonly string[] = [],
-) {
-  const clock = encodeURIComponent(`const { now } = Date; Date.now = () => now() + ${offsetMs};`);
-  const settings = {
-    NODE_OPTIONS: [...options, `--import=data:text/javascript,${clock}`].join(" "),
-  };
-  const child = new EdsoProcess(words, { settings });
-  await answered(child, probe);
-  return child;
 }
 
 /** Repeats a request while the process runs. A starting or busy process does not answer in time. */
