@@ -58,6 +58,7 @@ async function changesPrices(
   assert.is(currency, "EUR");
   for (let at = signedAt, checked = 0; checked === 0; at += 1) {
     assert.ok(at < signedAt + MAX_BLOCKS, "no energy was traded at the new price");
+    console.log(`checking the prices of block ${at}`);
     for (const { interval, outcome, settlement } of (await street.block(at, ALL)).body.intervals) {
       assert.is(settlement?.policyVersion, interval < from ? version - 1 : version);
       if (interval < from) continue;

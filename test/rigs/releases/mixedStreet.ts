@@ -11,9 +11,16 @@ import type { DsoView } from "../../../agent/api/governance.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
 import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { askSocket } from "../../released/askSocket.ts";
-import { type StoredGateway, startGateways, stopAgent, stopGateways } from "../../released/storedGateway.ts";
+import {
+  type StoredGateway,
+  startGateways,
+  stopAgent,
+  stopGateways,
+  withClockOf,
+} from "../../released/storedGateway.ts";
 import { type StoredStreet, unpackStreet } from "../../released/storedStreet.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import type { IdleClock } from "../../support/processes/idleClock.ts";
 
 /** The time limit for one step. Twenty intervals take 100 s. */
 const PATIENCE_MS = 240_000;
@@ -26,8 +33,11 @@ export class MixedStreet {
   readonly #stored: StoredStreet;
   readonly #today: string;
   readonly #gateways: Map<string, StoredGateway>;
+  readonly #env: NodeJS.ProcessEnv;
 
-  constructor(stored: StoredStreet, today: string, gateways: readonly StoredGateway[]) {
+  /** With the gateways' clock, a command's time limits follow it too. */
+  constructor(stored: StoredStreet, today: string, gateways: readonly StoredGateway[], clock?: IdleClock) {
+    this.#env = { ...process.env, ...clock?.env };
     this.#stored = stored;
     this.#today = today;
     this.#gateways = new Map(gateways.map((gateway) => [gateway.name, gateway]));
@@ -70,7 +80,7 @@ export class MixedStreet {
       const child = execFile(
         process.execPath,
         [program, ...args],
-        { timeout: PATIENCE_MS },
+        { timeout: PATIENCE_MS, env: this.#env },
         (_, out, error) => resolve({ exit: child.exitCode, said: out + error }),
       );
     });
@@ -165,12 +175,11 @@ export function withMixedStreet(
 ): Promise<void> {
   return withTemporaryDirectory(async (directory) => {
     const stored = await unpackStreet(release, directory, soleProducer);
-    const street = new MixedStreet(stored, today, await startGateways(stored, stored.members, programOf));
-    try {
-      await use(street);
-    } finally {
-      await street.stop();
-    }
+    await withClockOf(stored, async (clock) => {
+      const gateways = await startGateways(stored, stored.members, programOf, { clock });
+      const street = new MixedStreet(stored, today, gateways, clock);
+      await use(street).finally(() => street.stop());
+    });
   });
 }
 
