@@ -1,12 +1,16 @@
 /** The accounts that release 0.3.0 kept through corrections, returns and other later events give its answers. */
-import { readFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { openStore } from "../../../agent/adapters/store/levelStore.ts";
+import type { Bill } from "../../../agent/api/printed/bills.ts";
 import { notHeld } from "../../released/heldAnswer.ts";
 import { ANSWERS_FILE, type Answers, answersOf } from "../../released/laterAccounts/answers.ts";
 import { withUnpacked } from "../../released/recordedFiles.ts";
 import { buildProgram } from "../../support/processes/demoProcess.ts";
+
+const RARE_ARCHIVE = "0.3.0/later-rare.tar.br";
 
 const test = suite("the later accounts of release 0.3.0");
 
@@ -14,14 +18,49 @@ test.before(buildProgram);
 
 for (const kind of ["community", "site", "street"])
   test(`give the same answers for a ${kind}`, () =>
-    withUnpacked(`0.3.0/later-${kind}.tar.br`, async (directory) => {
-      const recorded: Record<string, Answers> = JSON.parse(
-        await readFile(join(directory, kind, ANSWERS_FILE), "utf8"),
-      );
-      for (const [name, before] of Object.entries(recorded)) {
-        const today = await answersOf(join(directory, kind, name), before.at, Object.keys(before.answers));
-        assert.equal(notHeld(before.answers, today.answers), [], name);
-      }
-    }));
+    withUnpacked(`0.3.0/later-${kind}.tar.br`, (directory) => assertSameAnswers(join(directory, kind))));
+
+test("give the same answers for rare bills and after pruning", () =>
+  withUnpacked(RARE_ARCHIVE, assertSameAnswers));
+
+test("include each rare kind of bill, and bills whose blocks are pruned", () =>
+  withUnpacked(RARE_ARCHIVE, async (directory) => {
+    const lines = ["fed-in", "carbon", "reward"];
+    const street = [...lines, "isStreet", "isUnregistered", "followsCommunity", "converted", "CZK", "EUR"];
+    const expected = {
+      street,
+      "pruned-street": [...street, "pruned"],
+      "pruned-site": [...lines, "lastYearWh", "pruned"],
+    };
+    for (const [name, kinds] of Object.entries(expected)) {
+      const found = await kindsOfBills(join(directory, name));
+      for (const kind of kinds) assert.ok(found.includes(kind), `${name} has no bill of the kind ${kind}`);
+    }
+  }));
+
+async function assertSameAnswers(directory: string): Promise<void> {
+  const recorded: Record<string, Answers> = JSON.parse(await readFile(join(directory, ANSWERS_FILE), "utf8"));
+  for (const [name, before] of Object.entries(recorded)) {
+    const today = await answersOf(join(directory, name), before.at, Object.keys(before.answers));
+    assert.equal(notHeld(before.answers, today.answers), [], name);
+  }
+}
+
+/** Lists the fields, currencies and kinds of line of the stored bills, and `pruned` if a bill's block is pruned. */
+async function kindsOfBills(data: string): Promise<readonly (string | null)[]> {
+  const store = await openStore(join(data, "ledger"));
+  const { base } = store;
+  await store.close();
+  const directory = join(data, "accounts/bills");
+  const kinds: (string | null)[] = [];
+  for (const name of await readdir(directory)) {
+    if (name.startsWith("issued-")) continue;
+    const bill: Bill = JSON.parse(await readFile(join(directory, name), "utf8"));
+    kinds.push(...Object.keys(bill), bill.style.currency);
+    for (const { kind, part } of bill.prices ?? []) kinds.push(part ?? kind);
+    if (bill.ledger && bill.ledger.height < base) kinds.push("pruned");
+  }
+  return kinds;
+}
 
 test.run();
