@@ -112,7 +112,7 @@ async function heightWithAll(gateways: readonly StoredGateway[], from: number): 
   const [witness] = gateways;
   const awaited = new Set(gateways.map(({ name }) => name));
   for (let height = from; ; ) {
-    for (const { name, process } of gateways) assert.is(process.child.exitCode, null, `${name} runs`);
+    for (const { name, process } of gateways) assert.ok(process.isRunning, `${name} runs`);
     const { status, body } = await askSocket(witness!.socket, `/api/v1/intervals/${height}`);
     if (status !== 200) {
       await sleep(200);

@@ -60,6 +60,12 @@ function replaceTimers(): () => void {
         else clear(timer);
         callback(...args);
       };
+      // Unlike Node's own method, this one restarts only a timer that is still pending.
+      timer.refresh = () => {
+        cancels.get(timer)?.();
+        if (cancels.has(timer)) schedule();
+        return timer;
+      };
       activeAtMs = clock.monotonicMs();
       schedule();
       return timer;

@@ -7,7 +7,7 @@ import { readdirSync, readFileSync } from "node:fs";
  * @source proc_pid_stat(5): pid (comm) state ppid pgrp
  */
 export function livingProcesses(groupId: number): readonly number[] {
-  return processIds().filter((pid) => {
+  return idsIn("/proc").filter((pid) => {
     const { isLiving, group } = readStat(pid);
     return isLiving && group === groupId;
   });
@@ -18,10 +18,10 @@ export function isLiving(pid: number): boolean {
   return readStat(pid).isLiving;
 }
 
-/** Returns true if the main thread of a child of this process runs, or waits for a core or the disk. */
+/** Returns true if any thread of a child of this process runs, or waits for a core or the disk. */
 export function hasBusyChild(): boolean {
-  const children = readFileSync(`/proc/self/task/${process.pid}/children`, "latin1").split(" ");
-  return children.some((pid) => pid !== "" && readStat(Number(pid)).isBusy);
+  const children = readFileSync(`/proc/self/task/${process.pid}/children`, "latin1").match(/\d+/g) ?? [];
+  return children.some((pid) => idsIn(`/proc/${pid}/task`).some((thread) => readStat(thread).isBusy));
 }
 
 /** Kills every process in the group that `groupId` leads. An empty group is not an error. */
@@ -33,9 +33,9 @@ export function killGroup(groupId: number): void {
   }
 }
 
-function processIds(): readonly number[] {
+function idsIn(directory: string): readonly number[] {
   try {
-    return readdirSync("/proc")
+    return readdirSync(directory)
       .filter((name) => /^\d+$/.test(name))
       .map(Number);
   } catch {
