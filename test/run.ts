@@ -43,7 +43,8 @@ const costOf = recordedCosts();
 // `.ci/run` sets an earlier time, so that the tests use the program that it has built.
 process.env.TESTS_BEGAN_MS ??= `${Date.now()}`;
 const interrupted = new AbortController();
-for (const signal of ["SIGINT", "SIGTERM"] as const) process.once(signal, () => interrupted.abort());
+// Ctrl-C can arrive twice, from the terminal and from npm.
+for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => interrupted.abort());
 process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;
 
 async function main(args: readonly string[]): Promise<boolean> {

@@ -8,7 +8,7 @@ import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { until } from "../support/base/until.ts";
 import { boundedText } from "../support/runner/boundedText.ts";
 import { bundleTests } from "../support/runner/bundleTests.ts";
-import { costsInLog } from "../support/runner/fileCosts.ts";
+import { costsInLog, SEPARATE_LINE } from "../support/runner/fileCosts.ts";
 import { fileVerdict } from "../support/runner/fileVerdict.ts";
 import { canIsolate } from "../support/runner/isolation.ts";
 import { leaveOut } from "../support/runner/leaveOut.ts";
@@ -259,6 +259,10 @@ closing("npm's command narrows the named files by their tier and by --without", 
     npmTest(...flags, "contract/frameStore.test", "sim/suspension.test").stdout.match(/\S+\.test\.ts/g);
   assert.equal(filesOf("--commit"), ["test/contract/frameStore.test.ts"]);
   assert.equal(filesOf("--full", "--without", "sim/"), ["test/contract/frameStore.test.ts"]);
+});
+
+closing("npm's command marks the output of --separate", () => {
+  assert.match(npmTest("--separate", "core/units.test").stdout, SEPARATE_LINE);
 });
 
 closing("npm's command records no costs from a file that --separate has not written", () => {
