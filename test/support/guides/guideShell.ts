@@ -10,6 +10,7 @@ import {
   applyChangesDuring,
   nextBlock,
   type RunningGateway,
+  stepUntil,
   untilConnected,
 } from "../processes/nextBlock.ts";
 import { OwnNetwork } from "../processes/ownNetwork.ts";
@@ -20,8 +21,6 @@ import { type GuideStep, guideSteps, guideText, missingLines } from "./guideStep
 /** A wait fails with its output shortly before the test runner would end the file for making no progress. */
 const WAIT_LIMIT_MS = 280_000;
 const POLL_MS = 250;
-/** Nothing that a guide waits for takes this many blocks. */
-const MAX_BLOCKS = 20;
 /** The commands run as the test's user, so `sudo` only drops its own arguments. */
 const SHIMS = {
   edso: `exec "${process.execPath}" "${PROGRAM}" "$@"`,
@@ -147,12 +146,15 @@ export class GuideShell {
 
   /** Runs a script after each further block until it succeeds and its output matches, and returns that output. */
   async stepUntil(script: string, wanted: RegExp): Promise<string> {
-    for (let blocks = 0; ; blocks++) {
+    let output = "";
+    const matches = async () => {
       const started = this.#spawn(script, "");
-      if ((await started.exit) === 0 && wanted.test(started.output)) return started.output;
-      if (blocks === MAX_BLOCKS) throw new Error(`${script} did not print ${wanted}:\n${started.output}`);
-      await this.nextBlock();
-    }
+      const exit = await started.exit;
+      output = started.output;
+      return exit === 0 && wanted.test(output);
+    };
+    if (await stepUntil(matches, () => this.nextBlock())) return output;
+    throw new Error(`${script} did not print ${wanted}:\n${output}`);
   }
 
   async stop({ child, exit }: Started): Promise<void> {

@@ -14,6 +14,11 @@ const POLL_MS = 100;
 const CHANGES_POLL_MS = 250;
 /** Commands and pages ask their agent about once a second, and more steps would only cost CPU time. */
 const STEP_PAUSE_MS = 1_500;
+/** {@link stepUntil} ends this many intervals without a pause, which is enough unless gossip has lost a message. */
+const PROMPT_STEPS = 8;
+const SYNC_PAUSE_MS = 10_000;
+/** This limit only ends a hang. With their pauses, these steps outlast three of the longest periods of the sync. */
+const MAX_STEPS = 40;
 /** The test runner ends a file that makes no progress before this time is over. */
 const ANSWER_LIMIT_MS = 600_000;
 /** A gateway logs one of these events for a boundary at which it signs no reading. */
@@ -70,6 +75,23 @@ export async function passBoundary(clock: SteppedClock, gateways: readonly Runni
  */
 export function stepDuring<Result>(done: Promise<Result>, step: () => Promise<unknown>): Promise<Result> {
   return repeatUntil(done, step, STEP_PAUSE_MS);
+}
+
+/**
+ * Asks after each step, and returns the first result, or null if none comes. A reading that was published during a
+ * restart reaches the DSO only with the periodic sync. No step brings that forward, so later steps let real time pass.
+ */
+export async function stepUntil<Found>(
+  ask: () => Promise<Found | null | undefined | false>,
+  step: () => Promise<unknown>,
+): Promise<Found | null> {
+  for (let steps = 0; steps < MAX_STEPS; steps++) {
+    const found = await ask();
+    if (found) return found;
+    if (steps >= PROMPT_STEPS) await sleep(SYNC_PAUSE_MS);
+    await step();
+  }
+  return null;
 }
 
 /** Waits for `done`, and ends an interval only while the gateways have a quorum and a change waits for its block. */

@@ -4,11 +4,15 @@ import type { UnixMs } from "../../../agent/core/units.ts";
 import { QUARTER_MS } from "../base/quarterMs.ts";
 import { waitLongerForMeters } from "../devices/steppedMeters.ts";
 import { CommandStreet } from "./commandStreet.ts";
-import { agentAt, applyChangesDuring, nextBlock, stepDuring, untilConnected } from "./nextBlock.ts";
+import {
+  agentAt,
+  applyChangesDuring,
+  nextBlock,
+  stepDuring,
+  stepUntil,
+  untilConnected,
+} from "./nextBlock.ts";
 import { type SteppedClock, withSteppedDirectory } from "./steppedClock.ts";
-
-/** Nothing that a test waits for takes this many blocks. */
-const MAX_BLOCKS = 40;
 
 export class SteppedStreet extends CommandStreet {
   readonly clock: SteppedClock;
@@ -38,12 +42,12 @@ export class SteppedStreet extends CommandStreet {
     ask: (agent: LocalApi) => Promise<Found | null | undefined | false>,
   ): Promise<Found> {
     await untilConnected(this.running);
-    for (let blocks = 0; blocks < MAX_BLOCKS; blocks++) {
-      const found = await ask(agentAt(this.path(name)));
-      if (found) return found;
-      await this.nextBlock();
-    }
-    throw new Error(`${name} has no answer after ${MAX_BLOCKS} blocks: ${ask}`);
+    const found = await stepUntil(
+      () => ask(agentAt(this.path(name))),
+      () => this.nextBlock(),
+    );
+    if (found === null) throw new Error(`${name} has no answer: ${ask}`);
+    return found;
   }
 
   /** Ends one interval after another until `done` has settled. */
