@@ -6,6 +6,6 @@ import { leaveOut } from "./leaveOut.ts";
 export function hasPrograms(what: string, ...programs: readonly string[]): boolean {
   const missing = programs.filter((program) => spawnSync("which", [program]).status !== 0);
   if (missing.length > 0)
-    leaveOut(what, `there is no ${missing.join(", ")}; see docs/contributing/testing.md, "Packages"`);
+    leaveOut(what, `there is no ${missing.join(", ")}; see docs/contributing/testing.md, "Tiers"`);
   return missing.length === 0;
 }
