@@ -73,17 +73,10 @@ async function areSound({ members, directoryOf }: StoredStreet, reached: number,
   }
 }
 
-/**
- * Checks each distinct answer once. The members hold the same blocks, so most of their answers are equal, and `goOn`
- * verifies the whole ledger of every member.
- */
 async function answerAsBefore(street: StoredStreet, run: Run): Promise<void> {
-  const checked = new Set<string>();
   for (const member of street.members) {
     for (const [question, command] of Object.entries(QUESTIONS)) {
       const before = await street.expected(member, question);
-      if (checked.has(before)) continue;
-      checked.add(before);
       const answer = await run([...command, "--data", street.directoryOf(member), "--json"]);
       assert.is(answer.exit, 0, answer.stderr);
       assert.equal(notHeld(JSON.parse(before), JSON.parse(answer.stdout)), [], `${question} of ${member}`);

@@ -21,6 +21,8 @@ import { type GuideStep, guideSteps, guideText, missingLines } from "./guideStep
 /** A wait fails with its output shortly before the test runner would end the file for making no progress. */
 const WAIT_LIMIT_MS = 280_000;
 const POLL_MS = 250;
+/** Nothing that a guide waits for takes this many blocks. */
+const MAX_BLOCKS = 20;
 /** The commands run as the test's user, so `sudo` only drops its own arguments. */
 const SHIMS = {
   edso: `exec "${process.execPath}" "${PROGRAM}" "$@"`,
@@ -153,7 +155,7 @@ export class GuideShell {
       output = started.output;
       return exit === 0 && wanted.test(output);
     };
-    if (await stepUntil(matches, () => this.nextBlock())) return output;
+    if (await stepUntil(matches, () => this.nextBlock(), MAX_BLOCKS)) return output;
     throw new Error(`${script} did not print ${wanted}:\n${output}`);
   }
 

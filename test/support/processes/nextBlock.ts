@@ -16,9 +16,8 @@ const CHANGES_POLL_MS = 250;
 const STEP_PAUSE_MS = 1_500;
 /** {@link stepUntil} ends this many intervals without a pause, which is enough unless gossip has lost a message. */
 const PROMPT_STEPS = 8;
+/** Nine of these pauses last as long as the longest period of the sync. */
 const SYNC_PAUSE_MS = 10_000;
-/** This limit only ends a hang. With their pauses, these steps outlast three of the longest periods of the sync. */
-const MAX_STEPS = 40;
 /** The test runner ends a file that makes no progress before this time is over. */
 const ANSWER_LIMIT_MS = 600_000;
 /** A gateway logs one of these events for a boundary at which it signs no reading. */
@@ -84,8 +83,9 @@ export function stepDuring<Result>(done: Promise<Result>, step: () => Promise<un
 export async function stepUntil<Found>(
   ask: () => Promise<Found | null | undefined | false>,
   step: () => Promise<unknown>,
+  maxSteps: number,
 ): Promise<Found | null> {
-  for (let steps = 0; steps < MAX_STEPS; steps++) {
+  for (let steps = 0; steps < maxSteps; steps++) {
     const found = await ask();
     if (found) return found;
     if (steps >= PROMPT_STEPS) await sleep(SYNC_PAUSE_MS);

@@ -14,6 +14,9 @@ import {
 } from "./nextBlock.ts";
 import { type SteppedClock, withSteppedDirectory } from "./steppedClock.ts";
 
+/** Nothing that a test waits for takes this many blocks. */
+const MAX_BLOCKS = 40;
+
 export class SteppedStreet extends CommandStreet {
   readonly clock: SteppedClock;
 
@@ -45,6 +48,7 @@ export class SteppedStreet extends CommandStreet {
     const found = await stepUntil(
       () => ask(agentAt(this.path(name))),
       () => this.nextBlock(),
+      MAX_BLOCKS,
     );
     if (found === null) throw new Error(`${name} has no answer: ${ask}`);
     return found;
