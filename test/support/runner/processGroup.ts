@@ -1,5 +1,7 @@
 /** Finds the processes that a test file has started, which are those in its process group. */
+
 import { readdirSync, readFileSync } from "node:fs";
+import type { Activity } from "./watchSilence.ts";
 
 /**
  * Returns the ids of the running processes of a group, without zombies. The list is empty if there is no /proc.
@@ -21,7 +23,13 @@ export function isLiving(pid: number): boolean {
 /** Returns true if any thread of a child of this process runs, or waits for a core or the disk. */
 export function hasBusyChild(): boolean {
   const children = readFileSync(`/proc/self/task/${process.pid}/children`, "latin1").match(/\d+/g) ?? [];
-  return children.some((pid) => idsIn(`/proc/${pid}/task`).some((thread) => readStat(thread).isBusy));
+  return children.map(Number).some(hasBusyThread);
+}
+
+/** Returns whether any process of a group is busy in that way, and the CPU time of all. */
+export function activityOf(groupId: number): Activity {
+  const pids = livingProcesses(groupId);
+  return { isBusy: pids.some(hasBusyThread), cpuMs: pids.reduce((sum, pid) => sum + readStat(pid).cpuMs, 0) };
 }
 
 /** Kills every process in the group that `groupId` leads. An empty group is not an error. */
@@ -31,6 +39,10 @@ export function killGroup(groupId: number): void {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== "ESRCH") throw error;
   }
+}
+
+function hasBusyThread(pid: number): boolean {
+  return idsIn(`/proc/${pid}/task`).some((thread) => readStat(thread).isBusy);
 }
 
 function idsIn(directory: string): readonly number[] {

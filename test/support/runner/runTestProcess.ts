@@ -1,4 +1,5 @@
 /** Runs test files in one process with a process group of its own, and decides whether each passed. */
+
 import { type ChildProcess, spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -9,10 +10,11 @@ import { boundedText } from "./boundedText.ts";
 import type { TestBundle } from "./bundleTests.ts";
 import { type FileVerdict, fileVerdict, type ProcessEnd } from "./fileVerdict.ts";
 import { IN_OWN_NETWORK } from "./isolation.ts";
-import { killGroup, livingProcesses } from "./processGroup.ts";
+import { activityOf, killGroup, livingProcesses } from "./processGroup.ts";
 import type { ChildOrder } from "./runInChild.ts";
 import { NEXT_FILE, readEvents, type TestEvent } from "./testEvents.ts";
 import type { Job } from "./testPlan.ts";
+import { watchSilence } from "./watchSilence.ts";
 
 /** The verdict on one file, with its output. */
 export type FileResult = FileVerdict & {
@@ -128,21 +130,25 @@ async function supervise(
   const closed = new Promise<void>((resolve) => child.once("close", () => resolve()));
   const kill = () => void (child.pid !== undefined && killGroup(child.pid));
   let hang: string | null = null;
-  const killAfter = (limitMs: number, what: string) =>
-    setTimeout(() => {
-      hang = `${limitMs / 1000} s ${what}`;
-      kill();
-    }, limitMs);
-  const silence = killAfter(silenceMs, "without output");
-  const total = killAfter(totalMs, "in all");
-  for (const stream of [child.stdout, child.stderr]) stream?.on("data", () => silence.refresh());
+  const endHang = (limitMs: number, what: string) => () => {
+    hang = `${limitMs / 1000} s ${what}`;
+    kill();
+  };
+  const silence = watchSilence(
+    silenceMs,
+    () => activityOf(child.pid ?? 0),
+    endHang(silenceMs, "without output"),
+  );
+  const total = setTimeout(endHang(totalMs, "in all"), totalMs);
+  for (const stream of [child.stdout, child.stderr]) stream?.on("data", silence.restart);
   signal?.addEventListener("abort", kill);
   if (signal?.aborted) kill();
   try {
     const end = await exited(child);
     return { ...end, hang, ...(await leftBehind(child, closed, leftoverMs)) };
   } finally {
-    for (const timer of [silence, total]) clearTimeout(timer);
+    silence.stop();
+    clearTimeout(total);
     signal?.removeEventListener("abort", kill);
     kill();
     child.stdout?.destroy();
