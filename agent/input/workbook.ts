@@ -8,14 +8,19 @@
 import type { Pausable } from "../base/pausable.ts";
 import { DAY_MS } from "../core/units.ts";
 import { ConfigError } from "./configError.ts";
+import { limited, type RowCounter, rowCounter } from "./sheetLimits.ts";
 import { tableFault } from "./tableFile.ts";
 import { elementsAt, readXml, textAt, type XmlElement, type XmlHandlers, xmlParser } from "./xmlElements.ts";
 import { openZip, type Refusal, streamZip } from "./zipArchive.ts";
 
 /** Large enough for 30,000 rows of 25 columns. */
 const MAX_UNPACKED_BYTES = 64 * 1_048_576;
-/** These bound the memory that a small file can claim with far-off cells or one long, repeated text. */
 const MAX = { columns: 256, cells: 3_000_000, characters: 32_000_000 } as const;
+/** A real table has longer rows, so the limit on bytes gives one on rows. */
+const MIN_ROW_BYTES = 64;
+/** For each list of sheets, parts, formats or styles. Excel allows 65,490 styles. */
+const MAX_LISTED = 65_536;
+const MAX_SHARED_STRINGS = 2_000_000;
 /** A longer gap is shortened, so that a few far-off rows cannot become a large file. */
 const MAX_EMPTY_ROWS = 16;
 
@@ -27,6 +32,11 @@ const MAX_STREAMED = {
   otherBytes: 16 * 1_048_576,
   /** Excel has no more. */
   columns: 16_384,
+  /** Two full sheets of Excel. Empty rows count too. */
+  rows: 2 * 1_048_576,
+  /** More cells with values do not fit into `sheetBytes`. */
+  cells: 40_000_000,
+  characters: 1_024 * 1_048_576,
   /** The text in which the end of a row is searched. */
   rowCharacters: 4 * 1_048_576,
 } as const;
@@ -86,20 +96,18 @@ export function* readWorkbook(
   const refuse: Refusal = (message) =>
     new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, "save it again as xlsx or CSV")]);
   const { sheets, formats, read } = yield* openWorkbook(bytes, maxBytes, refuse);
-  let cells = 0;
-  let characters = 0;
+  const countRow = rowCounter({ ...MAX, rows: Math.ceil(maxBytes / MIN_ROW_BYTES) }, refuse);
   const filled: Sheet[] = [];
   for (const { name, part } of sheets) {
     const rows: SheetRow[] = [];
     let line = 0;
     const onRow = (row: XmlElement) => {
       const values = valuesOf(row, formats);
-      if (values.length > MAX.columns) throw refuse(`has more than ${MAX.columns} columns`);
       line = Number(row.attributes.r) || line + 1;
-      cells += values.length;
-      characters += values.reduce((sum, value) => sum + value.length, 0);
-      if (cells > MAX.cells || characters > MAX.characters) throw refuse("has too many cells");
-      if (values.length > 0) rows.push({ line, values });
+      if (values.length === 0) return;
+      countRow(values);
+      // The copy has no spare room.
+      rows.push({ line, values: values.slice() });
     };
     yield* read(part, { "sheetData/row": onRow });
     if (rows.length > 0) filled.push({ name, rows });
@@ -115,6 +123,7 @@ export function* streamWorkbook(
 ): Pausable<StreamedWorkbook> {
   const { sheets, formats, read } = yield* openWorkbook(bytes, MAX_STREAMED.otherBytes, refuse);
   const files = streamZip(bytes, MAX_STREAMED.sheetBytes, refuse, onProgress);
+  const work = { countRow: rowCounter(MAX_STREAMED, refuse), parsedCharacters: 0 };
   let createdMs = Number.NaN;
   yield* read("docProps/core.xml", {
     created: ({ text }) => {
@@ -125,7 +134,7 @@ export function* streamWorkbook(
     createdMs: Number.isNaN(createdMs) ? null : createdMs,
     sheets: sheets.map(({ name, part }) => ({
       name,
-      rows: () => streamedRows(files.get(part)?.() ?? [], formats, refuse),
+      rows: () => streamedRows(files.get(part)?.() ?? [], formats, work, refuse),
     })),
   };
 }
@@ -163,25 +172,27 @@ function* openWorkbook(bytes: Uint8Array, maxBytes: number, refuse: Refusal) {
   if (!files.has(WORKBOOK_PART)) throw refuse("is not an xlsx workbook");
   const read: ReadPart = (name, handlers) =>
     readXml(files.get(name)?.() ?? new Uint8Array(), handlers, refuse);
-  const { sheets, epochMs } = yield* contentsOf(read);
+  const readList: ReadPart = (name, handlers) => read(name, limited(handlers, MAX_LISTED, refuse));
+  const { sheets, epochMs } = yield* contentsOf(readList);
   const strings: string[] = [];
-  yield* read("xl/sharedStrings.xml", { si: (item) => strings.push(richText(item)) });
-  return { sheets, read, formats: { strings, styles: yield* stylesOf(read), epochMs } };
+  // A text is trimmed here, and not again for every cell that repeats it.
+  const si = (item: XmlElement) => strings.push(richText(item).trim());
+  yield* read("xl/sharedStrings.xml", limited({ si }, MAX_SHARED_STRINGS, refuse));
+  return { sheets, read, formats: { strings, styles: yield* stylesOf(readList), epochMs } };
 }
 
 /** The XML parser is ten times slower than {@link plainRow}, so it gets only what that function cannot read. */
 async function* streamedRows(
   chunks: AsyncIterable<Uint8Array> | readonly Uint8Array[],
   formats: Formats,
+  work: { readonly countRow: RowCounter; parsedCharacters: number },
   refuse: Refusal,
 ): AsyncGenerator<SheetRow, void> {
   const rows: SheetRow[] = [];
   let line = 0;
-  let parsedCharacters = 0;
   let isBetweenRows = false;
   const onRow = (row: SheetRow) => {
-    if (row.values.length > MAX_STREAMED.columns)
-      throw refuse(`has more than ${MAX_STREAMED.columns} columns`, "size");
+    work.countRow(row.values);
     [line, isBetweenRows] = [row.line, true];
     if (row.values.length > 0) rows.push(row);
   };
@@ -191,8 +202,9 @@ async function* streamedRows(
   for await (const text of rowTexts(chunks)) {
     const row = isBetweenRows ? plainRow(text, formats) : null;
     if (row === null) {
-      [parsedCharacters, isBetweenRows] = [parsedCharacters + text.length, false];
-      if (parsedCharacters > MAX_UNPACKED_BYTES)
+      work.parsedCharacters += text.length;
+      isBetweenRows = false;
+      if (work.parsedCharacters > MAX_UNPACKED_BYTES)
         throw refuse(
           `has more than ${MAX_UNPACKED_BYTES} bytes of rows with formulas or unusual cells`,
           "size",

@@ -12,21 +12,37 @@ import type { Refusal } from "./zipArchive.ts";
 
 /** ISO 20022 messages and workbooks are nested about a dozen levels deep. */
 const MAX_DEPTH = 64;
-/** Enough for a batch of 4,096 direct debits with every optional detail. */
-const MAX_ELEMENTS_IN_ONE = 500_000;
+/**
+ * What may be in memory at once. It suffices for a batch of 4,096 direct debits with every optional detail, and fits
+ * the web UI's heap. An attribute counts as an element.
+ */
+const MAX_HELD = { elements: 500_000, characters: 12_000_000 } as const;
+/** A spreadsheet's cell holds 32,767 characters, and a bank's texts are shorter. */
+const MAX_TEXT_CHARACTERS = 1_048_576;
+const MAX_ATTRIBUTES = 256;
 const CHUNK_BYTES = 16_384;
+/** V8 stores a shorter string as one piece of its own. */
+const MIN_LINKED_CHARACTERS = 13;
+const NO_ATTRIBUTES = Object.freeze({});
 
 /** An element. Names of elements and attributes have no namespace prefix. */
 export type XmlElement = {
   readonly name: string;
   readonly line: number;
   readonly attributes: Readonly<Record<string, string>>;
-  readonly children: XmlElement[];
+  children: XmlElement[];
   text: string;
 };
 
 /** Maps a name, or a parent's name and a name such as `Stmt/Ntry`, to the function that receives those elements. */
 export type XmlHandlers = Readonly<Record<string, (element: XmlElement) => void>>;
+
+type Held = { readonly elements: number; readonly characters: number };
+type TreeBuilder = {
+  open(name: string, line: number, attributes: readonly (readonly [string, string])[]): void;
+  addText(text: string): void;
+  close(): void;
+};
 
 /**
  * Passes each selected element to its handler when the element ends. An element arrives without those
@@ -49,40 +65,31 @@ export function xmlParser(
   refuse: Refusal,
 ): { write(text: string): void; close(): void } {
   const parser = sax.parser(true, { strictEntities: true } as sax.SAXOptions);
-  const handlerOf = new Map(Object.entries(handlers));
-  const open: XmlElement[] = [];
-  /** The number of elements in memory when each open element began. */
-  const heldBefore: number[] = [];
-  let held = 0;
+  const tree = treeBuilder(handlers, refuse);
+  let attributes: [string, string][] = [];
   parser.onerror = ({ message }) => {
     throw refuse(`is not well-formed XML in line ${parser.line + 1} (${message.split("\n", 1)[0]})`);
   };
   parser.ondoctype = () => {
     throw refuse("has a document type declaration (DOCTYPE), which could define entities");
   };
-  parser.onopentag = ({ name, attributes }) => {
-    heldBefore.push(held++);
-    if (open.length >= MAX_DEPTH || held > MAX_ELEMENTS_IN_ONE) throw refuse("has too many nested elements");
-    const plain = Object.fromEntries(
-      Object.entries(attributes).map(([key, text]) => [local(key), `${text}`]),
-    );
-    open.push({ name: local(name), line: parser.line + 1, attributes: plain, children: [], text: "" });
+  parser.onattribute = ({ name, value }) => {
+    if (attributes.push([local(name), compact(value)]) > MAX_ATTRIBUTES)
+      throw refuse(`has an element with more than ${MAX_ATTRIBUTES} attributes`);
   };
-  parser.ontext = parser.oncdata = (text) => {
-    const element = open.at(-1);
-    if (element?.children.length === 0) element.text += text;
+  parser.onopentag = ({ name }) => {
+    tree.open(name, parser.line + 1, attributes);
+    attributes = [];
   };
-  parser.onclosetag = () => {
-    const element = open.pop();
-    const before = heldBefore.pop() ?? 0;
-    const parent = open.at(-1);
-    if (element === undefined) return;
-    const handle = handlerOf.get(`${parent?.name}/${element.name}`) ?? handlerOf.get(element.name);
-    if (handle === undefined) parent?.children.push(element);
-    else held = before;
-    handle?.(element);
+  parser.ontext = parser.oncdata = tree.addText;
+  parser.onclosetag = tree.close;
+  return {
+    // The parser limits the length of names, values and comments only after each piece.
+    write(text) {
+      for (let at = 0; at < text.length; at += CHUNK_BYTES) parser.write(text.slice(at, at + CHUNK_BYTES));
+    },
+    close: () => void parser.close(),
   };
-  return parser;
 }
 
 /** Returns the descendants at a path such as `RmtInf/Ustrd`. */
@@ -100,6 +107,55 @@ export function textAt(element: XmlElement | undefined, ...paths: readonly strin
     if (text) return text;
   }
   return "";
+}
+
+/** Builds elements within the limits, and forgets each one that a handler has received. */
+function treeBuilder(handlers: XmlHandlers, refuse: Refusal): TreeBuilder {
+  const handlerOf = new Map(Object.entries(handlers));
+  const open: { readonly element: XmlElement; readonly heldBefore: Held }[] = [];
+  let held: Held = { elements: 0, characters: 0 };
+  /** The open element, until its first child. Any later text is indentation. */
+  let childless: XmlElement | null = null;
+  const hold = (elements: number, characters: number) => {
+    held = { elements: held.elements + elements, characters: held.characters + characters };
+    if (open.length > MAX_DEPTH || held.elements > MAX_HELD.elements)
+      throw refuse("has too many nested elements");
+    if (held.characters > MAX_HELD.characters) throw refuse("has too much text in one element");
+  };
+  return {
+    open(name, line, pairs) {
+      const attributes = pairs.length === 0 ? NO_ATTRIBUTES : Object.fromEntries(pairs);
+      childless = { name: compact(local(name)), line, attributes, children: [], text: "" };
+      open.push({ element: childless, heldBefore: held });
+      hold(1, name.length);
+      for (const [key, value] of pairs) hold(1, key.length + value.length);
+    },
+    addText(text) {
+      if (childless === null) return;
+      // A further piece of a text takes about as much memory as an element.
+      hold(childless.text === "" ? 0 : 1, text.length);
+      childless.text += compact(text);
+      if (childless.text.length > MAX_TEXT_CHARACTERS) throw refuse("has too much text in one element");
+    },
+    close() {
+      childless = null;
+      const closed = open.pop();
+      if (closed === undefined) return;
+      const { element, heldBefore } = closed;
+      const parent = open.at(-1)?.element;
+      // An array that has grown keeps spare room, and its copy does not.
+      if (element.children.length > 0) element.children = element.children.slice();
+      const handle = handlerOf.get(`${parent?.name}/${element.name}`) ?? handlerOf.get(element.name);
+      if (handle === undefined) parent?.children.push(element);
+      else held = heldBefore;
+      handle?.(element);
+    },
+  };
+}
+
+/** Copies a string of the parser, which may have 32 bytes for each character, or keep a whole chunk in memory. */
+function compact(text: string): string {
+  return text.length < MIN_LINKED_CHARACTERS ? text : Buffer.from(text, "utf16le").toString("utf16le");
 }
 
 function local(name: string): string {

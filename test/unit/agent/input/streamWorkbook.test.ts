@@ -62,4 +62,14 @@ test("unpacking stops at the limit for all files together", async () => {
   assert.is(await messageOf(unpack("b")), "Error: unpacks to more than 1000 bytes (size)");
 });
 
+test("the empty cells before a far-off value count, across all passes over the sheets", async () => {
+  const workbook = workbookOf('<row r="2"><c r="XFD2"><v>1</v></c></row>'.repeat(1_300));
+  const [sheet] = withoutPauses(streamWorkbook(workbook, refuse)).sheets;
+  const read = async () => {
+    for await (const _ of sheet!.rows());
+  };
+  assert.is(await messageOf(read()), "accepted");
+  assert.is(await messageOf(read()), "Error: has too many cells (size)");
+});
+
 test.run();
