@@ -7,7 +7,7 @@ import type { TransactionOutcome } from "../../core/region/streetStatus.ts";
 import type { Queries } from "../database/database.ts";
 import { transactionOf } from "./deployable.ts";
 import { readEntries, readPosition, updateQueue, writeState } from "./storedQueue.ts";
-import { withOutcomes } from "./streetQueue.ts";
+import { decidedBy } from "./streetQueue.ts";
 
 /**
  * An SQL condition on a row of `street`. It is true if the street lacks a policy that was signed for it, and that has
@@ -35,10 +35,7 @@ export async function noteOutcomes(
   );
   if (entries.length === 0) return;
   const position = await readPosition(queries, streetId);
-  for (const entry of entries) {
-    const decided = withOutcomes(entry, outcomes, position);
-    if (decided !== entry) await writeState(queries, streetId, decided);
-  }
+  for (const entry of decidedBy(outcomes, entries, position)) await writeState(queries, streetId, entry);
 }
 
 /** Returns the transactions for the answer to an upload, and marks them as fetched. Call {@link noteOutcomes} first. */

@@ -92,6 +92,26 @@ export function withOutcomes(
   return { ...entry, state, code, height, reason: null, isOpen: false };
 }
 
+/**
+ * Applies what a gateway reports to entries that are sorted by place, and returns those that have changed. A gateway
+ * refuses a policy whose version the street has used. The later ones are cancelled, because they would undo its prices.
+ */
+export function decidedBy(
+  outcomes: readonly TransactionOutcome[],
+  entries: readonly Entry[],
+  position: LedgerPosition,
+): readonly Entry[] {
+  const changed: Entry[] = [];
+  for (const entry of entries) {
+    const decided = withOutcomes(entry, outcomes, position);
+    const followsLost = changed.some(({ code, height }) => code === "POLICY_VERSION" && height === null);
+    if (decided !== entry) changed.push(decided);
+    else if (followsLost && entry.isOpen && entry.kind === "prices")
+      changed.push({ ...entry, state: "cancelled", reason: "earlier-failed", isOpen: false });
+  }
+  return changed;
+}
+
 /** Brings a street's open entries up to date. They must be sorted by place. */
 export function queueOf(open: readonly Entry[], position: LedgerPosition, nowMs: number): Queue {
   const entries = new Map(open.map((entry) => [entry.place, updated(entry, position, nowMs)]));

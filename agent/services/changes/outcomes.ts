@@ -20,6 +20,7 @@ import { type Height, height } from "../../core/units.ts";
 import type { Change } from "../../ports/changeStore.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import { damagedBy } from "../ledger/ledgerOpening.ts";
+import { overtakenAmong } from "../pools/overtakenPolicies.ts";
 import { refusedAs, stateOf } from "./changeRules.ts";
 
 /** The ledger at one height. */
@@ -42,11 +43,19 @@ export async function withOutcomes(
   const isDecided = ({ outcome, signed: { transaction } }: Change) =>
     outcome === null && transaction.sequence <= lastSequence(head.state, transaction.signer);
   const found = await findPlaces(changes.filter(isDecided), head.state.height, store);
+  const isInNoBlock = ({ outcome, signed }: Change) => {
+    const settled = found.get(placeOf(signed));
+    return outcome === null && !(settled && isSameTransaction(settled.signed, signed));
+  };
+  const isOvertaken = overtakenAmong(
+    changes.filter(isInNoBlock).map(({ signed }) => signed),
+    head.state,
+  );
   return changes.map((change) => {
     if (isDecided(change)) return decided(change, found.get(placeOf(change.signed)), head);
     if (change.outcome !== null)
       return isDiscarded(change, head) ? refusedAs(change, "CHANGE_EPOCH_ENDED") : change;
-    const code = whyInvalid(change, head);
+    const code = whyInvalid(change, head) ?? (isOvertaken(change.signed) ? "POLICY_VERSION" : null);
     return code === null ? change : refusedAs(change, code);
   });
 }

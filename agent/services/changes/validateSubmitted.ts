@@ -21,6 +21,7 @@ import { rosterOf } from "../../core/membership/roster.ts";
 import { height } from "../../core/units.ts";
 import { accept, ignore, type Refusal, reject, type Verdict } from "../../core/verdict.ts";
 import type { Releases } from "../ledger/releases.ts";
+import { overtakenAmong } from "../pools/overtakenPolicies.ts";
 import type { Forecast } from "./forecast.ts";
 import type { LedgerHead } from "./outcomes.ts";
 
@@ -47,6 +48,8 @@ export function validateSubmitted(
     const verdict = (follows ? validateSignature : validateTransaction)(next, state, signed);
     if (verdict.kind !== "accept") return explained(verdict, signed);
     if (!modules.releases.isReadable(signed)) return ignore("RULES_NOT_READY", unready(modules));
+    if (overtakenAmong([signed], state)(signed))
+      return reject("POLICY_VERSION", "the street has used this version for prices of its own");
     const known = taken.get(placeOf(signed));
     if (signed !== batch[0] && waiting.has(placeOf(signed)))
       return reject(

@@ -23,6 +23,7 @@ import {
 } from "../../core/ledger/transactions/validateTransaction.ts";
 import { accept, ignore, type Verdict } from "../../core/verdict.ts";
 import { type Signal, signal } from "../base/signal.ts";
+import { heldBackAmong, overtakenAmong } from "./overtakenPolicies.ts";
 
 /** The codes with which the pool refuses a transaction. */
 export type TransactionPoolRefusal = "TRANSACTION_DUPLICATE" | "TRANSACTION_CONTRADICTED" | "RULES_NOT_READY";
@@ -43,7 +44,7 @@ export type TransactionPool = {
   /** Returns all pending transactions, in block order. */
   readonly held: () => readonly SignedTransaction[];
   /**
-   * Drops the transactions that are settled, that were signed with a key that has been removed, or that too
+   * Drops the transactions that are settled or overtaken, that were signed with a key that has been removed, or that too
    * few gateways can read.
    */
   readonly forgetSettled: (state: LedgerState) => void;
@@ -91,10 +92,17 @@ export function transactionPool(
         for (const [sequence, { signed }] of own)
           if (sequence <= lastSequence(state, signer) || !takesPart(signed) || !isReadable(signed))
             own.delete(sequence);
+        if (signer === DELEGATE) dropOvertaken(own, state);
         if (own.size === 0) waiting.delete(signer);
       }
     },
   };
+}
+
+function dropOvertaken(held: Map<number, HeldTransaction>, state: LedgerState): void {
+  const waiting = [...held.values()].map(({ signed }) => signed);
+  for (const { transaction } of waiting.filter(overtakenAmong(waiting, state)))
+    held.delete(transaction.sequence);
 }
 
 function takenNext(
@@ -112,7 +120,8 @@ function takenNext(
     return true;
   });
   const fitting = new Set(withinOneBlock(consecutive.map(({ signed }) => signed)));
-  return consecutive.filter(({ signed }) => fitting.has(signed));
+  const isHeldBack = heldBackAmong([...fitting], state);
+  return consecutive.filter(({ signed }) => fitting.has(signed) && !isHeldBack(signed));
 }
 
 /**

@@ -1,7 +1,10 @@
 /** Submits the transactions that a regional service delivers, and keeps the refusals until they are reported. */
+
 import type { TakenAnswerView } from "../../api/region.ts";
+import { type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
 import { type SignedTransaction, transactionId } from "../../core/ledger/state/transaction.ts";
 import { isDeployable, type TransactionOutcome } from "../../core/region/streetStatus.ts";
+import type { UploadAnswer } from "../../core/region/uploadAnswer.ts";
 import { reject, type Verdict } from "../../core/verdict.ts";
 import type { Logger } from "../../ports/logger.ts";
 
@@ -18,6 +21,7 @@ const HARMLESS: Readonly<Record<string, Taken["state"]>> = {
 
 /** The dependencies of {@link AnswerIntake}. */
 export type AnswerIntakeModules = {
+  readonly context: LedgerContext;
   /** Validates a transaction, and queues and publishes it even if it will have no effect. */
   readonly submit: (signed: SignedTransaction) => Promise<Verdict<unknown>>;
   readonly logger: Logger;
@@ -38,13 +42,15 @@ export class AnswerIntake {
   }
 
   /** Submits the transactions up to the first that is refused. The later ones could not be included without it. */
-  async take(transactions: readonly SignedTransaction[]): Promise<readonly Taken[]> {
-    const { logger } = this.#modules;
+  async take({ transactions, wanted }: UploadAnswer): Promise<readonly Taken[]> {
+    const { context, logger } = this.#modules;
+    // Signatures of another epoch are void here. After a recovery the region signs again, unless it hears of a refusal.
+    const isOfOtherEpoch = wanted !== null && wanted.epoch !== newestEpoch(context).number;
     const taken: Taken[] = [];
     for (const signed of transactions) {
       const { sequence, content } = signed.transaction;
       const id = transactionId(signed.transaction);
-      const isBlocked = taken.some(({ state }) => state === "refused");
+      const isBlocked = isOfOtherEpoch || taken.some(({ state }) => state === "refused");
       const { state, code } = isBlocked
         ? ({ state: "deferred", code: null } as const)
         : await this.#submit(signed);

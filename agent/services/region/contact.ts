@@ -87,7 +87,7 @@ export async function contact(modules: ContactModules, plan: ContactPlan): Promi
     const answer = checked(result, builder);
     if ("code" in answer) return { wanted, hasUploaded, failure: answer };
     wanted = answer.wanted ?? wanted;
-    if (answer.refusal === null) await intake.take(answer.transactions);
+    if (answer.refusal === null) await intake.take(answer);
     if (answer.refusal === null && upload.blocks !== null) {
       hasUploaded = true;
       logger.info("region.uploaded", { ...upload.blocks, bytes: upload.bytes.length });

@@ -33,9 +33,9 @@ export function uploadFiles(modules: Modules): UploadFilesApi {
       const read = readUploadAnswer(bytes);
       if (read.kind !== "accept")
         return reject("SENDER_ANSWER_FILE", `it is damaged, or another kind of file (${read.code})`);
-      const { refusal, wanted, transactions } = read.value;
+      const { refusal, wanted } = read.value;
       if (!isOwn(wanted)) return OTHER_STREET;
-      const taken = await intake.take(transactions);
+      const taken = await intake.take(read.value);
       return accept({ schema: "edso.taken-answer/1", refusal, wanted, transactions: taken });
     },
   };

@@ -7,7 +7,7 @@ import { regionIdentity } from "../../../../agent/api/regionIdentity.ts";
 import { signPolicy } from "../../../../agent/app/prices/signPolicy.ts";
 import { toHex } from "../../../../agent/core/bytes.ts";
 import { delegatesOf } from "../../../../agent/core/ledger/state/regionState.ts";
-import { readState } from "../../../../agent/core/ledger/state/state.ts";
+import { type LedgerState, readState } from "../../../../agent/core/ledger/state/state.ts";
 import {
   DELEGATE,
   GRID_ADMIN,
@@ -73,7 +73,7 @@ export function delegationTests(register: RegionTest): void {
     register(name, (region) => withSteeredRegion(region, run));
 
   test(
-    "running agents take a delegate's prices from the service's answer, and refuse them after a revocation",
+    "running agents take a delegate's prices from the service's answer, unless their own are newer or they have revoked",
     withAgents,
   );
 
@@ -199,6 +199,17 @@ export function delegationTests(register: RegionTest): void {
   });
 }
 
+/** Returns the street's own next policy, which keeps the newest prices. */
+function renewedPrices({ policies, nextInterval }: LedgerState): TransactionContent {
+  const before = policies.at(-1)!.policy;
+  const from = intervalIndex(nextInterval + 4);
+  const tariff = { ...before.tariff!, offsets: [{ from, minutes: 0 }] };
+  return {
+    kind: "policy",
+    signed: signedByRegulator({ ...before, version: before.version + 1, from, tariff }),
+  };
+}
+
 async function withAgents(world: SteeredRegion): Promise<void> {
   const { region } = world;
   const pending: Promise<unknown>[] = [];
@@ -231,23 +242,48 @@ async function withAgents(world: SteeredRegion): Promise<void> {
     (await region.database.query("select from street where delegation is not null")).length > 0;
   const own = (sequence: number, content: TransactionContent) =>
     signTransaction(street.context, { signer: GRID_ADMIN, sequence, content });
+  const deploy = (price: string) =>
+    world.sign(
+      "grid-admin",
+      `prices --area north --supplier-sells ${price} --keys @other --admin-keys @${DELEGATE}`,
+    );
+  const reaches = (id: number, state: string) =>
+    passUntil(async () => Object.values(await world.states(id)).join() === state);
+  const newestPrices = () => [
+    ...new Set(
+      ["dep1", "dep2", "dep3", "dep4"].map(
+        (name) => stateOf(name).policies.at(-1)?.policy.tariff?.week[0]?.supplierSells,
+      ),
+    ),
+  ];
   await addStreet(region, { genesis: await publicGenesis(), area: "north" });
   await street.start();
   try {
     accepted(await take(own(1, delegating(street.context.genesis, { regulator: "other" }))));
     await passUntil(isStated);
     await createKeys(join(world.directory, DELEGATE), { ...generateKeys(), ledger: secretKeyOf(DELEGATE) });
-    await world.sign(
-      "grid-admin",
-      `prices --area north --supplier-sells 0.34 --keys @other --admin-keys @${DELEGATE}`,
-    );
-    await passUntil(async () => Object.values(await world.states(1)).join() === "proven");
-    for (const name of ["dep1", "dep2", "dep3", "dep4"])
-      assert.is(stateOf(name).policies.at(-1)?.policy.tariff?.week[0]?.supplierSells, 340_000n);
-    accepted(await take(own(2, REVOKING)));
+    await deploy("0.34");
+    await reaches(1, "proven");
+    assert.equal(newestPrices(), [340_000n]);
+
+    // The street signs its own prices when two of the region's have arrived, and then before they arrive.
+    for (const [round, state] of ["fetched", "waiting"].entries()) {
+      const second = 3 + 2 * round;
+      for (const price of ["0.50", "0.60"]) await deploy(price);
+      await reaches(second, state);
+      accepted(await take(own(2 + round, renewedPrices(stateOf("dep2")))));
+      await reaches(second, "cancelled earlier-failed");
+      await reaches(second - 1, "refused POLICY_VERSION");
+      assert.equal(newestPrices(), [340_000n]);
+    }
+    await deploy("0.36");
+    await reaches(6, "proven");
+    assert.equal(newestPrices(), [360_000n]);
+
+    accepted(await take(own(4, REVOKING)));
     await passUntil(async () => delegatesOf(stateOf("dep2")) === null);
     const content = { kind: "policy", signed: stateOf("dep2").policies.at(-1)! } as const;
-    const late = await take(signTransaction(street.context, { signer: DELEGATE, sequence: 2, content }));
+    const late = await take(signTransaction(street.context, { signer: DELEGATE, sequence: 3, content }));
     assert.is(late.kind === "accept" ? null : late.code, "DELEGATE_NOT_NAMED");
   } finally {
     await street.stop();

@@ -1,11 +1,13 @@
 /** A gateway's own uploads against the real service, across an outage, a fork and a recovery, and as files. */
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { systemClock } from "../../../../agent/adapters/clock/systemClock.ts";
 import { readBlock } from "../../../../agent/core/ledger/blocks/block.ts";
-import { chainContext, ledgerContext } from "../../../../agent/core/ledger/state/context.ts";
+import { chainContext, ledgerContext, newestEpoch } from "../../../../agent/core/ledger/state/context.ts";
 import { encodeState, readState } from "../../../../agent/core/ledger/state/state.ts";
+import { GRID_ADMIN } from "../../../../agent/core/ledger/state/transaction.ts";
 import { encodeGenesis } from "../../../../agent/core/membership/genesis.ts";
 import { openGenesisFile } from "../../../../agent/core/membership/genesisFile.ts";
 import { blockTotalsOf } from "../../../../agent/core/region/blockTotals.ts";
@@ -24,7 +26,12 @@ import { UploadBuilder } from "../../../../agent/services/region/uploadBuilder.t
 import { accepted } from "../../../released/formats/vector.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { memoryStore, type StoreDisk } from "../../../support/fakes/memoryStore.ts";
-import { ChainBuilder, testEnrolment, testGenesis } from "../../../support/ledger/chainBuilder.ts";
+import {
+  ChainBuilder,
+  signTransaction,
+  testEnrolment,
+  testGenesis,
+} from "../../../support/ledger/chainBuilder.ts";
 import { signPolicy, testPolicy } from "../../../support/ledger/testPolicy.ts";
 import { addedStreet } from "../../../support/region/addedStreet.ts";
 import { regionCommand, sendTo } from "../../../support/region/regionCli.ts";
@@ -52,8 +59,17 @@ async function upload(region: Region, genesis: Uint8Array, disk: StoreDisk) {
     stopped: new AbortController().signal,
   });
   const intake = new AnswerIntake({ ...modules, submit: async () => reject("UNEXPECTED") });
-  const post = async (bytes: Uint8Array) =>
-    ({ kind: "answered", answer: await receiveUpload(region, bytes) }) as const;
+  const post = async (bytes: Uint8Array) => {
+    assert.equal(intake.refused, [], "the gateway refuses nothing that waits from an earlier epoch");
+    const answer = await receiveUpload(region, bytes);
+    const isEarlier = (answer.wanted?.epoch ?? 0) < newestEpoch(modules.context).number;
+    const waiting = signTransaction(modules.context, {
+      signer: GRID_ADMIN,
+      sequence: 9,
+      content: { kind: "present" },
+    });
+    return { kind: "answered", answer: isEarlier ? { ...answer, transactions: [waiting] } : answer } as const;
+  };
   const plan = { due: disk.blocks.length, wanted: null, maySkip: false };
   const { failure, wanted } = await contact({ ...modules, builder, intake, post }, plan);
   return [failure?.code ?? null, wanted?.epoch, (wanted?.next ?? 0) - 1];
