@@ -239,7 +239,7 @@ function shownBy({ finding, samples }: Watched): string {
 function faultOf({ role, target, finding }: Pick<Watched, "role" | "target" | "finding">): SignFault | null {
   if (finding.kind === "reversed") {
     const needs: FlowDirection = finding.direction === "import" ? "export" : "import";
-    const fix = `a ${role} meter must show ${needs}: ${invertFix({ target })}, or reverse its CT or wiring`;
+    const fix = `a ${role} meter must show ${needs}. Check its role first, because a meter at the grid connection counts both ways. If the role is right, ${invertFix({ target })}, or reverse its CT or wiring`;
     return { code: "METER_REVERSED", fix };
   }
   if (finding.kind !== "contradicts") return null;

@@ -130,6 +130,16 @@ export const deMeters: typeof enMeters = {
   rose: (power) => `Zählrichtung korrekt: Die Last stieg um ${power}.`,
   generates: "Zählrichtung korrekt: Der Zähler misst Erzeugung.",
   dark: "Zurzeit wird kein Strom erzeugt. Prüfen Sie die Zählrichtung, sobald die Anlage läuft.",
+  roleQuestions: {
+    consumption: {
+      text: "Dieser Zähler misst eine Einspeisung, die es beim Hausverbrauch nicht gibt. Wenn er den Netzanschluss oder eine Erzeugungsanlage misst, wählen Sie das oben aus.",
+      confirm: "Er misst nur den Hausverbrauch",
+    },
+    generation: {
+      text: "Dieser Zähler misst einen Bezug. Wenn er den Netzanschluss oder den Hausverbrauch misst, wählen Sie das oben aus. Wenn ein Speicher lädt, warten Sie, bis er aufhört.",
+      confirm: "Er misst nur eine Anlage, die gerade erzeugt",
+    },
+  },
   reversed: "Der Zähler misst in die falsche Richtung (Stromwandler oder Anschlüsse vertauscht).",
   turn: "Zählrichtung umkehren",
   turned: "Zählrichtung umgekehrt",
@@ -162,7 +172,10 @@ export const deMeters: typeof enMeters = {
     serial: "Geben Sie die fehlende Seriennummer ein.",
     name: "Geben Sie einen Namen für diesen Haushalt ein.",
     shortName: "Geben Sie einen Kurznamen mit Buchstaben (a bis z) oder Ziffern ein.",
-    reversed: "Ein Zähler misst noch in die falsche Richtung. Kehren Sie zuerst seine Zählrichtung um.",
+    reversed:
+      "Die Leistung eines Zählers passt nicht zu dem, was er misst. Folgen Sie dem Hinweis bei diesem Zähler.",
+    twoWay:
+      "Mehrere Zähler zählen in beide Richtungen, und einer könnte zu einem Speicher gehören. Wählen Sie aus, was jeder misst.",
   },
   name: "Name des Haushalts",
   nameHint: "Ihre Nachbarn sehen diesen Namen. Sie können ihn später ändern.",

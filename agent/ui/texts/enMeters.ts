@@ -121,6 +121,16 @@ export const enMeters = {
   rose: (power: string) => `Direction OK: the load rose by ${power}.`,
   generates: "Direction OK: the meter shows generation.",
   dark: "Nothing is being generated right now. Check the direction again when generation starts.",
+  roleQuestions: {
+    consumption: {
+      text: "This meter is exporting, which a home’s consumption never does. If it measures the grid connection or a generator, select that above.",
+      confirm: "It measures only the home’s consumption",
+    },
+    generation: {
+      text: "This meter is importing. If it measures the grid connection or the home’s consumption, select that above. If a battery is charging, wait until it stops.",
+      confirm: "It measures only a generator that is producing now",
+    },
+  },
   reversed: "The meter reads backwards (CT or wiring reversed).",
   turn: "Reverse direction",
   turned: "Direction reversed",
@@ -150,7 +160,9 @@ export const enMeters = {
     serial: "Enter the missing serial number.",
     name: "Enter a name for this home.",
     shortName: "Enter a short name with letters (a to z) or digits.",
-    reversed: "One meter still reads backwards. Reverse its direction first.",
+    reversed: "The power of one meter does not fit what it measures. Follow the note at that meter.",
+    twoWay:
+      "Several meters count in both directions, and one may belong to a battery. Select what each measures.",
   },
   name: "Name of this home",
   nameHint: "Your neighbours will see this name. You can change it later.",

@@ -14,7 +14,7 @@ export type MeterChoice = {
   readonly meter: FoundMeter;
   /** Null if the meter is not used. */
   readonly role: MeterRole | null;
-  /** True while neither the registers nor the installer have said whether the meter measures a load or a generator. */
+  /** True while neither the registers nor the installer have said what the meter measures. */
   readonly isRoleUnknown: boolean;
   readonly fuel: (typeof FUELS)[number] | null;
   readonly kind: string;
@@ -42,6 +42,8 @@ const HTTP_ROLES: Readonly<Record<string, MeterRole>> = {
 };
 /** A meter counts as bidirectional if its smaller register exceeds this fraction of the larger one. */
 const BIDIRECTIONAL_RATIO = 0.02;
+/** A load never exports, so this much shows a new generator behind a meter that has imported for years. */
+const CLEAR_EXPORT_WH = 10_000;
 
 /** Returns the settings of every meter found, using suggestions wherever the installer has chosen nothing. */
 export function choicesOf(
@@ -50,17 +52,21 @@ export function choicesOf(
   observed: Observations,
 ): readonly MeterChoice[] {
   const roles = meters.map((meter) => roleOf(drafts[meter.id]?.role ?? suggestedRole(meter, meters)));
+  const hasSeveralGridMeters = roles.filter((role) => role === "grid").length > 1;
   return meters.map((meter, place) => {
     const draft = drafts[meter.id] ?? {};
     const role = roles[place] ?? null;
     const kind = draft.kind ?? (modelQuestion(meter) === null ? (meter.kinds[0]?.id ?? "") : "");
     const mayBeBehind = role === "consumption" && roles.includes("generation") && isUtilityMeter(kind);
     const isUnread = meter.importWh === null && meter.exportWh === null;
+    // A battery's meter counts both ways too, and meters with the same role are added together.
+    const mayBeBattery =
+      role === "grid" && hasSeveralGridMeters && !isUtilityMeter(kind) && !isHttpMeter(kind);
     const seen = observed[meter.id];
     return {
       meter,
       role,
-      isRoleUnknown: role === "consumption" && draft.role === undefined && isUnread,
+      isRoleUnknown: draft.role === undefined && ((role === "consumption" && isUnread) || mayBeBattery),
       fuel: role === "generation" ? (FUELS.find((fuel) => fuel === draft.fuel) ?? "solar") : null,
       kind,
       generationBehind: mayBeBehind ? draft.feedIn !== "separate" : undefined,
@@ -116,7 +122,8 @@ export function meterProblem(choices: readonly MeterChoice[], isWholeHome = true
   if (chosen.some(({ meter }) => (meter.key ?? "accepted") !== "accepted")) return t.meters.set.key;
   if (chosen.some((one) => countersOf(one) === "unusable")) return t.meters.counters.unusable;
   if (chosen.some((one) => countersOf(one) === "scale")) return t.meters.counters.scale;
-  if (chosen.some(({ isRoleUnknown }) => isRoleUnknown)) return t.meters.set.unread;
+  const unknown = chosen.find(({ isRoleUnknown }) => isRoleUnknown);
+  if (unknown !== undefined) return unknown.role === "grid" ? t.meters.set.twoWay : t.meters.set.unread;
   const problem = isWholeHome ? arrangementProblem(chosen) : null;
   if (problem !== null) return problem;
   const undecided = chosen.find(({ kind }) => kind === "");
@@ -170,7 +177,6 @@ function roleOf(text: string): MeterRole | null {
   return METER_ROLES.find((role) => role === text) ?? null;
 }
 
-/** Suggests a role from the registers: a generator exports, a load imports, and a grid meter does both. */
 function suggestedRole(meter: FoundMeter, meters: readonly FoundMeter[]): string {
   const { kinds, importWh, exportWh } = meter;
   if (kinds.length === 0) return "none";
@@ -183,14 +189,15 @@ function suggestedRole(meter: FoundMeter, meters: readonly FoundMeter[]): string
     (one) => one.port === meter.port && one.serial === meter.serial && one.kinds[0]?.id === kinds[0]?.id,
   );
   if (meter.serial !== null && twin !== meter) return "none";
-  const taken = importWh ?? 0;
-  const given = exportWh ?? 0;
-  const isBoth = Math.min(taken, given) > BIDIRECTIONAL_RATIO * Math.max(taken, given);
-  const isUtility = isUtilityMeter(kinds[0]?.id);
   // A meter that sends its registers once an hour has not shown them yet. The role grid suits any home.
-  if (isUtility && importWh === null && exportWh === null) return "grid";
-  if (isBoth && (meters.length === 1 || isUtility)) return "grid";
-  return given > taken ? "generation" : "consumption";
+  if (isUtilityMeter(kinds[0]?.id) && importWh === null && exportWh === null) return "grid";
+  return roleByRegisters(importWh ?? 0, exportWh ?? 0);
+}
+
+/** A generator exports, a load imports, and a grid meter does both. */
+function roleByRegisters(importWh: number, exportWh: number): MeterRole {
+  if (exportWh > importWh) return importWh > BIDIRECTIONAL_RATIO * exportWh ? "grid" : "generation";
+  return exportWh > Math.min(BIDIRECTIONAL_RATIO * importWh, CLEAR_EXPORT_WH) ? "grid" : "consumption";
 }
 
 /** A device offers the same energy in several ways, such as by phase and as a sum. Only its first way is suggested. */
@@ -206,6 +213,5 @@ function suggestedHttpRole(
   if (!hasCounted && ofDevice.length > 1) return "none";
   if (kind in HTTP_ROLES) return HTTP_ROLES[kind] ?? "none";
   if (ofDevice[0]?.kinds[0]?.id !== kind) return "none";
-  if (Math.min(taken, given) > BIDIRECTIONAL_RATIO * Math.max(taken, given)) return "grid";
-  return given > taken ? "generation" : "consumption";
+  return roleByRegisters(taken, given);
 }

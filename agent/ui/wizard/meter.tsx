@@ -1,6 +1,7 @@
 /** Renders one meter in the wizard: its model, live power, role and direction check. */
 
 import type { VNode } from "preact";
+import { useState } from "preact/hooks";
 import { isHttpMeter, TELEGRAM_KINDS } from "../../core/membership/meterArrangement.ts";
 import { FUELS } from "../../core/membership/meterRoles.ts";
 import { t } from "../messages.ts";
@@ -51,10 +52,12 @@ export function Meter(props: Props): VNode {
       {!props.isRoleFixed && (
         <Select
           {...bind(props, "role", isRoleUnknown ? "" : (role ?? "none"))}
+          // A reversal was chosen for the former role.
+          onChange={(chosen) => props.onEdit({ role: chosen, ...(props.invert && { invert: false }) })}
           options={isRoleUnknown ? [NOT_CHOSEN, ...roles] : roles}
         />
       )}
-      {isRead && <Direction {...props} />}
+      {isRead && <Direction key={role} {...props} />}
       {isRead && <Counters {...props} />}
       {isRead && <Details {...props} />}
     </li>
@@ -110,7 +113,8 @@ function Power({ meter, role, invert }: Props): VNode {
   );
 }
 
-function Direction({ meter, role, advice, invert, onEdit }: Props): VNode | null {
+function Direction({ meter, role, advice, invert, isRoleFixed = false, onEdit }: Props): VNode | null {
+  const [isRoleConfirmed, setRoleConfirmed] = useState(isRoleFixed);
   const reverse = () => onEdit({ invert: !invert });
   if (meter.finding === "contradicts") return <FaultText>{t.meters.contradicts}</FaultText>;
   if (advice === null) return null;
@@ -124,6 +128,9 @@ function Direction({ meter, role, advice, invert, onEdit }: Props): VNode | null
     case "dark":
       return <p class="quiet">{t.meters.dark}</p>;
     case "reversed":
+      // A wrong role is more common than wrong wiring, and a reversal would hide it.
+      if (!isRoleConfirmed && !invert)
+        return <RoleQuestion role={role} onConfirm={() => setRoleConfirmed(true)} />;
       return (
         <div class="check">
           <FaultText>{t.meters.reversed}</FaultText>
@@ -144,6 +151,18 @@ function Direction({ meter, role, advice, invert, onEdit }: Props): VNode | null
     default:
       return advice satisfies never;
   }
+}
+
+function RoleQuestion({ role, onConfirm }: Pick<Props, "role"> & { onConfirm(): void }): VNode {
+  const texts = t.meters.roleQuestions[role === "generation" ? "generation" : "consumption"];
+  return (
+    <div class="check">
+      <FaultText>{texts.text}</FaultText>
+      <Button kind="link" onClick={onConfirm}>
+        {texts.confirm}
+      </Button>
+    </div>
+  );
 }
 
 function Counters(props: Props): VNode | null {

@@ -85,4 +85,32 @@ test("a meter whose registers have not been read is saved only with a role that 
   assert.is(outcome({ kinds: [{ id: "sml" }] }), "grid");
 });
 
+const modbus = (id: string, importKwh: number, exportKwh: number) => ({
+  id,
+  port: id,
+  serial: id,
+  kinds: [{ id: "sdm" }],
+  importWh: importKwh * 1_000,
+  exportWh: exportKwh * 1_000,
+});
+
+test("a meter beside a plant is suggested as the connection if both its counters have run", () => {
+  for (const [importKwh, exportKwh, role] of [
+    [3_100, 2_400, "grid"],
+    [40_000, 60, "grid"],
+    [3_100, 1, "consumption"],
+  ] as const) {
+    const { choices, missing } = check([modbus("a", importKwh, exportKwh), modbus("b", 30, 4_200)], {});
+    assert.equal([...choices.map((one) => one.role), missing], [role, "generation", null]);
+  }
+});
+
+test("two meters that count both ways are not added up as the connection unless the installer says so", () => {
+  const found = [modbus("a", 3_100, 2_400), modbus("b", 900, 800)];
+  assert.is(check(found, {}).missing, en.meters.set.twoWay);
+  assert.is(check(found, { a: { role: "grid" } }).missing, en.meters.set.twoWay);
+  assert.is(check(found, { b: { role: "generation", fuel: "battery" } }).missing, null);
+  assert.is(check(found, { a: { role: "grid" }, b: { role: "grid" } }).missing, null);
+});
+
 test.run();
