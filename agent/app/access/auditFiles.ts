@@ -15,13 +15,24 @@ import { readSmallFile } from "../../files/smallFile.ts";
 const { O_APPEND, O_CREAT, O_NOFOLLOW, O_WRONLY } = constants;
 /** A full file replaces the previous one, so each series keeps at least its last 1,000 entries. */
 const FULL_BYTES = 262_144;
-/** Failed sign-ins have their own series, so that a stranger cannot displace the other entries. */
-const FILES = { usual: "audit.log", failed: "audit-failed.log" } as const;
+const FILES = {
+  usual: "audit.log",
+  failed: "audit-failed.log",
+  tenant: "audit-tenant.log",
+  setup: "audit-setup.log",
+} as const;
+
+/** The sign-ins of strangers, tenants and installers each have a series, so that they displace no other entries. */
+export function seriesOf({ action, role }: AuditEntry): keyof typeof FILES {
+  if (action === "sign-in-failed") return "failed";
+  const isSignInOrOut = action === "signed-in" || action === "signed-out";
+  return isSignInOrOut && (role === "tenant" || role === "setup") ? role : "usual";
+}
 
 /** Appends an entry durably. */
 export async function appendAudit(dataDirectory: string, entry: AuditEntry): Promise<void> {
   const directory = join(dataDirectory, OWNER_DIRECTORY);
-  const path = join(directory, entry.action === "sign-in-failed" ? FILES.failed : FILES.usual);
+  const path = join(directory, FILES[seriesOf(entry)]);
   await mkdir(directory, { recursive: true, mode: 0o700 });
   const size = (await stat(path).catch(() => null))?.size ?? 0;
   if (size >= FULL_BYTES) await rename(path, `${path}.1`);

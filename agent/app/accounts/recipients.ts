@@ -12,6 +12,7 @@ import {
 import { changeTenants, type Tenant } from "../../config/stored/tenantsFile.ts";
 import { readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf } from "../../core/membership/shortCode.ts";
+import type { Audit } from "../access/audit.ts";
 import type { LocalPlan } from "../plan.ts";
 import type { Accounting } from "./accounting.ts";
 import { BillingError } from "./billingError.ts";
@@ -59,9 +60,15 @@ export async function planRecipients(
   return { preview: { redirectsMoney: redirected.length > 0 }, commit };
 }
 
-/** Draws a tenant code. Storing it ends the sessions of the old one. */
-export function newTenantCode(): Tenant["code"] {
-  return shortCodeOf(randomBytes(SHORT_CODE_BYTES));
+/** Gives a tenant a new code, which ends the sessions of the old one. A community's server has no `audit`. */
+export async function replaceTenantCode(
+  accounting: Accounting,
+  account: SiteAccount,
+  audit: Audit | undefined,
+): Promise<void> {
+  const code = shortCodeOf(randomBytes(SHORT_CODE_BYTES));
+  await (await planRecipients(accounting, [[account, { tenant: { code } }]])).commit();
+  await audit?.({ action: "tenant-code-created", subject: account });
 }
 
 /**

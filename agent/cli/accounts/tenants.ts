@@ -5,7 +5,7 @@
 
 import { Command, Option } from "commander";
 import { overviewOf } from "../../app/accounts/bills/overview.ts";
-import { newTenantCode, planRecipients } from "../../app/accounts/recipients.ts";
+import { planRecipients, replaceTenantCode } from "../../app/accounts/recipients.ts";
 import { knownAccount } from "../../app/accounts/site/typedValues.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
@@ -15,6 +15,7 @@ import { HOUSE, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { commandAudit } from "../shared/options/ownerFilesOption.ts";
 import { print } from "../shared/terminal/print.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import { type AccountsSession, withAccountsSession } from "./accountsSession.ts";
@@ -87,11 +88,12 @@ async function change(session: AccountsSession, account: SiteAccount, flags: Fla
       "the house account has no tenant",
       "set its name with `issuer` in bill.yaml; sign in with the owner's password to see its account",
     );
-  const wanted = flags.forget
-    ? { tenant: null, bank: null }
-    : { tenant: { ...tenantOptions(flags), ...(flags.newCode && { code: newTenantCode() }) } };
+  const wanted = flags.forget ? { tenant: null, bank: null } : { tenant: tenantOptions(flags) };
   await (await planRecipients(session.accounting, [[account, wanted]])).commit();
-  const { [account]: tenant } = await readTenants(session.accounting.dataDirectory);
+  const { dataDirectory } = session.accounting;
+  if (flags.newCode)
+    await replaceTenantCode(session.accounting, account, commandAudit(dataDirectory, session.dependencies));
+  const { [account]: tenant } = await readTenants(dataDirectory);
   printLines(
     session,
     tenant === undefined

@@ -7,12 +7,19 @@ import { hostname } from "node:os";
 import { Command, Option } from "commander";
 import type { AuditView } from "../../api/printed/audit.ts";
 import { listAudit } from "../../app/access/audit.ts";
-import { currentCertificate, MAX_PEM_BYTES, replaceCertificate } from "../../app/access/certificates.ts";
+import {
+  currentCertificate,
+  MAX_PEM_BYTES,
+  replaceCertificate,
+  storedCertificate,
+} from "../../app/access/certificates.ts";
+import { type Feed, listFeeds } from "../../app/access/listFeeds.ts";
 import { createKey, createOwnerCode, resetOwner } from "../../app/access/ownerAccess.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
-import type { GatewayFlags } from "../../config/settings/configPath.ts";
-import { KEY_NAME, type KeyRight } from "../../config/stored/ownerFiles.ts";
+import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
+import { KEY_NAME, type KeyRight, type OwnerFiles } from "../../config/stored/ownerFiles.ts";
+import { isAgentError } from "../../core/errors.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { decodeText } from "../../files/textEncoding.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
@@ -29,6 +36,16 @@ type KeyFlags = GatewayFlags & {
 };
 type LogFlags = GatewayFlags & { readonly json?: boolean };
 
+const FEED_TEXTS: Readonly<Record<Feed["kind"], string>> = {
+  mqtt: "the MQTT broker gets the live figures (Settings, Home Assistant)",
+  notify: "it gets the notifications (Settings, Notifications)",
+  evcc: "evcc gets the surplus (Settings, evcc)",
+  mail: "the mail server gets the bills (the settings of the accounts)",
+  region: "the regional service gets the street's uploads (`region` in edso.yaml)",
+  objectStore: "it gets the encrypted records (`objectStore` in edso.yaml)",
+  ipfs: "it gets the encrypted records (`ipfs` in edso.yaml)",
+};
+
 export function ownerCommand(dependencies: BaseDependencies): Command {
   const code = withGateway(new Command("code"))
     .description("print a one-time owner code for setting the password")
@@ -40,8 +57,10 @@ export function ownerCommand(dependencies: BaseDependencies): Command {
       "remove password, recovery code, sessions and API keys; replace the setup code; print a new owner code",
     )
     .action(async (flags: GatewayFlags) => {
-      printCode(await resetOwner(ownerAccessOf(flags, dependencies, "owner")), dependencies);
+      const access = ownerAccessOf(flags, dependencies, "owner");
+      printCode(await resetOwner(access), dependencies);
       dependencies.terminal.error("The setup code has changed too; `edso street code` prints the new one.\n");
+      await printWhatRemains(access.files, flags, dependencies);
     });
   const key = withGateway(new Command("key"))
     .description("create and print an API key for a program")
@@ -89,6 +108,29 @@ function certificateCommand(dependencies: BaseDependencies): Command {
         `This is the SHA-256 fingerprint of ${isOwners ? "your" : "the gateway's own"} certificate.\n`,
       );
     });
+}
+
+/** A reset cannot know whether the household or a stranger has set these, so it names them. */
+async function printWhatRemains(
+  files: OwnerFiles,
+  flags: GatewayFlags,
+  { terminal, env }: BaseDependencies,
+): Promise<void> {
+  if (storedCertificate(files, "owner") !== null)
+    terminal.error(
+      "An installed certificate stays. If it is not yours, run `edso owner certificate --remove`.\n",
+    );
+  try {
+    const feeds = await listFeeds(configPath(flags, env), files.dataDirectory, env);
+    if (feeds.length > 0)
+      terminal.error("These servers still receive data. Remove any that you do not know:\n");
+    for (const { kind, host } of feeds) terminal.error(`  ${escapeControls(host)}: ${FEED_TEXTS[kind]}\n`);
+  } catch (error) {
+    if (!isAgentError(error)) throw error;
+    terminal.error(
+      `edso: warning: the servers that still receive data could not be listed (${error.code}); check them under Settings\n`,
+    );
+  }
 }
 
 async function printLog(flags: LogFlags, dependencies: BaseDependencies): Promise<void> {

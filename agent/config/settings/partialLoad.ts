@@ -74,6 +74,19 @@ export function loadPage(path: string, env: Environment): Config["page"] {
   return settingsIn(resolve(path), env, z.object({ page })).page;
 }
 
+/**
+ * Returns the settings of the servers to which the gateway sends data.
+ *
+ * @throws ConfigError as `loadConfig`
+ */
+export function loadFeeds(
+  path: string,
+  env: Environment,
+): Pick<Config, "mqtt" | "notify" | "surplus" | "region" | "objectStore" | "ipfs"> {
+  const { mqtt, notify, surplus, region, objectStore, ipfs } = configSchema.shape;
+  return settingsIn(resolve(path), env, z.object({ mqtt, notify, surplus, region, objectStore, ipfs }));
+}
+
 function settingsIn<Settings>(file: string, env: Environment, wanted: z.ZodType<Settings>): Settings {
   const source = readSource(readBounded(file, "CONFIG"));
   if (source.value === undefined) throw new ConfigError("CONFIG_SYNTAX", file, source.faults);

@@ -8,7 +8,7 @@ export type SessionRole = (typeof SESSION_ROLES)[number];
 const ACTIONS = [
   "signed-in", "sign-in-failed", "signed-out", "session-ended",
   "password-set", "password-changed", "password-recovered", "recovery-code-set", "owner-code-created", "reset",
-  "key-created", "key-removed",
+  "key-created", "key-removed", "tenant-code-created", "backup-code-created",
   "https-required", "https-optional", "certificate-changed",
   "invited", "admitted", "invitation-withdrawn", "home-changed",
   "region-connected", "region-delegated", "delegation-ended", "region-disconnected", "uploads-forbidden", "uploads-allowed",

@@ -24,6 +24,8 @@ const SCREENS = {
   heater: Heater,
   devices: Devices,
 };
+/** These send the household's figures to a server. */
+const FEED_SCREENS: readonly string[] = ["notifications", "home-assistant", "evcc"];
 /** The links of each group. Those of other pages begin with a slash. */
 const GROUPS = {
   gateway: ["/meters", "/backup", "/updates", "/access", "/gateway"],
@@ -34,8 +36,15 @@ const GROUPS = {
 
 export function SettingsPage({ owner }: OwnerProps): VNode {
   const read = () => askHousehold<SettingsView>("/page/v1/settings");
+  const needsPassword = owner.hasPassword && FEED_SCREENS.includes(routeParts()[1] ?? "");
   return (
-    <OwnerPage owner={owner} texts={t} read={read} pauseMs={POLL_MS}>
+    <OwnerPage
+      owner={owner}
+      texts={needsPassword ? { title: t.title, signInLead: t.ownerOnly } : t}
+      needsPassword={needsPassword}
+      read={read}
+      pauseMs={POLL_MS}
+    >
       {(page) => <Settings {...page} />}
     </OwnerPage>
   );

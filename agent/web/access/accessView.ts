@@ -2,6 +2,7 @@
 
 import type { Context } from "hono";
 import { type Audit, listAudit } from "../../app/access/audit.ts";
+import { seriesOf } from "../../app/access/auditFiles.ts";
 import type { AuditEntry } from "../../config/stored/auditEntry.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
@@ -14,7 +15,7 @@ export type AccessView = {
   readonly https: HttpsView;
   /** Newest first. */
   readonly sessions: readonly (Omit<Session, "mark"> & { readonly isCurrent: boolean })[];
-  /** The newest entries of the audit log. Failed sign-ins are counted apart, so they hide no others. */
+  /** The newest entries of each series of the audit log. */
   readonly entries: readonly AuditEntry[];
 };
 
@@ -26,11 +27,11 @@ export async function accessView(context: Context, parts: PageParts): Promise<Ac
   const tenants = await readTenants(modules.dataDirectory);
   const isValid = (one: Session) =>
     one.role !== "tenant" || sessions.isFor(one, tenants[one.account as SiteAccount]?.code ?? "");
-  const counts = [0, 0];
-  const isShown = ({ action }: AuditEntry) => {
-    const series = Number(action === "sign-in-failed");
-    counts[series] = (counts[series] ?? 0) + 1;
-    return counts[series] <= MAX_ENTRIES_EACH;
+  const counts = new Map<string, number>();
+  const isShown = (entry: AuditEntry) => {
+    const count = (counts.get(seriesOf(entry)) ?? 0) + 1;
+    counts.set(seriesOf(entry), count);
+    return count <= MAX_ENTRIES_EACH;
   };
   return {
     https: await httpsView(context, parts),

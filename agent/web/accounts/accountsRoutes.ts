@@ -10,6 +10,7 @@ import type { NamedFile } from "../../app/accounts/accounting.ts";
 import { accountItemsViews } from "../../app/accounts/books/readBooks.ts";
 import { reviewBooks } from "../../app/accounts/books/reviewBooks.ts";
 import { changeMailServer } from "../../app/accounts/mail/mailServer.ts";
+import { replaceTenantCode } from "../../app/accounts/recipients.ts";
 import { cancelSepaFile } from "../../app/accounts/sepa/sepaFile.ts";
 import { hashOf } from "../../core/hash.ts";
 import { clientOf, isFromOwnPage } from "../clients.ts";
@@ -24,7 +25,7 @@ import {
   downloadRequest,
   mailServerRequest,
 } from "./accountsRequests.ts";
-import { accountsState, existingAccount, replaceTenantCode } from "./accountsState.ts";
+import { accountsState, existingAccount } from "./accountsState.ts";
 import type { AccountsState, Download, Review } from "./accountsViews.ts";
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
@@ -49,6 +50,7 @@ export function accountsRoutes(host: AccountsHost, base: string): Hono {
   app.get("/files/:id", (context) => attachment(context, jobs.files.get(context.req.param("id"))));
   serveJobs(app, host, jobs, sources);
   serveMailServer(app, host, jobs);
+  serveTenantCode(app, host, jobs);
   app.notFound((context) => refuse(context, 404, "PAGE_NO_SUCH_ROUTE"));
   return app.onError((error) => Promise.reject(error));
 }
@@ -118,9 +120,6 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
     host.take(report, async (open) => (await accountItemsViews(open, [existingAccount(open, account)]))[0]),
   );
   serve("/findings", z.object({}), (_, report) => host.take(report, reviewBooks));
-  serve("/tenant-code", accountRequest, ({ account }, report) =>
-    host.take(report, (open) => replaceTenantCode(open, account)),
-  );
   serve("/sepa-cancel", batchRequest, ({ id }, report) =>
     host.take(report, async (open) => void (await cancelSepaFile(open, id))),
   );
@@ -141,6 +140,18 @@ function serveMailServer(app: Hono, { proofs, take }: AccountsHost, jobs: Jobs):
         await audit?.({ action: "mail-server-changed", subject: stored?.host ?? "" });
       };
       return context.json(await jobs.start(change));
+    }),
+  );
+}
+
+function serveTenantCode(app: Hono, { proofs, take }: AccountsHost, jobs: Jobs): void {
+  app.post(
+    "/tenant-code",
+    withValidBody(accountRequest, async (context, { account }) => {
+      const audit = proofs?.auditOf(context);
+      const replace = (report: Report) =>
+        take(report, (open) => replaceTenantCode(open, existingAccount(open, account), audit));
+      return context.json(await jobs.start(replace));
     }),
   );
 }

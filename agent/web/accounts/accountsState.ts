@@ -8,7 +8,6 @@ import { undeliveredBills } from "../../app/accounts/delivery/undelivered.ts";
 import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { mailServerView } from "../../app/accounts/mail/mailServer.ts";
-import { newTenantCode, planRecipients } from "../../app/accounts/recipients.ts";
 import { readBatches } from "../../app/accounts/sepa/batchFiles.ts";
 import { whyNotCurrent } from "../../app/accounts/street/treasurer.ts";
 import { whyClosed } from "../../app/community/changeGuard.ts";
@@ -86,11 +85,6 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
   const account = recipients.find((one) => one === typed);
   if (account !== undefined) return account;
   throw new EntryError("ENTRY_INVALID", { field: "account" });
-}
-
-export async function replaceTenantCode(accounting: Accounting, typed: string): Promise<void> {
-  const change = { tenant: { code: newTenantCode() } };
-  await (await planRecipients(accounting, [[existingAccount(accounting, typed), change]])).commit();
 }
 
 function deliveryState(

@@ -68,6 +68,7 @@ function serveBackups(app: Hono, parts: PageParts): void {
           return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", parts.modules.logger);
       }
       const offered = await (await backups()).offer(asked, !isProtected);
+      if (asked.isNewCode) await auditOf(context, parts)({ action: "backup-code-created" });
       await auditOf(context, parts)({ action: "backup-made" });
       return context.json(offered);
     }),

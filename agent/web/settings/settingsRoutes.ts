@@ -1,4 +1,4 @@
-/** The routes for the gateway's settings. They need the owner or the installer, and a new API key needs the owner. */
+/** The routes for the gateway's settings. They need the owner or the installer, and giving data away needs the owner. */
 
 import { type Context, Hono } from "hono";
 import * as z from "zod";
@@ -41,6 +41,7 @@ export function settingsRoutes(parts: PageParts): Hono {
   app.post(
     "/save",
     withValidBody(saveRequest, async (context, sealed) => {
+      if (!(await mayConnect(context, parts, sealed))) return refuse(context, 401, "PAGE_NOT_SIGNED_IN");
       const { revision } = await context.req.json();
       return save(context, parts, { revision, form: await decrypted(context, parts, sealed) });
     }),
@@ -69,6 +70,12 @@ export function settingsRoutes(parts: PageParts): Hono {
     (await isOwner(context, parts)) ? answer(context) : refuse(context, 401, "PAGE_NOT_SIGNED_IN"),
   );
   return app;
+}
+
+/** Once the household has a password, it alone chooses the servers that receive its figures. */
+async function mayConnect(context: Context, parts: PageParts, { kind }: ConnectionForm): Promise<boolean> {
+  if (kind === "relays" || kind === "boostRelay" || (await isOwner(context, parts))) return true;
+  return (await parts.modules.household.files.choices()).password === null;
 }
 
 /** A relay board is on a bus, which the web UI may use. A server may be on the internet, which it may not. */

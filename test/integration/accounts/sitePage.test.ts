@@ -142,6 +142,7 @@ test("a tenant code opens one account from its first interval to its last, and e
     assert.is(checkIntervalRow({ ...own, meteredWh: own.meteredWh + 1 }, proof, false).checks.row, false);
     assert.is((await get("/3?period=2025-13")).code, "PAGE_BAD_REQUEST");
     await ok("site tenant 3 --new-code");
+    assert.match(JSON.stringify(await ok("owner log")), /tenant-code-created +0003/);
     assert.is((await get("/3")).code, "PAGE_NOT_SIGNED_IN");
     for (let tries = 0; tries < MAX_WRONG_CODES - 1; tries++) await signIn(3);
     assert.equal([await signIn(3), await signIn(2)], [429, 200]);

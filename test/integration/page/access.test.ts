@@ -1,11 +1,13 @@
 /** Takes access back over real HTTP: sessions, secrets that are valid once, recovery, and the audit log. */
+
 import { randomBytes } from "node:crypto";
-import { appendFile, readFile } from "node:fs/promises";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { appendAudit, readAudit } from "../../../agent/app/access/auditFiles.ts";
 import { ownClaimCode } from "../../../agent/config/stored/claimCodeFile.ts";
+import { writeMailServer } from "../../../agent/config/stored/mailFiles.ts";
 import { changeTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import type { SiteAccount } from "../../../agent/core/market/siteAccount.ts";
 import { recoveryCodeOf } from "../../../agent/core/membership/shortCode.ts";
@@ -14,7 +16,7 @@ import { Secrets } from "../../../agent/web/access/secrets.ts";
 import { MAX_SESSIONS_EACH, SESSION_MS, Sessions } from "../../../agent/web/access/sessions.ts";
 import { drawFrom } from "../../rigs/administration/draw.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { NOW_MS } from "../../support/commands/cliWorld.ts";
+import { edso, NOW_MS } from "../../support/commands/cliWorld.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
 import { propertySeed } from "../../support/runner/propertySeed.ts";
 import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
@@ -293,13 +295,47 @@ test("the audit log has sign-ins and keys from the browser and from commands, an
   assert.is(logger.events.filter(({ event }) => event === "page.audit").length, 6);
 });
 
-test("failed sign-ins cannot displace other entries, and each series stays bounded", () =>
+for (const repeated of [
+  { action: "sign-in-failed" },
+  { action: "signed-in", role: "tenant" },
+  { action: "signed-out", role: "tenant" },
+  { action: "signed-in", role: "setup" },
+] as const)
+  test(`${Object.values(repeated).join(" of ")} displaces no other entry, and its series stays bounded`, () =>
+    withOwner(async ({ url, directory }, owner) => {
+      const append = async (subject: string) => {
+        for (let count = 0; count < 60; count += 1)
+          await appendAudit(directory, { atMs: 9e12, ...repeated, subject });
+      };
+      await append("x".repeat(20_000));
+      assert.is(readAudit(directory).length, 2 + 14 + 4);
+      await append("x");
+      const { entries } = (await owner.ask(url, "owner/access")).body;
+      assert.equal([entries.length, entries.at(-2).action], [2 + 50, "password-set"]);
+    }));
+
+test("a reset names each server that still receives data, without the secret part of its address", () =>
   withTemporaryDirectory(async (directory) => {
-    await appendAudit(directory, { atMs: 1, action: "key-created" });
-    const failed = { atMs: 2, action: "sign-in-failed", subject: "x".repeat(20_000) } as const;
-    for (let count = 0; count < 60; count += 1) await appendAudit(directory, failed);
-    const entries = readAudit(directory);
-    assert.equal([entries[0]?.action, entries.length], ["key-created", 1 + 14 + 4]);
+    const reset = async (settings: string) => {
+      await writeFile(join(directory, "edso.yaml"), `dataDirectory: .\n${settings}`);
+      const { exit, error } = await edso(["owner", "reset", "--data", directory]);
+      assert.is(exit, 0);
+      return error;
+    };
+    assert.not.match(await reset(""), "servers");
+    assert.match(await reset("mqtt: { url: 5 }"), "could not be listed (CONFIG_INVALID)");
+    const mail = {
+      host: "mail.example",
+      port: 587,
+      security: "auto",
+      user: "",
+      from: "a@example.org",
+    } as const;
+    await writeMailServer(directory, mail, "");
+    const said = await reset(`mqtt: { url: "mqtt://broker.example" }
+notify: { url: "https://ntfy.example/topic7", format: ntfy }
+surplus: { evcc: { url: "http://evcc.example" } }`);
+    assert.equal(said.match(/\w+(?=\.example)|topic7/g), ["broker", "ntfy", "evcc", "mail"]);
   }));
 
 test.run();

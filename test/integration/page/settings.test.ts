@@ -1,4 +1,5 @@
 /** The routes of `#/settings`, with real files and with real servers on loopback. */
+
 import { randomBytes } from "node:crypto";
 import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import type { Socket } from "node:net";
@@ -10,6 +11,7 @@ import { probeEvcc } from "../../../agent/adapters/evcc/evccClient.ts";
 import { startRelay } from "../../../agent/adapters/transport/relay/relayServer.ts";
 import { changeConnection, readConnections } from "../../../agent/app/settings/connections.ts";
 import { testConnection } from "../../../agent/app/settings/testConnection.ts";
+import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { unixMs } from "../../../agent/core/units.ts";
 import { WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
 import { failsWith } from "../../support/base/failure.ts";
@@ -21,7 +23,7 @@ import { eventLog } from "../../support/fakes/eventLog.ts";
 import { LOGIN, MOSQUITTO, Mosquitto } from "../../support/network/mosquitto.ts";
 import { withoutPasses } from "../../support/network/withoutPasses.ts";
 import { hasPrograms } from "../../support/runner/hasPrograms.ts";
-import { Browser } from "../../support/web/accessWorld.ts";
+import { Browser, PASSWORD } from "../../support/web/accessWorld.ts";
 import { OWN_CODE, withPage } from "../../support/web/pageWorld.ts";
 import { startModbusTcpDevice } from "../drivers/modbusTcpDevice.ts";
 
@@ -292,5 +294,28 @@ test(
     assert.is(await tested({ ...HEATER, port }), "CONNECTION_BOARD");
   }),
 );
+
+test("once there is a password, only the owner chooses a server that receives figures", () =>
+  withPage({}, async ({ url, directory }) => {
+    const file = await writeConfig(directory, CONFIG);
+    const owner = new Browser();
+    const code = await new OwnerFiles(directory, randomBytes).newCode();
+    await owner.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
+    const installer = new Browser();
+    await installer.send(url, "session", { code: OWN_CODE });
+    const save = async (browser: Browser, form: object, secrets: Secrets = {}) => {
+      const { revision } = (await browser.ask(url, "settings")).body.connections;
+      return browser.send(url, "settings/save", secrets, { revision, ...form });
+    };
+    const saveFeeds = async (browser: Browser) => [
+      await save(browser, NOTIFY, { address: "https://127.0.0.1/topic7" }),
+      await save(browser, MQTT, { password: "word7" }),
+      await save(browser, { kind: "evcc", url: "http://127.0.0.1:7070" }),
+    ];
+    assert.equal(await saveFeeds(installer), Array(3).fill("PAGE_NOT_SIGNED_IN"));
+    assert.is(readFileSync(file, "utf8"), CONFIG);
+    assert.is(await save(installer, { ...HEATER, port: join(directory, "meters") }), null);
+    assert.equal(await saveFeeds(owner), [null, null, null]);
+  }));
 
 test.run();

@@ -53,6 +53,8 @@ export const deAccess: typeof enAccess = {
       "password-recovered": "Passwort mit dem Wiederherstellungscode ersetzt",
       "recovery-code-set": "Wiederherstellungscode erstellt",
       "owner-code-created": "Besitzercode erstellt",
+      "tenant-code-created": "Mietercode ersetzt",
+      "backup-code-created": "Sicherungscode ersetzt",
       reset: "Alle Zugänge zurückgesetzt",
       "key-created": "API-Schlüssel erstellt",
       "key-removed": "API-Schlüssel entfernt",

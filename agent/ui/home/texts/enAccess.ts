@@ -52,6 +52,8 @@ export const enAccess = {
       "password-recovered": "Password replaced with the recovery code",
       "recovery-code-set": "Recovery code created",
       "owner-code-created": "Owner code created",
+      "tenant-code-created": "Tenant code replaced",
+      "backup-code-created": "Backup code replaced",
       reset: "All access reset",
       "key-created": "API key created",
       "key-removed": "API key removed",
