@@ -84,4 +84,14 @@ test("command lines are found after sudo and ssh, and end at a pipe or a comment
   assert.equal(edsoArguments(script), [["status"], ["logs", "-f"]]);
 });
 
+// Raspberry Pi OS asks for a password with sudo. That needs a terminal, which in turn would alter a redirected file.
+test("a guide runs sudo over SSH only in a terminal, and passes no file through it", () => {
+  const commands = guides.flatMap((page) => read(page).match(/\bssh [^`\n]*\bsudo\b[^`\n]*/g) ?? []);
+  assert.ok(commands.length > 10);
+  assert.equal(
+    commands.filter((one) => !one.startsWith("ssh -t ") || /[<>|]/.test(one.replace(/'.*'/, ""))),
+    [],
+  );
+});
+
 test.run();

@@ -11,17 +11,17 @@ const CONFIRMED = `${PASSPHRASE}y\n`;
 const DAY_MS = 86_400_000;
 const HOME = "--street oak-road --area feeder-1 --rating-watts 50000";
 
-/** Stand-ins that run the gateway's commands locally. */
+/** Stand-ins that run the gateway's commands locally, with `gateway-home` as the installer's folder there. */
 const REMOTE_SHIMS = {
-  ssh: 'if [ "$1" = -t ]; then shift; fi; shift; exec "$@"',
-  scp: 'exec cp "$1" gateway-tmp/',
+  ssh: 'if [ "$1" = -t ]; then shift; fi; shift; cd gateway-home; USER=$(id -un) exec sh -c "$*"',
+  scp: 'exec cp $(echo "$*" | sed "s#[^ ]*:#gateway-home/#")',
 };
 
 const dayIn = ({ clock }: GuideShell, days: number) =>
   new Date(clock.nowMs() + days * DAY_MS).toISOString().slice(0, 10);
 
 function onGateway(text: string): string {
-  return text.replaceAll("/tmp/", "gateway-tmp/");
+  return text.replaceAll("/tmp/", "gateway-tmp/").replaceAll(" -o edso ", " ");
 }
 
 /** Replaces a guide's example of `--sequence` with the number that the reader would look up. */
@@ -35,7 +35,7 @@ async function prepareGateway(shell: GuideShell): Promise<void> {
   for (const [name, script] of Object.entries(REMOTE_SHIMS))
     await writeFile(join(shell.directory, ".bin", name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   // The street makes blocks without readings, so no meter has to answer.
-  await shell.run(`mkdir gateway-tmp
+  await shell.run(`mkdir gateway-tmp gateway-home && ln -s ../gateway-tmp gateway-home/
     edso init --name oak-1 ${HOME} --data gateway --line "$PWD/no-line" \
       --meter generation:eastron-sdm120:1:101:biogas --meter grid:eastron-sdm630:2:102 \
       --meter generation:eastron-sdm120:3:103:battery --address /ip4/127.0.0.1/tcp/4001`);
