@@ -10,6 +10,7 @@ export const ADMINISTRATION = {
   CONNECT_URL: { exit: 65, what: "this is not the URL of a regional service", next: "use https://HOST, with an optional :PORT and path, and no user name or password" },
   HOME_UNKNOWN: { exit: 65, what: "the street has no such home, or the home is already leaving", next: "open the list of homes again" },
   INVITATION_NOT_OPEN: { exit: 65, what: "this gateway has no open invitation for that home", next: "check the list of homes; if the home has joined, end its membership instead" },
+  RESET_KEY_UNSAVED: { exit: 65, what: "the data directory still has the street's admin key, so nothing was deleted", next: "save the key in the setup wizard, or move that file out of the data directory, and reset again" },
   RESET_REFUSED: { exit: 65, what: "the web UI cannot reset this gateway, so nothing was deleted", next: "follow the advice on the page; usually the membership has to end first" },
   RESET_UNFINISHED: { exit: 78, what: "the owner has requested a reset of this gateway, which is not finished", next: "start the web UI, or run `edso reset`" },
 };

@@ -61,7 +61,7 @@ export const METERS = {
   METER_NO_EXPORT: { exit: 78, what: "The home generates energy, but no grid meter measures export. Exported energy is not paid for.", next: "enter the utility's PIN at the meter, ask the utility for a bidirectional meter, or install one at the grid connection" },
   METER_OTHER: { exit: 65, what: "a different meter is responding in place of the enrolled one, so its readings are not signed", next: "connect the enrolled meter, or register the replacement with `edso meter swap`" },
   METER_RESET: { what: "A meter's energy counter restarted from a different value, so the energy around that time is not settled.", next: "if the meter was replaced, run `edso meter swap` before this gateway is restarted" },
-  METER_REVERSED: { exit: 78, what: "the meter measures in the opposite direction to the one that its role requires", next: "set `invert` for the meter in the configuration, or reverse its CT or wiring" },
+  METER_REVERSED: { exit: 78, what: "the meter measures in the opposite direction to the one that its role requires", next: "check the meter's role first; if it is right, set `invert` for the meter in the configuration, or reverse its CT or wiring" },
   METER_SCALE: { exit: 65, what: "the meter's measurement does not match the known test load", next: "keep other loads steady and try again; if it still fails, check the CT ratio, the phases and the meter definition" },
   METER_SIGN_CONTRADICTS: { exit: 65, what: "the meter's power reading contradicts its energy counters", next: "check the measuring mode in the meter's settings" },
   METER_SWAP_REFUSED: { exit: 65, what: "the meter swap was rejected", next: COMPARE_METERS },

@@ -66,6 +66,7 @@ export const REQUESTS = {
   PAGE_NOT_NOW: { what: "this action is not available in the gateway's current state", next: "reload the page" },
   PAGE_NOT_SIGNED_IN: { what: "this request needs the owner's password or an API key", next: "sign in, or send a key from `edso owner key NAME` as `Authorization: Bearer KEY`" },
   PAGE_NO_BILLS: { what: "there is no such bill, or its block has not arrived yet", next: "issue the bills, and wait for the next block" },
+  PAGE_KEY_NOT_SAVED: { what: "the selected file is not the new admin key, so the gateway keeps its copy", next: "reload the page, download the key file again and select it" },
   PAGE_NO_KEY: { what: "this gateway has no GridAdmin key to download", next: "use the file that was saved when the street was created" },
   PAGE_NO_SESSION: { what: "this browser has no valid session", next: "sign in again" },
   PAGE_NO_SUCH_ROUTE: { what: "the web UI has no such URL", next: FIX_REQUEST },

@@ -6,6 +6,7 @@
 import { createElement, render } from "preact";
 import type { OwnerState } from "../web/owner/ownerState.ts";
 import { askOwnerState } from "./gateway.ts";
+import { explainBlockedDownloads } from "./shared/downloads.ts";
 import { loadStyle } from "./shared/loadStyle.ts";
 import { language } from "./shared/locale.ts";
 
@@ -25,6 +26,7 @@ const SETUP_PAGES = {
 };
 
 document.documentElement.lang = language;
+explainBlockedDownloads();
 void open();
 
 async function open(): Promise<void> {

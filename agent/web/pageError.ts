@@ -10,6 +10,7 @@ export type PageErrorCode =
   | "PAGE_MEMORY_UNWRITABLE"
   /** The action is not possible in the gateway's current setup state. */
   | "PAGE_NOT_NOW"
+  | "PAGE_KEY_NOT_SAVED"
   | "PAGE_SECRET_USED"
   | "PAGE_STARTED_ANEW"
   | "PAGE_CLOCK_SYNCHRONISED"

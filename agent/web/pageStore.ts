@@ -3,18 +3,19 @@
  * contact details, the settings of a street that is being created, and the encrypted admin key until the installer confirms that it is
  * saved.
  */
+
 import { randomBytes } from "node:crypto";
 import { mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
+import { SEALED_KEY_FILE_NAME } from "../config/stored/sealedKeyFileName.ts";
+import { equalBytes } from "../core/bytes.ts";
 import { removeDurably, replaceDurably } from "../files/durableFile.ts";
 import { PageError } from "./pageError.ts";
 import { type TermsRequest, termsRequest } from "./requestSchemas.ts";
 
 /** The state file in the data directory. */
 export const PAGE_STORE_FILE = "page.json";
-/** The encrypted admin key. It stays in the data directory until the installer has saved it elsewhere. */
-export const SEALED_KEY_FILE = "grid-admin.sealed";
 
 const KEY_BYTES = 32;
 const storedState = z.object({
@@ -94,7 +95,7 @@ export class PageStore {
 
   /** Returns the encrypted admin key, or null if there is none or it has already been saved and deleted. */
   async sealedKey(): Promise<Uint8Array | null> {
-    return readFile(join(this.#directory, SEALED_KEY_FILE)).catch(() => null);
+    return readFile(join(this.#directory, SEALED_KEY_FILE_NAME)).catch(() => null);
   }
 
   /**
@@ -102,12 +103,21 @@ export class PageStore {
    * lose the key.
    */
   async keepSealedKey(sealed: Uint8Array): Promise<void> {
-    await this.#writeFile(SEALED_KEY_FILE, sealed);
+    await this.#writeFile(SEALED_KEY_FILE_NAME, sealed);
   }
 
-  async forgetSealedKey(): Promise<void> {
-    if ((await this.sealedKey()) !== null) await this.noteKeyFile("admin");
-    await removeDurably(join(this.#directory, SEALED_KEY_FILE));
+  /**
+   * Deletes the only copy of the admin key that the gateway has.
+   *
+   * @param saved the user's copy
+   * @throws PageError `PAGE_KEY_NOT_SAVED` if that differs
+   */
+  async forgetSealedKey(saved: Uint8Array): Promise<void> {
+    const sealed = await this.sealedKey();
+    if (sealed === null) return;
+    if (!equalBytes(sealed, saved)) throw new PageError("PAGE_KEY_NOT_SAVED");
+    await this.noteKeyFile("admin");
+    await removeDurably(join(this.#directory, SEALED_KEY_FILE_NAME));
   }
 
   #write(): Promise<void> {

@@ -152,6 +152,9 @@ export const admitRequest = z.strictObject({
   sealedKey: z.base64().max(MAX_SEALED_KEY),
 });
 
+/** The file that the user has saved. A page of an earlier release sends none, and the gateway then keeps the key. */
+export const savedKeyRequest = admitRequest.pick({ sealedKey: true }).partial();
+
 /** A request to sign the prices of a preview. `start` and `hash` are those of the preview. */
 export const signPricesRequest = admitRequest.pick({ passphrase: true, sealedKey: true }).extend({
   tariff: typedTariff,

@@ -271,8 +271,8 @@ export class SetupActions {
     return this.#memory.sealedKey();
   }
 
-  forgetSealedKey(): Promise<void> {
-    return this.#memory.forgetSealedKey();
+  forgetSealedKey(saved: Uint8Array): Promise<void> {
+    return this.#memory.forgetSealedKey(saved);
   }
 
   /**

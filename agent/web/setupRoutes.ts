@@ -4,6 +4,7 @@ import type { Context, Hono, MiddlewareHandler } from "hono";
 import type * as z from "zod";
 import { signInByCode } from "./access/codeSignIn.ts";
 import { auditOf, isInstaller } from "./access/visitors.ts";
+import { attachAs } from "./attachment.ts";
 import { refuse, withValidBody } from "./guards.ts";
 import { Lockout } from "./lockout.ts";
 import type { PageParts } from "./pageParts.ts";
@@ -21,6 +22,7 @@ import {
   meterKeyRequest,
   namedTermsRequest,
   openPortRequest,
+  savedKeyRequest,
   scanRequest,
   sessionRequest,
 } from "./requestSchemas.ts";
@@ -78,7 +80,9 @@ function serveFounding(serve: Serve, { installer, secrets }: PageParts): void {
   serve("street/begin", createStreetRequest, async ({ mayBeAlone = false, shown }, context) =>
     installer.begin(await secrets.field(context, "passphrase"), mayBeAlone, shown),
   );
-  serve("street/key/saved", emptyRequest, () => installer.forgetSealedKey());
+  serve("street/key/saved", savedKeyRequest, ({ sealedKey = "" }) =>
+    installer.forgetSealedKey(bytesOf(sealedKey)),
+  );
 }
 
 function serveJoining(serve: Serve, parts: PageParts): void {
@@ -118,15 +122,13 @@ function signedIn(parts: PageParts): MiddlewareHandler {
     (await isInstaller(context, parts)) ? next() : refuse(context, 401, "PAGE_NO_SESSION");
 }
 
-/** Serves the admin key file as an ordinary download, which every browser can handle. */
 function serveSealedKey(app: Hono, { installer, modules }: PageParts, base: string): void {
   app.get(`${base}/street/key`, async (context) => {
     const sealed = await installer.sealedKey();
     if (sealed === null) return refuse(context, 404, "PAGE_NO_KEY");
     const place = await modules.founding.own();
     const street = place.kind === "member" ? place.microgridId : "street";
-    context.header("content-type", "application/octet-stream");
-    context.header("content-disposition", `attachment; filename="${street}-key.edso"`);
+    attachAs(context, `${street}-key.edso`);
     return context.body(Uint8Array.from(sealed));
   });
 }

@@ -15,6 +15,7 @@ import { freePorts } from "../support/base/freePorts.ts";
 import { modbusServer, withServer } from "../support/base/loopbackServer.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { saveAdminKey } from "../support/browser/saveAdminKey.ts";
 import { type HouseholdLine, readMeters, startHouseholdLine } from "../support/devices/householdLine.ts";
 import { solarEdge } from "../support/devices/sunspecDevice.ts";
 import { EMPTY_NETWORK } from "../support/fakes/fakeBench.ts";
@@ -146,8 +147,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.sees("Save the admin key now");
   // A user who reloads the page or loses the phone still gets the key.
   await founder.page.reload();
-  await founder.press("I have saved the key file and the passphrase");
-  await founder.press("Delete key from gateway");
+  await withTemporaryDirectory((phone) => saveAdminKey(founder, phone));
   await founder.sees("Lindenstraße, 2 homes");
   // The neighbour learns the typed name from the agents, which do not run here.
   await neighbour.sees("lindenstrasse, 2 homes");

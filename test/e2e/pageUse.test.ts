@@ -2,6 +2,7 @@
  * Tests the usability of the setup wizard: small phones, gloves, a keyboard, two phones at once, no JavaScript and a
  * gateway that goes offline.
  */
+
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -12,6 +13,7 @@ import { readStreetName } from "../../agent/config/stored/displayNameFiles.ts";
 import type { PageModules } from "../../agent/web/pageModules.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { saveAdminKey } from "../support/browser/saveAdminKey.ts";
 import { fakeBench } from "../support/fakes/fakeBench.ts";
 import { fakeHome } from "../support/fakes/fakeFounding.ts";
 import { householdIn, OWN_CODE, type PageWorld, withPage } from "../support/web/pageWorld.ts";
@@ -71,8 +73,7 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await shows("This passphrase is strong enough.");
     await tab.press("Create the street");
     await shows("Save the admin key now");
-    await tab.press("I have saved the key file");
-    await tab.press("Delete key from gateway");
+    await withTemporaryDirectory((phone) => saveAdminKey(tab, phone));
     await tab.press("Add a home on this network");
     await shows("Admin key file");
     await tab.evaluate(
@@ -101,8 +102,8 @@ test("a home allows a port, founds a street alone and invites another, and the c
     await tab.press("Set prices later");
     await tab.sees("The street will have no prices");
     for (const label of ["Passphrase", "Confirm passphrase"]) await tab.fill(label, PASSPHRASE);
-    for (const text of ["Create the street", "I have saved the key file", "Delete key"])
-      await tab.press(text);
+    await tab.press("Create the street");
+    await saveAdminKey(tab, directory);
     await tab.sees("Mühlweg");
     assert.is(readStreetName(directory, "muehlweg"), "Mühlweg");
     await tab.fill("Name of the new home", "Haus 7");

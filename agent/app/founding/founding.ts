@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { Turns } from "../../base/turns.ts";
 import { renewClaimCode } from "../../config/stored/claimCodeFile.ts";
 import { forgetOfferedTerms, withdrawConsent } from "../../config/stored/recordConsentFiles.ts";
+import { SEALED_KEY_FILE_NAME } from "../../config/stored/sealedKeyFileName.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { enrolmentOnLedger, enrolmentWithPlainNames } from "../../core/membership/aliases.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
@@ -36,11 +37,6 @@ import { proveCode } from "./proveCode.ts";
 import { renewEnrolment } from "./renewEnrolment.ts";
 import { signStreetGenesis } from "./streetGenesis.ts";
 
-/**
- * The file that holds the encrypted GridAdmin key until the user collects it, unless the caller stores the
- * key elsewhere.
- */
-export const SEALED_KEY_FILE_NAME = "grid-admin.sealed";
 const SEED_BYTES = 32;
 
 /** A {@link Founding} that can also deliver the genesis to homes that were offline. */

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import type { LocalApi } from "../../api/endpoints.ts";
 import { previousConfigPath } from "../../config/settings/configFile.ts";
 import { RESET_REQUEST_FILE } from "../../config/stored/resetRequestFile.ts";
+import { SEALED_KEY_FILE_NAME } from "../../config/stored/sealedKeyFileName.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { removeDurably, syncDirectory } from "../../files/durableFile.ts";
 import { KEYS_DIRECTORY } from "../backup/contents.ts";
@@ -29,7 +30,7 @@ export type Deletion = {
  * it is needed to find the rest.
  */
 const MADE_BY_EDSO =
-  /^(keys|accounts(-copy|-incoming|-replaced-\d+)?|own-bills|bill-lists|mail-password\.json|restored|restoring|last-backup\.json|community|definitions|ledger(\..+)?|statements|totals|frames|profile|records|(votes|outbox|transactions)\.journal(\..+)?|(actuators|notified|mqtt-totals|meter-series|counter-checks)\.json(\.new)?|edso\.schema\.json|edso\.toml\.json|(baselines|mismatch-reports|upload-(notices|choices))\.cbor|changes\.cbor(\.new|\.damaged)?|genesis\.cbor|enrolment\.cbor|addresses\.cbor(\.new)?|prices\.queue(\.new)?|directory\.(key|sealed)|display-name(s\.json)?|street-name|points\.tx|clock-(set|vouched|stepped)|agent\.sock|claim-code|(offered|accepted)-terms\.cbor|founding|owner|grid-admin\.sealed|page\.json|edso\.yaml\.previous|settings-change\.json|[\w-]+-[0-9a-f]{8}\.secret|.+\.\d+-\d+\.new)$/;
+  /^(keys|accounts(-copy|-incoming|-replaced-\d+)?|bill\.yaml|own-bills|bill-lists|mail-password\.json|restored|restoring|last-backup\.json|community|definitions|ledger(\..+)?|statements|totals|frames|profile|records|(votes|outbox|transactions)\.journal(\..+)?|(actuators|notified|mqtt-totals|meter-series|counter-checks)\.json(\.new)?|edso\.schema\.json|edso\.toml\.json|(baselines|mismatch-reports|upload-(notices|choices))\.cbor|changes\.cbor(\.new|\.damaged)?|genesis\.cbor|enrolment\.cbor|addresses\.cbor(\.new)?|prices\.queue(\.new)?|directory\.(key|sealed)|display-name(s\.json)?|street-name|points\.tx|clock-(set|vouched|stepped)|agent\.sock|claim-code|(offered|accepted)-terms\.cbor|founding|owner|page\.json|edso\.yaml\.previous|settings-change\.json|[\w-]+-[0-9a-f]{8}\.secret|.+\.\d+-\d+\.new)$/;
 /** Errors from opening the ledger that do not prevent a reset. */
 const DELETED_ANYWAY: readonly string[] = ["LEDGER_MISSING", "STORE_DAMAGED", "STORE_FORMAT"];
 
@@ -37,11 +38,14 @@ const DELETED_ANYWAY: readonly string[] = ["LEDGER_MISSING", "STORE_DAMAGED", "S
  * Deletes a stopped gateway. No agent can start meanwhile: first the ledger is kept open, and after that the keys are
  * gone. If it is interrupted, it can be repeated.
  *
- * @throws AppError `RESET_AGENT_RUNS`; StoreError `STORE_LOCKED`; nothing is deleted then
+ * @throws AppError `RESET_AGENT_RUNS`, `RESET_KEY_UNSAVED`; StoreError `STORE_LOCKED`; nothing is deleted then
  */
 export async function deleteGateway(deletion: Deletion): Promise<void> {
   const { dataDirectory, config, spared = [] } = deletion;
   await refuseWhileRunning(deletion);
+  const adminKey = join(dataDirectory, SEALED_KEY_FILE_NAME);
+  if (existsSync(adminKey))
+    throw new AppError("RESET_KEY_UNSAVED", { why: `${adminKey} may be the only copy` });
   const ledger = await holdLedger(deletion);
   let doomed: readonly string[];
   try {

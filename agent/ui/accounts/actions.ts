@@ -6,6 +6,7 @@ import { boundPassphrase } from "../../api/boundPassphrase.ts";
 import type { ChangeRequest, DownloadRequest } from "../../web/accounts/accountsRequests.ts";
 import type { Download, JobRefusal, Previews, Review } from "../../web/accounts/accountsViews.ts";
 import { keyFileText } from "../keyFile.ts";
+import { startDownload } from "../shared/downloads.ts";
 import { type Credentials, forget, remember, remembered } from "./credentials.ts";
 import {
   ACCOUNTS_API,
@@ -133,8 +134,7 @@ export class ScreenActions {
   download(asked: DownloadRequest, file: File | null = null): void {
     this.run(async () => {
       const { id, result } = await withFile(asked, file, (one) => job<Download>("download", one));
-      const link = { href: `${ACCOUNTS_API}/files/${id}`, download: result.name };
-      Object.assign(document.createElement("a"), link).click();
+      startDownload(`${ACCOUNTS_API}/files/${id}`, result.name);
       this.done.value = [t.downloaded(result.name), ...result.warnings];
     });
   }

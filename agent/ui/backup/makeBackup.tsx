@@ -6,6 +6,7 @@ import type { OfferedBackup, RecoveryView } from "../../web/recovery/recoveryVie
 import { act, Secret } from "../gateway.ts";
 import { Success } from "../pageParts.tsx";
 import { throwUnreachable } from "../refusals.ts";
+import { withAddedEnding } from "../shared/downloads.ts";
 import { Checkbox, Field, useFields } from "../shared/fields.tsx";
 import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { recoveryFault, texts, timeText } from "./messages.ts";
@@ -66,7 +67,7 @@ function Download({ view, offer }: Props & { readonly offer: Offer }): VNode {
       )}
       {isFull && <p class="quiet">{t.full}</p>}
       <p class="buttons">
-        <a class="button main" href={`${RECOVERY_API}/backup/${ticket}`} download="">
+        <a class="button main" href={withAddedEnding(`${RECOVERY_API}/backup/${ticket}`)} download="">
           {t.download}
         </a>
       </p>

@@ -7,8 +7,10 @@ import { passphraseWeakness } from "../../config/stored/passphraseWeakness.ts";
 import { BACKUP_CODE_BYTES, backupCodeOf } from "../../core/membership/backupCode.ts";
 import type { NewSpareKey } from "../../web/recovery/recoveryViews.ts";
 import { act, Secret } from "../gateway.ts";
+import { keyFileText } from "../keyFile.ts";
 import type { GatewayFault } from "../refusals.ts";
-import { Checkbox } from "../shared/fields.tsx";
+import { ADDED_ENDING } from "../shared/downloads.ts";
+import { FileField } from "../shared/fields.tsx";
 import { Form, FormFault, Submit } from "../shared/form.tsx";
 import { type AdminKey, AdminKeyFields, adminKeyOf } from "../wizard/adminKeyFields.tsx";
 import { ShownCode } from "./makeBackup.tsx";
@@ -54,15 +56,16 @@ export function numberOf(publicKey: string): string {
 function NameSpareKey(props: Props & { readonly created: Created; onDone(): void }): VNode {
   const { file, publicKey, passphrase } = props.created;
   const adminKey = useSignal<AdminKey>({ file: null, passphrase: "" });
-  const [hasSaved, setSaved] = useState(false);
+  const [saved, setSaved] = useState<File | null>(null);
   const name = async () => {
-    if (!hasSaved) return { text: t.savedMissing };
+    // Only this page has the key, and naming it ends the former spare key.
+    if (saved === null || (await keyFileText(saved)) !== file) return { text: t.savedMissing };
     const key = await adminKeyOf(adminKey.value);
     const fault = key === null ? { text: t.keyMissing } : await props.onName({ spareKey: publicKey, ...key });
     if (fault === null) props.onDone();
     return inOwnWords(fault);
   };
-  const fileName = `${props.street}-spare-key-${numberOf(publicKey)}.edso`;
+  const fileName = `${props.street}-spare-key-${numberOf(publicKey)}.edso${ADDED_ENDING}`;
   return (
     <Form onSubmit={name}>
       <ShownCode title={t.passphrase} code={passphrase} text={t.passphraseText} />
@@ -71,7 +74,7 @@ function NameSpareKey(props: Props & { readonly created: Created; onDone(): void
           {t.download}
         </a>
       </p>
-      <Checkbox label={t.saved} isChecked={hasSaved} onChange={setSaved} />
+      <FileField id="saved-spare" label={t.saved} onChange={setSaved} />
       <section>
         <p>{t.sign}</p>
       </section>

@@ -155,7 +155,7 @@ function Bills({ view: { own, bills }, w }: Props<AccountPageView>): VNode {
     { cell: (bill) => w.span(bill) },
     {
       cell: ({ number }) => (
-        <a href={`${path}.pdf?number=${number}`} aria-label={`PDF, ${siteMessages.bill} ${number}`}>
+        <a href={`${path}.pdf?number=${number}`} download aria-label={`PDF, ${siteMessages.bill} ${number}`}>
           PDF
         </a>
       ),

@@ -122,9 +122,9 @@ export const de: Texts = {
     beginning: "Die Gemeinschaft wird angelegt. Das dauert einige Sekunden.",
     saveTitle: "Admin-Schlüssel jetzt sichern",
     saveText:
-      "Das Gateway behält keine Kopie. Wenn Sie die Schlüsseldatei oder die Passphrase verlieren, können Sie weder Preise ändern noch Haushalte hinzufügen.",
+      "Das Gateway behält keine Kopie. Wenn Sie die Schlüsseldatei oder die Passphrase verlieren, können Sie weder Preise ändern noch Haushalte hinzufügen. Bearbeiten Sie die Datei nicht.",
     save: "Datei herunterladen",
-    saved: "Ich habe Schlüsseldatei und Passphrase gesichert",
+    saved: "Gespeicherte Datei zur Kontrolle auswählen",
     savedDone: "Vom Gateway löschen",
     missing: "Wählen Sie zuerst eine sicherere Passphrase.",
   },
@@ -192,6 +192,8 @@ export const de: Texts = {
     PAGE_STARTED_ANEW: "Das Gateway wurde neu gestartet. Bitte versuchen Sie es erneut.",
     PAGE_METERS_CHANGED: "Die Zähler haben sich seit der letzten Suche geändert. Suchen Sie erneut.",
     PAGE_METER_KEY: "Ein Schlüssel hat 32 Zeichen von 0 bis 9 und A bis F.",
+    PAGE_KEY_NOT_SAVED:
+      "Das ist nicht der neue Admin-Schlüssel. Laden Sie die Datei erneut herunter und wählen Sie sie aus.",
     PAGE_METER_ADDRESS: "Das ist keine Netzwerkadresse. Geben Sie eine Adresse wie 192.168.1.20 ein.",
     PAGE_METERS_UNLIKE:
       "Zähler am selben Bus müssen dieselbe Baudrate und Parität verwenden. Ändern Sie die Einstellungen an den Zählern und suchen Sie erneut.",

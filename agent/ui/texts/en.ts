@@ -119,9 +119,9 @@ export const en = {
     beginning: "Creating the street. This takes a few seconds.",
     saveTitle: "Save the admin key now",
     saveText:
-      "The gateway will not keep a copy. If you lose the key file or its passphrase, you will not be able to change prices or add homes.",
+      "The gateway will not keep a copy. If you lose the key file or its passphrase, you will not be able to change prices or add homes. Do not edit the file.",
     save: "Download file",
-    saved: "I have saved the key file and the passphrase",
+    saved: "Select the saved file, to check it",
     savedDone: "Delete key from gateway",
     missing: "Choose a stronger passphrase first.",
   },
@@ -184,6 +184,7 @@ export const en = {
     PAGE_STARTED_ANEW: "The gateway has restarted. Please try again.",
     PAGE_METERS_CHANGED: "The meters have changed since the last scan. Scan again.",
     PAGE_METER_KEY: "A key has 32 characters, each 0 to 9 or A to F.",
+    PAGE_KEY_NOT_SAVED: "This is not the new admin key. Download the file again, and select it.",
     PAGE_METER_ADDRESS: "This is not a network address. Enter one such as 192.168.1.20.",
     PAGE_METERS_UNLIKE:
       "Meters on the same bus must use the same baud rate and parity. Change the settings on the meters, then scan again.",

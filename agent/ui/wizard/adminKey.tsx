@@ -9,11 +9,13 @@ import { MIN_PASSPHRASE, passphraseWeakness } from "../../config/stored/passphra
 import { shownName } from "../../core/membership/displayName.ts";
 import type { TermsRequest } from "../../web/requestSchemas.ts";
 import { SEALED_KEY_URL, Secret } from "../gateway.ts";
+import { keyFileText } from "../keyFile.ts";
 import { t } from "../messages.ts";
 import { PriceWarnings, SummaryList, type SummaryRow, termRows } from "../prices/priceSummary.tsx";
 import { useAction } from "../shared/action.ts";
-import { Checkbox, Field, useFields } from "../shared/fields.tsx";
-import { Button, Form, FormFault, Notice } from "../shared/form.tsx";
+import { withAddedEnding } from "../shared/downloads.ts";
+import { Checkbox, Field, FileField, useFields } from "../shared/fields.tsx";
+import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { updateDraft } from "./draft.ts";
 import { recordsSummary } from "./recordTerms.tsx";
 import { type Place, perform, type StepProps } from "./setupState.ts";
@@ -57,23 +59,27 @@ export function CreateStreet({ state, place, terms }: Props): VNode {
   );
 }
 
-/** Every device shows this screen until the installer confirms that the key is saved. */
+/** Every device shows this screen until the installer has selected the saved file, which the gateway compares. */
 export function SaveKey(): VNode {
-  const action = useAction();
-  const [hasSaved, setSaved] = useState(false);
-  const deleteKey = () => action.run(() => perform("street/key/saved"));
+  const [file, setFile] = useState<File | null>(null);
+  const deleteKey = async () =>
+    perform("street/key/saved", { sealedKey: (file && (await keyFileText(file))) ?? "" });
   return (
-    <>
+    <Form onSubmit={deleteKey}>
       <Heading step={3} title={t.key.saveTitle} lead={t.key.saveText} />
       <p>
-        <a class="button main" href={SEALED_KEY_URL} download="">
+        <a
+          class={file === null ? "button main" : "button"}
+          href={withAddedEnding(SEALED_KEY_URL)}
+          download=""
+        >
           {t.key.save}
         </a>
       </p>
-      <Checkbox label={t.key.saved} isChecked={hasSaved} onChange={setSaved} />
-      {hasSaved && <Button onClick={deleteKey}>{t.key.savedDone}</Button>}
-      <FormFault action={action} />
-    </>
+      <FileField id="saved-key" label={t.key.saved} onChange={setFile} />
+      <FormFault />
+      {file !== null && <Submit>{t.key.savedDone}</Submit>}
+    </Form>
   );
 }
 

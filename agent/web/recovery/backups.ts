@@ -14,6 +14,7 @@ import { fromHex, toHex } from "../../core/bytes.ts";
 import { BACKUP_CODE_BYTES, backupCodeOf, firstGroupOf } from "../../core/membership/backupCode.ts";
 import { encryptPassphrase, PASSPHRASE_SECRET_BYTES } from "../../core/membership/sealedPassphrase.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
+import { attachAs } from "../attachment.ts";
 import type { PageParts } from "../pageParts.ts";
 import type { BackupRequest } from "./recoveryRequests.ts";
 import { ownConfig } from "./recoveryView.ts";
@@ -89,8 +90,7 @@ export class Backups {
     });
     // The first piece needs the key, and the web UI has the memory to derive only one key at a time.
     const first = await installer.inTurn(() => file.next());
-    context.header("content-type", "application/octet-stream");
-    context.header("content-disposition", `attachment; filename="${offer.fileName}"`);
+    attachAs(context, offer.fileName);
     context.header("transfer-encoding", "chunked");
     return context.body(this.#streamOf(first.done ? new Uint8Array() : first.value, file, outgoing));
   }

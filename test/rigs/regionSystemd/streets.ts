@@ -1,4 +1,5 @@
 /** Founds the two streets in the setup wizard, by docs/guides/create-a-street.md. */
+
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
@@ -8,6 +9,7 @@ import { startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts"
 import { eventually } from "../../support/base/until.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { PHONE } from "../../support/browser/pageFlaws.ts";
+import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
 import { startLineOverTcp } from "../../support/devices/lineOverTcp.ts";
 import { SETTINGS, systemNowMs } from "../../support/devices/simulatedLine.ts";
 import { guideReader } from "../../support/guides/guideReader.ts";
@@ -135,9 +137,8 @@ async function create({ network }: Setting, name: string, { gateway, phone }: Ho
   await eventually("the agent runs", async () => (await gateway.sh("systemctl is-active edso")) !== "", WAIT);
   const downloads = join(network.work, `${name}-phone`);
   mkdirSync(downloads, { recursive: true });
-  await does(phone, "Download file");
-  const keyFile = await phone.saveDownload(downloads);
-  await does(phone, "saved the key file", "Delete key from gateway", "Open dashboard");
+  const keyFile = await saveAdminKey(phone, downloads);
+  await does(phone, "Open dashboard");
   await phone.does(
     ["Password", PASSWORD],
     ["Confirm password", PASSWORD],

@@ -2,6 +2,7 @@
  * Follows the wizard's guide in Chromium at phone size, from two empty gateways to a dashboard that shows money, and
  * then changes a price. It takes the screenshots of docs/guides/create-a-street.md and prices.md.
  */
+
 import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
@@ -10,6 +11,7 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 import { eventually } from "../../support/base/until.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { PHONE } from "../../support/browser/pageFlaws.ts";
+import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
 import { guideReader } from "../../support/guides/guideReader.ts";
 import { Board } from "../../support/web/foundingStreet.ts";
 import { type EmptyGateway, withEmptyGateway } from "./emptyGateway.ts";
@@ -120,9 +122,7 @@ async function createStreet(tab: Tab, shots: Screenshots, neighbourCode: string)
 async function saveKey(tab: Tab, shots: Screenshots, downloadPath: string): Promise<string> {
   await eventually("the wizard has reconnected", async () => !(await textOf(tab)).includes("not responding"));
   await shots.take(tab, "page-save");
-  await does(tab, "Download file");
-  const file = await tab.saveDownload(downloadPath);
-  await does(tab, "saved the key file", "Delete key from gateway");
+  const file = await saveAdminKey(tab, downloadPath);
   await tab.sees("1 of 1 other gateways online");
   await tab.sees("1 block");
   await shots.take(tab, "page-settled");

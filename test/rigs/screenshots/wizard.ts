@@ -1,8 +1,11 @@
 /** The setup wizard's screens with a fake gateway, in English on a phone and in German on a dark desktop. */
+
 import { de } from "../../../agent/ui/texts/de.ts";
 import { en } from "../../../agent/ui/texts/en.ts";
+import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { DESK, PHONE } from "../../support/browser/pageFlaws.ts";
+import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
 import { type FakeBench, fakeBench } from "../../support/fakes/fakeBench.ts";
 import { fakeHome } from "../../support/fakes/fakeFounding.ts";
 import { OWN_CODE, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
@@ -102,8 +105,7 @@ async function joinAndBegin({ tab, t, take }: Visit, { founding }: PageWorld): P
   await tab.press(t.key.begin);
   await tab.sees(t.key.saveTitle);
   await take("save");
-  await tab.press(t.key.saved);
-  await tab.press(t.key.savedDone);
+  await withTemporaryDirectory((phone) => saveAdminKey(tab, phone, t.key));
   await tab.sees(t.settled.title);
   await take("settled");
 }

@@ -6,12 +6,13 @@ import {
   chromium,
   type Download,
   errors,
+  type LaunchOptions,
   type Locator,
   type Page,
 } from "playwright-core";
 
 /** A wait fails with the page's text shortly before the test runner would end the file for making no progress. */
-const WAIT_MS = 280_000;
+export const WAIT_MS = 280_000;
 const POLL_MS = 50;
 const WIDEST_PHONE = 599;
 const FLAGS = [
@@ -45,6 +46,19 @@ export type Action =
       value: string | { readonly file: string } | { readonly option: string; readonly at?: number },
     ];
 
+export function launchOptions(language: string, hosts: Readonly<Record<string, string>>): LaunchOptions {
+  const names = Object.entries(hosts).map(([name, address]) => `MAP ${name} ${address}, `);
+  return {
+    executablePath: join(import.meta.dirname, "startChromium.sh"),
+    args: [...FLAGS, `--host-resolver-rules=${names.join("")}MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`],
+    env: { ...process.env, LANGUAGE: language },
+    // Playwright's handlers would keep this process alive. The browser exits when its pipe closes.
+    handleSIGINT: false,
+    handleSIGTERM: false,
+    handleSIGHUP: false,
+  };
+}
+
 /** Owns the browser's process. */
 export class Chromium {
   readonly #browser: Browser;
@@ -59,17 +73,7 @@ export class Chromium {
    * Starts the browser in the given language. It can reach only loopback and the names that `hosts` maps to addresses.
    */
   static async start(language = "en-GB", hosts: Readonly<Record<string, string>> = {}): Promise<Chromium> {
-    const names = Object.entries(hosts).map(([name, address]) => `MAP ${name} ${address}, `);
-    const browser = await chromium.launch({
-      executablePath: join(import.meta.dirname, "startChromium.sh"),
-      args: [...FLAGS, `--host-resolver-rules=${names.join("")}MAP * ~NOTFOUND, EXCLUDE 127.0.0.1`],
-      env: { ...process.env, LANGUAGE: language },
-      // Playwright's handlers would keep this process alive. The browser exits when its pipe closes.
-      handleSIGINT: false,
-      handleSIGTERM: false,
-      handleSIGHUP: false,
-    });
-    return new Chromium(browser, language);
+    return new Chromium(await chromium.launch(launchOptions(language, hosts)), language);
   }
 
   /** Opens a tab with its own cookies, like another phone. */

@@ -101,7 +101,7 @@ async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
   const shownCodes = async () => tab.page.locator(".notice .invitation").allInnerTexts();
   const download = (text: string) => tab.press(text).then(() => tab.saveDownload(street.path("phone")));
   const adminKey = await download(w.key.save);
-  await tab.does(w.key.saved, w.key.savedDone);
+  await tab.does([w.key.saved, { file: adminKey }], w.key.savedDone);
   await tab.sees(t.keys.create);
   await take("setup-end");
   await tab.press(t.backup.make);
@@ -112,9 +112,9 @@ async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
   const [code = "", sparePassphrase = ""] = await shownCodes();
   await tab.does([w.settled.keyFile, { file: adminKey }]);
   await tab.page.fill("#naming-passphrase", ADMIN_PASSPHRASE);
-  await tab.press(t.keys.name);
+  await tab.does([t.keys.saved, { file: adminKey }], t.keys.name);
   await tab.sees(t.keys.savedMissing);
-  await tab.press(t.keys.saved);
+  await tab.selectFile(t.keys.saved, spareKey);
   await take("setup-spare-key");
   await tab.press(t.keys.name);
   await street.applyChangesDuring(tab.sees(t.keys.confirmed));

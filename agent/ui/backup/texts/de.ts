@@ -99,8 +99,9 @@ export const de: typeof en = {
     passphraseText:
       "Schreiben Sie sie genau so auf, denn sie wird nicht noch einmal angezeigt. Bewahren Sie Passphrase und Datei an einem anderen Ort auf als den Admin-Schlüssel.",
     download: "Ersatzschlüssel herunterladen",
-    saved: "Ich habe die Datei und ihre Passphrase aufbewahrt",
-    savedMissing: "Laden Sie zuerst den Ersatzschlüssel herunter und schreiben Sie seine Passphrase auf.",
+    saved: "Gespeicherten Ersatzschlüssel zur Kontrolle auswählen",
+    savedMissing:
+      "Laden Sie den Ersatzschlüssel herunter, schreiben Sie seine Passphrase auf und wählen Sie die gespeicherte Datei aus.",
     sign: "Bestätigen Sie den Ersatzschlüssel mit dem Admin-Schlüssel.",
     name: "Ersatzschlüssel bestätigen",
     confirmed: "Der Ersatzschlüssel ist bestätigt. Er ist nach dem nächsten Block bereit.",

@@ -96,8 +96,8 @@ export const en = {
     passphraseText:
       "Write it down exactly as shown, because it is not shown again. Keep it and the file in another place than the admin key.",
     download: "Download the spare key",
-    saved: "I have the file and have written down its passphrase",
-    savedMissing: "Download the spare key and write down its passphrase first.",
+    saved: "Select the saved spare key, to check it",
+    savedMissing: "Download the spare key, write down its passphrase, and select the saved file.",
     sign: "Confirm the spare key with the admin key.",
     name: "Confirm the spare key",
     confirmed: "The spare key is confirmed. It is ready after the next block.",

@@ -135,7 +135,8 @@ async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<v
   await hands.on(tab, "Download file");
   const file = await tab.saveDownload(downloads);
   assert.ok((await readFile(file)).length > 0, "the key is on the phone");
-  await hands.on(tab, "I have saved the key file and the passphrase", "Delete key from gateway");
+  await tab.selectFile("Select the saved file", file);
+  await hands.on(tab, "Delete key from gateway");
   await tab.sees("lime-street, 2 homes");
 }
 

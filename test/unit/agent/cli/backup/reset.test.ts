@@ -1,7 +1,7 @@
 /** `edso reset`: what it deletes, whom it asks, and when it refuses. */
 
 import { existsSync } from "node:fs";
-import { mkdir, readdir, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -31,6 +31,7 @@ const MADE = [
   "addresses.cbor",
   "prices.queue",
   "clock-set",
+  "bill.yaml",
 ];
 const FOLDERS = ["keys", "ledger", "ledger.damaged-1766174400000", "frames", "profile", "definitions"];
 const failing = (code: string) => () => Promise.reject(new AgentError(code));
@@ -121,6 +122,33 @@ test("a damaged ledger does not prevent a reset, but a failing disk does", async
     assert.equal([failed.exit, existsSync(join(data, "keys"))], [74, true]);
     const run = await edso(["reset", "--data", data, "--yes"], { openLedger: failing("STORE_DAMAGED") });
     assert.is(run.exit, 0);
+  });
+});
+
+test("deletes every file that the reference of the data directory lists, except a site's admin keys", async () => {
+  const page = await readFile(
+    join(import.meta.dirname, "../../../../../docs/reference/data-directory.md"),
+    "utf8",
+  );
+  const listed = (page.match(/^\| `[^|]+/gm) ?? []).flatMap(
+    (cell) => cell.match(/(?<=`)[\w.-]+(?=[/`])/g) ?? [],
+  );
+  assert.ok(listed.length > 30);
+  await withTemporaryDirectory(async (data) => {
+    await writeConfig(data);
+    for (const name of listed) await writeFile(join(data, name), "x");
+    await edso(["reset", "--data", data, "--yes"], ABSENT);
+    assert.equal(await readdir(data), ["grid-admin"]);
+  });
+});
+
+test("deletes nothing while the gateway has the only copy of the admin key", async () => {
+  await withGateway(async (data) => {
+    await writeFile(join(data, "grid-admin.sealed"), "x");
+    const before = await readdir(data);
+    const run = await edso(["reset", "--data", data, "--yes"], ABSENT);
+    assert.match(run.error, "code: RESET_KEY_UNSAVED");
+    assert.equal(await readdir(data), before);
   });
 });
 

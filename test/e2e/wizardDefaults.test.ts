@@ -1,0 +1,60 @@
+/** An installer accepts what the wizard suggests, in an ordinary browser over plain HTTP. */
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { en } from "../../agent/ui/texts/en.ts";
+import { eventually } from "../support/base/until.ts";
+import type { Tab } from "../support/browser/chromium.ts";
+import { withOwnDownloads } from "../support/browser/ownDownloads.ts";
+import { fakeBench } from "../support/fakes/fakeBench.ts";
+import { OWN_CODE, withPage } from "../support/web/pageWorld.ts";
+
+const HOST = "oak-1.local";
+const PASSPHRASE = "teapot violin harbour moss";
+const HINT = "your browser has blocked it";
+
+const textOf = (tab: Tab) => tab.evaluate("document.body.innerText");
+
+test("the wizard asks for a meter's role before its wiring, and deletes the key only once it has arrived", () =>
+  withPage({ bench: fakeBench() }, ({ url, directory }) =>
+    withOwnDownloads(HOST, async (tab, downloads) => {
+      await tab.go(`${url.replace("127.0.0.1", HOST)}/#${OWN_CODE}`);
+      await mistakeRole(tab);
+      await tab.does([en.meters.name, "Oak 1"], en.meters.done, "Create a street", "Yes, grid-connected");
+      await tab.does(["Name of the street", "Oak Road"], "Continue", "and invite later", "Set prices later");
+      await tab.does([en.key.first, PASSPHRASE], [en.key.second, PASSPHRASE], en.key.begin, en.key.save);
+      const file = join(downloads, "oak-road-key.edso.txt");
+      await eventually("the browser has saved the key", async () => existsSync(file));
+      assert.not.match(await textOf(tab), HINT);
+
+      // With its usual ending, the file meets the same rule as a bill or a SEPA file.
+      await tab.evaluate("document.querySelector('a[download]').search = ''");
+      await tab.press(en.key.save);
+      await tab.sees(HINT);
+      await tab.press("Close");
+
+      await tab.does([en.key.saved, { file: import.meta.filename }], en.key.savedDone);
+      await tab.sees("This is not the new admin key");
+      assert.ok(existsSync(join(directory, "grid-admin.sealed")));
+      await tab.does([en.key.saved, { file }], en.key.savedDone);
+      await tab.sees(en.settled.title);
+      assert.not(existsSync(join(directory, "grid-admin.sealed")));
+      assert.not(existsSync(join(downloads, "oak-road-key.edso")), "the browser's own checks apply");
+    }),
+  ));
+
+/** Calls the solar meter a consumption meter, reverses it, and then corrects the role. */
+async function mistakeRole(tab: Tab): Promise<void> {
+  const { role, roles, roleQuestions, turn, turnBack, generates } = en.meters;
+  await tab.sees(generates);
+  await tab.choose(role, roles.consumption);
+  await tab.sees(roleQuestions.consumption.text);
+  assert.not.match(await textOf(tab), turn);
+  await tab.does(roleQuestions.consumption.confirm, turn);
+  await tab.sees(turnBack);
+  await tab.choose(role, roles.generation);
+  await tab.sees(generates);
+}
+
+test.run();
