@@ -44,7 +44,7 @@ const costOf = recordedCosts();
 process.env.TESTS_BEGAN_MS ??= `${Date.now()}`;
 const interrupted = new AbortController();
 // Ctrl-C can arrive twice, from the terminal and from npm.
-for (const signal of ["SIGINT", "SIGTERM"] as const) process.on(signal, () => interrupted.abort());
+for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.on(signal, () => interrupted.abort());
 process.exitCode = (await main(process.argv.slice(2))) ? 0 : 1;
 
 async function main(args: readonly string[]): Promise<boolean> {

@@ -56,6 +56,8 @@ export interface AgentView {
   readonly votes: VotesApi;
   readonly money: MoneyApi;
   readonly treasurer: TreasurerApi;
+  /** Lets a restored gateway that has found no neighbour vote again. */
+  continueAlone(): Promise<Verdict<null>>;
   readonly prices: PricesApi;
   readonly surplus: SurplusApi;
   readonly uploadConsent: UploadConsentApi;

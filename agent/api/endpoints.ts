@@ -258,10 +258,19 @@ const PROBE_HARDWARE: Endpoint<void, ProbeView> = {
   answer: jsonResponse("edso.probe/1"),
 };
 
+const CONTINUE_ALONE: Endpoint<void, StatusView> = {
+  method: "POST",
+  path: "/api/v1/continue-alone",
+  says: "Lets a restored gateway that has found no neighbour vote again.",
+  asked: { in: "nothing" },
+  answer: jsonResponse("edso.status/1"),
+};
+
 /** The endpoints that the web UI's port does not forward. Only the gateway's own commands can call them. */
 export const SOCKET_ENDPOINTS = {
   ...CHANGE_SOCKET_ENDPOINTS,
   ...TREASURER_ENDPOINTS,
+  continueAlone: CONTINUE_ALONE,
   joining: JOINING,
   probeHardware: PROBE_HARDWARE,
   buildUpload: BUILD_UPLOAD,

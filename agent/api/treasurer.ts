@@ -31,18 +31,32 @@ export const treasurerView = z.object({
     .describe("The treasurer's gateway once the waiting transactions have taken effect."),
   treasurerName: z.string().optional().describe("The name of that gateway, while it is on the roster."),
   isHandoverWaiting: z.boolean(),
+  isConfirmed: z
+    .boolean()
+    .optional()
+    .describe("True if this gateway has the GridAdmin's signature for that treasurer."),
 });
 export type TreasurerView = InferReadonly<typeof treasurerView>;
 
 export const holdersView = z.object({
   schema: z.literal("edso.accounts-holders/1"),
   names: z.array(z.string()),
+  changes: z
+    .enum(["recorded", "waiting", "unknown"])
+    .optional()
+    .describe("Whether the treasurer's gateway says that the newest revision has all its changes."),
+  unprotected: z
+    .array(z.string())
+    .optional()
+    .describe(
+      "The gateways that are online, and whose release asks for payments to an unconfirmed treasurer.",
+    ),
 });
 export type HoldersView = InferReadonly<typeof holdersView>;
 
 /** The agent's operations for the accounts of a street. */
 export interface TreasurerApi {
-  view(): TreasurerView;
+  view(): Promise<TreasurerView>;
   record(): Promise<TreasurerView>;
   holders(): Promise<HoldersView>;
   copyBlock(digest: Hash): Promise<Uint8Array | null>;

@@ -56,6 +56,8 @@ export const HEALTH = {
   POLICY_ENDED: { what: "The street's latest policy has expired.", next: SET_PRICES },
   POLICY_ENDING: { what: "The street's latest policy expires within two weeks.", next: SET_PRICES },
   PRICES_NOT_SET: { what: "The street has no prices, so energy is metered but not charged.", next: SET_PRICES },
+  NEIGHBOURS_UNKNOWN: { what: "This restored gateway knows no neighbour, and is waiting for any that have joined since its backup.", next: "switch the neighbours' gateways on, and give this one its former network address if they do not appear; only if no other home has joined, confirm that under Backup or with `edso recover alone`" },
+  RESTORE_NOT_ALONE: { what: "this gateway has neighbours, or is not waiting for any", next: "look at `edso status`" },
   QUORUM_LOST: { what: "this gateway cannot regain its vote, because the other voters that it knows of are too few for a quorum", next: "if the street has more homes than `edso peers` lists, connect this gateway to one of them; otherwise recover the street (docs/guides/recovery.md)" },
   REACH_ALL: { what: "This gateway is connected to all of its neighbours.", next: "no action is needed" },
   REACH_NEAR: { what: "This gateway can only reach neighbours on its own LAN.", next: "open TCP port 4001 on the router of one home in the street, or set up a relay (see docs/guides/add-a-home.md#connect-homes-that-have-their-own-routers)" },

@@ -12,6 +12,7 @@ export const TREASURY = {
   TREASURER_OUTDATED: { exit: 65, what: "the accounts on this gateway are older than the ledger's revision", next: "fetch the current accounts with `edso street treasurer take-over`" },
   TREASURER_REVISION: { exit: 75, what: "the accounts have a newer revision than this transaction expects", next: "if it was a handover, run `edso street treasurer take-over` again" },
   TREASURER_UNRECONCILED: { exit: 65, what: "a new SEPA file could repeat the orders of a lost one", next: "import the bank's statements once it has executed or deleted the lost files, and then run `edso street treasurer reconciled`" },
+  TREASURER_UNRECORDED: { exit: 75, what: "the treasurer's gateway has changes that the copy still lacks", next: "stop working on that gateway, and run the same command again after the next block; add --accept-loss to give those changes up" },
   TREASURER_WAITING: { exit: 75, what: "a handover of the accounts is waiting for its block", next: "run the same command again after the next block" },
   TREASURER_WOULD_LOSE: { exit: 65, what: "this gateway has bills or SEPA files that the copy lacks", next: "add --keep-own if this gateway's accounts are the right ones, or --accept-loss to replace them" },
 };

@@ -142,6 +142,7 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...choicesOf(config),
     ...disk,
     transport,
+    unknownCallers: visitorAccess,
     ...publicPeerModulesOf(config),
     ...priceModulesOf(config, context.genesis.intervalMs, closers),
     ...(await contactsOf(config)),

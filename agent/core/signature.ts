@@ -49,6 +49,7 @@ export type SignedType =
   | "erasure-receipt"
   | "bills-request"
   | "bills-response"
+  | "treasurer"
   | "proposal"
   | "prepare"
   | "commit"

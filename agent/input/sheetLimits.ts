@@ -3,21 +3,22 @@
 import type { XmlElement, XmlHandlers } from "./xmlElements.ts";
 import type { Refusal } from "./zipArchive.ts";
 
-/** Except for `columns`, these apply to all sheets together. The empty cells before a row's last value count too. */
+/** Except for `columns`, these apply to all sheets together. Empty cells count too. */
 export type SheetLimits = Readonly<Record<"columns" | "rows" | "cells" | "characters", number>>;
 
 /** Counts what has been read of a workbook's sheets, and throws at a limit. */
-export type RowCounter = (values: readonly string[]) => void;
+export type RowCounter = (values: readonly string[], writtenCells?: number) => void;
 
 export function rowCounter(limits: SheetLimits, refuse: Refusal): RowCounter {
   let rows = 0;
   let cells = 0;
   let characters = 0;
-  return (values) => {
+  return (values, writtenCells = 0) => {
+    const width = Math.max(values.length, writtenCells);
     rows += 1;
-    cells += values.length;
+    cells += width;
     for (const value of values) characters += value.length;
-    if (values.length > limits.columns) throw refuse(`has more than ${limits.columns} columns`, "size");
+    if (width > limits.columns) throw refuse(`has more than ${limits.columns} columns`, "size");
     if (rows > limits.rows) throw refuse(`has more than ${limits.rows} rows`, "size");
     if (cells > limits.cells || characters > limits.characters) throw refuse("has too many cells", "size");
   };

@@ -78,6 +78,7 @@ type Formats = {
   readonly styles: readonly string[];
   readonly epochMs: number;
 };
+type ParsedRow = SheetRow & { readonly writtenCells: number };
 type ReadPart = (name: string, handlers: XmlHandlers) => Pausable<void>;
 
 /**
@@ -191,13 +192,17 @@ async function* streamedRows(
   const rows: SheetRow[] = [];
   let line = 0;
   let isBetweenRows = false;
-  const onRow = (row: SheetRow) => {
-    work.countRow(row.values);
+  const onRow = ({ writtenCells, ...row }: ParsedRow) => {
+    work.countRow(row.values, writtenCells);
     [line, isBetweenRows] = [row.line, true];
     if (row.values.length > 0) rows.push(row);
   };
   const onElement = (row: XmlElement) =>
-    onRow({ line: Number(row.attributes.r) || line + 1, values: valuesOf(row, formats) });
+    onRow({
+      line: Number(row.attributes.r) || line + 1,
+      values: valuesOf(row, formats),
+      writtenCells: row.children.length,
+    });
   const parser = xmlParser({ "sheetData/row": onElement }, refuse);
   for await (const text of rowTexts(chunks)) {
     const row = isBetweenRows ? plainRow(text, formats) : null;
@@ -240,21 +245,23 @@ async function* rowTexts(
 }
 
 /** Reads the XML of one row. Returns null unless all its cells match {@link PLAIN_CELL}. */
-function plainRow(text: string, formats: Formats): SheetRow | null {
+function plainRow(text: string, formats: Formats): ParsedRow | null {
   const start = PLAIN_ROW.exec(text);
   if (start === null) return null;
   const values: string[] = [];
+  let writtenCells = 0;
   let at = start[0].length;
   PLAIN_CELL.lastIndex = at;
   for (let cell = PLAIN_CELL.exec(text); cell !== null; cell = PLAIN_CELL.exec(text)) {
     at = PLAIN_CELL.lastIndex;
+    writtenCells += 1;
     put(
       values,
       columnOf(cell[1] ?? ""),
       cell[6] ?? storedText(cell[5]?.trim() ?? "", cell[3], cell[2] ?? cell[4], formats),
     );
   }
-  return ROW_END.exec(text.slice(at))?.index === 0 ? { line: Number(start[1]), values } : null;
+  return ROW_END.exec(text.slice(at))?.index === 0 ? { line: Number(start[1]), values, writtenCells } : null;
 }
 
 function* contentsOf(read: ReadPart) {

@@ -80,6 +80,8 @@ export type StreetTerms = {
   readonly regulatorKey?: Uint8Array | undefined;
   /** Allows the street to be created without any confirmed neighbour. The other homes are invited later. */
   readonly mayBeAlone?: boolean;
+  /** Makes this gateway the treasurer's, with the new key's confirmation. */
+  readonly isTreasurer?: boolean;
   /**
    * Plans the prices that apply from the street's first interval, which is known only when the genesis is
    * built. The new key signs them as the Regulator. Without this function, the street has no prices.

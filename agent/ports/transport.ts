@@ -222,3 +222,15 @@ export interface Transport {
   /** Returns how many inputs have been refused before validation since the start, by stable code. */
   refusals(): Readonly<Record<string, number>>;
 }
+
+/** A peer that has connected although it is not on the roster. */
+export type UnknownCaller = {
+  readonly peerId: string;
+  /** Sends a sync request, and throws as {@link Transport.request} does. */
+  request(bytes: Uint8Array, limits: RequestLimits): Promise<Uint8Array>;
+};
+
+/** Unknown peers can connect only while `isWanted` returns true, and only until `meet` has ended. */
+export type UnknownCallerHandler = { isWanted(): boolean; meet(caller: UnknownCaller): Promise<void> };
+
+export type UnknownCallers = { serveUnknown(handler: UnknownCallerHandler | null): void };

@@ -24,7 +24,7 @@ import type { Router } from "../ports/router.ts";
 import type { Signer } from "../ports/signer.ts";
 import type { StartProgress } from "../ports/startProgress.ts";
 import type { SurplusConsentStore } from "../ports/surplusConsent.ts";
-import type { NamedAddress, RosterEntry, Transport } from "../ports/transport.ts";
+import type { NamedAddress, RosterEntry, Transport, UnknownCallers } from "../ports/transport.ts";
 import type { Treasury } from "../ports/treasury.ts";
 import type { UpdateReport } from "../ports/updateReport.ts";
 import type { UploadNoticeStore } from "../ports/uploadNoticeStore.ts";
@@ -110,6 +110,8 @@ export type AgentModules = OpenRecords &
     readonly neighbours?: readonly NamedAddress[];
     /** The member that invited this gateway, and the address at which it answered. */
     readonly inviter?: RosterEntry | null;
+    /** If absent, a restored gateway finds only the neighbours that its ledger knows. */
+    readonly unknownCallers?: UnknownCallers;
     /** Follows this gateway's admission. Absent for a founder. */
     readonly admission?: AdmissionFacts["admission"];
     /** The router on which to open a port. Absent unless the owner has agreed to that. */

@@ -1,4 +1,5 @@
 /** Starts the services for consensus: voting, gossip, and the sync that fetches what is missing. */
+
 import { evidenceOfVotes } from "../core/ledger/state/evidence.ts";
 import type { Height } from "../core/units.ts";
 import type { GossipValidator } from "../ports/transport.ts";
@@ -11,6 +12,7 @@ import type { Duties } from "./duties/duties.ts";
 import { RosterLinks } from "./duties/rosterLinks.ts";
 import { inbox } from "./network/inbox.ts";
 import { missedBlocks } from "./network/missedBlocks.ts";
+import { NeighbourSearch } from "./network/neighbourSearch.ts";
 import { OpenPort } from "./network/openPort.ts";
 import { PublicPeerService } from "./network/publicPeers.ts";
 import { SyncService } from "./network/sync.ts";
@@ -38,6 +40,7 @@ export type Agreement = {
   readonly votesCast: () => number;
   /** Returns what is known about this gateway's public reachability. */
   readonly reachability: () => Reachability;
+  readonly search: Pick<NeighbourSearch, "seemsAlone" | "continueAlone">;
 };
 
 type AgreementModules = SharedServices & AgreementParts;
@@ -80,9 +83,7 @@ export async function startAgreement(
   const sync = new SyncService({ ...voting, consensus, validate, onLevel: () => heard.noteLevel() });
   missing.listen(() => sync.kick());
   endOnFault(modules, sync, consensus);
-  const links = new RosterLinks(modules);
-  closers.push(async () => links.stop());
-  links.start();
+  const search = startLinks(modules, closers);
   await transport.start(validate);
   closers.push(async () => consensus.stop());
   consensus.start();
@@ -96,7 +97,18 @@ export async function startAgreement(
     progress: () => consensus.progress(),
     reachability: startReachability(modules, closers),
     votesCast: votes.cast,
+    search,
   };
+}
+
+function startLinks(modules: AgreementModules, closers: Closers): NeighbourSearch {
+  const links = new RosterLinks(modules);
+  closers.push(async () => links.stop());
+  links.start();
+  const search = new NeighbourSearch({ ...modules, links });
+  closers.push(async () => search.stop());
+  search.start();
+  return search;
 }
 
 function startReachability(modules: AgreementModules, closers: Closers): () => Reachability {

@@ -216,7 +216,7 @@ export class SetupActions {
       const firstPolicy = tariff && ((planned: NewStreet) => planFirstPrices(tariff, planned).policy);
       const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
       await founding.createStreet(
-        { ...street, ...chosenRecordTerms(terms), mayBeAlone, firstPolicy },
+        { ...street, ...chosenRecordTerms(terms), mayBeAlone, firstPolicy, isTreasurer: true },
         passphrase,
         keep,
       );

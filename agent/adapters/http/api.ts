@@ -66,7 +66,7 @@ export function createApi(modules: ApiModules): Hono {
   });
   if (modules.expose !== undefined) api.get("/metrics", metricsRoute(modules.expose));
   if (modules.probeHardware !== undefined) serveProbe(api, modules.probeHardware);
-  for (const serve of [serveGrid, serveView, serveChanges, serveTreasurer]) serve(api, view);
+  for (const serve of [serveGrid, serveView, serveChanges, serveTreasurer, serveRestore]) serve(api, view);
   if (modules.joining !== undefined) serveCall(api, SOCKET_ENDPOINTS.joining, modules.joining);
   serveHistory(api, view.history);
   serveCall(api, ENDPOINTS.queuePrices, async (request) =>
@@ -133,6 +133,13 @@ function serveChanges(api: Hono, { changes }: AgentView): void {
   serveCall(api, ENDPOINTS.markChangesSeen, async ({ ids }) =>
     accepted(await changes.markSeen(ids), "nothing was dismissed"),
   );
+}
+
+function serveRestore(api: Hono, view: AgentView): void {
+  serveCall(api, SOCKET_ENDPOINTS.continueAlone, async () => {
+    accepted(await view.continueAlone(), "nothing has changed");
+    return view.status();
+  });
 }
 
 function serveTreasurer(api: Hono, { treasurer }: AgentView): void {

@@ -73,6 +73,10 @@ export type BillsPreview = {
   readonly unnamed: readonly string[];
   /** True if a street's gateway has no bills for the time before, so that it may use their numbers again. */
   readonly lacksEarlierBills: boolean;
+  /** Null unless a new bill names a bank account. */
+  readonly payee: Payee | null;
+  /** True if the GridAdmin has not signed for this gateway as a street's treasurer. */
+  readonly isUnconfirmed?: boolean;
   /** Present for bills from a street's ledger. */
   readonly sharingWarnings?: readonly SharingWarning[];
   /** The meters that counted wrongly in the time of these bills. Absent for a community. */
@@ -155,7 +159,9 @@ export type AdjustmentPreview = {
 
 export type SepaPreview = Pick<SepaPlan, "skipped" | "warnings" | "hasReturns"> &
   Pick<SepaPlanView, "changedIbans"> & {
-    readonly items: readonly (Pick<SepaOrder, "account" | "cents" | "date"> & { readonly iban: string })[];
+    readonly items: readonly (Pick<SepaOrder, "account" | "cents" | "date"> &
+      Readonly<Record<"holder" | "iban", string>>)[];
+    readonly payee: Payee | null;
   };
 
 export type MoveOutPreview = {
@@ -166,3 +172,6 @@ export type MoveOutPreview = {
   readonly isSigned: boolean;
   readonly lowerTolerance: LowerTolerance | null;
 };
+
+/** Who receives the money. `formerIban` is set if the previous bill or file named another account. */
+export type Payee = { readonly name: string; readonly iban: string; readonly formerIban: string | null };

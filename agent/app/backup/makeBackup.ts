@@ -1,6 +1,7 @@
 /** Makes a gateway's backup as a stream, while its agent may keep running. */
 
 import { join } from "node:path";
+import type { LocalApi } from "../../api/endpoints.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import type { BackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { height } from "../../core/units.ts";
@@ -22,6 +23,7 @@ export type BackupSource = {
   readonly version: string;
   readonly scryptCost: ScryptCost;
   readonly nowMs: () => number;
+  agent(): Pick<LocalApi, "charter">;
   loadIdentity(directory: string): Promise<Identity>;
 };
 
@@ -60,6 +62,11 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   // The state is read before the files, so that a change during the backup counts as missing from it.
   const madeAtMs = source.nowMs();
   const state = await stateOfGateway(config);
+  const street = await source
+    .agent()
+    .charter()
+    .catch(() => null);
+  const wasAlone = street?.members.length === 1;
   const files = await gatherFiles(configFile, config);
   const first = encodeContents({ name, version, madeAtMs, files });
   readContents(first, configFile);
@@ -75,7 +82,7 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
         onFile: (path: string) => void paths.push(path),
       };
       const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
-      return { paths, height: newest, record: { madeAtMs, isFull: ledger !== null, state } };
+      return { paths, height: newest, record: { madeAtMs, isFull: ledger !== null, wasAlone, state } };
     },
   };
 }

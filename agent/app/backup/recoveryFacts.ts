@@ -19,7 +19,7 @@ import { stateOfGateway } from "./gatewayState.ts";
 const SITE_BACKUP_MS = 7 * 86_400_000;
 
 /** What a backup lacks. */
-export type BackupGap = keyof BackupRecord["state"] | "ledger";
+export type BackupGap = keyof BackupRecord["state"] | "ledger" | "neighbours";
 
 export type RecoveryFacts = {
   /** The newest backup that this gateway knows of. */
@@ -54,7 +54,7 @@ export async function recoveryFacts(
 }
 
 async function gapsOf(
-  { state: saved, isFull, madeAtMs }: BackupRecord,
+  { state: saved, isFull, madeAtMs, wasAlone }: BackupRecord,
   config: Config,
   agent: FactsAgent,
   nowMs: number,
@@ -69,6 +69,8 @@ async function gapsOf(
     if (isOnlyCopy || !(await hasOtherCopy(agent).catch(() => false))) gaps.push("accounts");
   }
   if (isSite && (!isFull || nowMs - (madeAtMs ?? 0) > SITE_BACKUP_MS)) gaps.push("ledger");
+  const street = wasAlone && !isSite ? await agent.charter().catch(() => null) : null;
+  if (street !== null && street.members.length > 1) gaps.push("neighbours");
   return gaps;
 }
 

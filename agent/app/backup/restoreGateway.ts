@@ -67,6 +67,7 @@ export async function restoreGateway(
     await keepBackupRecord(directory, {
       madeAtMs,
       isFull: backup.isFull,
+      wasAlone: ledger?.isOnlyGateway === true,
       state: await stateOfGateway(config),
     });
     await writeText(SCHEMA_FILE_NAME, `${JSON.stringify(configJsonSchema(), null, 2)}\n`);

@@ -2,10 +2,12 @@
  * Restores the parts that only a full backup contains: the ledger, whose blocks are all recomputed, and the
  * related files.
  */
+
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
+import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { contextOfNext } from "../../core/ledger/state/context.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
 import type { Verify } from "../../core/signature.ts";
@@ -25,18 +27,17 @@ export type HistoryTools = {
 /** The ledger that was restored. */
 export type RestoredLedger = {
   readonly height: number;
-  /**
-   * True if no other gateway is on the roster. In that case no other gateway has seen this gateway's later
-   * votes.
-   */
+  /** True if no other gateway was on the roster at the time of the backup. */
   readonly isOnlyGateway: boolean;
+  /** True for the only gateway of a site. A street may have gained homes that hold later blocks. */
+  readonly mayVote: boolean;
 };
 
 /** Journals that are created while the ledger is filled. They would allow the gateway to vote. */
 const JOURNALS = ["votes.journal", "outbox.journal"];
 
 /**
- * Fills the ledger from its export. The new vote journal makes the gateway abstain, unless it is the only gateway.
+ * Fills the ledger from its export. The new vote journal makes the gateway abstain, unless it is a site's only one.
  *
  * @param directory the new data directory, which has the genesis and the export but no keys yet
  * @throws AppError `BACKUP_DAMAGED`; StoreError
@@ -55,9 +56,10 @@ export async function restoreHistory(
   await rm(path);
   const isOnlyGateway =
     state.pendingChange === null && gatewaysOf(contextOfNext(context, state).roster).length === 1;
-  if (!isOnlyGateway) {
+  const mayVote = isOnlyGateway && keepsSiteAccounts(directory);
+  if (!mayVote) {
     for (const name of JOURNALS) await rm(join(directory, name), { force: true });
     await tools.createVoteJournal(directory, "restored");
   }
-  return { height: state.height, isOnlyGateway };
+  return { height: state.height, isOnlyGateway, mayVote };
 }

@@ -3,12 +3,14 @@
 import { join } from "node:path";
 import { Turns } from "../../base/turns.ts";
 import { renewClaimCode } from "../../config/stored/claimCodeFile.ts";
+import { readGenesisFile } from "../../config/stored/genesisFile.ts";
 import { forgetOfferedTerms, withdrawConsent } from "../../config/stored/recordConsentFiles.ts";
 import { SEALED_KEY_FILE_NAME } from "../../config/stored/sealedKeyFileName.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { enrolmentOnLedger, enrolmentWithPlainNames } from "../../core/membership/aliases.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { type Enrolment, enrolledMember } from "../../core/membership/enrolment.ts";
+import { chainIdOf } from "../../core/membership/genesis.ts";
 import { type ConsentNeed, isConsentNeeded, recordOfferOf } from "../../core/membership/recordOffer.ts";
 import { SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
 import { createDurably, replaceDurably } from "../../files/durableFile.ts";
@@ -126,17 +128,33 @@ async function begin(
   const genesis = await signStreetGenesis({ ...order, directoryKey: gateway.drawBytes(DIRECTORY_KEY_BYTES) });
   await keep(sealedAdminKey);
   if (!(await createDurably(genesisPath(dataDirectory), genesis))) throw inStreet();
+  // The street exists now, and the GridAdmin can also confirm its treasurer later.
+  if (terms.isTreasurer)
+    await becomeTreasurer(options, members[0], admin.identity).catch((error: unknown) =>
+      logger.error("founding.no-treasurer", error),
+    );
   await renewClaimCode(dataDirectory, gateway.drawBytes(SHORT_CODE_BYTES));
   logger.info("founding.begun", { microgridId, members: members.length });
   await deliver(options);
   return { microgridId, members: members.map(({ body }) => body.name), sealedAdminKey };
 }
 
+async function becomeTreasurer({ gateway }: FoundingOptions, own: Enrolment, admin: Identity): Promise<void> {
+  const { dataDirectory, verify } = gateway;
+  const { genesis } = await readGenesisFile(genesisPath(dataDirectory), verify);
+  const { confirmTreasurer } = await import("../accounts/treasury/confirmTreasurer.ts");
+  await confirmTreasurer(
+    { directory: dataDirectory, chainId: chainIdOf(genesis) },
+    enrolledMember(own.body),
+    admin,
+  );
+}
+
 /** Returns fresh enrolments for this gateway and for every neighbour that it has confirmed. */
 async function foundingEnrolments(
   options: FoundingOptions,
   { microgridId, mayBeAlone = false }: StreetTerms,
-): Promise<readonly Enrolment[]> {
+): Promise<readonly [Enrolment, ...Enrolment[]]> {
   const { gateway } = options;
   refuseStreetName(microgridId);
   const household = await waitingHousehold(gateway);

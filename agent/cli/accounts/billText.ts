@@ -11,7 +11,7 @@ import { kwhText } from "../../core/units.ts";
 import { laterDate } from "../../input/calendar.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import { bookingLines } from "./money.ts";
-import { centsText, partyText, type Session } from "./session.ts";
+import { centsText, partyText, payeeLines, type Session } from "./session.ts";
 
 const SHARING_WARNINGS = {
   unanswered:
@@ -40,6 +40,7 @@ export function billPlanLines(
     ...billLines(session, bills),
     ...(isAll ? check : []),
     ...bookingLines(session, onLedger?.steps ?? []),
+    ...payeeLines(preview.payee),
     ...notes(session, bills, preview).map((note) => `note: ${note}`),
   ];
 }
@@ -149,7 +150,16 @@ function streetCheckLines(settings: BillSettings, { check, allocation }: BillsPr
 function notes(
   { accounting }: Session,
   bills: BillsPlan["bills"],
-  { unread, unnamed, lacksEarlierBills, otherCents, otherPeriods, warnings, lateCredits }: BillsPreview,
+  {
+    unread,
+    unnamed,
+    lacksEarlierBills,
+    otherCents,
+    otherPeriods,
+    warnings,
+    lateCredits,
+    isUnconfirmed,
+  }: BillsPreview,
 ): readonly string[] {
   const command = `\`edso ${RECIPIENT_COMMANDS[accounting.kind]}\``;
   return [
@@ -165,6 +175,8 @@ function notes(
       ({ account, bill, cents }) =>
         `account ${account} pays ${centsText(accounting.settings, cents)} more for late energy than at the mean price; once the bill is issued, \`edso books adjust ${account} --bill ${bill} --late-energy\` credits that`,
     ),
+    isUnconfirmed === true &&
+      "the households' gateways ask for no payment until the GridAdmin has confirmed this one with `edso street treasurer take-over`",
     unnamed.length > 0 && `no recipient is set for ${unnamed.join(", ")}; use ${command}`,
     lacksEarlierBills &&
       "this gateway has no bills for the time just before this period; if any were issued, first restore accounts/bills, or their numbers will be used again",

@@ -25,7 +25,7 @@ import { print } from "../shared/terminal/print.ts";
 import { figureTable, wrapped } from "../shared/terminal/text.ts";
 import { accountsDirectory, withSession } from "./accountsSession.ts";
 import { bankDetailsCommand } from "./bankDetails.ts";
-import { confirm, warn } from "./session.ts";
+import { confirm, payeeLines, warn } from "./session.ts";
 import { writePrivateFiles } from "./writeBills.ts";
 
 type Flags = GatewayFlags & {
@@ -153,7 +153,7 @@ async function writeBatch(directory: string, batch: SepaBatch | null): Promise<s
 
 function planLines(
   kind: SepaBatch["kind"],
-  { batch, skipped, warnings, changedIbans }: SepaFilePlan,
+  { batch, skipped, warnings, changedIbans, payee }: SepaFilePlan,
   file: string | null,
 ): readonly string[] {
   const result =
@@ -162,6 +162,7 @@ function planLines(
       : `wrote SEPA file ${batch?.number} to ${file}; upload it to your bank once`;
   return [
     ...(batch === null ? [] : orderLines(batch)),
+    ...payeeLines(payee),
     ...skipped.map(
       ({ account, name, cents, reason, why }) =>
         `skipped: ${`${account} ${name}`.trim()}, ${euros(cents)}: ${why}${reason === "returned" ? "; use --retry to repeat it" : ""}`,

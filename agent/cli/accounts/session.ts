@@ -1,6 +1,7 @@
 /** What the commands for the accounts of a site and of a street share: their output and their confirmation. */
 
 import type { Accounting } from "../../app/accounts/accounting.ts";
+import type { Payee } from "../../app/accounts/accountingViews.ts";
 import { BillingError } from "../../app/accounts/billingError.ts";
 import { householdOf } from "../../app/accounts/street/streetAccounts.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
@@ -57,4 +58,10 @@ export function centsText({ digits }: BillSettings, cents: number): string {
 export function partyText({ accounting }: Session, party: string): string {
   const home = accounting.kind === "street" && householdOf(accounting.street, party).name;
   return [party, home, isSiteAccount(party) && accounting.tenants[party]?.name].filter(Boolean).join(" ");
+}
+
+export function payeeLines(payee: Payee | null): readonly string[] {
+  if (payee === null) return [];
+  const change = payee.formerIban === null ? "" : `; CHANGED from ${payee.formerIban}`;
+  return [`payments go to ${payee.name}, ${payee.iban}${change}`];
 }

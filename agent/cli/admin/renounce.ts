@@ -15,6 +15,7 @@ import type { MeterDependencies, RenouncedEpoch } from "../shared/dependencies.t
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { wrapped } from "../shared/terminal/text.ts";
+import { aloneCommand } from "./alone.ts";
 
 type Flags = GatewayFlags & { readonly out: string; readonly json?: boolean };
 
@@ -25,7 +26,7 @@ export function renounceCommand(dependencies: MeterDependencies): Command {
     .requiredOption("--out <file>", "report file to write, for the GridAdmin")
     .option("--json", "print the result as JSON")
     .action((flags: Flags) => renounce(flags, dependencies));
-  return recover;
+  return recover.addCommand(aloneCommand(dependencies));
 }
 
 async function renounce(flags: Flags, dependencies: MeterDependencies): Promise<void> {

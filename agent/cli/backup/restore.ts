@@ -55,11 +55,14 @@ function votingNotes(ledger: RestoredLedger | null): readonly string[] {
       "The other voters restore its vote. If it was the only voter, it needs a successor: see docs/guides/recovery.md#recover-a-site.",
     ];
   return [
-    `The ledger is restored up to height ${ledger.height}. This is the only gateway, so it continues from there.`,
+    `The ledger is restored up to height ${ledger.height}.`,
+    ledger.mayVote
+      ? "This is the only gateway, so it continues from there. Do not start it if a witness has joined since the backup."
+      : "The gateway waits for neighbours that have joined since the backup. If there are none, start it and run `edso recover alone`. In that case:",
     "Energy since the backup is settled from the meter registers. Enter any later payments, adjustments and tenant moves again.",
     "Bills that were issued after the backup are unknown here, and their numbers will be used again.",
     "SEPA files that were created after the backup are unknown too. Do not upload their orders a second time.",
-    "Do not start it if another gateway has joined since the backup: see docs/guides/recovery.md#after-restoring-a-backup.",
+    "See docs/guides/recovery.md#after-restoring-a-backup.",
   ];
 }
 

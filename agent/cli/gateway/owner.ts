@@ -38,12 +38,12 @@ type LogFlags = GatewayFlags & { readonly json?: boolean };
 
 const FEED_TEXTS: Readonly<Record<Feed["kind"], string>> = {
   mqtt: "the MQTT broker gets the live figures (Settings, Home Assistant)",
-  notify: "it gets the notifications (Settings, Notifications)",
+  notify: "this service gets the notifications (Settings, Notifications)",
   evcc: "evcc gets the surplus (Settings, evcc)",
   mail: "the mail server gets the bills (the settings of the accounts)",
   region: "the regional service gets the street's uploads (`region` in edso.yaml)",
-  objectStore: "it gets the encrypted records (`objectStore` in edso.yaml)",
-  ipfs: "it gets the encrypted records (`ipfs` in edso.yaml)",
+  objectStore: "the object store gets the encrypted records (`objectStore` in edso.yaml)",
+  ipfs: "the IPFS node gets the encrypted records (`ipfs` in edso.yaml)",
 };
 
 export function ownerCommand(dependencies: BaseDependencies): Command {

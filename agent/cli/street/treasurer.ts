@@ -36,7 +36,13 @@ export function treasurerCommand(dependencies: BaseDependencies): Command {
       isDefault: true,
     })
     .addCommand(
-      withGivenAdminKey(subcommand("take-over", "fetch the accounts and write them here from now on", take))
+      withGivenAdminKey(
+        subcommand(
+          "take-over",
+          "confirm this gateway as the treasurer's, and fetch the accounts if needed",
+          take,
+        ),
+      )
         .option("--accept-loss", "if no current copy exists, use the newest accounts that do")
         .addOption(
           new Option(
@@ -57,13 +63,14 @@ export function treasurerCommand(dependencies: BaseDependencies): Command {
 async function show(session: StreetSession, flags: Flags): Promise<void> {
   const { street, dependencies } = session;
   if (!hasTreasurer(street)) return warn(session, [UNGUARDED]);
-  const { self, treasurer, isHandoverWaiting } = await standingOf(street);
+  const { self, treasurer, isHandoverWaiting, isConfirmed } = await standingOf(street);
   if (treasurer === null)
     return printLines(session, [
-      "No gateway has written the accounts yet. The first one that does becomes the treasurer's.",
+      "No gateway has written the accounts yet. Run `edso street treasurer take-over` on the treasurer's gateway.",
     ]);
   const [newest] = treasurer.revisions;
-  const holders = self === null ? null : (await agentOf(flags, dependencies).copyHolders()).names;
+  const asked = self === null ? null : await agentOf(flags, dependencies).copyHolders();
+  const holders = asked?.names ?? null;
   const isCurrent = await storedAccountsOf(street).continues(newest);
   const isWaiting = newest.number !== street.state.treasurer?.revisions[0].number;
   printLines(session, [
@@ -74,6 +81,11 @@ async function show(session: StreetSession, flags: Flags): Promise<void> {
     `copy held by    ${holders === null ? "unknown, because the agent is stopped" : holders.join(", ") || "nobody"}`,
     `this gateway    ${isCurrent ? "has" : "does not have"} the current accounts`,
   ]);
+  warn(session, unprotectedLines(asked?.unprotected ?? []));
+  if (isConfirmed === false && (self === treasurer.gateway || newest.lastBill > 0))
+    warn(session, [
+      "this gateway has no confirmation of that treasurer; update the gateway that should write the accounts, and run `edso street treasurer take-over` there",
+    ]);
   if (holders?.length === 0)
     warn(session, [
       newest.copy === null
@@ -103,6 +115,10 @@ async function take(session: StreetSession, flags: Flags): Promise<void> {
   });
   if (submitted !== null)
     await commandAudit(street.modules.dataDirectory, dependencies)({ action: "accounts-taken-over" });
+  if (submitted === "confirmed")
+    return printLines(session, [
+      "Confirmed. The households are asked to pay once their gateways have fetched the confirmation.",
+    ]);
   printLines(
     session,
     submitted === null
@@ -123,19 +139,50 @@ async function reconcile(session: StreetSession): Promise<void> {
   printLines(session, ["SEPA files can be created again."]);
 }
 
-function planLines(
-  street: StreetAccounts,
-  { former, installs, movesTo, has, last }: TakeOverPlan,
-): readonly string[] {
+function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[] {
+  const { former, installs, movesTo, has, last } = plan;
+  const own = `This gateway, ${gatewayText(street, plan.gateway)},`;
   return [
-    `This gateway takes over the accounts${former === null ? "" : ` from ${gatewayText(street, former)}`}.`,
+    plan.isConfirmation
+      ? `${own} is confirmed as the treasurer's.`
+      : `${own} takes over the accounts${former === null ? "" : ` from ${gatewayText(street, former)}`}.`,
     `It ${installs === null ? "keeps its own files" : `installs the copy of revision ${installs.number}`}, with ${has.lastBill} bills and ${has.lastSepaFile} SEPA files.`,
     movesTo && `Its present accounts are moved to ${movesTo} in the data directory.`,
     last.lastBill > has.lastBill &&
       `Bills ${has.lastBill + 1} to ${last.lastBill} are lost. Their numbers stay unused, and their periods are billed again.`,
     last.lastSepaFile > has.lastSepaFile &&
       `SEPA files ${has.lastSepaFile + 1} to ${last.lastSepaFile} are lost. edso creates no new one until you have imported the bank's statements and run \`edso street treasurer reconciled\`.`,
+    plan.mayLackChanges &&
+      "The former treasurer's last changes may be missing: bills, SEPA files, bank details and adjustments.",
+    plan.discards &&
+      `The former treasurer's ${plan.discards.lastBill} bills and ${plan.discards.lastSepaFile} SEPA files are disregarded, so their numbers and orders can be repeated.`,
+    plan.isFromUnconfirmed &&
+      "WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. If it claimed the accounts by mistake, answer no and add --keep-own.",
+    ...destinationLines(plan),
+    ...unprotectedLines(plan.unprotected),
   ].flatMap((line) => line || []);
+}
+
+function destinationLines({ destinations, replaced }: TakeOverPlan): readonly string[] {
+  const line = (label: string, key: "payee" | "iban" | "mailServer") => {
+    const isChanged = replaced?.[key] && replaced[key] !== destinations[key];
+    const change = isChanged ? `; CHANGED from ${replaced[key]}` : "";
+    return `${label}: ${destinations[key] || "not set"}${change}`;
+  };
+  return [
+    line("Payee", "payee"),
+    line("IBAN", "iban"),
+    line("Mail server", "mailServer"),
+    ...destinations.billedIbans.map((iban) => `Issued bills ask for payment to another IBAN: ${iban}`),
+  ];
+}
+
+function unprotectedLines(names: readonly string[]): readonly string[] {
+  return names.length === 0
+    ? []
+    : [
+        `Update edso on ${names.join(", ")}, whose release does not check whether the treasurer is confirmed. Gateways that are offline were not asked.`,
+      ];
 }
 
 function hasTreasurer({ genesis, state }: StreetAccounts): boolean {

@@ -16,6 +16,10 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 export const REVISIONS_FILE = `${ACCOUNTS_DIRECTORY}/revisions.json`;
 /** Exists while edso may create no SEPA file, because the records of earlier ones were lost. */
 export const UNRECONCILED_FILE = `${ACCOUNTS_DIRECTORY}/unreconciled`;
+/** The GridAdmin's signature for the gateway that writes these accounts. */
+export const CONFIRMATION_FILE = `${ACCOUNTS_DIRECTORY}/confirmation`;
+/** Holds the number of SEPA files that a handover brought, if the former treasurer may have had more. */
+export const UNCHECKED_HANDOVER_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-handover`;
 /** Holds the number of SEPA files that a restore brought. A street removes it once a current ledger confirms them. */
 export const RESTORED_FILE = "restored";
 /** The encrypted copy of the street's accounts, on the treasurer's gateway and on its holders. */

@@ -14,7 +14,7 @@ const ACTIONS = [
   "region-connected", "region-delegated", "delegation-ended", "region-disconnected", "uploads-forbidden", "uploads-allowed",
   "bank-details-changed", "issuer-bank-changed", "mail-server-changed", "accounts-taken-over",
   "settings-changed", "meters-changed", "update-requested",
-  "backup-made", "restored", "spare-key-named", "spare-key-used",
+  "backup-made", "restored", "continued-alone", "spare-key-named", "spare-key-used",
 ] as const;
 
 export const auditEntry = z.object({

@@ -118,6 +118,8 @@ const PADDED = fieldsOf<{ readonly content: Uint8Array; readonly padding: Uint8A
 
 /** The name of the household's list among its bills, which are named by their hashes. */
 export const RECEIVED_LIST_FILE = "list";
+/** The name of the GridAdmin's signature for the treasurer, beside that list. */
+export const RECEIVED_CONFIRMATION_FILE = "confirmation";
 
 /** Returns the name of the treasurer's file that lists the bills which a gateway has confirmed. */
 export function receiptFileOf(member: MemberId): string {

@@ -79,7 +79,7 @@ export type Queue = Pick<LedgerPosition, "numbers" | "supplierKey"> & {
 };
 
 /** Applies what a gateway reports. A block's verdict overrides any state, since the street may know more. */
-export function withOutcomes(
+function withOutcomes(
   entry: Entry,
   outcomes: readonly TransactionOutcome[],
   { adminSequence }: LedgerPosition,

@@ -7,8 +7,8 @@ import { maxFaulty } from "../../core/consensus/quorum.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
-import { gatewaysOf } from "../../core/membership/roster.ts";
-import { height } from "../../core/units.ts";
+import { gatewaysOf, type Roster } from "../../core/membership/roster.ts";
+import { type Height, height } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { NamedAddress, RosterEntry, Transport } from "../../ports/transport.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -28,6 +28,9 @@ export type RosterLinksModules = {
   readonly logger: Logger;
 };
 
+/** A roster that the membership history has proven, and the block of its last change. */
+type ProvenRoster = { readonly roster: Roster; readonly height: Height };
+
 /** The roster is known for this many heights above the head. */
 const KNOWN_AHEAD = 2;
 
@@ -36,6 +39,7 @@ export class RosterLinks {
   readonly #modules: RosterLinksModules;
   /** The contexts of the next height and of the last height with a known roster, as of the last check. */
   #seen: readonly [next: LedgerContext, known: LedgerContext] | null = null;
+  #proven: ProvenRoster | null = null;
   #stopListening: () => void = () => {};
   #stopReading: () => void = () => {};
   #stopNaming: (() => void) | undefined;
@@ -58,6 +62,12 @@ export class RosterLinks {
     this.#stopNaming?.();
   }
 
+  /** Also admits the gateways of a later roster, until the ledger has reached it. */
+  admitProven(proven: ProvenRoster): void {
+    if (proven.height > (this.#proven?.height ?? 0)) this.#proven = proven;
+    this.#link();
+  }
+
   #follow(): void {
     const { ledger } = this.#modules;
     const { next } = ledger;
@@ -70,10 +80,11 @@ export class RosterLinks {
   }
 
   #link(): void {
-    const { self, transport, logger, addressBook, inviter = null, neighbours = [] } = this.#modules;
+    const { self, ledger, transport, logger, addressBook, inviter = null, neighbours = [] } = this.#modules;
     const [next, known] = this.#seen ?? [];
+    const proven = this.#proven && this.#proven.height > ledger.state.height ? this.#proven.roster.byId : [];
     // A member that is being removed still votes at the next height.
-    const members = new Map([...(next?.roster.byId ?? []), ...(known?.roster.byId ?? [])]);
+    const members = new Map([...proven, ...(next?.roster.byId ?? []), ...(known?.roster.byId ?? [])]);
     const isAdmitted = members.delete(self);
     const met = (peerId: string) => (peerId === inviter?.peerId ? inviter.addresses : []);
     // A member that is known only by its alias could be any of the configured neighbours.

@@ -5,6 +5,7 @@
  *
  * A gateway whose outbox has never issued a sequence number also asks its peers before it signs anything.
  */
+
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { Reading, SignedReading } from "../../core/metering/reading.ts";
 import { isCatchUp } from "../../core/metering/validate.ts";
@@ -13,7 +14,10 @@ import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { Transport } from "../../ports/transport.ts";
+import type { VoteJournal } from "../../ports/voteJournal.ts";
 import { MAX_FORGOTTEN } from "../ledger/forgottenReadings.ts";
+import { knowsNoNeighbour } from "../ledger/knowsNoNeighbour.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
 import { firstUnsigned } from "./firstUnsigned.ts";
 
 /** The dependencies of {@link LostReadings}. */
@@ -23,6 +27,8 @@ export type LostReadingsModules = {
   readonly state: () => Pick<LedgerState, "nextInterval">;
   /** Returns true while there is a peer to ask. */
   readonly hasOthers: () => boolean;
+  /** Returns true while a restored gateway cannot know whether it has peers. */
+  readonly mayHaveUnknownPeers?: () => boolean;
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly logger: Logger;
 };
@@ -36,7 +42,8 @@ const MAX_ASKING_MS = 60_000;
 /** Tracks the readings that this gateway signed and has since lost. */
 export class LostReadings {
   readonly #modules: LostReadingsModules;
-  readonly #bornAtMs: number;
+  /** Null while the gateway does not know whom to ask. */
+  #askingSinceMs: number | null;
   #isAsking: boolean;
   #isLogged = false;
   #lastInterval: IntervalIndex | null = null;
@@ -45,7 +52,7 @@ export class LostReadings {
   /** Create this while the outbox is still as it was opened. */
   constructor(modules: LostReadingsModules) {
     this.#modules = modules;
-    this.#bornAtMs = modules.clock.monotonicMs();
+    this.#askingSinceMs = modules.clock.monotonicMs();
     this.#isAsking = modules.outbox.nextSequence() === 1;
   }
 
@@ -100,9 +107,14 @@ export class LostReadings {
   }
 
   #mustAsk(): boolean {
-    const { clock, hasOthers } = this.#modules;
+    const { clock, hasOthers, mayHaveUnknownPeers } = this.#modules;
     if (!this.#isAsking) return false;
-    const isOver = clock.monotonicMs() - this.#bornAtMs >= MAX_ASKING_MS;
+    if (mayHaveUnknownPeers?.()) {
+      this.#askingSinceMs = null;
+      return true;
+    }
+    this.#askingSinceMs ??= clock.monotonicMs();
+    const isOver = clock.monotonicMs() - this.#askingSinceMs >= MAX_ASKING_MS;
     if (isOver || !hasOthers()) this.#isAsking = false;
     return this.#isAsking;
   }
@@ -117,12 +129,15 @@ export class LostReadings {
 export function lostReadingsOf(
   modules: Omit<LostReadingsModules, "state" | "hasOthers"> & {
     readonly transport: Pick<Transport, "peers">;
+    readonly voteJournal: Pick<VoteJournal, "abstention">;
   },
-  ledger: { readonly state: Pick<LedgerState, "nextInterval"> },
+  ledger: Pick<LedgerService, "next" | "state">,
 ): LostReadings {
   return new LostReadings({
     ...modules,
     state: () => ledger.state,
+    mayHaveUnknownPeers: () =>
+      modules.voteJournal.abstention()?.code === "AMNESIA" && knowsNoNeighbour(ledger),
     hasOthers: () => modules.transport.peers().some(({ connected }) => connected),
   });
 }

@@ -1,18 +1,32 @@
 /** Starts what the gateways of a street with a treasurer share: the copy of the accounts, and the bills. */
 
+import type { HoldersView } from "../../api/treasurer.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import type { Treasurer } from "../../core/ledger/state/treasurer.ts";
+import { confirms } from "../../core/ledger/state/treasurerConfirmation.ts";
+import type { MemberId } from "../../core/membership/address.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { RunningLedger, TreasuryIo } from "../../ports/treasury.ts";
 import { ledgerHistory } from "../ledger/ledgerHistory.ts";
 import { AccountsCopies } from "./accountsCopies.ts";
 import { BillFetcher } from "./billFetcher.ts";
+import { askStatus, type RequestModules } from "./billRequests.ts";
 import { BillServer, type DeliveryModules } from "./billServer.ts";
-import type { PeerModules } from "./peerRequests.ts";
+import { type PeerModules, presentGateways } from "./peerRequests.ts";
 import type { RecordsContext } from "./recordsContext.ts";
+
+export type Survey = {
+  readonly changes: NonNullable<HoldersView["changes"]>;
+  readonly older: readonly MemberId[];
+};
 
 export type AccountsSharing = {
   readonly copies: AccountsCopies;
   readonly fetcher: BillFetcher | null;
+  /** Returns true if this gateway has the GridAdmin's signature for the treasurer. */
+  isConfirmed(treasurer: Treasurer): Promise<boolean>;
+  /** Asks every gateway that is online for its status. */
+  survey(treasurer: Treasurer): Promise<Survey>;
   stop(): Promise<void>;
 };
 
@@ -20,6 +34,7 @@ type Modules = Omit<DeliveryModules, "bills"> &
   PeerModules &
   TreasuryIo &
   Pick<RecordsContext, "clock" | "disk" | "refusals"> & {
+    readonly expected: () => Treasurer | null;
     readonly store: LedgerStore;
     readonly context: LedgerContext;
   };
@@ -34,7 +49,28 @@ export function startSharing({ bills, ...modules }: Modules): AccountsSharing {
     await fetcher?.stop();
     await server?.stop();
   };
-  return { copies, fetcher, stop };
+  return {
+    copies,
+    fetcher,
+    stop,
+    isConfirmed: async ({ gateway }) =>
+      confirms(
+        modules.ledger,
+        gateway,
+        (await bills?.confirmation(gateway === modules.self ? "own" : "received")) ?? null,
+      ),
+    survey: async (treasurer) =>
+      server === null ? { changes: "unknown", older: [] } : survey({ ...modules, server }, treasurer),
+  };
+}
+
+async function survey(modules: RequestModules, { gateway, revisions: [newest] }: Treasurer): Promise<Survey> {
+  const asked = [modules.self, ...presentGateways(modules)];
+  const statuses = await Promise.all(asked.map((id) => askStatus(modules, id)));
+  const older = asked.filter((_, at) => statuses[at] === "older-release");
+  const status = statuses[asked.indexOf(gateway)];
+  if (status === "older-release" || !status?.digest) return { changes: "unknown", older };
+  return { changes: status.digest === newest.digest ? "recorded" : "waiting", older };
 }
 
 function runningLedger({

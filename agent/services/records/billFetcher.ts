@@ -9,6 +9,7 @@ import { Turns } from "../../base/turns.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { encode } from "../../core/codec.ts";
 import { type Hash, hashOf } from "../../core/hash.ts";
+import { confirms } from "../../core/ledger/state/treasurerConfirmation.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
 import {
@@ -17,19 +18,17 @@ import {
   type ListedBill,
   type ListVersion,
   MAX_DELIVERED_BILLS,
+  RECEIVED_CONFIRMATION_FILE,
   RECEIVED_LIST,
   RECEIVED_LIST_FILE,
   type ReceivedList,
   readForm,
-  requestSignBytes,
-  responseSignBytes,
-  unwrapResponse,
 } from "../../core/records/billDelivery.ts";
-import { wrappingKeyOf } from "../../core/sealing.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
 import { backoffTask } from "./backoffTask.ts";
-import { type BillServer, type DeliveryModules, versionOf } from "./billServer.ts";
-import { askGateway, type PeerModules, presentGateways } from "./peerRequests.ts";
+import { askForBills, askStatus, type RequestModules } from "./billRequests.ts";
+import { type DeliveryModules, versionOf } from "./billServer.ts";
+import { presentGateways } from "./peerRequests.ts";
 import type { RecordsContext } from "./recordsContext.ts";
 
 /** The gateways ask one after another in the roster's order, because the treasurer answers only a few at once. */
@@ -37,9 +36,7 @@ const SPACING_MS = 500;
 /** A link may still be opening, or the treasurer may not have the block yet. After these tries, blocks set the pace. */
 const RETRIES_MS = [0, 5_000, 60_000];
 
-type Modules = DeliveryModules &
-  PeerModules &
-  Pick<RecordsContext, "clock" | "disk" | "refusals"> & { readonly server: Pick<BillServer, "answer"> };
+type Modules = DeliveryModules & RequestModules & Pick<RecordsContext, "clock" | "disk">;
 
 export class BillFetcher {
   readonly #modules: Modules;
@@ -81,10 +78,25 @@ export class BillFetcher {
       for (const waitMs of RETRIES_MS) {
         if (!isStopping()) await this.#pause(waitMs + (place + 1) * SPACING_MS);
         if (isStopping() || this.#modules.treasurer()?.gateway !== gateway) return false;
-        if (await this.#fetch(gateway, version)) return true;
+        const hasAnswered = await this.#fetchConfirmation(gateway);
+        if ((await this.#fetch(gateway, version)) && hasAnswered) return true;
       }
       return false;
     });
+  }
+
+  /** Stores the GridAdmin's signature for the treasurer, if there is one. Returns false if the request was lost. */
+  async #fetchConfirmation(treasurer: MemberId): Promise<boolean> {
+    const { ledger, bills } = this.#modules;
+    if (confirms(ledger, treasurer, await bills.confirmation("received"))) return true;
+    const status = await askStatus(this.#modules, treasurer);
+    if (
+      status !== "older-release" &&
+      status?.confirmation &&
+      confirms(ledger, treasurer, status.confirmation)
+    )
+      await bills.received.write(RECEIVED_CONFIRMATION_FILE, status.confirmation);
+    return status !== null;
   }
 
   /** Returns true if all bills are stored, and the treasurer knows it. */
@@ -134,27 +146,18 @@ export class BillFetcher {
       encode(RECEIVED_LIST.write({ member, treasurer, receivedMs, list }));
     if (before === null || !equalBytes(encoded(before.receivedMs), encode(RECEIVED_LIST.write(before))))
       await bills.received.write(RECEIVED_LIST_FILE, encoded(clock.nowMs()));
-    const kept = new Set([RECEIVED_LIST_FILE, ...list.bills.map(({ hash }) => hash)]);
+    const kept = new Set([
+      RECEIVED_LIST_FILE,
+      RECEIVED_CONFIRMATION_FILE,
+      ...list.bills.map(({ hash }) => hash),
+    ]);
     for (const name of await bills.received.names()) if (!kept.has(name)) await bills.received.remove(name);
   }
 
   /** Returns the content of a response that the treasurer's gateway has signed, or null. */
   async #ask(treasurer: MemberId, bill: Hash | null, stored: readonly Hash[]): Promise<Uint8Array | null> {
-    const { self, ledger, signer, drawNonce, server, refusals } = this.#modules;
-    const { roster, voters } = ledger.next;
-    const secret = drawNonce();
-    const request = { member: self, replyKey: wrappingKeyOf(secret), bill, stored };
-    const signature = await signer.sign(requestSignBytes(roster.chainId, request));
-    const question = { kind: "bills", request, signature } as const;
-    const answer = await (treasurer === self
-      ? server.answer(question)
-      : askGateway(this.#modules, treasurer, question));
-    const key = roster.byId.get(treasurer)?.publicKey;
-    if (answer.kind !== "bills" || key === undefined) return null;
-    if (voters.verify(key, responseSignBytes(roster.chainId, request, answer.wrapped), answer.signature))
-      return unwrapResponse(answer.wrapped, request, secret);
-    refusals.note("BAD_SIGNATURE", "records", treasurer);
-    return null;
+    const content = await askForBills(this.#modules, treasurer, { bill, stored });
+    return typeof content === "string" ? null : content;
   }
 
   #pause(delayMs: number): Promise<void> {

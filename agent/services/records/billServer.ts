@@ -12,6 +12,7 @@ import { isStopped } from "../../core/council/council.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { GRID_ADMIN } from "../../core/ledger/state/transaction.ts";
 import type { Treasurer } from "../../core/ledger/state/treasurer.ts";
+import { confirms } from "../../core/ledger/state/treasurerConfirmation.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
@@ -28,6 +29,7 @@ import {
   wrapResponse,
 } from "../../core/records/billDelivery.ts";
 import { type RecordsAnswer, type RecordsQuestion, refusedWith } from "../../core/records/message.ts";
+import { STATUS_REQUEST, TREASURER_STATUS } from "../../core/records/treasurerStatus.ts";
 import type { BillStores, RunningLedger } from "../../ports/treasury.ts";
 import type { RecordsContext } from "./recordsContext.ts";
 
@@ -42,7 +44,11 @@ export type DeliveryModules = Pick<RecordsContext, "self" | "ledger" | "signer" 
   readonly treasurer: () => Treasurer | null;
 };
 
-type Modules = DeliveryModules & { readonly running: RunningLedger };
+type Modules = DeliveryModules & {
+  readonly running: RunningLedger;
+  /** Returns the treasurer as the next block will name it. */
+  readonly expected: () => Treasurer | null;
+};
 
 export function versionOf({ ledger }: DeliveryModules, { revisions }: Treasurer): ListVersion {
   return { revision: revisions[0].number, sequence: lastSequence(ledger.state, GRID_ADMIN) };
@@ -69,12 +75,27 @@ export class BillServer {
     if (member === undefined || isStopped(ledger.state, member.id)) return refusedWith("ACCESS_READ_ONLY");
     if (!voters.verify(member.publicKey, requestSignBytes(roster.chainId, request), signature))
       return refusedWith("BAD_SIGNATURE");
-    const content = await this.#turns.take(() => this.#contentFor(request));
+    const content = await this.#turns.take(() =>
+      request.bill === STATUS_REQUEST ? this.#status() : this.#contentFor(request),
+    );
     if (typeof content === "string") return refusedWith(content);
     const wrapped = wrapResponse(content, request, drawNonce());
     if (wrapped === null) return refusedWith("BAD_SHAPE");
     const signed = responseSignBytes(roster.chainId, request, wrapped);
     return { kind: "bills", wrapped, signature: await signer.sign(signed) };
+  }
+
+  /** Every gateway answers, which shows that its release checks the GridAdmin's confirmation. */
+  async #status(): Promise<Uint8Array> {
+    const { self, ledger, bills, expected } = this.#modules;
+    const treasurer = expected();
+    const stored = await bills.confirmation("own");
+    // Accounts that cannot be read say nothing about what a handover would lose.
+    const digest =
+      treasurer?.gateway === self ? await bills.digestNow(treasurer.revisions[0]).catch(() => null) : null;
+    return encode(
+      TREASURER_STATUS.write({ confirmation: confirms(ledger, self, stored) ? stored : null, digest }),
+    );
   }
 
   /** Returns the list or the bill, or the code of a refusal. */

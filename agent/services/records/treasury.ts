@@ -15,6 +15,8 @@ import { gridAdminKeys } from "../../core/ledger/state/successions.ts";
 import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import type { Treasurer } from "../../core/ledger/state/treasurer.ts";
 import { effectOf } from "../../core/ledger/transactions/applyTransactions.ts";
+import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import type { MemberId } from "../../core/membership/address.ts";
 import { intervalAt } from "../../core/metering/interval.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { Treasury, TreasuryIo } from "../../ports/treasury.ts";
@@ -64,17 +66,17 @@ export class TreasuryService implements TreasurerApi {
     await (await this.#opening?.catch(() => null))?.stop();
   }
 
-  view(): TreasurerView {
-    const { self, ledger, clock, isBehind } = this.#modules;
-    const isOld = intervalAt(clock.nowMs(), ledger.next.genesis.intervalMs) > ledger.state.nextInterval + 1;
-    const standing = isBehind() ? "behind" : isOld ? "old" : "current";
+  async view(): Promise<TreasurerView> {
+    const { self, ledger } = this.#modules;
     const expected = this.#expected();
+    const isConfirmed = expected.treasurer && (await (await this.#open())?.isConfirmed(expected.treasurer));
     const name = expected.treasurer && ledger.next.roster.byId.get(expected.treasurer.gateway)?.name;
     return {
       schema: "edso.treasurer/1",
       self,
-      ledger: standing,
+      ledger: this.#standing(),
       ...expected,
+      isConfirmed: isConfirmed === true,
       ...(name && { treasurerName: name }),
     };
   }
@@ -87,12 +89,23 @@ export class TreasuryService implements TreasurerApi {
   async holders(): Promise<HoldersView> {
     const { treasurer } = this.#expected();
     const { byId } = this.#modules.ledger.next.roster;
-    const ids = (treasurer && (await (await this.#open())?.copies.holders(treasurer))) ?? [];
-    return { schema: "edso.accounts-holders/1", names: ids.map((id) => byId.get(id)?.name ?? id).sort() };
+    const schema = "edso.accounts-holders/1";
+    const opened = treasurer && (await this.#open());
+    if (treasurer === null || !opened) return { schema, names: [] };
+    const namesOf = (ids: readonly MemberId[]) => ids.map((id) => byId.get(id)?.name ?? id).sort();
+    const names = namesOf(await opened.copies.holders(treasurer));
+    const { changes, older } = await opened.survey(treasurer);
+    return { schema, names, changes, unprotected: namesOf(older) };
   }
 
   async copyBlock(digest: Hash): Promise<Uint8Array | null> {
     return (await this.#open())?.copies.block(digest, this.#expected().treasurer?.gateway ?? null) ?? null;
+  }
+
+  #standing(): TreasurerView["ledger"] {
+    const { ledger, clock, isBehind } = this.#modules;
+    const isOld = intervalAt(clock.nowMs(), ledger.next.genesis.intervalMs) > ledger.state.nextInterval + 1;
+    return isBehind() ? "behind" : isOld ? "old" : "current";
   }
 
   /** Returns the treasurer as the next block will name it. */
@@ -129,8 +142,8 @@ export class TreasuryService implements TreasurerApi {
 
   async #follow(): Promise<void> {
     // An old ledger may name this gateway and its revision although both have been replaced.
-    const isCurrent = this.view().ledger === "current";
-    if (isCurrent && !this.#modules.duties.waiting().some(isOfTreasurer)) await this.#record();
+    const isCurrent = this.#standing() === "current";
+    if (isCurrent && !this.#ownWaiting().some(isOfTreasurer)) await this.#record();
     const { treasurer } = this.#expected();
     const opened = treasurer && (await this.#open());
     if (treasurer === null || !isCurrent) return;
@@ -139,10 +152,18 @@ export class TreasuryService implements TreasurerApi {
   }
 
   /** A waiting claim or handover may still be refused, so only a block decides whose bills count. */
-  #confirmed(): Treasurer | null {
+  #named(): Treasurer | null {
     const { treasurer, isHandoverWaiting } = this.#expected();
     const isNamed = treasurer?.gateway === this.#modules.ledger.state.treasurer?.gateway;
     return isNamed && !isHandoverWaiting ? treasurer : null;
+  }
+
+  /** Directly after a block, the outbox still has the transactions that the block has settled. */
+  #ownWaiting(): readonly SignedTransaction[] {
+    const { ledger, duties } = this.#modules;
+    return duties
+      .waiting()
+      .filter(({ transaction: { signer, sequence } }) => sequence > lastSequence(ledger.state, signer));
   }
 
   async #record(): Promise<void> {
@@ -154,7 +175,7 @@ export class TreasuryService implements TreasurerApi {
     const revision = await (await this.#open())?.nextRevision({
       newest: treasurer?.revisions[0] ?? null,
       readers: gridAdminKeys(ledger.next.genesis, ledger.state),
-      isNumbersOnly: duties.waiting().length >= MAX_ORDINARY_WAITING,
+      isNumbersOnly: this.#ownWaiting().length >= MAX_ORDINARY_WAITING,
     });
     if (revision) await duties.submit({ kind: "treasurer", gateway: self, revision });
   }
@@ -162,7 +183,11 @@ export class TreasuryService implements TreasurerApi {
   #open(): Promise<Opened> | undefined {
     this.#opening ??= this.#modules.treasury?.open().then(async (io) => {
       const { startSharing } = await import("./accountsSharing.ts");
-      const own = { isStopping: () => this.#isStopping, treasurer: () => this.#confirmed() };
+      const own = {
+        isStopping: () => this.#isStopping,
+        treasurer: () => this.#named(),
+        expected: () => this.#expected().treasurer,
+      };
       return { ...io, ...startSharing({ ...this.#modules, ...io, ...own }) };
     });
     return this.#opening;

@@ -82,6 +82,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     votes: councilApi({ ...modules, submit }),
     money: moneyApi(() => ({ context, state: ledger.state })),
     treasurer: modules.treasurer,
+    continueAlone: () => modules.agreement.search.continueAlone(),
     prices: modules.prices,
     surplus: modules.surplus,
     records: () => modules.records.opened(),

@@ -104,9 +104,10 @@ function acceptedNote(facts: FaultFacts): Partial<FoundFault> {
 
 /** Only a quorum of the other voters can restore a vote, and a street of one or two voters has none. */
 function rejoinFaults(
-  { ledger, enrolled }: FaultFacts,
+  { ledger, enrolled, agreement }: FaultFacts,
   { voters, sync }: Pick<StatusView, "voters" | "sync">,
 ): readonly FoundFault[] {
+  if (agreement.search.seemsAlone) return [fault("NEIGHBOURS_UNKNOWN", "error")];
   const isNeeded =
     ledger.next.roster.byId.get(enrolled.id)?.isVoter === true && voters.total - 1 < voters.quorum;
   return isNeeded && sync.behindBy === 0

@@ -1,4 +1,5 @@
 /** Builds the part of the status that describes the other gateways and the progress of the street. */
+
 import type { StatusView } from "../../api/status.ts";
 import { quorum } from "../../core/consensus/quorum.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
@@ -10,6 +11,7 @@ import type { Transport } from "../../ports/transport.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { AddressBook } from "../network/addressBook.ts";
 import type { CatchUpReport } from "../network/catchUpReport.ts";
+import type { NeighbourSearch } from "../network/neighbourSearch.ts";
 import type { PeerPresence, PresentPeer } from "../network/peerPresence.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { type Reachability, reachView } from "./reachView.ts";
@@ -35,6 +37,7 @@ export type StreetFacts = {
     };
     /** Returns the number of votes cast since the agent started. */
     readonly votesCast: () => number;
+    readonly search: Pick<NeighbourSearch, "seemsAlone" | "continueAlone">;
     readonly reachability: () => Reachability;
   };
 };

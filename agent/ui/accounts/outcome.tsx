@@ -40,11 +40,16 @@ export function Outcome(): VNode {
   );
 }
 
-function PendingChanges({ waiting, lost, damage }: AccountsState): VNode {
+function PendingChanges({ waiting, lost, damage, isUnconfirmed }: AccountsState): VNode {
   const isRefused = gatewayStatus.value?.health?.faults.some(({ code }) => code === "CHANGE_REFUSED");
   const toList = <a href="#/changes">{t.changes}</a>;
   return (
     <>
+      {isUnconfirmed && (
+        <p class="notice">
+          {t.unconfirmed.text} <a href="#/backup/accounts">{t.unconfirmed.link}</a>
+        </p>
+      )}
       {damage.map((refusal) => (
         <RefusalNotice {...refusal} />
       ))}

@@ -7,6 +7,7 @@ import { OwnerPage, type OwnerProps } from "../ownerPage.tsx";
 import { LinkButton, Title } from "../pageParts.tsx";
 import { routeParts } from "../shared/route.ts";
 import { AccountsAdvice, BackupGaps, SpareKeyAdvice } from "./backupAdvice.tsx";
+import { ContinueAlone } from "./continueAlone.tsx";
 import { Keys } from "./keys.tsx";
 import { MakeBackup } from "./makeBackup.tsx";
 import { texts } from "./messages.ts";
@@ -49,6 +50,7 @@ function Backup({ view }: { readonly view: RecoveryView }): VNode {
     <>
       <Title text={t.title} />
       <p class="lead">{t.lead}</p>
+      <ContinueAlone view={view} />
       <AccountsAdvice view={view} />
       <BackupGaps view={view} />
       <MakeBackup view={view} />

@@ -7,7 +7,8 @@ import type { RecoveryView, TakeOverReview, TreasuryView } from "../../web/recov
 import { act } from "../gateway.ts";
 import type { PageData } from "../ownerPage.tsx";
 import { LinkButton, Title } from "../pageParts.tsx";
-import { RadioOption } from "../shared/fields.tsx";
+import { SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
+import { Checkbox, RadioOption } from "../shared/fields.tsx";
 import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { type AdminKey, AdminKeyFields, adminKeyOf } from "../wizard/adminKeyFields.tsx";
 import { inOwnWords, recoveryFault, texts } from "./messages.ts";
@@ -15,11 +16,13 @@ import { inOwnWords, recoveryFault, texts } from "./messages.ts";
 type Props = PageData<RecoveryView>;
 type Choice = keyof typeof t.choices;
 
+const ROUTE = "recovery/accounts/take-over";
 const t = texts.accounts;
 
 export function TakeOverAccounts(page: Props): VNode {
   const { treasury } = page.value;
   const standing = treasury?.standing;
+  const isConfirmation = standing === "current" && !treasury?.isConfirmed;
   return (
     <>
       <Title text={t.title} />
@@ -27,38 +30,40 @@ export function TakeOverAccounts(page: Props): VNode {
       <p class="warning" role="status">
         {treasury === null ? t.none : standingText(treasury)}
       </p>
-      {(standing === "outdated" || standing === "other") && <TakeOverForm {...page} />}
+      {(treasury === null || standing === "outdated" || standing === "other" || isConfirmation) && (
+        <TakeOverForm {...page} isConfirmation={isConfirmation} />
+      )}
       {standing === "current" && treasury?.isUnreconciled && <Reconcile {...page} />}
       {standing === "current" && (
         <p class="buttons">
-          <LinkButton kind="main" href="#/accounts" text={t.open} />
+          <LinkButton kind={isConfirmation ? "link" : "main"} href="#/accounts" text={t.open} />
         </p>
       )}
     </>
   );
 }
 
-function standingText({ standing, name }: TreasuryView): string {
+function standingText({ standing, name, isConfirmed }: TreasuryView): string {
+  if (standing === "current" && !isConfirmed) return t.unconfirmed;
   return standing === "other" ? t.other(name ?? t.gone) : t[standing];
 }
 
-function TakeOverForm({ send }: Props): VNode {
+function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmation: boolean }): VNode {
   const adminKey = useSignal<AdminKey>({ file: null, passphrase: "" });
   const [accounts, setAccounts] = useState<Choice>("current");
   const [review, setReview] = useState<TakeOverReview | null>(null);
+  const [isChecked, setChecked] = useState(false);
   const submit = async () => {
     const key = await adminKeyOf(adminKey.value);
     if (key === null) return { text: texts.keys.keyMissing };
+    if (review?.isFromUnconfirmed && !isChecked) return { text: t.fromUnconfirmed };
+    setChecked(false);
     if (review !== null) {
-      const { fault } = await send("recovery/accounts/take-over", {
-        accounts,
-        digest: review.digest,
-        ...key,
-      });
+      const { fault } = await send(ROUTE, { accounts, digest: review.digest, ...key });
       setReview(null);
       return inOwnWords(fault);
     }
-    const answer = await act<TakeOverReview | null>("recovery/accounts/take-over", { accounts, ...key });
+    const answer = await act<TakeOverReview | null>(ROUTE, { accounts, ...key });
     if (answer.kind === "done") setReview(answer.value);
     return recoveryFault(answer);
   };
@@ -70,11 +75,14 @@ function TakeOverForm({ send }: Props): VNode {
     <Form onSubmit={submit}>
       <AdminKeyFields adminKey={adminKey} fileId="key-file" id="key-passphrase" />
       {review && <Review {...review} />}
+      {review?.isFromUnconfirmed && (
+        <Checkbox label={t.isChecked} isChecked={isChecked} onChange={setChecked} />
+      )}
       <FormFault />
       <p class="buttons">
-        <Submit>{review === null ? t.review : t.takeOver}</Submit>
+        <Submit>{review === null ? t.review : isConfirmation ? t.confirm : t.takeOver}</Submit>
       </p>
-      <Choices chosen={accounts} onChoose={choose} />
+      {!isConfirmation && <Choices chosen={accounts} onChoose={choose} />}
     </Form>
   );
 }
@@ -92,14 +100,37 @@ function Choices({ chosen, onChoose }: { readonly chosen: Choice; onChoose(choic
   );
 }
 
-function Review({ installsCopy, has, last }: TakeOverReview): VNode {
+function Review(review: TakeOverReview): VNode {
+  const { installsCopy, has, last, mayLackChanges, unprotected, discards, isFromUnconfirmed } = review;
   return (
     <Notice title={t.review} text={t.has(installsCopy, has.lastBill, has.lastSepaFile)}>
       {last.lastBill > has.lastBill && <p class="warning">{t.lostBills(has.lastBill + 1, last.lastBill)}</p>}
       {last.lastSepaFile > has.lastSepaFile && (
         <p class="warning">{t.lostFiles(has.lastSepaFile + 1, last.lastSepaFile)}</p>
       )}
+      {mayLackChanges && <p class="warning">{t.mayLackChanges}</p>}
+      {discards && <p class="warning">{t.discards(discards.lastBill, discards.lastSepaFile)}</p>}
+      {isFromUnconfirmed && <p class="warning">{t.fromUnconfirmed}</p>}
+      <Destinations {...review} />
+      {unprotected.length > 0 && <p class="warning">{t.unprotected(unprotected.join(", "))}</p>}
     </Notice>
+  );
+}
+
+function Destinations({ home, destinations, replaced }: TakeOverReview): VNode {
+  const keys = ["payee", "iban", "mailServer"] as const;
+  const rows = keys.map((key): SummaryRow => [t.destinations[key], [destinations[key] || t.notSet]]);
+  const former = keys.flatMap((key) =>
+    replaced?.[key] && replaced[key] !== destinations[key] ? `${t.destinations[key]}: ${replaced[key]}` : [],
+  );
+  return (
+    <>
+      <SummaryList rows={[[texts.restore.home, [home]], ...rows]} />
+      {former.length > 0 && <p class="warning">{t.changed(former.join(", "))}</p>}
+      {destinations.billedIbans.length > 0 && (
+        <p class="warning">{t.billedIbans(destinations.billedIbans.join(", "))}</p>
+      )}
+    </>
   );
 }
 

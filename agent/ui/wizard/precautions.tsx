@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { RecoveryView } from "../../web/recovery/recoveryViews.ts";
 import { AccountsAdvice, ServicesAdvice } from "../backup/backupAdvice.tsx";
+import { ContinueAlone } from "../backup/continueAlone.tsx";
 import { MakeBackup } from "../backup/makeBackup.tsx";
 import { texts } from "../backup/messages.ts";
 import { askRecovery } from "../backup/requests.ts";
@@ -29,6 +30,7 @@ export function Precautions({ street }: { readonly street: string }): VNode | nu
         {draft.value.start === "restore" && (
           <Notice title={texts.restore.done} text={`${texts.restore.doneText} ${texts.backup.smallStreet}`} />
         )}
+        <ContinueAlone view={view} />
         <AccountsAdvice view={view} />
         <ServicesAdvice view={view} />
         <section>

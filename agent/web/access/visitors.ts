@@ -34,6 +34,12 @@ export async function isInstaller(context: Context, { sessions }: PageParts): Pr
   return (await sessionOf(context, sessions, "setup")) !== null;
 }
 
+/** The installer decides for the household only until it has a password. */
+export async function actsForHousehold(context: Context, parts: PageParts): Promise<boolean> {
+  const { password } = await parts.modules.household.files.choices();
+  return password === null ? isInstaller(context, parts) : isOwner(context, parts);
+}
+
 export function ownerOrInstaller(parts: PageParts): MiddlewareHandler {
   return async (context, next) =>
     (await isInstaller(context, parts)) || (await isOwner(context, parts))

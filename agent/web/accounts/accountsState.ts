@@ -9,7 +9,7 @@ import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { mailServerView } from "../../app/accounts/mail/mailServer.ts";
 import { readBatches } from "../../app/accounts/sepa/batchFiles.ts";
-import { whyNotCurrent } from "../../app/accounts/street/treasurer.ts";
+import { lacksConfirmation, whyNotCurrent } from "../../app/accounts/street/treasurer.ts";
 import { whyClosed } from "../../app/community/changeGuard.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
@@ -71,7 +71,7 @@ export async function accountsState(
     hasPricedCurrency: (await accounting.tariff()) !== null,
     canIssue: missingSettings(settings).length === 0,
     mailServer,
-    ...deliveryState(accounting, damage),
+    ...(await deliveryState(accounting, damage)),
     batches: batches.toReversed().slice(0, MAX_BATCHES).map(batchState),
   };
 }
@@ -87,12 +87,13 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
   throw new EntryError("ENTRY_INVALID", { field: "account" });
 }
 
-function deliveryState(
+async function deliveryState(
   accounting: Accounting,
   damage: readonly unknown[],
-): Pick<AccountsState, "undelivered" | "otherTreasurer"> {
+): Promise<Pick<AccountsState, "undelivered" | "otherTreasurer" | "isUnconfirmed">> {
   const other = damage.find((one): one is AgentError => isAgentError(one) && one.code === "TREASURER_OTHER");
   return {
+    isUnconfirmed: accounting.kind === "street" && (await lacksConfirmation(accounting.street)),
     undelivered: undeliveredBills(accounting),
     otherTreasurer: other
       ? shownName(`${other.detail.home}`, readDisplayNames(accounting.dataDirectory))

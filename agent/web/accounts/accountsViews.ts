@@ -72,6 +72,8 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   readonly undelivered: readonly number[] | null;
   /** The name of the treasurer's home, if that is not this one. */
   readonly otherTreasurer: string | null;
+  /** True if the GridAdmin has not signed for this gateway as a street's treasurer. */
+  readonly isUnconfirmed: boolean;
   readonly maxUploadBytes: number;
   /** The progress of a change that is still being submitted. */
   readonly changing: Progress | null;

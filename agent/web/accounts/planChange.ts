@@ -205,6 +205,7 @@ async function sepaPlan(
   const { batch, ...notes } = preview;
   const items = (batch?.orders ?? []).map(({ account, party, cents, date }) => ({
     account,
+    holder: party.name,
     iban: party.iban,
     cents,
     date,

@@ -6,7 +6,8 @@
 
 import { type Context, Hono, type MiddlewareHandler } from "hono";
 import type * as z from "zod";
-import { auditOf, isInstaller, isOwner, ownerOrInstaller } from "../access/visitors.ts";
+import { continueAlone } from "../../app/backup/continueAlone.ts";
+import { actsForHousehold, auditOf, isInstaller, isOwner, ownerOrInstaller } from "../access/visitors.ts";
 import { clientOf, isFromOwnPage } from "../clients.ts";
 import { limitBody, ownPageOnly, refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
@@ -46,6 +47,10 @@ export function recoveryRoutes(parts: PageParts): Hono {
   );
   app.get("/", async (context) =>
     context.json(await (await import("./recoveryView.ts")).recoveryView(parts)),
+  );
+  app.post("/alone", only(parts, actsForHousehold));
+  serve(app, "/alone", emptyRequest, (_, context) =>
+    continueAlone(parts.modules.recovery.agent(), auditOf(context, parts)),
   );
   serveBackups(app, parts);
   serveKeys(app, parts);

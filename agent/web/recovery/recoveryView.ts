@@ -27,10 +27,12 @@ const askedHolders = new WeakMap<PageModules, { readonly atMs: number; readonly 
 export async function recoveryView({ modules, memory }: PageParts): Promise<RecoveryView> {
   const agent = { ...modules.recovery.agent(), copyHolders: () => recentHolders(modules) };
   const code = storedBackupCode(modules.dataDirectory);
+  const status = await agent.status().catch(() => null);
   return {
     ...(await recoveryFacts(ownConfig(modules).config, agent, modules.clock.nowMs())),
     codeStart: code && firstGroupOf(code),
     hasPassword: (await modules.household.files.choices()).password !== null,
+    seemsAlone: status?.health?.faults.some((fault) => fault.code === "NEIGHBOURS_UNKNOWN") === true,
     isFounder: memory.keyFiles.includes("admin"),
     treasury: await treasuryView(modules).catch(() => null),
   };
@@ -47,7 +49,13 @@ export function ownConfig({ recovery }: PageModules): {
 }
 
 async function treasuryView({ recovery, dataDirectory }: PageModules): Promise<TreasuryView | null> {
-  const { self, ledger, treasurer, isHandoverWaiting } = await recovery.agent().treasurer();
+  const {
+    self,
+    ledger,
+    treasurer,
+    isHandoverWaiting,
+    isConfirmed = false,
+  } = await recovery.agent().treasurer();
   if (treasurer === null) return null;
   const { chainId, members } = await recovery.agent().charter();
   const [newest] = treasurer.revisions;
@@ -61,6 +69,7 @@ async function treasuryView({ recovery, dataDirectory }: PageModules): Promise<T
   return {
     name: members.find(({ address }) => address === treasurer.gateway)?.name ?? null,
     standing: await standing(),
+    isConfirmed,
     lastBill: newest.lastBill,
     isUnreconciled: existsSync(join(dataDirectory, UNRECONCILED_FILE)),
   };

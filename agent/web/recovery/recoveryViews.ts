@@ -1,6 +1,7 @@
 /** The responses of the routes for backups, restores and the spare admin key. */
 
 import type { Numbers } from "../../app/accounts/treasury/storedAccounts.ts";
+import type { TakeOverPlan } from "../../app/accounts/treasury/takeOver.ts";
 import type { SpareKeyState } from "../../app/admin/succession.ts";
 import type { RecoveryFacts } from "../../app/backup/recoveryFacts.ts";
 
@@ -9,6 +10,8 @@ export type RecoveryView = RecoveryFacts & {
   /** The first group of the backup code, or null if the gateway has no code yet. */
   readonly codeStart: string | null;
   readonly hasPassword: boolean;
+  /** True while a restored gateway has found no neighbour. */
+  readonly seemsAlone: boolean;
   /** True if the street's admin key was created on this gateway. */
   readonly isFounder: boolean;
   /** Null if the street has no treasurer, or if the agent does not respond. */
@@ -21,6 +24,8 @@ export type TreasuryView = {
   /** `outdated`: this is the treasurer's gateway, but lacks the newest accounts. `behind`: it is fetching blocks. */
   readonly standing: "current" | "outdated" | "other" | "waiting" | "behind";
   readonly lastBill: number;
+  /** True if this gateway has the GridAdmin's signature for the treasurer. */
+  readonly isConfirmed: boolean;
   /** True while lost SEPA files keep new ones from being created. */
   readonly isUnreconciled: boolean;
 };
@@ -74,7 +79,11 @@ export type KeysView = {
 export type NewSpareKey = { readonly file: string; readonly publicKey: string };
 
 /** What taking over the accounts would do. The numbers above `has` up to `last` are lost. */
-export type TakeOverReview = {
+export type TakeOverReview = Pick<
+  TakeOverPlan,
+  "destinations" | "replaced" | "mayLackChanges" | "unprotected" | "discards" | "isFromUnconfirmed"
+> & {
+  readonly home: string;
   readonly digest: string;
   readonly installsCopy: boolean;
   readonly has: Numbers;

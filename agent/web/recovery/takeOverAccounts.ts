@@ -1,10 +1,13 @@
 /** The server side of the page at `#/backup/accounts`, which makes this gateway the treasurer's. */
 
 import { readStreetAccounts, type StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
+import { gatewayText } from "../../app/accounts/street/treasurer.ts";
 import { markReconciled, type TakeOverPlan, takeOver } from "../../app/accounts/treasury/takeOver.ts";
+import { readDisplayNames } from "../../config/stored/displayNameFiles.ts";
 import { encode } from "../../core/codec.ts";
 import { hashOf } from "../../core/hash.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
+import { shownName } from "../../core/membership/displayName.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
 import type { PageModules } from "../pageModules.ts";
 import type { PageParts } from "../pageParts.ts";
@@ -31,16 +34,16 @@ export function takeOverAccounts(
   { sealedKey, accounts, digest }: AccountsRequest,
   passphrase: string,
 ): Promise<TakeOverReview | null> {
-  const confirm = async (plan: TakeOverPlan) => {
-    const review = reviewOf(plan);
-    if (digest === undefined) throw new Reviewed(review);
-    if (digest !== review.digest) throw new AccountsError("PAGE_REVIEW_OUTDATED");
-  };
   return installer.inTurn(async () => {
     const admin = await modules.prices.openAdmin(Buffer.from(sealedKey, "base64"), passphrase);
     const street = await streetOf(modules);
     const packing = await modules.recovery.packing();
     if (!isInForce("treasurer", street.genesis, street.state)) throw new AccountsError("PAGE_NOT_NOW");
+    const confirm = async (plan: TakeOverPlan) => {
+      const review = reviewOf(street, plan);
+      if (digest === undefined) throw new Reviewed(review);
+      if (digest !== review.digest) throw new AccountsError("PAGE_REVIEW_OUTDATED");
+    };
     return takeOver(street, { agent: modules.recovery.agent(), packing, admin, accounts, confirm }).then(
       () => null,
       (error: unknown) => (error instanceof Reviewed ? error.review : Promise.reject(error)),
@@ -52,7 +55,8 @@ export async function reconcile({ modules }: PageParts): Promise<void> {
   await markReconciled(await streetOf(modules));
 }
 
-function reviewOf({ former, installs, has, last }: TakeOverPlan): TakeOverReview {
+function reviewOf(street: StreetAccounts, plan: TakeOverPlan): TakeOverReview {
+  const { former, installs, has, last, destinations, replaced, mayLackChanges, unprotected } = plan;
   const facts = [
     former,
     installs?.digest ?? null,
@@ -60,8 +64,21 @@ function reviewOf({ former, installs, has, last }: TakeOverPlan): TakeOverReview
     has.lastSepaFile,
     last.lastBill,
     last.lastSepaFile,
+    JSON.stringify([destinations, mayLackChanges]),
   ];
-  return { digest: hashOf(encode(facts)), installsCopy: installs !== null, has, last };
+  return {
+    digest: hashOf(encode(facts)),
+    installsCopy: installs !== null,
+    has,
+    last,
+    home: shownName(gatewayText(street, plan.gateway), readDisplayNames(street.modules.dataDirectory)),
+    destinations,
+    replaced,
+    mayLackChanges,
+    unprotected,
+    discards: plan.discards,
+    isFromUnconfirmed: plan.isFromUnconfirmed,
+  };
 }
 
 async function streetOf({ site, recovery, dataDirectory, clock }: PageModules): Promise<StreetAccounts> {

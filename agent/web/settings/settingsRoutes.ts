@@ -8,7 +8,7 @@ import { readSettings } from "../../app/settings/readSettings.ts";
 import { testRelayBoard } from "../../app/settings/testRelayBoard.ts";
 import { deviceKey, evccSettings, homeAssistantSettings } from "../../app/surplus/controllers.ts";
 import { type ConnectionForm, connectionForm, SECRET_FIELDS } from "../../config/settings/connectionForm.ts";
-import { auditOf, isOwner, ownerOrInstaller } from "../access/visitors.ts";
+import { actsForHousehold, auditOf, isOwner, ownerOrInstaller } from "../access/visitors.ts";
 import { refuse, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import { settingsView } from "./settingsView.ts";
@@ -74,8 +74,7 @@ export function settingsRoutes(parts: PageParts): Hono {
 
 /** Once the household has a password, it alone chooses the servers that receive its figures. */
 async function mayConnect(context: Context, parts: PageParts, { kind }: ConnectionForm): Promise<boolean> {
-  if (kind === "relays" || kind === "boostRelay" || (await isOwner(context, parts))) return true;
-  return (await parts.modules.household.files.choices()).password === null;
+  return kind === "relays" || kind === "boostRelay" || actsForHousehold(context, parts);
 }
 
 /** A relay board is on a bus, which the web UI may use. A server may be on the internet, which it may not. */

@@ -125,7 +125,10 @@ test("a street upgrades its protocol version and replaces both keys", () =>
           new RegExp(`"inForce":{"edition":${NEWEST_PROTOCOL_VERSION}`),
         ),
     });
-    await shell.follow("docs/guides/keys.md#replace-keys-with-commands", { answers: () => CONFIRMED });
+    await shell.follow("docs/guides/keys.md#replace-keys-with-commands", {
+      adapt: onGateway,
+      answers: () => CONFIRMED,
+    });
   }));
 
 test.run();

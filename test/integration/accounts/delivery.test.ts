@@ -7,10 +7,15 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { billView } from "../../../agent/api/printed/bills.ts";
-import { ownBillsView } from "../../../agent/app/accounts/delivery/ownBills.ts";
+import {
+  type OwnBillsPlace,
+  ownBillDocument,
+  ownBillsView,
+} from "../../../agent/app/accounts/delivery/ownBills.ts";
 import { readDeliveredBills } from "../../../agent/config/stored/deliveredBillsFiles.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import type { Hash } from "../../../agent/core/hash.ts";
+import { confirmationSignBytes } from "../../../agent/core/ledger/state/treasurerConfirmation.ts";
 import {
   BILL_LIST,
   requestSignBytes,
@@ -26,17 +31,22 @@ import {
 import { wrappingKeyOf } from "../../../agent/core/sealing.ts";
 import { type BilledPlan, type BilledStreet, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
+import { keys } from "../../support/commands/office.ts";
 import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
 import { secretKeyOf } from "../../support/streets/memoryStreet.ts";
 
 const test = suite("the delivery of bills");
 
-async function viewAt({ data, nowMs }: Pick<Desk, "data" | "nowMs">, files = data) {
+const TAKE_OVER = "street treasurer take-over";
+const FALSE_IBAN = "NL91ABNA0417164300";
+
+async function placeAt({ data }: Pick<Desk, "data">): Promise<OwnBillsPlace> {
   const standing = await agentClient(join(data, "agent.sock")).treasurer();
-  return ownBillsView(
-    { dataDirectory: files, standing, isBill: (one) => billView.safeParse(one).success },
-    nowMs(),
-  );
+  return { dataDirectory: data, standing, isBill: (one) => billView.safeParse(one).success };
+}
+
+async function viewAt(desk: Pick<Desk, "data" | "nowMs">) {
+  return ownBillsView(await placeAt(desk), desk.nowMs());
 }
 
 async function statesAt(desk: Desk): Promise<readonly string[]> {
@@ -63,6 +73,7 @@ test("a household follows its bill from open to paid, also after it was offline 
     const buyer = await deskOf("dep4");
     await street.street.gateway("dep4").stop();
     await treasurer.ok(MANDATE);
+    await treasurer.ok(`${TAKE_OVER} as grid-admin`);
     await treasurer.bill(30);
     await deliver(street);
     assert.equal([await statesAt(treasurer), await statesAt(debited)], [["1 open"], ["2 ordered"]]);
@@ -139,6 +150,7 @@ test("a neighbour can neither read, request nor forge a bill, and a former treas
       return answer;
     };
     await treasurer.ok("street recipient 0002 --name Secretname");
+    await treasurer.ok(`${TAKE_OVER} as grid-admin`);
     await treasurer.bill(30);
     await deliver(street);
     const hash = (await viewAt(buyer))?.bills[0]?.hash as Hash;
@@ -212,6 +224,7 @@ test("a gateway with a new key gets its household's earlier bills, and a success
     const successor = await deskOf("dep7");
     await treasurer.bill(30);
     await treasurer.bill(31);
+    await treasurer.ok(`${TAKE_OVER} as grid-admin`);
     await deliver(street);
     await deliver(street);
     assert.equal(await statesAt(replaced), ["10 open", "4 open"]);
@@ -225,7 +238,7 @@ test("a gateway with a new key gets its household's earlier bills, and a success
     await deliver(street);
     assert.equal(
       [await statesAt(successor), (await readdir(join(successor.data, "own-bills"))).length],
-      [["13 open"], 2],
+      [["13 open"], 3],
     );
 
     await writeFile(join(replaced.data, "own-bills", (await viewAt(replaced))?.bills[0]?.hash ?? ""), "{}");
@@ -235,6 +248,91 @@ test("a gateway with a new key gets its household's earlier bills, and a success
     await treasurer.ok("admin payment --account dep8 --paid-in 500 --reason cash as grid-admin");
     await deliver(street);
     assert.equal(await statesAt(replaced), ["4 open"], "outdated accounts are not sent");
+  }));
+
+test("a member's bills ask for no payment, and the GridAdmin's review shows the member's IBAN", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const admin = await deskOf("dep1");
+    const member = await deskOf("dep3");
+    const buyer = await deskOf("dep4");
+    await writeFile(join(member.data, "bill.yaml"), `issuer: Street\niban: ${FALSE_IBAN}\n`);
+    const { out } = await member.ok(member.billLine(30).replace(" --json", ""));
+    assert.match(out, /payments go to Street, NL91.*ask for no payment/s);
+    const signed = confirmationSignBytes(street.street.context.roster.chainId, memberIdOfKey("dep3"));
+    await writeFile(join(member.data, "accounts/confirmation"), signMessage(secretKeyOf("dep3"), signed));
+    await deliver(street);
+    await cp(join(member.data, "accounts/confirmation"), join(buyer.data, "own-bills/confirmation"));
+    const { bills, isUnconfirmed, transfer, sender } = (await viewAt(buyer))!;
+    assert.equal(
+      [bills.length, bills[0]?.dueDate, isUnconfirmed, transfer, sender],
+      [1, null, true, null, "dep3"],
+    );
+    const falseTerms = async () => ownBillDocument(await placeAt(buyer), bills[0]!.hash)?.terms;
+    assert.is(await falseTerms(), null);
+
+    const review = async () =>
+      (await admin.edso([...TAKE_OVER.split(" "), "--admin-keys", keys("grid-admin")], { answers: ["n"] }))
+        .out;
+    assert.match(await review(), `IBAN: ${FALSE_IBAN}; CHANGED from DE89`);
+    assert.match(await review(), "The former treasurer was not confirmed");
+    await cp(join(admin.data, "bill.yaml"), join(member.data, "bill.yaml"));
+    await deliver(street);
+    assert.match(await review(), `another IBAN: ${FALSE_IBAN}`);
+
+    assert.match(
+      (await admin.ok(`${TAKE_OVER} --keep-own as grid-admin`)).out,
+      "6 bills and 0 SEPA files are disregarded",
+    );
+    assert.is(await readFile(join(admin.data, "accounts/unchecked-handover"), "utf8"), "0");
+    await deliver(street);
+    await admin.bill(30);
+    await deliver(street);
+    assert.equal(
+      [(await viewAt(buyer))?.transfer?.iban, await falseTerms()],
+      ["DE89370400440532013000", null],
+    );
+    await writeFile(join(admin.data, "bill.yaml"), `issuer: Street\niban: ${FALSE_IBAN}\n`);
+    assert.match((await admin.ok(admin.billLine(31).replace(" --json", ""))).out, /CHANGED from\sDE89/);
+  }));
+
+test("a confirmation reaches bills that have arrived, and names the homes that would not check it", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const treasurer = await deskOf("dep1");
+    const buyer = await deskOf("dep4");
+    await treasurer.bill(30);
+    await deliver(street);
+    assert.is((await viewAt(buyer))?.transfer, null);
+    // A gateway without a data directory refuses the request for its status, as release 0.3.0 does.
+    const { out } = await treasurer.ok(`${TAKE_OVER} as grid-admin`);
+    assert.match(out, /dep1, is confirmed.*Payee: Test Street.*IBAN: DE89.*on dep2, dep3, dep5, dep6,/s);
+    await deliver(street);
+    assert.is((await viewAt(buyer))?.transfer?.iban, "DE89370400440532013000");
+  }));
+
+test("a handover waits for the last changes, or says before the first order that some may be missing", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const first = await deskOf("dep1");
+    const second = await deskOf("dep2");
+    const third = await deskOf("dep3");
+    await first.ok(`${TAKE_OVER} as grid-admin`);
+    await deliver(street);
+    await first.ok(MANDATE);
+    await first.bill(30);
+    await first.ok("street recipient 0002 --name Latest");
+    assert.is((await second.run(`${TAKE_OVER} as grid-admin`)).code, "TREASURER_UNRECORDED");
+    await deliver(street);
+    assert.not.match((await second.ok(`${TAKE_OVER} as grid-admin`)).out, /may be missing|not confirmed/);
+    await deliver(street);
+    assert.match((await second.ok("street recipient 0002")).out, "Latest");
+    const planned = (await second.ok("sepa debits")).out;
+    assert.match(planned, /payments go to Test Street Association, DE89/);
+    assert.not.match(planned, /taken\sover/);
+
+    await deliver(street);
+    await street.street.gateway("dep2").stop();
+    assert.match((await third.ok(`${TAKE_OVER} as grid-admin`)).out, "may be missing");
+    await deliver(street);
+    assert.match((await third.ok("sepa debits")).out, /taken\sover/);
   }));
 
 test.run();

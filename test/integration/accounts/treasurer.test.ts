@@ -52,6 +52,7 @@ async function shownAt(desk: Desk): Promise<Readonly<Record<string, string>>> {
 
 test("a deputy is refused, takes over from the neighbours' copy, and repeats no bill, debit or payment", () =>
   withTreasurers({}, async (deskOf, street) => {
+    street.treasuries.deliversBills = true;
     const first = await deskOf("dep2");
     const second = await deskOf("dep3");
     assert.match((await second.ok("street treasurer")).out, "No gateway has written");

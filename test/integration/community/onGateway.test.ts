@@ -263,7 +263,7 @@ test("a gateway's backup restores its community", () =>
     assert.equal([journal.exit, journal.out], [0, (await run("books", "journal")).out]);
     const openLedger = () => Promise.reject(new AgentError("LEDGER_MISSING"));
     assert.is((await edso(["reset", "--yes", "--data", restored], { openLedger })).error, "");
-    assert.equal(await filesOf(restored), ["bill.yaml"]);
+    assert.equal(await filesOf(restored), []);
   }));
 
 test.run();

@@ -103,4 +103,19 @@ test("a gateway whose key is used elsewhere does not rejoin", async () => {
   await street.stop();
 });
 
+test("only a gateway without neighbours regains its vote by the user's confirmation", async () => {
+  for (const [gateways, role] of [
+    [1, "voter"],
+    [2, "observer"],
+  ] as const) {
+    const street = await afterLoss(["dep1"], gateways);
+    await street.pass(1, {});
+    assert.is(await participation(street, "dep1"), "observer");
+    await street.gateway("dep1").agent.continueAlone();
+    await street.restart("dep1");
+    assert.is(await participation(street, "dep1"), role);
+    await street.stop();
+  }
+});
+
 test.run();

@@ -135,7 +135,7 @@ async function takeOver({ gateway, draw }: User) {
   if (rules.inForce.edition < SINCE.treasurer) return null;
   const { self } = await gateway.api.treasurer();
   const run = await gateway.sign(`street treasurer take-over${draw.chance(0.5) ? " --accept-loss" : ""}`);
-  return run.out.includes("already the treasurer's") ? null : toldBy(run, `treasurer ${self}`);
+  return /already the treasurer's|^Confirmed\./m.test(run.out) ? null : toldBy(run, `treasurer ${self}`);
 }
 
 async function issue(user: User) {

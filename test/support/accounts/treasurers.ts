@@ -53,6 +53,7 @@ async function deskAt(street: BilledStreet, root: string, name: string) {
   return {
     data,
     nowMs: (): number => street.street.clock.nowMs(),
+    edso,
     run,
     ok,
     newPath,

@@ -173,6 +173,7 @@ async function restore(visit: Visit, file: string, { code }: Kept, port: string)
   await take("restored");
   await street.start(HOME);
   const { ledger } = await street.until(HOME, (agent) => agent.status());
+  await tab.does(t.alone.isAlone, t.alone.submit);
   await street.stepUntil(HOME, async (agent) => {
     const status = await agent.status();
     return status.ledger.height > ledger.height && status.meters[0]?.activePowerW !== null;
@@ -193,7 +194,7 @@ async function takeOver({ tab, t, w, advice, street, take, go }: Visit, kept: Ke
   );
   await tab.sees(t.accounts.has(true, 0, 0));
   await take("accounts");
-  await tab.press(t.accounts.takeOver);
+  await tab.does(t.accounts.isChecked, t.accounts.takeOver);
   await street.applyChangesDuring(tab.sees(t.accounts.current));
   assert.match(await street.run(`street recipient 0001 --data ~/${HOME}`), "Later");
   await go("#/backup/keys");

@@ -428,8 +428,10 @@ export class FakeAgentView implements AgentView {
     return reject("SENDER_LEDGER");
   }
 
+  readonly continueAlone: AgentView["continueAlone"] = async () => reject("RESTORE_NOT_ALONE");
+
   readonly treasurer: AgentView["treasurer"] = {
-    view: () => ({
+    view: async () => ({
       schema: "edso.treasurer/1",
       self: "",
       ledger: "current",

@@ -2,17 +2,24 @@
  * The inviting gateway's side of invitations. It admits the invited visitors, and submits their passes to its
  * relays.
  */
+
 import type { Connection, ConnectionGater, Libp2p } from "@libp2p/interface";
 import { encode } from "../../../core/codec.ts";
 import { isAgentError } from "../../../core/errors.ts";
 import { cborPass, type Pass } from "../../../core/membership/pass.ts";
 import type { VisitorAccess } from "../../../ports/invitations.ts";
-import type { RequestHandler, RosterEntry } from "../../../ports/transport.ts";
+import type {
+  RequestHandler,
+  RosterEntry,
+  UnknownCallerHandler,
+  UnknownCallers,
+} from "../../../ports/transport.ts";
 import { parseRelays } from "../links/relayLayer.ts";
 import { RECORDS_PROTOCOL } from "../records/readersKey.ts";
 import { MAX_REQUEST_BYTES } from "../requests/requestStreams.ts";
 import { parseRoster } from "../roster.ts";
 import { TransportError } from "../transportError.ts";
+import { UnknownCallerGate } from "./unknownCallers.ts";
 import { PASSES_AT_ONCE, VISIT_LIMITS, type VisitModules, Visitors } from "./visitors.ts";
 
 /** Time before passes are submitted again to a relay that did not accept them. */
@@ -22,10 +29,11 @@ const RETRY_MS = 30_000;
 type Shown = { readonly peerIds: Set<string>; nextAtMs: number };
 
 /** Admits visitors for as long as the node that it is attached to exists. */
-export class GatewayVisitorAccess implements VisitorAccess {
+export class GatewayVisitorAccess implements VisitorAccess, UnknownCallers {
   readonly #modules: VisitModules;
   readonly #relays: ReadonlySet<string>;
   readonly #visitors: Visitors;
+  readonly #unknown: UnknownCallerGate;
   readonly #shown = new WeakMap<Connection, Shown>();
   #expected: ReadonlySet<string> = new Set();
   #node: Libp2p | null = null;
@@ -35,6 +43,7 @@ export class GatewayVisitorAccess implements VisitorAccess {
   constructor(relays: readonly string[], modules: VisitModules) {
     this.#modules = modules;
     this.#relays = new Set(parseRelays(relays).map(({ peerId }) => peerId));
+    this.#unknown = new UnknownCallerGate(modules);
     this.#visitors = new Visitors(
       modules,
       (peerId) => this.#expected.has(peerId) || peerId === this.#readers,
@@ -51,8 +60,9 @@ export class GatewayVisitorAccess implements VisitorAccess {
     gater: Required<ConnectionGater>,
     create: (gater: Required<ConnectionGater>) => Promise<Node>,
   ): Promise<Node> {
-    const node = await create(this.#visitors.widen(gater));
-    await this.#visitors.attach(node, [RECORDS_PROTOCOL]);
+    const node = await create(this.#unknown.widen(this.#visitors.widen(gater)));
+    await this.#visitors.attach(node, [RECORDS_PROTOCOL], (protocol) => [this.#unknown.guardOf(protocol)]);
+    node.addEventListener("connection:open", ({ detail }) => void this.#unknown.meet(detail));
     this.#node = node;
     return node;
   }
@@ -81,6 +91,10 @@ export class GatewayVisitorAccess implements VisitorAccess {
 
   serve(handler: RequestHandler | null): void {
     this.#visitors.streams.serve(handler);
+  }
+
+  serveUnknown(handler: UnknownCallerHandler | null): void {
+    this.#unknown.handler = handler;
   }
 
   isDialable(entry: RosterEntry): boolean {

@@ -92,9 +92,13 @@ export class Visitors {
 
   /**
    * Serves the visit protocol on a node that is not started yet, and blocks visitors from all other protocols
-   * except `others`.
+   * except `others`. `further` adds checks of other peers.
    */
-  async attach(node: Libp2p, others: readonly string[] = []): Promise<void> {
+  async attach(
+    node: Libp2p,
+    others: readonly string[] = [],
+    further: (protocol: string) => readonly StreamMiddleware[] = () => [],
+  ): Promise<void> {
     const allowed = new Set([VISIT_PROTOCOL, ...others]);
     const membersOnly: StreamMiddleware = (stream, connection, next) => {
       const peerId = connection.remotePeer.toString();
@@ -103,8 +107,10 @@ export class Visitors {
     };
     // `node.use` guards only protocols that are named explicitly, and libp2p appends to its list with every
     // stream.
-    (node as unknown as Registering).components.registrar.getMiddleware = (protocol) =>
-      allowed.has(protocol) ? [] : [membersOnly];
+    (node as unknown as Registering).components.registrar.getMiddleware = (protocol) => [
+      ...further(protocol),
+      ...(allowed.has(protocol) ? [] : [membersOnly]),
+    ];
     await node.handle(
       VISIT_PROTOCOL,
       (stream, { remotePeer }) => this.streams.answer(stream, remotePeer.toString()),

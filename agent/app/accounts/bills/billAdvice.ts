@@ -7,7 +7,7 @@ import { type BankDetailsByAccount, readBankDetails } from "../../../config/stor
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
-import type { BillsPreview } from "../accountingViews.ts";
+import type { BillsPreview, Payee } from "../accountingViews.ts";
 import { BillingError } from "../billingError.ts";
 import { lateCreditsOf } from "../books/lateCredits.ts";
 import { timeOf } from "../books/movement.ts";
@@ -24,7 +24,7 @@ import { hasStatusChange, taxWarnings } from "./taxDetails.ts";
 export async function billAdvice(
   accounting: Accounting,
   run: Pick<Run<unknown>, "bills" | "period">,
-): Promise<Pick<BillsPreview, "warnings" | "lateCredits" | "counterWarnings">> {
+): Promise<Pick<BillsPreview, "warnings" | "lateCredits" | "counterWarnings" | "payee">> {
   const { bills: planned } = run;
   const counters = accounting.kind === "community" ? null : await counterWarnings(accounting, run);
   const credits = await lateCreditsOf(
@@ -33,6 +33,7 @@ export async function billAdvice(
   );
   return {
     ...counters,
+    payee: await payeeOf(accounting, planned),
     warnings: [
       ...(counters?.warnings ?? []),
       ...(await reminders(accounting)),
@@ -42,6 +43,14 @@ export async function billAdvice(
     ],
     lateCredits: credits.map(({ outages: _, ...credit }) => credit),
   };
+}
+
+async function payeeOf({ issued }: Accounting, planned: readonly RunBill[]): Promise<Payee | null> {
+  const terms = planned.find(({ standing, bill }) => standing === "new" && bill.terms?.iban)?.bill.terms;
+  if (!terms?.iban) return null;
+  const last = issued.entries.at(-1);
+  const former = (last && (await issued.load(last))?.terms?.iban) || terms.iban;
+  return { name: terms.holder, iban: terms.iban, formerIban: former === terms.iban ? null : former };
 }
 
 async function reminders(accounting: Accounting): Promise<readonly string[]> {

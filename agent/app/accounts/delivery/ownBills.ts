@@ -10,7 +10,7 @@ import { readOwnBillText, readReceivedList } from "../../../config/stored/delive
 import { readDisplayNames } from "../../../config/stored/displayNameFiles.ts";
 import type { Hash } from "../../../core/hash.ts";
 import { shownName } from "../../../core/membership/displayName.ts";
-import type { BillList, ListedBill } from "../../../core/records/billDelivery.ts";
+import type { BillList, ListedBill, ReceivedList } from "../../../core/records/billDelivery.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import { newestBill } from "../books/billStates.ts";
@@ -52,13 +52,13 @@ export type OwnBillsView = Pick<BillList, "currency" | "digits"> & {
   readonly receivedMs: number;
   /** True if the accounts have changed since. */
   readonly isBehind: boolean;
-  /** True if the sender is no longer the treasurer's gateway. The view then asks for no transfer. */
+  /** True unless the sender is the treasurer's gateway, and the GridAdmin has signed for it. The view then asks for no transfer. */
   readonly isUnconfirmed: boolean;
 };
 
 export type OwnBillsPlace = {
   readonly dataDirectory: string;
-  readonly standing: Pick<TreasurerView, "self" | "treasurer" | "treasurerName">;
+  readonly standing: Pick<TreasurerView, "self" | "treasurer" | "treasurerName" | "isConfirmed">;
   /** Checks the schema of a bill, which another gateway has written. */
   isBill(value: unknown): boolean;
 };
@@ -74,9 +74,11 @@ export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView 
     const bill = readOwnBill(place, listed.hash);
     return bill === null ? [] : [{ ...listed, bill }];
   });
-  const isUnconfirmed = treasurer?.gateway !== sentBy;
+  const isUnconfirmed = !isFromConfirmed(received, place);
   const sender =
-    isUnconfirmed || !treasurerName ? null : shownName(treasurerName, readDisplayNames(dataDirectory));
+    treasurer?.gateway !== sentBy || !treasurerName
+      ? null
+      : shownName(treasurerName, readDisplayNames(dataDirectory));
   const newest = newestBill(list.bills.filter(({ state }) => state !== "withdrawn"));
   const terms = isUnconfirmed ? undefined : found.find(({ hash }) => hash === newest?.hash);
   return {
@@ -86,7 +88,9 @@ export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView 
     receivedMs,
     isUnconfirmed,
     bills: found
-      .map(({ bill, ...listed }) => ownBillOf(listed, bill, list, nowMs))
+      .map(({ bill, ...listed }) =>
+        ownBillOf(listed, isUnconfirmed ? { ...bill, terms: undefined } : bill, list, nowMs),
+      )
       .sort((one, other) => other.number - one.number),
     missing: list.bills.length - found.length,
     transfer: terms === undefined ? null : transferOf(documentOf(terms.bill), list),
@@ -96,11 +100,17 @@ export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView 
 
 /** Returns the document of one of this household's bills, or null if it has none with this hash. */
 export function ownBillDocument(place: OwnBillsPlace, hash: string): BillDocument | null {
-  const listed = readReceivedList(place.dataDirectory, place.standing.self)?.list.bills.find(
-    (one) => one.hash === hash,
-  );
+  const received = readReceivedList(place.dataDirectory, place.standing.self);
+  const listed = received?.list.bills.find((one) => one.hash === hash);
   const bill = listed && readOwnBill(place, listed.hash);
-  return bill ? documentOf(bill) : null;
+  if (!received || !listed || !bill) return null;
+  // A withdrawn bill may come from a gateway that had claimed the accounts without the GridAdmin.
+  if (isFromConfirmed(received, place) && listed.state !== "withdrawn") return documentOf(bill);
+  return { ...documentOf(bill), terms: null, isPaymentWithheld: true };
+}
+
+function isFromConfirmed(received: ReceivedList, { standing }: OwnBillsPlace): boolean {
+  return standing.treasurer?.gateway === received.treasurer && standing.isConfirmed === true;
 }
 
 /** Returns the bill as it was written, because its hash depends on the order of its fields. */

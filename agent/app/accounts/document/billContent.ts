@@ -75,10 +75,10 @@ function newContentOf(bill: BillDocument): BillContent {
       [w.dueDate, isDue && bill.terms && w.calendar(bill.terms.dueDate, { dateStyle: "medium" })],
     ]),
     due: dueRows(bill, w),
-    payment: bill.isInternal ? null : adviceOf(bill, w),
+    payment: bill.isInternal || bill.isPaymentWithheld ? null : adviceOf(bill, w),
     tables: tablesOf(bill, w),
     months: bill.months.length > 1 ? bill.months : [],
-    footer: letter.footer ?? "",
+    footer: bill.isPaymentWithheld ? "" : (letter.footer ?? ""),
   };
 }
 

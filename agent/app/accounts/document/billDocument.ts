@@ -73,6 +73,8 @@ export type BillDocument = BillSpan & {
   readonly paymentsSince: readonly BillPayment[];
   /** Null on a bill that was issued without terms of payment. */
   readonly terms: PaymentTerms | null;
+  /** Leaves out how to pay, and the issuer's notes and footer, which may name a bank account. */
+  readonly isPaymentWithheld?: boolean;
   /** Tells the recipient how to check the bill, in the bill's language. */
   readonly checkText: string;
   /** Labelled values that tie the bill to the ledger. */

@@ -3,7 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { SepaBatch, SepaPlanView } from "../../../api/printed/sepa.ts";
-import { RESTORED_FILE } from "../../../config/stored/accountsFiles.ts";
+import { RESTORED_FILE, UNCHECKED_HANDOVER_FILE } from "../../../config/stored/accountsFiles.ts";
 import { readBankChanges } from "../../../config/stored/bankChangesFile.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { DAY_MS } from "../../../core/units.ts";
@@ -12,6 +12,7 @@ import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { LocalPlan } from "../../plan.ts";
 import type { Accounting, NamedFile } from "../accounting.ts";
+import type { Payee } from "../accountingViews.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import { readBooks } from "../books/readBooks.ts";
@@ -22,10 +23,17 @@ import { sepaXml } from "./sepaXml.ts";
 const MAX_RESTORED_BYTES = 16;
 /** A change stays marked for two monthly runs, unless a file has used it. */
 const RECENT_MS = 60 * DAY_MS;
-const MAY_REPEAT =
-  "these accounts come from a backup, and lack any SEPA file that was created after it; import the bank statement and look at the pending orders in your online banking, and do not upload orders that the bank already has";
+const AFTER_RESTORE = "these accounts come from a backup, and lack any SEPA file that was created after it";
+const AFTER_HANDOVER =
+  "these accounts were taken over, and may lack the former treasurer's last SEPA files, bank details and adjustments";
+const CHECK_BANK =
+  "import the bank statement and look at the pending orders in your online banking, and do not upload orders that the bank already has";
 
-export type SepaFilePlan = SepaPlan & Pick<SepaPlanView, "changedIbans">;
+export type SepaFilePlan = SepaPlan &
+  Pick<SepaPlanView, "changedIbans"> & {
+    /** Who receives the direct debits. */
+    readonly payee: Payee | null;
+  };
 
 /** Plans a file for some accounts, or for all if none is given. Commit it before the file is handed out. */
 export async function planSepaFile(
@@ -48,7 +56,13 @@ export async function planSepaFile(
   const mayRepeat = planned.batch !== null && (await isFirstSinceRestore(accounting, planned.batch, batches));
   const preview = {
     ...planned,
-    warnings: [...(mayRepeat ? [MAY_REPEAT] : []), ...planned.warnings],
+    warnings: [
+      ...(mayRepeat
+        ? [`${accounting.kind === "street" ? AFTER_HANDOVER : AFTER_RESTORE}; ${CHECK_BANK}`]
+        : []),
+      ...planned.warnings,
+    ],
+    payee: payeeOf(planned.batch, batches),
     changedIbans: await changedIbans(accounting, planned.batch, batches),
   };
   const commit = async () => {
@@ -87,6 +101,14 @@ export function sepaFile(batch: SepaBatch): NamedFile | null {
   return { name: `${batch.id}.xml`, bytes: Buffer.from(sepaXml(batch)) };
 }
 
+function payeeOf(batch: SepaBatch | null, earlier: readonly SepaBatch[]): Payee | null {
+  if (batch?.kind !== "debit") return null;
+  const { name, iban } = batch.issuer;
+  const former =
+    earlier.findLast(({ kind, orders }) => kind === "debit" && orders.length > 0)?.issuer.iban ?? iban;
+  return { name, iban, formerIban: former === iban ? null : former };
+}
+
 async function changedIbans(
   { dataDirectory, settings, nowMs }: Accounting,
   batch: SepaBatch | null,
@@ -108,14 +130,14 @@ async function changedIbans(
   });
 }
 
-/** A street's ledger shows whether restored accounts are current. A site's ledger is as old as the backup. */
+/** A street's ledger shows whether restored accounts are current, and a handover replaces others. A site's ledger is as old as the backup. */
 async function isFirstSinceRestore(
   { kind, dataDirectory }: Accounting,
   batch: SepaBatch,
   batches: readonly SepaBatch[],
 ): Promise<boolean> {
-  const path = join(dataDirectory, RESTORED_FILE);
-  if (kind === "street" || !existsSync(path)) return false;
+  const path = join(dataDirectory, kind === "street" ? UNCHECKED_HANDOVER_FILE : RESTORED_FILE);
+  if (!existsSync(path)) return false;
   const restored = Number(Buffer.from(await readInputFile(path, MAX_RESTORED_BYTES)).toString());
   return !batches.some((one) => one.kind === batch.kind && one.number > restored);
 }

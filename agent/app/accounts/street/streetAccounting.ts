@@ -26,7 +26,7 @@ import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAc
 import { offLedgerContent, paymentContents, streetImportTerms } from "./streetImport.ts";
 import { owedCents, roundOwed } from "./streetPayments.ts";
 import { assertCurrent, submitPlanned } from "./submitPlanned.ts";
-import { asTreasurer, whyNotCurrent } from "./treasurer.ts";
+import { asTreasurer, lacksConfirmation, whyNotCurrent } from "./treasurer.ts";
 
 export function streetAccounting(street: StreetAccounts): Accounting {
   const { modules, settings, tenants, genesis } = street;
@@ -140,6 +140,7 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
       check: streetCheck(run, street.settings),
       unread: unreadIn(street, households, period),
       lacksEarlierBills,
+      isUnconfirmed: await lacksConfirmation(street),
       sharingWarnings: run.sharingWarnings,
       ...advice,
       warnings: [...run.lateWarnings, ...advice.warnings],

@@ -45,7 +45,7 @@ export async function asTreasurer<Result>(
   street: StreetAccounts,
   write: () => Promise<Result>,
 ): Promise<Result> {
-  const { agent, dataDirectory, warn } = street.modules;
+  const { dataDirectory, warn } = street.modules;
   if (!isInForce("treasurer", street.genesis, street.state)) {
     if (street.state.members.size > 1) warn?.(UNGUARDED);
     return write();
@@ -64,14 +64,15 @@ export async function asTreasurer<Result>(
     warn?.(
       "this gateway is stopped or receives no blocks, so it cannot see a recent handover, and the neighbours' copy lacks this change until it is back",
     );
-  if (standing.self !== null)
-    await agent.recordAccounts().catch((error: unknown) => {
-      if (!isAgentError(error)) throw error;
-      warn?.(
-        `the change is stored, but reaches the ledger and the neighbours' copy only after the next block (${error.detail.apiCode ?? error.code})`,
-      );
-    });
+  if (standing.self !== null) await recordWrite(street);
   return result;
+}
+
+/** Returns true if the households' gateways are not asking them to pay, because the GridAdmin has not signed. */
+export async function lacksConfirmation(street: StreetAccounts): Promise<boolean> {
+  return (
+    isInForce("treasurer", street.genesis, street.state) && (await standingOf(street)).isConfirmed === false
+  );
 }
 
 /** Returns why the accounts that this gateway stores may be incomplete, or null if they are the current ones. */
@@ -98,6 +99,20 @@ export function gatewayText({ households }: StreetAccounts, gateway: string): st
   if (found === undefined) return gateway;
   if (found.hasLeft) return `${found.name}, which has left the street`;
   return found.member === gateway ? found.name : `${found.name}, under its former key`;
+}
+
+/** A write that a handover has overtaken fails, so that nobody hands out its bills or its SEPA file. */
+async function recordWrite(street: StreetAccounts): Promise<void> {
+  const { agent, warn } = street.modules;
+  const after = await agent.recordAccounts().catch((error: unknown) => {
+    if (!isAgentError(error)) throw error;
+    warn?.(
+      `the change is stored, but reaches the ledger and the neighbours' copy only after the next block (${error.detail.apiCode ?? error.code})`,
+    );
+    return null;
+  });
+  if (!after?.treasurer || after.treasurer.gateway === after.self) return;
+  throw await refusalOf(street, after);
 }
 
 async function assertMayWrite(street: StreetAccounts, standing: Standing): Promise<void> {

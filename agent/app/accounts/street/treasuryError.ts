@@ -11,6 +11,7 @@ export class TreasuryError extends AgentError<
   | "TREASURER_OTHER"
   | "TREASURER_OUTDATED"
   | "TREASURER_UNRECONCILED"
+  | "TREASURER_UNRECORDED"
   | "TREASURER_WAITING"
   | "TREASURER_WOULD_LOSE"
 > {}

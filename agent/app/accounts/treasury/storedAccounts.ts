@@ -91,6 +91,13 @@ export class StoredAccounts {
     return isSame;
   }
 
+  /** Returns the digest that the files have with the revision's number, or null unless they continue it. */
+  async digestNow(revision: AccountsRevision): Promise<Hash | null> {
+    const known = await readKnownRevisions(this.directory);
+    const digest = known && digestOf(known, revision.number, await this.pieces());
+    return digest === revision.digest || (await this.continues(revision)) ? digest : null;
+  }
+
   /** Notes durably that the files continue these revisions, and creates the secret if there is none. */
   async remember(...digests: readonly Hash[]): Promise<KnownRevisions> {
     const before = await readKnownRevisions(this.directory);

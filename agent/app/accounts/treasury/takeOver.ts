@@ -9,8 +9,9 @@ import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { LocalApi } from "../../../api/endpoints.ts";
 import type { TransactionView } from "../../../api/governance.ts";
+import type { TreasurerView } from "../../../api/treasurer.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
-import { UNRECONCILED_FILE } from "../../../config/stored/accountsFiles.ts";
+import { UNCHECKED_HANDOVER_FILE, UNRECONCILED_FILE } from "../../../config/stored/accountsFiles.ts";
 import { skipBillNumbers } from "../../../config/stored/issuedBillsFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
@@ -29,14 +30,16 @@ import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { submitPlanned } from "../street/submitPlanned.ts";
 import { asTreasurer, storedAccountsOf } from "../street/treasurer.ts";
 import { TreasuryError } from "../street/treasuryError.ts";
+import { confirmTreasurer, hasConfirmation } from "./confirmTreasurer.ts";
 import { unpackCopy } from "./copy.ts";
+import { type Destinations, destinationsOf } from "./destinations.ts";
 import { digestOf, type Numbers, StoredAccounts } from "./storedAccounts.ts";
 
 /** A copy is unpacked here, so that the accounts stay as they are until all of it has arrived. */
 const INCOMING = "accounts-incoming";
 
 export type TakeOverOrder = {
-  readonly agent: Pick<LocalApi, "treasurer" | "copyBlock">;
+  readonly agent: Pick<LocalApi, "treasurer" | "copyBlock" | "copyHolders">;
   readonly packing: RecordPacking;
   readonly admin: Identity;
   /**
@@ -59,59 +62,133 @@ export type TakeOverPlan = {
   readonly has: Numbers;
   /** The last numbers afterwards. Those above `has` are lost. */
   readonly last: Numbers;
+  /** The address of this gateway. */
+  readonly gateway: string;
+  /** True if this gateway already writes the current accounts, and lacks only the GridAdmin's signature. */
+  readonly isConfirmation: boolean;
+  /** Where the accounts that are taken over send money and bills. */
+  readonly destinations: Destinations;
+  /** The same for the accounts that a copy replaces, if they can be read. */
+  readonly replaced: Destinations | null;
+  /** True unless the former treasurer's gateway has said that the newest revision has all its changes. */
+  readonly mayLackChanges: boolean;
+  /** The last numbers of the accounts that this gateway's own replace, if they are disregarded. */
+  readonly discards: Numbers | null;
+  /** True if the copy comes from a treasurer for whom the GridAdmin's present key has not signed. */
+  readonly isFromUnconfirmed: boolean;
+  /** The homes whose release would ask for payments to any treasurer. */
+  readonly unprotected: readonly string[];
 };
 
 /**
- * Installs the accounts and submits the handover. Returns null if this gateway is already the treasurer's and has
- * the current accounts. After a failure or a power cut, it can simply be run again.
+ * Installs the accounts, confirms this gateway and submits the handover, as far as each is still needed. After a
+ * failure or a power cut, it can simply be run again.
  *
- * @throws TreasuryError `TREASURER_NO_COPY`, `TREASURER_WOULD_LOSE`, `TREASURER_WAITING`, `BOOKS_BEHIND`;
- *   the errors of {@link submitPlanned}
+ * @throws TreasuryError `TREASURER_NO_COPY`, `TREASURER_WOULD_LOSE`, `TREASURER_WAITING`, `TREASURER_UNRECORDED`,
+ *   `BOOKS_BEHIND`; the errors of {@link submitPlanned}
  */
 export async function takeOver(
   street: StreetAccounts,
   order: TakeOverOrder,
-): Promise<TransactionView | null> {
-  const { self, ledger, treasurer, isHandoverWaiting } = await order.agent.treasurer();
+): Promise<TransactionView | "confirmed" | null> {
+  const view = await order.agent.treasurer();
+  const { self, ledger, treasurer, isHandoverWaiting, isConfirmed } = view;
   if (ledger !== "current")
     throw new TreasuryError("BOOKS_BEHIND", { why: "this gateway lacks the newest blocks" });
   if (isHandoverWaiting) throw new TreasuryError("TREASURER_WAITING");
   const own = storedAccountsOf(street);
-  const newest = treasurer?.revisions[0];
-  if (newest !== undefined && treasurer?.gateway === self && (await continues(own, newest))) return null;
-  const incoming = new StoredAccounts(join(own.directory, INCOMING), own.chainId);
+  const isConfirmation = treasurer?.gateway === self && (await continues(own, treasurer.revisions[0]));
+  if (isConfirmation && isConfirmed) return null;
   try {
-    const binding = order.accounts === "own" ? [] : (treasurer?.revisions ?? []);
-    const installs = await fetchAccounts(order, binding, own, incoming.directory);
-    const has = await (installs === null ? own : incoming).numbers();
-    if (installs !== null && order.accounts === "current") await assertNoMoreThan(own, has);
-    const { lastBill, lastSepaFile } = binding[0] ?? has;
-    const last = {
-      lastBill: Math.max(has.lastBill, lastBill),
-      lastSepaFile: Math.max(has.lastSepaFile, lastSepaFile),
-    };
-    const movesTo =
-      installs !== null && (await own.pieces()).length > 0
-        ? `accounts-replaced-${street.modules.nowMs()}`
-        : null;
-    await order.confirm({ former: treasurer?.gateway ?? null, installs, movesTo, has, last });
-    if (installs !== null) await install(own.directory, movesTo);
-    await skipLostNumbers(street, has, last);
-    const number = (newest?.number ?? 0) + 1;
-    const digest = digestOf(await own.remember(), number, await own.pieces());
-    await own.remember(digest);
-    // The neighbours' copy stays valid until this gateway has made its own.
-    const revision = { number, digest, ...last, copy: installs === newest ? installs.copy : null };
-    const handover = { kind: "treasurer", gateway: self as MemberId, revision } as const;
-    return (await submitPlanned(street, [handover], order.admin))[0] ?? null;
+    const plan = await planTakeOver(street, order, view, isConfirmation);
+    await order.confirm(plan);
+    if (!isConfirmation) return await handOver(street, order, plan, treasurer?.revisions[0]);
+    await asTreasurer(street, () => confirmTreasurer(own, self as MemberId, order.admin));
+    return "confirmed";
   } finally {
-    await rm(incoming.directory, { recursive: true, force: true });
+    await rm(join(own.directory, INCOMING), { recursive: true, force: true });
   }
 }
 
 /** Allows SEPA files again, once the treasurer has imported what the bank did with the lost ones. */
 export function markReconciled(street: StreetAccounts): Promise<void> {
   return asTreasurer(street, () => removeDurably(join(street.modules.dataDirectory, UNRECONCILED_FILE)));
+}
+
+async function planTakeOver(
+  street: StreetAccounts,
+  order: TakeOverOrder,
+  { self, treasurer }: TreasurerView,
+  isConfirmation: boolean,
+): Promise<TakeOverPlan> {
+  const own = storedAccountsOf(street);
+  const incoming = new StoredAccounts(join(own.directory, INCOMING), own.chainId);
+  const binding = order.accounts === "own" || isConfirmation ? [] : (treasurer?.revisions ?? []);
+  const { isComplete, unprotected } = await askFormer(order, binding[0]);
+  const installs = await fetchAccounts(order, binding, own, incoming.directory);
+  const taken = installs === null ? own : incoming;
+  const has = await taken.numbers();
+  if (installs !== null && order.accounts === "current") await assertNoMoreThan(own, has);
+  const { lastBill, lastSepaFile } = binding[0] ?? has;
+  const replaces = installs !== null && (await own.pieces()).length > 0;
+  return {
+    former: treasurer?.gateway ?? null,
+    installs,
+    movesTo: replaces ? `accounts-replaced-${street.modules.nowMs()}` : null,
+    has,
+    last: {
+      lastBill: Math.max(has.lastBill, lastBill),
+      lastSepaFile: Math.max(has.lastSepaFile, lastSepaFile),
+    },
+    gateway: self,
+    isConfirmation,
+    destinations: await destinationsOf(taken, street),
+    replaced: replaces ? await destinationsOf(own, street).catch(() => null) : null,
+    mayLackChanges: !isComplete,
+    discards: order.accounts === "own" && !isConfirmation ? (treasurer?.revisions[0] ?? null) : null,
+    isFromUnconfirmed:
+      installs !== null && !hasConfirmation(incoming, treasurer?.gateway as MemberId, street),
+    unprotected,
+  };
+}
+
+async function handOver(
+  street: StreetAccounts,
+  order: TakeOverOrder,
+  plan: TakeOverPlan,
+  newest: AccountsRevision | undefined,
+): Promise<TransactionView | null> {
+  const { installs, movesTo, has, last } = plan;
+  const own = storedAccountsOf(street);
+  const gateway = plan.gateway as MemberId;
+  // The former treasurer may have written while the user read the plan.
+  const isComplete = plan.discards === null && (await askFormer(order, newest)).isComplete;
+  if (installs !== null) await install(own.directory, movesTo);
+  await skipLostNumbers(street, has, last);
+  if (!isComplete) await replaceDurably(join(own.directory, UNCHECKED_HANDOVER_FILE), `${last.lastSepaFile}`);
+  await confirmTreasurer(own, gateway, order.admin);
+  const number = (newest?.number ?? 0) + 1;
+  const digest = digestOf(await own.remember(), number, await own.pieces());
+  await own.remember(digest);
+  // The neighbours' copy stays valid until this gateway has made its own.
+  const revision = { number, digest, ...last, copy: installs === newest ? installs.copy : null };
+  return (await submitPlanned(street, [{ kind: "treasurer", gateway, revision }], order.admin))[0] ?? null;
+}
+
+/** Asks whether the treasurer's gateway has written anything after a revision. If so, the handover has to wait. */
+async function askFormer(
+  { agent, accounts }: TakeOverOrder,
+  revision: AccountsRevision | undefined,
+): Promise<Pick<TakeOverPlan, "unprotected"> & { readonly isComplete: boolean }> {
+  const { changes, unprotected = [] } = await agent.copyHolders();
+  if (revision === undefined) return { isComplete: true, unprotected };
+  const { treasurer } = await agent.treasurer();
+  const hasMore = changes === "waiting" || treasurer?.revisions[0].digest !== revision.digest;
+  if (hasMore && accounts === "current")
+    throw new TreasuryError("TREASURER_UNRECORDED", {
+      why: `its accounts are newer than revision ${revision.number}`,
+    });
+  return { isComplete: changes === "recorded" && !hasMore, unprotected };
 }
 
 /** Unpacks the newest acceptable copy and returns its revision. Returns null if this gateway's files are as good. */

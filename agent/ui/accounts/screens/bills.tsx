@@ -30,6 +30,7 @@ import { latestAccounts } from "../session.ts";
 import { wholeMonths } from "./billPeriods.ts";
 import { CounterNotice } from "./counterWarning.tsx";
 import { Mail } from "./mail.tsx";
+import { PayeeNote } from "./payee.tsx";
 
 type Bill = BillsPreview["bills"][number];
 
@@ -121,6 +122,7 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
   const onDone = () => replan(actions, open, { ...open.change, corrects: false });
   return (
     <>
+      {open.preview.payee && <PayeeNote {...open.preview.payee} />}
       {unread.length > 0 && <p class="notice">{t.bills.unread(unread.map(homeText).join(", "))}</p>}
       {unnamed.length > 0 && <p class="notice">{t.bills.unnamed(unnamed.join(", "))}</p>}
       {lacksEarlierBills && <p class="notice bad">{t.bills.lacksEarlier}</p>}

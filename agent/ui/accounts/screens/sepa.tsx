@@ -10,6 +10,7 @@ import { type AccountsProps, accountColumn, Noted, numberColumn } from "../compo
 import { Warnings } from "../englishNotes.tsx";
 import { Confirmation } from "../forms.tsx";
 import { accountText, dayText, money, t } from "../messages.ts";
+import { PayeeNote } from "./payee.tsx";
 
 type Batch = AccountsState["batches"][number];
 type Item = Previews["sepa"]["items"][number];
@@ -55,18 +56,20 @@ export function Sepa({ accounts }: AccountsProps): VNode {
 }
 
 function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview<"sepa"> }): VNode {
-  const { items, warnings, changedIbans } = open.preview;
+  const { items, warnings, changedIbans, payee } = open.preview;
   const total = money(items.reduce((sum, { cents }) => sum + cents, 0));
   const holder = (item: Item) => (
     <Noted note={open.change.order === "payout" && debtText(accounts, item)} isBad>
       <bdi>{accountText(item.account)}</bdi>
     </Noted>
   );
-  const ibanOf = ({ account, iban }: Item) => {
+  const ibanOf = ({ account, holder: name, iban }: Item) => {
     const changed = changedIbans.find((one) => one.account === account);
     return (
       <Noted note={changed !== undefined && t.sepa.newIban(dayText(changed.day))} isBad>
         {iban}
+        <br />
+        <bdi>{name}</bdi>
       </Noted>
     );
   };
@@ -84,6 +87,7 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
       ) : (
         <>
           <Table isList columns={columns} rows={items} />
+          {payee && <PayeeNote {...payee} />}
           <Warnings texts={warnings} />
           <Confirmation open={open} text={t.sepa.create} done={t.sepa.created} />
         </>

@@ -3,6 +3,14 @@ import type { enSettings } from "./enSettings.ts";
 
 export const deSettings: typeof enSettings = {
   administration: "Verwaltung",
+  payee: {
+    text: (name, iban) => `Zahlungen gehen an ${name}, ${iban}.`,
+    changed: (iban) => `Die IBAN hat sich geändert. Zuletzt lautete sie ${iban}.`,
+  },
+  unconfirmed: {
+    text: "Die Verwaltung hat diesem Gateway die Kasse noch nicht übertragen. Bis dahin fordert kein Gateway einen Haushalt zur Zahlung auf.",
+    link: "Mit dem Admin-Schlüssel bestätigen",
+  },
   otherTreasurer: {
     text: (name) =>
       `Die Konten der Straße werden auf dem Gateway von ${name} geführt. Ihre eigenen Rechnungen finden Sie unter „Konto“.`,

@@ -2,6 +2,14 @@
 
 export const enSettings = {
   administration: "Administration",
+  payee: {
+    text: (name: string, iban: string) => `Payments go to ${name}, ${iban}.`,
+    changed: (iban: string) => `The IBAN has changed. Last time it was ${iban}.`,
+  },
+  unconfirmed: {
+    text: "The administrator has not made this gateway the treasurer’s. Until then, no household’s gateway asks for a payment.",
+    link: "Confirm it with the admin key",
+  },
   otherTreasurer: {
     text: (name: string) =>
       `The street’s accounts are kept on the gateway of ${name}. Your own bills are under Money.`,

@@ -25,9 +25,17 @@ export const de: typeof en = {
     restore:
       "Eine Sicherung stellen Sie in der Einrichtung eines neuen Gateways wieder her. Ein Gateway, das zu einer Gemeinschaft gehört, nimmt keine an.",
     smallStreet:
-      "Hat die Gemeinschaft nur einen oder zwei Haushalte, muss ein Installateur nach der Wiederherstellung die Abrechnung wieder in Gang setzen.",
+      "Hat die Gemeinschaft nur zwei Haushalte, muss ein Installateur nach der Wiederherstellung die Abrechnung wieder in Gang setzen.",
     keys: "Admin-Schlüssel und Ersatzschlüssel",
     accounts: "Konten der Gemeinschaft übernehmen",
+  },
+  alone: {
+    title: "Das Gateway sucht seine Nachbarn",
+    text: "Es kennt noch keinen anderen Haushalt. Wenn es weitere gibt, schalten Sie deren Gateways ein und warten Sie. Ändert sich eine halbe Stunde lang nichts, geben Sie diesem Gateway die Netzwerkadresse des alten oder fragen Sie Ihren Installateur.",
+    isAlone: "Dieser Gemeinschaft ist nie ein anderer Haushalt beigetreten",
+    warning:
+      "Wenn doch einer beigetreten ist, wird die Gemeinschaft dauerhaft geteilt. Abrechnungen, Zahlungen und Rechnungen, die in der Sicherung fehlen, bleiben verloren. Enthält sie keine Abrechnungen, beginnt die Gemeinschaft bei null.",
+    submit: "Allein fortsetzen",
   },
   start: {
     question: "Was möchten Sie tun?",
@@ -125,7 +133,10 @@ export const de: typeof en = {
     open: "Konten öffnen",
     which: "Falls das nicht gelingt",
     choices: {
-      current: ["Die aktuellen Konten holen", "Dabei geht nichts verloren."],
+      current: [
+        "Die aktuellen Konten holen",
+        "Es geht nichts verloren, solange das bisherige Gateway läuft.",
+      ],
       newest: ["Den neuesten erhaltenen Stand verwenden", "Nur wenn kein Nachbar die aktuelle Kopie hat."],
       own: [
         "Die Konten dieses Gateways behalten",
@@ -139,6 +150,22 @@ export const de: typeof en = {
       `Die Rechnungen ${from} bis ${to} sind verloren. Ihre Nummern bleiben frei, und Sie rechnen ihre Zeiträume erneut ab.`,
     lostFiles: (from, to) =>
       `Die SEPA-Dateien ${from} bis ${to} sind verloren. Neue können Sie erstellen, nachdem Sie die Kontoauszüge importiert haben.`,
+    unconfirmed:
+      "Dieses Gateway führt die Konten. Die Haushalte werden erst zur Zahlung aufgefordert, wenn die Verwaltung das bestätigt hat.",
+    confirm: "Kasse bestätigen",
+    destinations: { payee: "Zahlungsempfänger", iban: "IBAN", mailServer: "Mailserver" },
+    notSet: "Noch nicht eingetragen",
+    changed: (former) => `Das weicht von den bisherigen Angaben dieses Gateways ab (${former}).`,
+    discards: (bills, files) =>
+      `Die Rechnungen (${bills}) und SEPA-Dateien (${files}) der bisherigen Kasse werden verworfen. Ihre Nummern und Aufträge können sich deshalb wiederholen.`,
+    fromUnconfirmed:
+      "Die bisherige Kasse war nicht bestätigt. Prüfen Sie die IBAN, denn die Haushalte sollen an sie zahlen. Wenn sie falsch ist, wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.",
+    isChecked: "Das sind die Konten und die IBAN der Gemeinschaft",
+    billedIbans: (ibans) => `Ausgestellte Rechnungen nennen eine andere IBAN: ${ibans}.`,
+    mayLackChanges:
+      "Die letzten Änderungen der bisherigen Kasse können fehlen: Rechnungen, SEPA-Dateien, Bankverbindungen und Korrekturen.",
+    unprotected: (homes) =>
+      `Aktualisieren Sie die Gateways von ${homes}. Ihre Version prüft nicht, ob die Kasse bestätigt ist.`,
     takeOver: "Konten übernehmen",
     unreconciled: "SEPA-Dateien sind verloren gegangen",
     unreconciledText:
@@ -147,7 +174,8 @@ export const de: typeof en = {
   },
   complete: { admin: "Verwaltung", settings: "Einstellungen" },
   refusals: {
-    BACKUP_FOREIGN: "Das ist keine Sicherung eines Gateways. Wählen Sie eine Datei mit der Endung .backup.",
+    BACKUP_FOREIGN:
+      "Das ist keine Sicherung eines Gateways. Wählen Sie eine Datei mit der Endung .backup oder .backup.txt.",
     BACKUP_DAMAGED:
       "Diese Datei ist beschädigt, unvollständig oder keine Sicherung eines Gateways. Verwenden Sie eine andere Kopie der Sicherung.",
     BACKUP_NEWER:
@@ -156,6 +184,7 @@ export const de: typeof en = {
       "Dieser Code öffnet die Sicherung nicht. Prüfen Sie ihn und versuchen Sie es erneut.",
     RESTORE_NOT_EMPTY:
       "Dieses Gateway ist bereits eingerichtet, deshalb wurde nichts wiederhergestellt. Verwenden Sie eine neue SD-Karte.",
+    RESTORE_NOT_ALONE: "Das Gateway sucht keine Nachbarn mehr. Laden Sie die Seite neu.",
     RESTORE_NO_SPACE: "Die SD-Karte ist für diese Sicherung zu klein. Verwenden Sie eine größere.",
     CLI_FILE_UNWRITABLE:
       "Das Gateway kann nicht auf seine SD-Karte schreiben. Verwenden Sie eine andere Karte.",
@@ -171,6 +200,8 @@ export const de: typeof en = {
       "Eine andere Änderung der Schlüssel wartet. Versuchen Sie es nach dem nächsten Block erneut.",
     BOOKS_BEHIND: "Diesem Gateway fehlen die neuesten Blöcke. Versuchen Sie es in einigen Minuten erneut.",
     BOOKS_BUSY: "Gleichzeitig kam eine andere Änderung an. Versuchen Sie es erneut.",
+    TREASURER_UNRECORDED:
+      "Die letzten Änderungen der Kasse fehlen noch in der Kopie. Versuchen Sie es nach dem nächsten Block erneut.",
     TREASURER_WAITING: "Eine Übergabe wartet. Versuchen Sie es nach dem nächsten Block erneut.",
     TREASURER_NO_COPY:
       "Kein erreichbares Gateway hat die aktuelle Kopie. Schalten Sie die Gateways der Nachbarn ein.",

@@ -22,10 +22,17 @@ export const en = {
     done: "The gateway has sent the whole backup. Keep the file apart from its code.",
     restore:
       "To restore a backup, open the setup wizard of a new gateway. A gateway that is in a street accepts none.",
-    smallStreet:
-      "In a street of one or two homes, an installer has to restart the settlement after a restore.",
+    smallStreet: "In a street of two homes, an installer has to restart the settlement after a restore.",
     keys: "Admin key and spare key",
     accounts: "Take over the street’s accounts",
+  },
+  alone: {
+    title: "The gateway is looking for its neighbours",
+    text: "It does not know any other home yet. If the street has other homes, switch their gateways on and wait. If nothing changes within half an hour, give this gateway the old one’s network address, or ask your installer.",
+    isAlone: "No other home has ever joined this street",
+    warning:
+      "If one has joined, continuing splits the street for good. Settlements, payments and bills that the backup lacks stay lost, and a backup without the ledger starts the street from zero.",
+    submit: "Continue alone",
   },
   start: {
     question: "What do you want to do?",
@@ -122,7 +129,7 @@ export const en = {
     open: "Open the accounts",
     which: "If that does not work",
     choices: {
-      current: ["Fetch the current accounts", "Nothing is lost."],
+      current: ["Fetch the current accounts", "Nothing is lost while the former treasurer’s gateway is on."],
       newest: ["Use the newest accounts that still exist", "Only if no neighbour has the current copy."],
       own: ["Keep this gateway’s accounts", "Only if a neighbour became the treasurer by mistake."],
     },
@@ -133,6 +140,22 @@ export const en = {
       `Bills ${from} to ${to} are lost. Their numbers stay unused, and you bill their periods again.`,
     lostFiles: (from: number, to: number) =>
       `SEPA files ${from} to ${to} are lost. You can create new ones after you have imported the bank’s statements.`,
+    unconfirmed:
+      "This gateway writes the accounts. Households are asked to pay only once the administrator has confirmed that.",
+    confirm: "Confirm the treasurer",
+    destinations: { payee: "Payee", iban: "IBAN", mailServer: "Mail server" },
+    notSet: "Not set yet",
+    changed: (former: string) => `This differs from the present settings of this gateway (${former}).`,
+    discards: (bills: number, files: number) =>
+      `The former treasurer’s bills (${bills}) and SEPA files (${files}) are disregarded, so their numbers and orders can be repeated.`,
+    fromUnconfirmed:
+      "The former treasurer was not confirmed. Check the IBAN, because households will be asked to pay to it. If it is wrong, choose “Keep this gateway’s accounts” under “If that does not work”.",
+    isChecked: "These are the street’s own accounts and IBAN",
+    billedIbans: (ibans: string) => `Issued bills ask for payment to another IBAN: ${ibans}.`,
+    mayLackChanges:
+      "The former treasurer’s last changes may be missing: bills, SEPA files, bank details and adjustments.",
+    unprotected: (homes: string) =>
+      `Update the gateways of ${homes}. Their version does not check whether the treasurer is confirmed.`,
     takeOver: "Take over the accounts",
     unreconciled: "SEPA files were lost",
     unreconciledText:
@@ -141,12 +164,14 @@ export const en = {
   },
   complete: { admin: "Administration", settings: "Settings" },
   refusals: {
-    BACKUP_FOREIGN: "This is not a backup of a gateway. Select a file whose name ends in .backup.",
+    BACKUP_FOREIGN:
+      "This is not a backup of a gateway. Select a file whose name ends in .backup or .backup.txt.",
     BACKUP_DAMAGED:
       "This file is damaged or incomplete, or is not a gateway’s backup. Use another copy of the backup.",
     BACKUP_NEWER: "A newer version of edso made this backup. Update this gateway first.",
     BACKUP_PASSPHRASE_WRONG: "This code does not open the backup. Check it and try again.",
     RESTORE_NOT_EMPTY: "This gateway is already set up, so nothing was restored. Use a new SD card.",
+    RESTORE_NOT_ALONE: "The gateway is no longer looking for neighbours. Reload the page.",
     RESTORE_NO_SPACE: "The SD card is too small for this backup. Use a larger one.",
     CLI_FILE_UNWRITABLE: "The gateway cannot write to its SD card. Use another card.",
     CONFIG_INVALID: "This version of edso cannot use the settings. Update this gateway first.",
@@ -158,6 +183,8 @@ export const en = {
     SPARE_KEY_WAITING: "Another change of the keys is waiting. Try again after the next block.",
     BOOKS_BEHIND: "This gateway lacks the newest blocks. Try again in a few minutes.",
     BOOKS_BUSY: "Another change arrived at the same time. Try again.",
+    TREASURER_UNRECORDED:
+      "The treasurer’s last changes are not in the copy yet. Try again after the next block.",
     TREASURER_WAITING: "A handover is waiting. Try again after the next block.",
     TREASURER_NO_COPY: "No gateway that is online has the current copy. Switch on the neighbours’ gateways.",
     TREASURER_WOULD_LOSE:

@@ -55,6 +55,7 @@ export const deAccess: typeof enAccess = {
       "owner-code-created": "Besitzercode erstellt",
       "tenant-code-created": "Mietercode ersetzt",
       "backup-code-created": "Sicherungscode ersetzt",
+      "continued-alone": "Gemeinschaft ohne Nachbarn fortgesetzt",
       reset: "Alle Zugänge zurückgesetzt",
       "key-created": "API-Schlüssel erstellt",
       "key-removed": "API-Schlüssel entfernt",

@@ -54,6 +54,7 @@ export const enAccess = {
       "owner-code-created": "Owner code created",
       "tenant-code-created": "Tenant code replaced",
       "backup-code-created": "Backup code replaced",
+      "continued-alone": "Street continued without neighbours",
       reset: "All access reset",
       "key-created": "API key created",
       "key-removed": "API key removed",

@@ -46,6 +46,7 @@ export const enProblems: ProblemTexts = {
   tooFew: { title: "Too few neighbours are online", means: "Your readings are saved, and will be settled when enough gateways are back online.", action: ASK },
   cutOff: { title: "Your gateway reaches none of your neighbours", means: "Your readings are saved, and will be settled when the connection is back.", action: "Check your internet connection. If it works, ask your neighbours whether their gateways are on." },
   standstill: { title: "Settlement has stopped", means: "Too few gateways are confirming settlements. Readings are saved, and all balances stay unchanged.", action: "If this lasts for several hours, contact your street’s administrator." },
+  searching: { title: "Your gateway is looking for its neighbours", means: "It was restored from a backup that knows no other home, and settles nothing until it has found them.", action: "If no other home has joined, confirm that under Backup." },
   rejoining: { title: "Your gateway is not confirming settlements yet", means: "This is usual after a restore or an update, and normally ends by itself. Your meters are still read.", action: WAIT },
   catchingUp: { title: "Your gateway is catching up", means: "It is fetching the settlements that it has missed, so the figures here may be incomplete.", action: WAIT },
   offline: { title: "Not all neighbours are online", means: "A home does not trade while it is offline. Your own energy is still settled.", action: ASK },

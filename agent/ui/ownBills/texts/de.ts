@@ -31,7 +31,7 @@ export const de: Texts = {
   sender: (name) => `Gesendet vom Gateway der Kasse, ${name}.`,
   behind: "Neuere Zahlen kommen, sobald dieses Gateway antwortet.",
   unconfirmed:
-    "Die Straße hat die Kasse übergeben, und diese Rechnungen sind noch nicht bestätigt. Warten Sie mit der Zahlung.",
+    "Diese Rechnungen stammen nicht von einer Kasse, die die Verwaltung bestätigt hat. Warten Sie mit der Zahlung und fragen Sie die Verwaltung.",
   toTransfer: "Zu überweisen",
   payee: "Empfänger",
   reference: "Zahlungsreferenz",

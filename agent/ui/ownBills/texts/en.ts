@@ -31,7 +31,7 @@ export const en = {
   sender: (name: string) => `Sent by the treasurer’s gateway, ${name}.`,
   behind: "Newer figures arrive as soon as that gateway responds.",
   unconfirmed:
-    "The street has a new treasurer, who has not confirmed these bills yet. Wait with your payment.",
+    "These bills do not come from a treasurer whom the street’s administrator has confirmed. Wait with your payment, and ask the administrator.",
   toTransfer: "To transfer",
   payee: "Payee",
   reference: "Reference",

@@ -78,6 +78,7 @@ export class Agents {
       },
       treasurer: async () => this.#treasurer(self),
       recordAccounts: () => this.#record(gateway).then(() => this.#treasurer(self)),
+      copyHolders: async () => ({ schema: "edso.accounts-holders/1", names: [], changes: "recorded" }),
       copyBlock: async (digest) => this.#copy.get(digest) ?? null,
     };
     const status = async () => ({

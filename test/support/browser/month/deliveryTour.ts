@@ -5,6 +5,7 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { BilledStreet, VIENNA } from "../../accounts/billedStreet.ts";
+import { keys } from "../../commands/office.ts";
 import { MAIL_LOGIN, type MailServer, withMailServer } from "../../network/mailServer.ts";
 import type { Chromium, Tab } from "../chromium.ts";
 import { PHONE } from "../pageFlaws.ts";
@@ -120,6 +121,7 @@ async function startBilledStreet(directory: string): Promise<Street> {
     await ok(`street recipient 000${account} --name`, name);
     await ok(`sepa details ${account} --email home${account}@example.org`);
   }
+  await edso(["street", "treasurer", "take-over", "--yes", "--admin-keys", keys("grid-admin")]);
   const bill = `bill --all --from ${MONTH.from} --to ${MONTH.to} --yes --out ${directory}/bills`;
   assert.is((await edso(bill.split(" "), { nowMs: () => VIENNA.instantOf("2026-04-01 12:00") })).error, "");
   await street.nextBlock();

@@ -72,4 +72,9 @@ test("the empty cells before a far-off value count, across all passes over the s
   assert.is(await messageOf(read()), "Error: has too many cells (size)");
 });
 
+test("cells that are written without a value count too", async () => {
+  const row = `<row r="2">${'<c r="A2"/>'.repeat(16_385)}</row>`;
+  assert.match(await messageOf(rowsOf(FIRST + row)), "more than 16384 columns");
+});
+
 test.run();

@@ -15,16 +15,20 @@ import { readHomes } from "../../../../../agent/app/founding/foundingFiles.ts";
 import type { FoundingOptions } from "../../../../../agent/app/founding/foundingOptions.ts";
 import { memberHousehold } from "../../../../../agent/app/founding/preconditions.ts";
 import { readRefusal } from "../../../../../agent/app/founding/wire.ts";
+import { hasKnownRevisions } from "../../../../../agent/config/stored/accountsFiles.ts";
+import { readGenesisFile } from "../../../../../agent/config/stored/genesisFile.ts";
 import {
   keepRecordConsent,
   readOfferedTerms,
 } from "../../../../../agent/config/stored/recordConsentFiles.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
 import { decode, encode } from "../../../../../agent/core/codec.ts";
+import { genesisState } from "../../../../../agent/core/ledger/state/context.ts";
 import {
   MAX_TRANSACTION_BYTES,
   signedTransaction,
 } from "../../../../../agent/core/ledger/state/transaction.ts";
+import { confirms } from "../../../../../agent/core/ledger/state/treasurerConfirmation.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { unpack } from "../../../../../agent/core/membership/enclosure.ts";
 import { enrolledMember } from "../../../../../agent/core/membership/enrolment.ts";
@@ -531,5 +535,23 @@ test("another web server at a neighbour's address is not taken for a gateway", a
     server.close(),
   );
 });
+
+test("the wizard's founder gets the new key's confirmation as the treasurer, and its agent will claim the accounts", () =>
+  onNetwork(async ({ add }) => {
+    const founder = await add("haus1");
+    await confirm(founder, await add("haus2"));
+    await founder.running.founding.createStreet({ ...LINDENWEG, isTreasurer: true }, PASSPHRASE);
+    const next = await readGenesisFile(join(founder.directory, "genesis.cbor"), verify);
+    const signature = await readFile(join(founder.directory, "accounts/confirmation"));
+    const confirmed = next.roster.members.filter(({ id }) =>
+      confirms({ next, state: genesisState(next) }, id, signature),
+    );
+    const own = await readFile(join(founder.directory, "enrolment.cbor"));
+    assert.equal(
+      confirmed.map(({ publicKey }) => own.includes(Buffer.from(publicKey))),
+      [true],
+    );
+    assert.ok(hasKnownRevisions(founder.directory));
+  }));
 
 test.run();

@@ -100,4 +100,24 @@ test("are not waited for where there is nobody to ask, or nobody answers for a m
   assert.equal(withheld(4), [false]);
 });
 
+test("a gateway that may have unknown peers signs nothing, and still asks them once it knows them", async () => {
+  const clock = new FakeClock();
+  let knowsPeers = false;
+  const heard = new LostReadings({
+    outbox: { pending: () => [], nextSequence: () => 1 },
+    state: () => ({ nextInterval: at(2) }),
+    hasOthers: () => knowsPeers,
+    mayHaveUnknownPeers: () => !knowsPeers,
+    clock,
+    logger: eventLog(),
+  });
+  const withholds = () => heard.withholds({ interval: at(4), content });
+  await clock.advance(600_000);
+  assert.ok(withholds());
+  knowsPeers = true;
+  assert.ok(withholds());
+  heard.noteLevel();
+  assert.not(withholds());
+});
+
 test.run();

@@ -1,0 +1,53 @@
+/** Reads where a street's accounts send money and bills, for the GridAdmin's review. */
+
+import { readBillSettings } from "../../../config/policy/billSettings.ts";
+import { readIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
+import { readMailServer } from "../../../config/stored/mailFiles.ts";
+import { ConfigError } from "../../../input/configError.ts";
+import { tariffInForce } from "../bills/currencies.ts";
+import { issuedSeries } from "../bills/issuedSeries.ts";
+import { newestBill } from "../books/billStates.ts";
+import { accountHolderOf } from "../document/paymentTerms.ts";
+import type { StreetAccounts } from "../street/streetAccounts.ts";
+import type { StoredAccounts } from "./storedAccounts.ts";
+
+/** A text is empty if it is not set. */
+export type Destinations = Readonly<Record<"payee" | "iban" | "mailServer", string>> & {
+  /** Any other IBANs on the households' newest bills, to which they are asked to pay. */
+  readonly billedIbans: readonly string[];
+};
+
+/** @throws FileError */
+export async function destinationsOf(
+  { directory, chainId }: StoredAccounts,
+  street: StreetAccounts,
+): Promise<Destinations> {
+  const { genesis, households } = street;
+  const payee = payeeIn(directory, street);
+  const issued = issuedSeries(directory, await readIssuedBills(directory, chainId), genesis.intervalMs);
+  const billedIbans = new Set<string>();
+  for (const { account } of households) {
+    const newest = newestBill(issued.current(account));
+    const iban = newest && (await issued.load(newest))?.terms?.iban;
+    if (iban && iban !== payee.iban) billedIbans.add(iban);
+  }
+  return {
+    ...payee,
+    mailServer: (await readMailServer(directory))?.host ?? "",
+    billedIbans: [...billedIbans],
+  };
+}
+
+/** Invalid settings allow no bill, and must not keep a deputy from taking them over to correct them. */
+function payeeIn(
+  directory: string,
+  { modules, state }: StreetAccounts,
+): Pick<Destinations, "payee" | "iban"> {
+  try {
+    const settings = readBillSettings(directory, modules.env, tariffInForce(state));
+    return { payee: accountHolderOf(settings), iban: settings.iban ?? "" };
+  } catch (error) {
+    if (error instanceof ConfigError) return { payee: "", iban: "" };
+    throw error;
+  }
+}

@@ -1,0 +1,10 @@
+/** Lets a restored gateway continue a street that has no other home. */
+
+import type { LocalApi } from "../../api/endpoints.ts";
+import type { Audit } from "../access/audit.ts";
+
+/** @throws ApiError `API_REFUSED` if the agent knows a neighbour, or is not looking for any */
+export async function continueAlone(agent: Pick<LocalApi, "continueAlone">, audit: Audit): Promise<void> {
+  await agent.continueAlone();
+  await audit({ action: "continued-alone" });
+}

@@ -1,0 +1,32 @@
+/** `edso recover alone`: lets a restored gateway continue a street that has no other home. */
+
+import { Command } from "commander";
+import { continueAlone } from "../../app/backup/continueAlone.ts";
+import { usageError } from "../../app/failures/appError.ts";
+import type { GatewayFlags } from "../../config/settings/configPath.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { agentOf, placesOf } from "../shared/options/gatewayOption.ts";
+import { commandAudit } from "../shared/options/ownerFilesOption.ts";
+import { type ConfirmFlags, isConfirmed } from "../shared/terminal/confirm.ts";
+
+export function aloneCommand(dependencies: BaseDependencies): Command {
+  return withGateway(new Command("alone"))
+    .description("after a restore, confirm that no other home has joined the street")
+    .option("--yes", "confirm without asking")
+    .action(async (flags: GatewayFlags & Pick<ConfirmFlags, "yes">) => {
+      const { terminal } = dependencies;
+      const agent = agentOf(flags, dependencies);
+      const { height } = (await agent.status()).ledger;
+      terminal.out(
+        `This gateway would continue after block ${height}, and later blocks stay lost.\nIf another home has joined, that splits the street for good.\n`,
+      );
+      if (!(await isConfirmed(terminal, "Is this still the street's only gateway?", flags)))
+        throw usageError(
+          "the answer was not yes",
+          "leave the gateway running, so that its neighbours find it",
+        );
+      await continueAlone(agent, commandAudit(placesOf(flags, dependencies).dataDirectory, dependencies));
+      terminal.out("The gateway votes again.\n");
+    });
+}

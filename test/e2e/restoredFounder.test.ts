@@ -1,0 +1,62 @@
+/** A founder is restored from a full backup that knows no neighbour. */
+
+import { copyFile, rm, writeFile } from "node:fs/promises";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { recoveryFacts } from "../../agent/app/backup/recoveryFacts.ts";
+import { loadConfig } from "../../agent/config/settings/load.ts";
+import { QUARTER_MS } from "../support/base/quarterMs.ts";
+import { agentAt } from "../support/processes/nextBlock.ts";
+import { type SteppedStreet, withSteppedStreet } from "../support/processes/steppedStreet.ts";
+
+const OWN = "--passphrase-file ~/words --data ~/oak-1";
+const ALONE = "recover alone --yes --data ~/oak-1";
+const LATER = ["oak-2", "oak-3"];
+
+test("it waits for a confirmation while it is alone, and finds the neighbours that have joined since", () =>
+  withSteppedStreet(async (street) => {
+    const status = () => agentAt(street.path("oak-1")).status();
+    await writeFile(street.path("words"), "copper lantern meadow river\n");
+    await street.enrol("oak-1");
+    await street.found(["oak-1"]);
+    await street.start("oak-1");
+    await street.nextBlock();
+    const saved = await street.nextBlock();
+    await street.run(`backup --full --out ~/old.backup ${OWN}`);
+
+    await replaceCard(street);
+    await street.clock.stepTo(street.clock.lastBoundaryMs() + QUARTER_MS);
+    await street.until("oak-1", async () =>
+      (await status()).health?.faults.some(({ code }) => code === "NEIGHBOURS_UNKNOWN"),
+    );
+    assert.equal([(await status()).participation, (await status()).ledger.height], ["observer", saved]);
+    await street.run(ALONE);
+    assert.ok((await street.nextBlock()) > saved);
+
+    for (const name of LATER) {
+      await street.enrol(name);
+      await street.run(`admin admit ~/${name}/enrolment.cbor --admin-keys ~/admin --yes --data ~/oak-1`);
+      await copyFile(street.path("oak-1", "genesis.cbor"), street.path(name, "genesis.cbor"));
+    }
+    await street.nextBlock();
+    await Promise.all(LATER.map((name) => street.start(name)));
+    await street.stepUntil("oak-1", async () => (await status()).voters.total === 3);
+    const config = loadConfig(street.path("oak-1", "edso.yaml"), {});
+    assert.equal((await recoveryFacts(config, agentAt(street.path("oak-1")), 0)).gaps, ["neighbours"]);
+
+    await replaceCard(street);
+    await street.until("oak-1", async () => (await status()).voters.total === 3);
+    assert.match(await street.run(ALONE, 69), "RESTORE_NOT_ALONE");
+    await street.stepUntil("oak-1", async () => (await status()).participation === "voter");
+    assert.is((await status()).ledger.head, (await agentAt(street.path("oak-2")).status()).ledger.head);
+  }));
+
+async function replaceCard(street: SteppedStreet): Promise<void> {
+  await street.end("oak-1", "SIGKILL");
+  await rm(street.path("oak-1"), { recursive: true });
+  await street.run(`restore ~/old.backup ${OWN}`);
+  await street.start("oak-1");
+  await street.until("oak-1", (agent) => agent.status());
+}
+
+test.run();
