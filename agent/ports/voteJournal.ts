@@ -3,6 +3,7 @@
  * is in progress.
  */
 import type { VoterId } from "../core/consensus/candidates.ts";
+import type { Message } from "../core/consensus/message.ts";
 import type { OwnVote } from "../core/consensus/ownVote.ts";
 import type { Hash } from "../core/hash.ts";
 import type { Height } from "../core/units.ts";
@@ -29,6 +30,9 @@ export type EnteredEpoch = {
   /** The height from which the epoch continues. No vote is signed at or below it. */
   readonly base: Height;
 };
+
+/** A vote that is stored in the same write as the return to voting, with the voters of its height. */
+export type FirstVote = { readonly message: Message; readonly electors: readonly VoterId[] };
 
 /** A durable record of what this gateway voted for. */
 export interface VoteJournal {
@@ -89,7 +93,7 @@ export interface VoteJournal {
    * @param starts the outbox's count of starts
    * @throws JournalError in the same cases as `append`
    */
-  resume(height: Height, starts: number): Promise<void>;
+  resume(height: Height, starts: number, first?: FirstVote): Promise<void>;
   /**
    * Durably records that nothing more is signed in the current epoch, and resets the count of starts to the
    * outbox's.

@@ -1,5 +1,6 @@
 /** Starts the services for consensus: voting, gossip, and the sync that fetches what is missing. */
 
+import type { Message } from "../core/consensus/message.ts";
 import { evidenceOfVotes } from "../core/ledger/state/evidence.ts";
 import type { Height } from "../core/units.ts";
 import type { GossipValidator } from "../ports/transport.ts";
@@ -22,6 +23,7 @@ import type { SharedServices } from "./sharedServices.ts";
 import { ownOrNeighboursClock } from "./time/neighboursTime.ts";
 import type { Reachability } from "./views/reachView.ts";
 import { type OwnVotes, ownVotes } from "./voting/ownVotes.ts";
+import { rejoinInStreetOfTwo } from "./voting/rejoinInStreetOfTwo.ts";
 import { VoteRepublisher } from "./voting/voteRepublisher.ts";
 import type { VotingRight } from "./voting/votingRight.ts";
 
@@ -63,7 +65,7 @@ export async function startAgreement(
   closers: Closers,
 ): Promise<Agreement> {
   const modules = { ...shared, ...parts };
-  const { ledger, enrolled, voteJournal, votingRight, heard, transport } = modules;
+  const { ledger, enrolled, voteJournal, votingRight, transport } = modules;
   // Consensus triggers sync, but sync is constructed later because it depends on consensus.
   const missing = signal<void>();
   const voted = signal<void>();
@@ -80,7 +82,7 @@ export async function startAgreement(
   votingRight.onChange((isVoter) => consensus.setVoting(isVoter));
   const validate = gossipValidatorOf(voting, consensus);
   poolHeld(voteJournal.held(), modules, ledger.state);
-  const sync = new SyncService({ ...voting, consensus, validate, onLevel: () => heard.noteLevel() });
+  const sync = syncOf(voting, consensus, validate);
   missing.listen(() => sync.kick());
   endOnFault(modules, sync, consensus);
   const search = startLinks(modules, closers);
@@ -141,7 +143,7 @@ function votesOf({ context, signer, voteJournal, ledger, votingRight }: Agreemen
 }
 
 function consensusOf(modules: VotingModules): ConsensusService {
-  const { self, votingRight, publisher, duties, context, ledger } = modules;
+  const { self, votingRight, duties, context, ledger } = modules;
   return new ConsensusService(
     { self, isVoter: votingRight.isVoter },
     {
@@ -151,13 +153,28 @@ function consensusOf(modules: VotingModules): ConsensusService {
         context.genesis.intervalMs,
         () => ledger.state.nextInterval,
       ),
-      publish: (message) => {
-        publisher.vote(message);
-        modules.onVoted();
-      },
+      publish: (message) => publishVote(modules, message),
       onEquivocation: (first, second) => duties.report(evidenceOfVotes(first, second)),
     },
   );
+}
+
+function publishVote({ publisher, onVoted }: VotingModules, message: Message): void {
+  publisher.vote(message);
+  onVoted();
+}
+
+function syncOf(modules: VotingModules, consensus: ConsensusService, validate: GossipValidator): SyncService {
+  const publish = (message: Message) => publishVote(modules, message);
+  return new SyncService({
+    ...modules,
+    consensus,
+    validate,
+    onLevel: (peerId) => {
+      modules.heard.noteLevel();
+      rejoinInStreetOfTwo({ ...modules, consensus, publish }, peerId);
+    },
+  });
 }
 
 function gossipValidatorOf(modules: VotingModules, consensus: ConsensusService): GossipValidator {

@@ -6,6 +6,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openVoteJournal } from "../../agent/adapters/journal/fileVoteJournal.ts";
 import { encodeMessage } from "../../agent/core/consensus/messageCodec.ts";
+import { height } from "../../agent/core/units.ts";
 import type { VoteJournal } from "../../agent/ports/voteJournal.ts";
 import { failsWith } from "../support/base/failure.ts";
 import { emptyVoteJournalDisk, memoryVoteJournal } from "../support/fakes/memoryVoteJournal.ts";
@@ -169,6 +170,25 @@ for (const [name, withDisk] of subjects) {
       await journal.abstain({ code: "KEY_CLONED", reason: "key cloned" });
       assert.equal(journal.abstention(), reason);
       assert.equal((await reopen()).abstention(), reason);
+    }),
+  );
+
+  test(
+    "stores the return to voting together with the first vote",
+    withJournal(async (journal, reopen) => {
+      await journal.abstain({ code: "AMNESIA", reason: "restored" });
+      const { message } = ownRoundChange(8, 10);
+      await journal.resume(height(7), 3, { message, electors: JOURNAL_VOTERS });
+      await journal.append(ownPrepare(8, 10), JOURNAL_VOTERS);
+      const reopened = await reopen();
+      assert.equal([reopened.abstention(), reopened.returnedAt(), reopened.starts], [null, 7, 4]);
+      assert.equal(
+        reopened.votes().map((vote) => [vote.message.kind, vote.message.round]),
+        [
+          ["round-change", 10],
+          ["prepare", 10],
+        ],
+      );
     }),
   );
 

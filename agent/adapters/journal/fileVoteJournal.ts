@@ -12,7 +12,7 @@
 import type { VoterId } from "../../core/consensus/candidates.ts";
 import type { OwnVote } from "../../core/consensus/ownVote.ts";
 import type { Height } from "../../core/units.ts";
-import type { Abstention, EnteredEpoch, VoteJournal } from "../../ports/voteJournal.ts";
+import type { Abstention, EnteredEpoch, FirstVote, VoteJournal } from "../../ports/voteJournal.ts";
 import { JournalError } from "./journalError.ts";
 import { type JournalFile, openJournal, readJournal } from "./journalFile.ts";
 import type { JournalRecord } from "./journalFormat.ts";
@@ -150,8 +150,15 @@ class FileVoteJournal implements VoteJournal {
     });
   }
 
-  async resume(height: Height, starts: number): Promise<void> {
-    await this.#queue.run(() => this.#write({ kind: "resume", height, starts }));
+  async resume(height: Height, starts: number, first?: FirstVote): Promise<void> {
+    const resumed = { kind: "resume", height, starts } as const;
+    await this.#queue.run(async () => {
+      if (first === undefined) return this.#write(resumed);
+      const { message, electors } = first;
+      const vote = { kind: "vote", vote: { message, basis: null }, electors } as const;
+      // A power cut could fall between two appended records, but a new file replaces the old one as a whole.
+      await this.#rewrite(this.#after(vote, this.#after(resumed)), 0);
+    });
   }
 
   async renounce(starts: number): Promise<void> {
@@ -167,25 +174,26 @@ class FileVoteJournal implements VoteJournal {
   }
 
   async #write(record: VoteRecord): Promise<void> {
-    if (this.damage !== null) throw new JournalError("JOURNAL_DAMAGED", { reason: this.damage });
-    const next = followVoteRecord(this.#state, record, false);
-    if (next === null) throw new JournalError("JOURNAL_SEQUENCE", placeOf(record));
+    const next = this.#after(record);
     const payload = encodeVoteRecord(record, this.#state.electors);
-    if (!this.#journal.fits(payload.length)) await this.#rewrite(payload.length);
+    // Votes that the record makes obsolete are kept, because it is not durable yet.
+    if (!this.#journal.fits(payload.length)) await this.#rewrite(this.#state, payload.length);
     await this.#journal.append(payload);
     this.#state = next;
   }
 
-  /**
-   * Rewrites the file from the current state. Votes that the next record would make obsolete are kept,
-   * because that record is not durable yet.
-   */
-  async #rewrite(nextBytes: number): Promise<void> {
-    const summary = summariseVotes(this.#state);
-    await this.#journal.rewrite(
-      summary.map((kept) => encodeVoteRecord(kept, this.#state.electors)),
-      nextBytes,
-    );
+  #after(record: VoteRecord, state = this.#state): VoteJournalState {
+    if (this.damage !== null) throw new JournalError("JOURNAL_DAMAGED", { reason: this.damage });
+    const next = followVoteRecord(state, record, false);
+    if (next === null) throw new JournalError("JOURNAL_SEQUENCE", placeOf(record));
+    return next;
+  }
+
+  /** Replaces the file with one that holds `state`. */
+  async #rewrite(state: VoteJournalState, nextBytes: number): Promise<void> {
+    const records = summariseVotes(state).map((kept) => encodeVoteRecord(kept, state.electors));
+    await this.#journal.rewrite(records, nextBytes);
+    this.#state = state;
   }
 }
 

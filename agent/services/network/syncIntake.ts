@@ -44,7 +44,7 @@ export type IntakeModules = {
   readonly clocks?: Pick<NeighbourClocks, "hear">;
   readonly roundTrips: Pick<RoundTrips, "lastMs">;
   /** Called when a peer that was not ahead of this gateway has delivered everything it has. */
-  readonly onLevel: () => void;
+  readonly onLevel: (peerId: string) => void;
 };
 
 /** The result of processing a response. `refusal` describes the first invalid item in it. */
@@ -77,7 +77,7 @@ export async function takeAnswer(
     (await takeMessages(modules, "votes", answer.votes, peerId)) ??
     (await takeMessages(modules, "transactions", answer.transactions, peerId)) ??
     (await takeMessages(modules, "readings", answer.readings, peerId));
-  if (refusal === null && answer.head <= asked.head) modules.onLevel();
+  if (refusal === null && answer.head <= asked.head) modules.onLevel(peerId);
   return { ...adopted, refusal };
 }
 

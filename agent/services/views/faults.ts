@@ -102,17 +102,16 @@ function acceptedNote(facts: FaultFacts): Partial<FoundFault> {
   return state === undefined ? {} : { severity: "info", ...(state === "accepted" && at && { activeAt: at }) };
 }
 
-/** Only a quorum of the other voters can restore a vote, and a street of one or two voters has none. */
+/** Only the other voters can restore a vote. The second of two does so when it next votes, unless it abstains too. */
 function rejoinFaults(
-  { ledger, enrolled, agreement }: FaultFacts,
+  { context, ledger, enrolled, agreement }: FaultFacts,
   { voters, sync }: Pick<StatusView, "voters" | "sync">,
 ): readonly FoundFault[] {
   if (agreement.search.seemsAlone) return [fault("NEIGHBOURS_UNKNOWN", "error")];
-  const isNeeded =
-    ledger.next.roster.byId.get(enrolled.id)?.isVoter === true && voters.total - 1 < voters.quorum;
-  return isNeeded && sync.behindBy === 0
-    ? [fault("QUORUM_LOST", "error", { afterMs: FIRST_CONTACT_MS })]
-    : [];
+  const hasSeat = ledger.next.roster.byId.get(enrolled.id)?.isVoter === true;
+  if (!hasSeat || sync.behindBy > 0 || voters.total > 2 || voters.connected < voters.total) return [];
+  const untilVoteMs = voters.total === 2 ? context.genesis.intervalMs : 0;
+  return [fault("QUORUM_LOST", "error", { afterMs: untilVoteMs + FIRST_CONTACT_MS })];
 }
 
 function diskFaults({ keeper: { room } }: FaultFacts): readonly FoundFault[] {

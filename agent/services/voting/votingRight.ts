@@ -12,7 +12,7 @@ import type { DiskSpace } from "../../ports/diskSpace.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { Transport } from "../../ports/transport.ts";
-import type { Abstention, VoteJournal } from "../../ports/voteJournal.ts";
+import type { Abstention, FirstVote, VoteJournal } from "../../ports/voteJournal.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import { signal } from "../base/signal.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -131,13 +131,13 @@ export class VotingRight {
   /**
    * Restores the right to vote, after recording the rejoin durably.
    *
-   * @param height the height of the block that contains this gateway's rejoin request
+   * @param height the gateway votes above this height
    */
-  async regain(height: Height): Promise<void> {
+  async regain(height: Height, first?: FirstVote): Promise<void> {
     const { voteJournal, outbox, logger } = this.#modules;
     if (!this.isAmnesiac) return;
     try {
-      await voteJournal.resume(height, outbox.boot);
+      await voteJournal.resume(height, outbox.boot, first);
     } catch (error) {
       logger.error("voting.return-not-recorded", error, { height });
       return;

@@ -56,9 +56,7 @@ function Backup({ view }: { readonly view: RecoveryView }): VNode {
       <MakeBackup view={view} />
       <SpareKeyAdvice view={view} />
       <section>
-        <p class="quiet">
-          {t.restore} {t.smallStreet}
-        </p>
+        <p class="quiet">{t.restore}</p>
         <p class="buttons">
           <LinkButton href="#/backup/keys" text={t.keys} />
           {view.treasury !== null && <LinkButton href="#/backup/accounts" text={t.accounts} />}

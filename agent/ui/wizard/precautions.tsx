@@ -28,7 +28,7 @@ export function Precautions({ street }: { readonly street: string }): VNode | nu
     view && (
       <>
         {draft.value.start === "restore" && (
-          <Notice title={texts.restore.done} text={`${texts.restore.doneText} ${texts.backup.smallStreet}`} />
+          <Notice title={texts.restore.done} text={texts.restore.doneText} />
         )}
         <ContinueAlone view={view} />
         <AccountsAdvice view={view} />

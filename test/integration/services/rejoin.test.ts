@@ -82,16 +82,19 @@ test("two of four that lost their votes cannot rejoin automatically, and keep me
   await street.stop();
 });
 
-for (const gateways of [2, 3])
-  test(`one of ${gateways} that lost its votes reports whether the others can restore them`, async () => {
-    const street = await afterLoss(["dep2"], gateways);
-    await street.pass(1, {});
-    await street.clock.advance(70_000);
-    const { health, observesCode } = await street.gateway("dep2").agent.status();
-    const isLost = health?.faults.some(({ code }) => code === "QUORUM_LOST");
-    assert.equal([isLost, observesCode === "AMNESIA"], [gateways === 2, gateways === 2]);
-    await street.stop();
-  });
+test("one of three regains its vote only from both others", async () => {
+  const street = await afterLoss([], 3);
+  for (const name of ["dep2", "dep3"]) street.cutPower(name);
+  street.gateway("dep2").voteDisk.abstention = { code: "AMNESIA", reason: "restored" };
+  await street.pass(1, {});
+  await street.restart("dep2");
+  await street.pass(4, {});
+  assert.is(await participation(street, "dep2"), "observer");
+  await street.restart("dep3");
+  await street.pass(4, {});
+  assert.is(await participation(street, "dep2"), "voter");
+  await street.stop();
+});
 
 test("a gateway whose key is used elsewhere does not rejoin", async () => {
   const street = await afterLoss([]);
@@ -108,7 +111,7 @@ test("only a gateway without neighbours regains its vote by the user's confirmat
     [1, "voter"],
     [2, "observer"],
   ] as const) {
-    const street = await afterLoss(["dep1"], gateways);
+    const street = await afterLoss(["dep1", "dep2"].slice(0, gateways), gateways);
     await street.pass(1, {});
     assert.is(await participation(street, "dep1"), "observer");
     await street.gateway("dep1").agent.continueAlone();

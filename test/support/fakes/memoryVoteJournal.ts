@@ -67,13 +67,14 @@ export function memoryVoteJournal(disk: VoteJournalDisk = emptyVoteJournalDisk()
       disk.held = keepHeld(disk.held, vote);
       disk.written.push(vote);
     },
-    async resume(height, startsOfOutbox) {
+    async resume(height, startsOfOutbox, first) {
       check();
       if (disk.abstention === null) throw new JournalError("JOURNAL_SEQUENCE", { height });
       disk.abstention = null;
       disk.returnedAt = height;
       disk.starts = startsOfOutbox;
-      disk.votes = [];
+      disk.votes = first === undefined ? [] : [{ message: first.message, basis: null }];
+      disk.written.push(...disk.votes);
       disk.held = null;
     },
     async renounce(startsOfOutbox) {

@@ -118,7 +118,7 @@ export function powered(modules: AgentModules): Power {
         votes: () => voteJournal.votes(),
         held: () => voteJournal.held(),
         append: guard((vote, electors) => voteJournal.append(vote, electors)),
-        resume: guard((height, starts) => voteJournal.resume(height, starts)),
+        resume: guard((height, starts, first) => voteJournal.resume(height, starts, first)),
         abstain: guard((abstention) => voteJournal.abstain(abstention)),
         close: () => voteJournal.close(),
       },

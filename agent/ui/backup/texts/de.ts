@@ -24,8 +24,6 @@ export const de: typeof en = {
     done: "Das Gateway hat die ganze Sicherung gesendet. Bewahren Sie die Datei getrennt von ihrem Code auf.",
     restore:
       "Eine Sicherung stellen Sie in der Einrichtung eines neuen Gateways wieder her. Ein Gateway, das zu einer Gemeinschaft gehört, nimmt keine an.",
-    smallStreet:
-      "Hat die Gemeinschaft nur zwei Haushalte, muss ein Installateur nach der Wiederherstellung die Abrechnung wieder in Gang setzen.",
     keys: "Admin-Schlüssel und Ersatzschlüssel",
     accounts: "Konten der Gemeinschaft übernehmen",
   },

@@ -22,7 +22,6 @@ export const en = {
     done: "The gateway has sent the whole backup. Keep the file apart from its code.",
     restore:
       "To restore a backup, open the setup wizard of a new gateway. A gateway that is in a street accepts none.",
-    smallStreet: "In a street of two homes, an installer has to restart the settlement after a restore.",
     keys: "Admin key and spare key",
     accounts: "Take over the street’s accounts",
   },
