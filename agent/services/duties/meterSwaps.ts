@@ -9,9 +9,10 @@ import type { SignedTransaction, TransactionContent } from "../../core/ledger/st
 import { applyMeterSwap, type SwapEffectRefusal } from "../../core/ledger/transactions/applyMeterSwap.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { onLedger, refusalWithPlainNames } from "../../core/membership/aliases.ts";
+import type { Coverage } from "../../core/metering/coverage.ts";
 import type { Registers } from "../../core/metering/energy.ts";
 import { intervalAt } from "../../core/metering/interval.ts";
-import { placeSwap } from "../../core/metering/lateSwap.ts";
+import { type CounterHistory, placeSwap, type ReportedSwap } from "../../core/metering/lateSwap.ts";
 import { wh } from "../../core/units.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { Clock } from "../../ports/clock.ts";
@@ -19,6 +20,8 @@ import type { LedgerService } from "../ledger/ledger.ts";
 import type { MeteringService } from "../metering/metering.ts";
 
 const FAR_ABOVE = "the old meter's closing reading is far above its last known reading";
+/** A display may show only whole kWh. */
+const DISPLAY_STEP_WH = 1_000n;
 
 /**
  * Why a swap is refused. `SWAP_NOT_NOW` means that the clock is untrusted or behind the ledger, or that a
@@ -73,8 +76,10 @@ export async function swapMeter(
     newStart: registersOf(request.newStartWh),
   };
   const { coverage } = ledger.state.members.get(self) ?? NEW_MEMBER;
-  const placed = placeSwap(reported, coverage, ledger.state.nextInterval, metering.counterHistory());
+  const history = metering.counterHistory();
+  const placed = placeSwap(reported, coverage, ledger.state.nextInterval, history);
   const { swap, catchUp } = placed ?? { swap: reported, catchUp: null };
+  if (isBelowOpenGap(swap, coverage, history)) return reject("SWAP_BELOW_LAST", request.oldSerial);
   const interval = metering.beginSwap(meter, request.newSerial, swap.newStart);
   const stated = { swap: { ...swap, interval }, ...serials };
   const verdict = applyMeterSwap(ledger.next, ledger.state, self, stated);
@@ -90,6 +95,20 @@ export async function swapMeter(
   });
   if (catchUp !== null) await metering.signCatchUp(catchUp);
   return accept(signed);
+}
+
+/** The ledger does not check a closing reading while the old meter is silent, and one that is too low loses the gap. */
+function isBelowOpenGap(
+  { meter, oldEnd }: ReportedSwap,
+  { edge, gaps }: Coverage,
+  { counters }: CounterHistory,
+): boolean {
+  const gap = edge === null ? gaps.at(-1) : undefined;
+  if (gap === undefined || gap.swaps.some((one) => one.meter === meter)) return false;
+  const isBelow = (last: Registers) => oldEnd.some((end, at) => (last[at] ?? 0n) - end >= DISPLAY_STEP_WH);
+  // After a reset, the counter is lower than the ledger's register.
+  const settled = gap.before?.registers[meter] ?? [];
+  return isBelow(settled) && isBelow(counters[meter]?.registers ?? settled);
 }
 
 function registersOf(values: readonly number[]): Registers {

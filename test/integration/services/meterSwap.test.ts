@@ -193,6 +193,22 @@ test("that the ledger would refuse is refused at once, and metering continues un
   await street.stop();
 });
 
+test("a silent meter's closing reading is refused if it is lower than its last one", async () => {
+  const street = new MemoryStreet({ gateways: 4, termMax: 100 });
+  await street.start();
+  await street.pass(4, ENERGIES);
+  const { consumption, agent } = street.gateway("dep1");
+  consumption.fail("DRIVER_TIMEOUT");
+  await street.pass(3, { ...ENERGIES, dep1: [0, 0] });
+  const report = (oldEndWh: bigint) =>
+    agent.governance.swapMeter({ ...REQUEST, oldEndWh: [Number(oldEndWh)] });
+  const mistyped = await report(FIRST_WH / 10n);
+  assert.is(mistyped.kind === "accept" || mistyped.code, "SWAP_BELOW_LAST");
+  // A display that shows only whole kWh is lower too.
+  assert.is((await report(FIRST_WH)).kind, "accept");
+  await street.stop();
+});
+
 test("a new meter that counts before it is reported is a reset, and the old meter's last energy is not estimated", async () => {
   const street = new MemoryStreet({ gateways: 4, termMax: 100 });
   await street.start();
