@@ -1,16 +1,29 @@
 /** `edso admin close-gap`: settles an open gap in a member's readings from its closing meter readings. */
 import { Command } from "commander";
-import { closingOf } from "../../app/admin/closeGap.ts";
+import { chargeOfClosing, closingOf } from "../../app/admin/closeGap.ts";
+import { ledgerOf } from "../../app/admin/signingStreet.ts";
 import { usageError } from "../../app/failures/appError.ts";
+import { headState } from "../../app/ledger/reader/states.ts";
 import type { StreetInfo } from "../../config/stored/streetInfoFile.ts";
+import { isAgentError } from "../../core/errors.ts";
 import type { OpenGap } from "../../core/ledger/reports/openGaps.ts";
 import { openGapsText } from "../../core/ledger/reports/openGaps.ts";
+import type { Closing } from "../../core/ledger/state/closing.ts";
+import { contextOfNext } from "../../core/ledger/state/context.ts";
+import { coinsWithUnit } from "../../core/market/coins.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { MAX_METERS, METER_SERIAL } from "../../core/membership/enrolment.ts";
 import { wh } from "../../core/units.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { collect, registersOption } from "../shared/options/values.ts";
-import { type AdminFlags, adminOf, memberOf, signDecision, withSigning } from "./signing.ts";
+import {
+  type AdminFlags,
+  type AdminSigning,
+  adminOf,
+  memberOf,
+  signDecision,
+  withSigning,
+} from "./signing.ts";
 
 type Flags = AdminFlags & { readonly meter?: readonly string[] };
 
@@ -47,16 +60,34 @@ async function closeGap(name: string, flags: Flags, dependencies: CliDependencie
   const signing = await adminOf(flags, dependencies);
   const member = memberOf(signing.charter, name);
   const gap = gapToClose(signing.charter, member.id, typed.length > 0);
+  const closing = closingOf(signing.context.genesis, member.id, gap.to, typed);
   await signDecision(signing, {
-    content: closingOf(signing.context.genesis, member.id, gap.to, typed),
+    content: closing,
     what: `closing meter readings of ${name}`,
     shown: [
       `member     ${member.shown}`,
       `gap        ${openGapsText([gap])}`,
       ...typed.map(({ serial, registers }) => `meter      ${serial}, ${registers.join(" and ")} Wh`),
+      ...(await chargeLines(signing, closing)),
     ],
     outcome: "the member's statement then shows the correction",
   });
+}
+
+/** Shows what the closing readings would cost the member. It needs a running gateway, which also reports any refusal. */
+async function chargeLines(
+  { gateway, context, charter }: AdminSigning,
+  closing: Closing,
+): Promise<readonly string[]> {
+  if (gateway === null) return [];
+  try {
+    const state = await headState({ source: ledgerOf(gateway), context });
+    const charge = chargeOfClosing({ next: contextOfNext(context, state), state }, closing);
+    return [`charge     ${coinsWithUnit(charge, charter.currency)}`];
+  } catch (error) {
+    if (isAgentError(error)) return [];
+    throw error;
+  }
 }
 
 function meterOption(text: string) {

@@ -12,7 +12,7 @@ import { laterInterval } from "../../../agent/core/metering/interval.ts";
 import { wh } from "../../../agent/core/units.ts";
 import { meterOf } from "../../../agent/demo/site/scenario.ts";
 import { houseInterval, withBilledHouse } from "../../support/accounts/billedHouse.ts";
-import { withOffice } from "../../support/commands/office.ts";
+import { keys, withOffice } from "../../support/commands/office.ts";
 import { signPolicy, testPolicy } from "../../support/ledger/testPolicy.ts";
 
 const test = suite("closing an open gap");
@@ -22,7 +22,7 @@ const OPEN = /energy is not yet settled from \S+Z to \S+Z/;
 test("a home that switched its gateway off is shown to the signers, and pays from its closing registers", () =>
   withOffice(
     { gateways: 4, mode: "grid-tied", policiesFrom: (first) => [signPolicy(testPolicy(first))] },
-    async ({ street, ask, read, admin, settle }) => {
+    async ({ street, ask, read, file, admin, settle }) => {
       const close = (...words: readonly string[]) => admin("grid-admin", "close-gap", "dep4", ...words);
       assert.match((await close(...NOW)).error, "shows no open gap");
       assert.match((await admin("grid-admin", "revoke", "dep4", ...NOW)).out, "open gaps  none");
@@ -41,7 +41,11 @@ test("a home that switched its gateway off is shown to the signers, and pays fro
       assert.match((await ask("vote", "list")).out, OPEN);
 
       // Both meters stood at 1,000 kWh.
-      await settle(close("--meter", "dep4-2=1000.5", "--meter", "dep4-1=1000", ...NOW));
+      const readings = ["--meter", "dep4-2=1000.5", "--meter", "dep4-1=1000"];
+      const signing = ["--admin-keys", keys("grid-admin"), "--genesis", file("genesis.cbor")];
+      const unsigned = await ask("admin", "close-gap", "dep4", ...readings, ...signing);
+      assert.match(unsigned.out, "charge     0.16 ", unsigned.error);
+      await settle(close(...readings, ...NOW));
       const lines = (await read("statement", "--member", "dep4", "--json")).json()
         .lines as readonly StatementLineView[];
       const line = lines.find(({ kind }) => kind === "correction");
