@@ -17,7 +17,7 @@ import { leavingMembers } from "../admin/lowerTolerance.ts";
 import { AppError } from "../failures/appError.ts";
 import { progressOnLedger, type StreetNow } from "../founding/invitations/admissions.ts";
 
-/** Why the web UI does not reset a gateway. `edso reset` checks only for the unsaved key. */
+/** Why the web UI does not reset a gateway. `edso reset` refuses only for the unsaved key. */
 export type ResetObstacle = "site" | "settings-elsewhere" | "unsaved-key" | "only-home" | "member";
 
 /**

@@ -5,11 +5,16 @@ import { Command } from "commander";
 import { AppError } from "../../app/failures/appError.ts";
 import { deleteGateway } from "../../app/reset/deleteGateway.ts";
 import { configPath } from "../../config/settings/configPath.ts";
+import { COMMUNITY_DIRECTORY } from "../../config/stored/communityFile.ts";
+import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { agentOf, nameOf, placesOf } from "../shared/options/gatewayOption.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 
 type Flags = { readonly data: string; readonly yes?: boolean };
+
+const HAS_ACCOUNTS =
+  "edso: warning: this gateway has accounts that may exist nowhere else; hand them over, or make a full backup first\n";
 
 export function resetCommand(dependencies: BaseDependencies): Command {
   return new Command()
@@ -30,8 +35,10 @@ async function reset(flags: Flags, dependencies: BaseDependencies): Promise<void
       `these files of gateway ${name} will be permanently deleted:`,
       ...[...doomed.map((entry) => join(dataDirectory, entry)), config].map((path) => `  ${path}`),
       ...(kept.length === 0 ? [] : [`kept, because edso did not create them: ${kept.join(", ")}`]),
-      `They can only be restored from a backup: edso backup --data ${flags.data} --out FILE`,
+      `They can only be restored from a backup: edso backup --full --data ${flags.data} --out FILE`,
     );
+    if (doomed.includes(ACCOUNTS_DIRECTORY) || doomed.includes(COMMUNITY_DIRECTORY))
+      terminal.error(wrapped(HAS_ACCOUNTS, terminal.columns));
     if (flags.yes === true) return;
     const { text } = await terminal.ask(`type ${name} to delete it, or anything else to cancel: `, "shown");
     if (text.trim() !== name)

@@ -54,10 +54,19 @@ test("deletes all that edso made once the gateway's name is typed, and nothing e
     assert.equal([run.exit, run.error], [0, ""]);
     for (const name of [...MADE, ...FOLDERS, "edso.yaml"]) assert.match(run.out, `  ${join(data, name)}\n`);
     assert.match(run.out, "kept, because edso did not create them: notes.txt");
-    assert.match(run.out, `edso backup --data ${data} --out FILE`);
+    assert.match(run.out, `edso backup --full --data ${data} --out FILE`);
     assert.equal(await readdir(data), ["notes.txt"]);
   });
 });
+
+for (const name of ["accounts", "community"])
+  test(`warns before it asks whether to delete ${name}/`, async () => {
+    await withGateway(async (data) => {
+      await mkdir(join(data, name));
+      const run = await edso(["reset", "--data", data], { ...ABSENT, answers: ["no"] });
+      assert.match(run.error, /warning: this gateway has accounts.*RESET_UNCONFIRMED/s);
+    });
+  });
 
 test("resets a gateway that never had a ledger, without creating one", async () => {
   await withTemporaryDirectory(async (data) => {
