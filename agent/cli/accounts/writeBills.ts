@@ -1,7 +1,9 @@
 /** Writes bills, and other files with personal data, to a directory that the user has chosen. */
 
-import { mkdir, writeFile } from "node:fs/promises";
-import { join } from "node:path";
+import { createReadStream } from "node:fs";
+import { mkdir, stat, writeFile } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
+import { text } from "node:stream/consumers";
 import type { Accounting } from "../../app/accounts/accounting.ts";
 import { billsCsv } from "../../app/accounts/bills/billCsv.ts";
 import { billJson } from "../../app/accounts/bills/billFiles.ts";
@@ -20,6 +22,8 @@ import { type Display, withProgress } from "../shared/terminal/progress.ts";
 
 /** Only the owner may read the files, because they contain personal data. */
 const PRIVATE = { file: 0o600, directory: 0o700 } as const;
+/** Enough to recognise an export. */
+const HEAD_BYTES = 64;
 
 /**
  * Writes each bill as PDF, HTML and JSON, and the files that cover all of them. Returns warnings for the user.
@@ -69,6 +73,21 @@ export async function writePrivateFiles(directory: string, files: readonly Expor
   await writing(directory, (path) => mkdir(path, { recursive: true, mode: PRIVATE.directory }));
   for (const { name, content } of files)
     await writing(join(directory, name), (path) => writeFile(path, content, { mode: PRIVATE.file }));
+}
+
+/**
+ * Writes a file under a name that the user has chosen. It replaces only an empty file or an earlier export.
+ *
+ * @param start matches the beginning of every export of this kind
+ * @throws AppError `CLI_FILE_EXISTS`, `CLI_FILE_UNWRITABLE`
+ */
+export async function writeExport(path: string, content: string, start: RegExp): Promise<void> {
+  const existing = await stat(path).catch(() => null);
+  if (existing?.isFile() && existing.size > 0) {
+    const head = await text(createReadStream(path, { end: HEAD_BYTES })).catch(() => "");
+    if (!start.test(head)) throw new AppError("CLI_FILE_EXISTS", { path });
+  }
+  await writePrivateFiles(dirname(path), [{ name: basename(path), content }]);
 }
 
 async function writing(path: string, act: (path: string) => Promise<unknown>): Promise<void> {

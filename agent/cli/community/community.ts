@@ -1,7 +1,7 @@
 /** `edso community`: keeps the members of a registered community, and imports its grid operator's files. */
 
 import { existsSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { join, resolve } from "node:path";
 import { Command, Option } from "commander";
 import type { MembersView, OperatorImportPreview, OperatorImportView } from "../../api/printed/community.ts";
 import { type NamedFile, todayOf } from "../../app/accounts/accounting.ts";
@@ -20,7 +20,7 @@ import type { DateOrder } from "../../input/valueParsers.ts";
 import { type CommunitySession, communitySession } from "../accounts/communitySession.ts";
 import { amountOption, datesOption, dayOption, namedAccount } from "../accounts/optionValues.ts";
 import { centsText, confirm, partyText, printLines, warn } from "../accounts/session.ts";
-import { writePrivateFiles } from "../accounts/writeBills.ts";
+import { writeExport } from "../accounts/writeBills.ts";
 import { withLedger } from "../ledger/ledger.ts";
 import { withReadingProgress } from "../ledger/readingProgress.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
@@ -139,7 +139,7 @@ async function writeReport(
 ): Promise<void> {
   if (check === null) return warn(session, [`${path} is not written, because the files are not checked`]);
   const content = operatorReport(session.accounting.community, check);
-  await writePrivateFiles(dirname(path), [{ name: basename(path), content }]);
+  await writeExport(path, content, /^<!doctype html>/);
   printLines(session, [`wrote the report to ${path}`]);
 }
 

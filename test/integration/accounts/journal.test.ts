@@ -25,7 +25,7 @@ const MANDATE = "--iban AT611904300234573201 --holder Holder --mandate-id M-1 --
 const euros = (cents: number) => (cents / 100).toFixed(2);
 
 test("bills, corrections, returns, fees and unassigned rows add up to the open items and the bank", () =>
-  withHouse(async ({ ok, file, directory }, { at, bill }) => {
+  withHouse(async ({ ok, run, file, directory }, { at, bill }) => {
     await ok(`sepa details 1 ${MANDATE}`);
     await ok(["site", "tenant", "2", "--name", "Zoë ; date:x | y"]);
     await at("2025-12-31 06:00");
@@ -48,6 +48,10 @@ test("bills, corrections, returns, fees and unassigned rows add up to the open i
     const journal = await readFile(join(directory, "out/edso.journal"), "utf8");
 
     assert.is(await ok("books journal"), journal);
+    await ok(`books journal --out ${directory}/out/edso.journal`);
+    const other = await file("the only copy of a key");
+    assert.match((await run(`books journal --out ${other}`)).error, "CLI_FILE_EXISTS");
+    assert.is(await readFile(other, "utf8"), "the only copy of a key");
     assert.is(await ok("books review"), "no findings\n");
     assert.match(journal, `bill:${order.bill}, order:${order.endToEndId}, returns:payment-`);
     assert.match(journal, `Reversal of bill ${order.bill}, 0001`);
