@@ -25,7 +25,7 @@ export function rowCounter(limits: SheetLimits, refuse: Refusal): RowCounter {
 }
 
 /** Returns handlers that each refuse more than `max` elements. */
-export function limited(handlers: XmlHandlers, max: number, refuse: Refusal): XmlHandlers {
+export function withElementLimit(handlers: XmlHandlers, max: number, refuse: Refusal): XmlHandlers {
   const entries = Object.entries(handlers).map(([name, handle]) => {
     let count = 0;
     const counted = (element: XmlElement) => {

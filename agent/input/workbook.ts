@@ -8,7 +8,7 @@
 import type { Pausable } from "../base/pausable.ts";
 import { DAY_MS } from "../core/units.ts";
 import { ConfigError } from "./configError.ts";
-import { limited, type RowCounter, rowCounter } from "./sheetLimits.ts";
+import { type RowCounter, rowCounter, withElementLimit } from "./sheetLimits.ts";
 import { tableFault } from "./tableFile.ts";
 import { elementsAt, readXml, textAt, type XmlElement, type XmlHandlers, xmlParser } from "./xmlElements.ts";
 import { openZip, type Refusal, streamZip } from "./zipArchive.ts";
@@ -173,12 +173,12 @@ function* openWorkbook(bytes: Uint8Array, maxBytes: number, refuse: Refusal) {
   if (!files.has(WORKBOOK_PART)) throw refuse("is not an xlsx workbook");
   const read: ReadPart = (name, handlers) =>
     readXml(files.get(name)?.() ?? new Uint8Array(), handlers, refuse);
-  const readList: ReadPart = (name, handlers) => read(name, limited(handlers, MAX_LISTED, refuse));
+  const readList: ReadPart = (name, handlers) => read(name, withElementLimit(handlers, MAX_LISTED, refuse));
   const { sheets, epochMs } = yield* contentsOf(readList);
   const strings: string[] = [];
   // A text is trimmed here, and not again for every cell that repeats it.
   const si = (item: XmlElement) => strings.push(richText(item).trim());
-  yield* read("xl/sharedStrings.xml", limited({ si }, MAX_SHARED_STRINGS, refuse));
+  yield* read("xl/sharedStrings.xml", withElementLimit({ si }, MAX_SHARED_STRINGS, refuse));
   return { sheets, read, formats: { strings, styles: yield* stylesOf(readList), epochMs } };
 }
 

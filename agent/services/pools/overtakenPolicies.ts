@@ -10,22 +10,28 @@ import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { DELEGATE, GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
 import { nextVersion } from "../../core/membership/validatePolicy.ts";
 
-type Test = (signed: SignedTransaction) => boolean;
+type TransactionPredicate = (signed: SignedTransaction) => boolean;
 
-/** Returns a test for a delegate's policy whose version the street has used, and for its later transactions. */
-export function overtakenAmong(waiting: readonly SignedTransaction[], state: LedgerState): Test {
+/** Returns a predicate for a delegate's policy whose version the street has used, and for its later transactions. */
+export function overtakenAmong(
+  waiting: readonly SignedTransaction[],
+  state: LedgerState,
+): TransactionPredicate {
   return fromPolicyBelow(nextVersion(state.policies), waiting);
 }
 
 /** Like {@link overtakenAmong}, but the street's own policies among `candidates` count as applied. */
-export function heldBackAmong(candidates: readonly SignedTransaction[], state: LedgerState): Test {
+export function heldBackAmong(
+  candidates: readonly SignedTransaction[],
+  state: LedgerState,
+): TransactionPredicate {
   const own = candidates.flatMap(({ transaction: { signer, content } }) =>
     signer === GRID_ADMIN && content.kind === "policy" ? content.signed : [],
   );
   return fromPolicyBelow(nextVersion([...state.policies, ...own]), candidates);
 }
 
-function fromPolicyBelow(version: number, waiting: readonly SignedTransaction[]): Test {
+function fromPolicyBelow(version: number, waiting: readonly SignedTransaction[]): TransactionPredicate {
   const sequences = waiting.flatMap(({ transaction: { signer, sequence, content } }) =>
     signer === DELEGATE && content.kind === "policy" && content.signed.policy.version < version
       ? sequence

@@ -5,6 +5,7 @@ import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { csvText } from "../../core/ledger/reports/csv.ts";
 import { askHousehold } from "../gateway.ts";
 import type { Fault } from "../shared/action.ts";
+import { startDownload } from "../shared/downloads.ts";
 import { currency, number } from "../shared/format.ts";
 import { type Street, startOf } from "./calendar.ts";
 import { laterTexts } from "./laterTexts.ts";
@@ -41,8 +42,7 @@ export async function downloadCsv(
   ];
   const text = csvText([headings, ...rows], number(0.5, 1).includes(",") ? ";" : ",");
   const href = URL.createObjectURL(new Blob(["\ufeff", text], { type: "text/csv" }));
-  const download = `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`;
-  Object.assign(document.createElement("a"), { href, download }).click();
+  startDownload(href, `edso-${localText(startOf(street, range.from)).slice(0, 10)}.csv`);
   setTimeout(() => URL.revokeObjectURL(href), OFFERED_MS);
   return null;
 }
