@@ -84,14 +84,31 @@ test("command lines are found after sudo and ssh, and end at a pipe or a comment
   assert.equal(edsoArguments(script), [["status"], ["logs", "-f"]]);
 });
 
-// Raspberry Pi OS asks for a password with sudo. That needs a terminal, which in turn would alter a redirected file.
-test("a guide runs sudo over SSH only in a terminal, and passes no file through it", () => {
-  const commands = guides.flatMap((page) => read(page).match(/\bssh [^`\n]*\bsudo\b[^`\n]*/g) ?? []);
-  assert.ok(commands.length > 10);
-  assert.equal(
-    commands.filter((one) => !one.startsWith("ssh -t ") || /[<>|]/.test(one.replace(/'.*'/, ""))),
-    [],
-  );
+/** Raspberry Pi OS asks for a password with sudo. That needs a terminal, which in turn would alter a redirected file. */
+function sudoFaults(text: string): readonly string[] {
+  const overSsh = text.replaceAll("\\\n", "").match(/\bssh [^`\n]*\bsudo\b[^`\n]*/g) ?? [];
+  const withoutPassword =
+    /NOPASSWD|sudoers|do_sudo_pass|password-?less `?sudo|`?sudo`? without (a|the|its) password|(remov|disabl|turn\w* off|switch\w* off)[^.\n]*(sudo\W+(s )?password|password (of|for) `?sudo)/gi;
+  return [
+    ...overSsh.filter((one) => !one.startsWith("ssh -t ") || /[<>|]/.test(one.replace(/'.*'/, ""))),
+    ...(text.match(withoutPassword) ?? []),
+  ];
+}
+
+test("the manual runs sudo over SSH only in a terminal, and never advises removing its password", () => {
+  // The evaluation image has no passwords.
+  const checked = ["README.md", ...pages].filter((page) => !page.endsWith("evaluation-image.md"));
+  const faults = checked.flatMap((page) => sudoFaults(read(page)));
+  assert.equal(faults, []);
+  for (const planted of [
+    "ssh installer@oak-1.local sudo edso status",
+    "ssh installer@oak-1.local \\\n  sudo edso status",
+    "ssh -t installer@oak-1.local sudo cat key > key",
+    "installer ALL=(ALL) NOPASSWD: ALL",
+    "Turn on passwordless sudo in Imager.",
+    "Remove the password for `sudo` first.",
+  ])
+    assert.is(sudoFaults(planted).length, 1, planted);
 });
 
 test.run();

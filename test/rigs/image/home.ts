@@ -18,6 +18,7 @@ export type HomeParts = {
   readonly key: SshKey;
   readonly meters: () => Promise<Meters>;
   readonly monitorSocket: string;
+  readonly shellPrelude?: string;
 };
 
 /** The user who may log in to a gateway. */
@@ -37,7 +38,7 @@ export class Home {
   constructor(parts: HomeParts) {
     this.parts = parts;
     this.address = portOf(parts.number).address;
-    this.shell = new Shell(this.address, USER, parts.key);
+    this.shell = new Shell(this.address, USER, parts.key, parts.shellPrelude);
   }
 
   /** The running guest. @throws Error while the power is off */

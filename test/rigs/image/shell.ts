@@ -40,8 +40,11 @@ export async function createSshKey(directory: string): Promise<SshKey> {
 export class Shell {
   readonly #address: string;
   readonly #target: readonly string[];
+  readonly #prelude: string;
 
-  constructor(address: string, user: string, key: SshKey) {
+  /** @param prelude shell code that runs before each command whose output is returned */
+  constructor(address: string, user: string, key: SshKey, prelude = "") {
+    this.#prelude = prelude;
     this.#address = address;
     const options = {
       IdentitiesOnly: "yes",
@@ -73,7 +76,7 @@ export class Shell {
   /** Runs a shell command in the guest for at most `limitMs`, and returns how it ended. It never throws. */
   async try(command: string, limitMs = COMMAND_LIMIT_MS): Promise<Ended> {
     const options = { timeout: limitMs, maxBuffer: MAX_OUTPUT_BYTES };
-    return run("ssh", [...this.#target, command], options).then(
+    return run("ssh", [...this.#target, this.#prelude + command], options).then(
       ({ stdout, stderr }) => ({ code: 0, stdout, stderr }),
       ({ code, stdout = "", stderr = "" }: Partial<Ended>) => ({
         code: typeof code === "number" ? code : EXIT_NO_CONNECTION,

@@ -1,16 +1,21 @@
 /**
  * Turns the Debian base system of the SD card image into one that resembles Raspberry Pi OS Lite after Imager has set
- * it up: NetworkManager, systemd-timesyncd, Avahi, a journal in memory, a user with an SSH key, and no edso.
+ * it up: NetworkManager, systemd-timesyncd, Avahi, a journal in memory, a user with an SSH key whose sudo asks
+ * for a password, and no edso.
  *
  * @source RPi-Distro/pi-gen, stage1 and stage2 (commit ca8aeed0)
  */
-import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { chmodSync, mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { runTool } from "../../../deploy/runTool.ts";
 
 export const HOST_NAME = "oak-1";
 /** The rig writes each run's SSH key to this file on the boot partition. */
 export const KEY_FILE = "authorized_keys";
+export const PASSWORD = "rig-password";
+const ASKPASS = "usr/local/bin/rig-askpass";
+/** Gives sudo the password in the rig's own commands, which have no terminal. */
+export const SUDO_WITH_PASSWORD = `sudo() { SUDO_ASKPASS=/${ASKPASS} command sudo --askpass "$@"; }\n`;
 
 /** Everything that determines the system. The name of the cached disk is derived from it. */
 export const RECIPE = {
@@ -44,7 +49,8 @@ export const RECIPE = {
     "etc/fstab": "/dev/vda1 /boot/firmware vfat defaults 0 0\n/dev/vda2 / ext4 defaults,noatime 0 0\n",
     "etc/machine-id": "",
     "etc/apt/sources.list": "",
-    "etc/sudoers.d/installer": "installer ALL=(ALL:ALL) NOPASSWD: ALL\n",
+    "etc/sudoers.d/installer": "installer ALL=(ALL:ALL) ALL\n",
+    [ASKPASS]: `#!/bin/sh\necho ${PASSWORD}\n`,
     "etc/ssh/sshd_config.d/10-rig.conf": `AuthorizedKeysFile /boot/firmware/${KEY_FILE}\n`,
     "usr/lib/sysusers.d/installer.conf": 'u installer 1000 "" /home/installer /bin/bash\nm installer adm\n',
     "usr/lib/tmpfiles.d/installer.conf": "d /home/installer 0700 installer installer -\n",
@@ -74,6 +80,9 @@ export async function resembleRaspberryPiOs(root: string): Promise<void> {
   for (const name of ["boot/firmware", "etc/apt/sources.list.d"])
     mkdirSync(join(root, name), { recursive: true });
   await runTool("systemd-sysusers", [`--root=${root}`, "installer.conf"]);
+  const hash = (await runTool("openssl", ["passwd", "-6", PASSWORD])).trim();
+  await runTool("usermod", ["--prefix", root, "--password", hash, "installer"]);
+  chmodSync(join(root, ASKPASS), 0o755);
   await runTool("systemctl", [`--root=${root}`, "mask", ...RECIPE.masked]);
   // These files tell systemd that no catalogue or cache has to be rebuilt at the first boot.
   for (const folder of ["etc", "var"]) writeFileSync(join(root, folder, ".updated"), "");

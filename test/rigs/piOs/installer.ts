@@ -6,7 +6,7 @@ import { promisify } from "node:util";
 import type { Tab } from "../../support/browser/chromium.ts";
 import { guideBlock } from "../../support/guides/guideCommands.ts";
 import type { SshKey } from "../image/shell.ts";
-import { HOST_NAME } from "./guestSystem.ts";
+import { HOST_NAME, PASSWORD } from "./guestSystem.ts";
 
 export const GUIDE = "docs/guides/install.md";
 const COMMAND_LIMIT_MS = 1_200_000;
@@ -61,6 +61,9 @@ export class Installer {
   async #bash(script: string, argument = ""): Promise<string> {
     const options = { cwd: this.#directory, timeout: COMMAND_LIMIT_MS };
     const running = promisify(execFile)("bash", ["-c", `${TOOLS}\n${script}`, "bash", argument], options);
+    running.child.stdout?.on("data", (text: string) => {
+      if (text.includes("[sudo] password")) running.child.stdin?.write(`${PASSWORD}\n`);
+    });
     const { stdout } = await running.catch((error: Error & { stdout?: string }) => {
       throw new Error(`${error.message}\n${error.stdout ?? ""}`);
     });

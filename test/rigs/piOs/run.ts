@@ -18,7 +18,7 @@ import { endOnSignal } from "../image/ownProcesses.ts";
 import { createSshKey } from "../image/shell.ts";
 import { leftOut, parseFlags, runRig, type Totals } from "../rig.ts";
 import { guestDisk } from "./guestDisk.ts";
-import { HOST_NAME, KEY_FILE } from "./guestSystem.ts";
+import { HOST_NAME, KEY_FILE, SUDO_WITH_PASSWORD } from "./guestSystem.ts";
 import { Installer } from "./installer.ts";
 import { takesPhonesTime } from "./phonesTime.ts";
 import { answersByName, install, joinStreet, type Scene, settles } from "./route.ts";
@@ -103,6 +103,7 @@ async function sceneIn(directory: string, notes: Notes): Promise<Scene> {
     key,
     meters: async () => line,
     monitorSocket,
+    shellPrelude: SUDO_WITH_PASSWORD,
   });
   const neighbour = await HostHome.setUp("oak-2", 0, directory);
   return { home, line, neighbour, notes, directory, installer: new Installer(directory, home.address, key) };
