@@ -13,13 +13,15 @@ import type { Refusal } from "./zipArchive.ts";
 /** ISO 20022 messages and workbooks are nested about a dozen levels deep. */
 const MAX_DEPTH = 64;
 /**
- * What may be in memory at once. It suffices for a batch of 4,096 direct debits with every optional detail, and fits
- * the web UI's heap. An attribute counts as an element.
+ * What may be in memory at once. It suffices for a batch of 4,096 direct debits with every optional detail, and takes
+ * at most 90 MiB of the web UI's heap of 160 MiB. An attribute counts as an element.
  */
 const MAX_HELD = { elements: 500_000, characters: 12_000_000 } as const;
 /** A spreadsheet's cell holds 32,767 characters, and a bank's texts are shorter. */
 const MAX_TEXT_CHARACTERS = 1_048_576;
 const MAX_ATTRIBUTES = 256;
+/** The different names in a document together. A real document has a few hundred short ones. */
+const MAX_NAME_CHARACTERS = 65_536;
 const CHUNK_BYTES = 16_384;
 /** V8 stores a shorter string as one piece of its own. */
 const MIN_LINKED_CHARACTERS = 13;
@@ -66,6 +68,7 @@ export function xmlParser(
 ): { write(text: string): void; close(): void } {
   const parser = sax.parser(true, { strictEntities: true } as sax.SAXOptions);
   const tree = treeBuilder(handlers, refuse);
+  const localName = nameTable(refuse);
   let attributes: [string, string][] = [];
   parser.onerror = ({ message }) => {
     throw refuse(`is not well-formed XML in line ${parser.line + 1} (${message.split("\n", 1)[0]})`);
@@ -74,11 +77,11 @@ export function xmlParser(
     throw refuse("has a document type declaration (DOCTYPE), which could define entities");
   };
   parser.onattribute = ({ name, value }) => {
-    if (attributes.push([local(name), compact(value)]) > MAX_ATTRIBUTES)
+    if (attributes.push([localName(name), compact(value)]) > MAX_ATTRIBUTES)
       throw refuse(`has an element with more than ${MAX_ATTRIBUTES} attributes`);
   };
   parser.onopentag = ({ name }) => {
-    tree.open(name, parser.line + 1, attributes);
+    tree.open(localName(name), parser.line + 1, attributes);
     attributes = [];
   };
   parser.ontext = parser.oncdata = tree.addText;
@@ -125,7 +128,7 @@ function treeBuilder(handlers: XmlHandlers, refuse: Refusal): TreeBuilder {
   return {
     open(name, line, pairs) {
       const attributes = pairs.length === 0 ? NO_ATTRIBUTES : Object.fromEntries(pairs);
-      childless = { name: compact(local(name)), line, attributes, children: [], text: "" };
+      childless = { name, line, attributes, children: [], text: "" };
       open.push({ element: childless, heldBefore: held });
       hold(1, name.length);
       for (const [key, value] of pairs) hold(1, key.length + value.length);
@@ -158,8 +161,20 @@ function compact(text: string): string {
   return text.length < MIN_LINKED_CHARACTERS ? text : Buffer.from(text, "utf16le").toString("utf16le");
 }
 
-function local(name: string): string {
-  return name.slice(name.indexOf(":") + 1);
+/** Returns a function that removes a name's prefix. All elements of one name share its string. */
+function nameTable(refuse: Refusal): (name: string) => string {
+  const localNames = new Map<string, string>();
+  let characters = 0;
+  return (name) => {
+    const known = localNames.get(name);
+    if (known !== undefined) return known;
+    characters += name.length;
+    if (characters > MAX_NAME_CHARACTERS) throw refuse("has too many different names");
+    // For an attribute that is named by a number, V8 would allocate an array of that length.
+    const local = compact(name.replace(/^[^:]*:(?!\d)/, ""));
+    localNames.set(compact(name), local);
+    return local;
+  };
 }
 
 /** Decodes by the bytes and not by the declaration, which is often wrong after an editor has saved the file. */

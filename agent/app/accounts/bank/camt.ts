@@ -42,6 +42,8 @@ export function* readCamt(name: string, bytes: Uint8Array): Pausable<readonly Se
     for (const row of added) rows.push(row);
   };
   const onSection = (section: XmlElement) => {
+    // A statement without entries takes memory too, so it counts as a row.
+    if (rows.length === 0) checkRowCount(name, ++count);
     sections.push({
       format: SECTIONS[section.name as keyof typeof SECTIONS],
       line: section.line,

@@ -86,7 +86,7 @@ function* readArchive(
     const content = unpack();
     const found = isZip(content) ? null : yield* sectionsOf(inner, content);
     if (found === null) throw invalidFile(inner, "is neither CAMT nor MT940", "unpack the archive first");
-    for (const { rows } of found) count += rows.length;
+    for (const { rows } of found) count += rows.length || 1;
     checkRowCount(name, count);
     sections.push(found);
     yield [sections.length, packed.length];

@@ -25,6 +25,8 @@ const CONDITIONS = new Map([
 const CANCELLATION = "1";
 const REPLACEMENT = "5";
 const ORIGINAL = "9";
+/** In all messages together. Blocks of a day's quarter hours reach the limit on bytes before this one. */
+const MAX_BLOCKS = 50_000;
 
 export type SdatDocument = { readonly name: string; readonly bytes: Uint8Array };
 type Message = {
@@ -50,8 +52,12 @@ export function* readSdat(
   reading: Reading,
 ): Pausable<Omit<OperatorFile, "warnings">> {
   const messages: Message[] = [];
+  let blockCount = 0;
+  const countBlock = () => {
+    if (++blockCount > MAX_BLOCKS) throw reading.refuse(`has more than ${MAX_BLOCKS} blocks`, "size");
+  };
   for (const document of documents) {
-    messages.push(yield* messageOf(document, reading));
+    messages.push(yield* messageOf(document, reading, countBlock));
     yield;
   }
   messages.sort((one, other) => one.createdMs - other.createdMs);
@@ -77,7 +83,11 @@ export function* readSdat(
   return { layout: "sdat", createdMs: messages.at(-1)?.createdMs ?? null, isCancellation, series };
 }
 
-function* messageOf({ name, bytes }: SdatDocument, whole: Reading): Pausable<Message> {
+function* messageOf(
+  { name, bytes }: SdatDocument,
+  whole: Reading,
+  countBlock: () => void,
+): Pausable<Message> {
   const reading = whole.within(name);
   const timeOf = timeReader("UTC", reading);
   const instantAt = (element: XmlElement, path: string) => timeOf(textAt(element, path), element.line).atMs;
@@ -91,6 +101,7 @@ function* messageOf({ name, bytes }: SdatDocument, whole: Reading): Pausable<Mes
     header = { createdMs: instantAt(element, "Creation"), isCancellation: status === CANCELLATION };
   };
   const Observation = (element: XmlElement) => {
+    reading.checkSize(0, seen.places.length + 1);
     const condition = textAt(element, "Condition");
     if (!CONDITIONS.has(condition))
       reading.warn(`The unknown condition ${quoted(condition)} counts as provisional`, element.line);
@@ -99,6 +110,7 @@ function* messageOf({ name, bytes }: SdatDocument, whole: Reading): Pausable<Mes
     seen.qualities.push(CONDITIONS.get(condition) ?? PROVISIONAL);
   };
   const MeteringData = (element: XmlElement) => {
+    countBlock();
     const startMs = instantAt(element, "Interval/StartDateTime");
     const endMs = instantAt(element, "Interval/EndDateTime");
     blocks.push(blockOf(element, { startMs, endMs, ...seen }, reading));

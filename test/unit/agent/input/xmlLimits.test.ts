@@ -3,7 +3,7 @@ import * as assert from "uvu/assert";
 import { withoutPauses } from "../../../../agent/base/pausable.ts";
 import { readWorkbook } from "../../../../agent/input/workbook.ts";
 import { type XmlElement, xmlParser } from "../../../../agent/input/xmlElements.ts";
-import { workbookOf } from "../../../support/accounts/bankFiles.ts";
+import { statementOf, workbookOf, zipOf } from "../../../support/accounts/bankFiles.ts";
 
 const test = suite("the limits of XML files and workbooks");
 
@@ -23,6 +23,11 @@ for (const [name, xml, message] of [
   ["many long texts", `<a>${LONG_TEXT}</a>`.repeat(13), /too much text/],
   ["many attributes in one tag", `<a${attributes(257)}/>`, /more than 256 attributes/],
   ["many attributes in all", `<a${attributes(250)}/>`.repeat(2_000), /too many nested/],
+  [
+    "many different names",
+    Array.from({ length: 20_000 }, (_, at) => `<a${at}/>`).join(""),
+    /different names/,
+  ],
   ["a long attribute", `<a b="${LONG_TEXT}"/>`, /not well-formed/],
 ] as const)
   test(`a document with ${name} is refused`, () => assert.throws(() => entriesOf(xml), message));
@@ -33,6 +38,16 @@ test("entries that were read, and the indentation between them, do not add up", 
   );
   assert.equal([entries.length, entries[12]?.attributes], [13, { unit: "€ for each kWh" }]);
   assert.ok(entries[12]?.text === LONG_TEXT);
+});
+
+test("no attribute's name becomes a number, for which V8 would allocate an array of that length", () => {
+  assert.equal(entriesOf('<entry x:1000="a"/>')[0]?.attributes, { "x:1000": "a" });
+});
+
+test("a bank file has a limit on its statements, also in several files", () => {
+  const camt = (count: number) => `<BkToCstmrStmt>${"<Stmt/>".repeat(count)}</BkToCstmrStmt>`;
+  assert.throws(() => statementOf(camt(100_001)), /more than 100000/);
+  assert.throws(() => statementOf(zipOf({ a: camt(100_000), b: camt(1) })), /more than 100000/);
 });
 
 function faultOf(workbook: Uint8Array, maxBytes: number): string {

@@ -61,6 +61,7 @@ const edgesOf = ({ series }: OperatorFile) =>
 const plain = (...rows: readonly string[]) => `point;from;to;bought\n${rows.join("\n")}\n`;
 const edc = (...rows: readonly string[]) => `Datum;Cas od;Cas do;IN-1-O;OUT-1-O\n${rows.join("\n")}\n`;
 const sdat = (from: string | RegExp, to: string) => String(sdatXml(JUNE)).replace(from, to);
+const EMPTY_BLOCK = `${/<rsm:MeteringData>.*?<\/rsm:Product>/s.exec(String(sdatXml(JUNE)))}</rsm:MeteringData>`;
 
 /** Writes the workbook of `JUNE` after a change. Row 1 has the points, row 5 the codes and row 7 the first values. */
 function editedEda(edit: (rows: Cell[][]) => unknown): Buffer {
@@ -327,6 +328,7 @@ const REFUSALS: Readonly<Record<string, readonly (readonly [BankFile, string])[]
   OPERATOR_FILE_TOO_LARGE: [
     [Buffer.alloc(MAX_OPERATOR_FILE_BYTES + 1), "is larger than"],
     [plain(" ".repeat(24 * 1_048_576)), "is CSV of more than"],
+    [sdat(/<rsm:MeteringData>.*?<\/rsm:MeteringData>/s, EMPTY_BLOCK.repeat(50_001)), "more than 50000 blocks"],
     [plain("\n".repeat(500_000)), "more than 500000 lines"],
     [plain("A;2026-01;2026-02;1\n".repeat(100_001)), "more than 100000 rows of days"],
     [gzipSync(Buffer.concat([sdatXml(JUNE), Buffer.alloc(128 * 1_048_576, " ")])), "unpacks to more than"],
