@@ -4,17 +4,19 @@ import type { Connection, ConnectionGater, StreamMiddleware } from "@libp2p/inte
 import type { UnknownCallerHandler } from "../../../ports/transport.ts";
 import { refusalCounter } from "../refusals.ts";
 import { RequestStreams, SYNC_PROTOCOL } from "../requests/requestStreams.ts";
-import { VISIT_MS, type VisitModules } from "./visitors.ts";
+import { BriefStays } from "./briefStays.ts";
+import type { VisitModules } from "./visitors.ts";
 
 const MAX_CALLERS = 4;
 
 export class UnknownCallerGate {
   handler: UnknownCallerHandler | null = null;
   readonly #modules: VisitModules;
-  readonly #present = new Set<string>();
+  readonly #present: BriefStays;
 
   constructor(modules: VisitModules) {
     this.#modules = modules;
+    this.#present = new BriefStays(modules.clock);
   }
 
   guardOf(protocol: string): StreamMiddleware {
@@ -27,29 +29,8 @@ export class UnknownCallerGate {
   }
 
   widen(gater: Required<ConnectionGater>): Required<ConnectionGater> {
-    const isWanted = () => this.handler?.isWanted() === true && this.#present.size < MAX_CALLERS;
-    return {
-      ...gater,
-      denyInboundEncryptedConnection: async (peer, caller) => {
-        if (!(await gater.denyInboundEncryptedConnection(peer, caller))) return false;
-        // A member may have been denied for its number of connections.
-        const isUnknown = await gater.denyInboundUpgradedConnection(peer, caller);
-        const peerId = peer.toString();
-        if (!isUnknown || !isWanted() || this.#present.has(peerId) || caller.status !== "open") return true;
-        this.#present.add(peerId);
-        const cancel = this.#modules.clock.after(VISIT_MS, () => caller.abort(new Error("the call is over")));
-        const leave = () => {
-          cancel();
-          this.#present.delete(peerId);
-        };
-        caller.addEventListener("close", leave, { once: true });
-        return false;
-      },
-      denyInboundUpgradedConnection: (peer, caller) =>
-        !this.#present.has(peer.toString()) && gater.denyInboundUpgradedConnection(peer, caller),
-      denyInboundRelayedConnection: (relay, peer) =>
-        !isWanted() && gater.denyInboundRelayedConnection(relay, peer),
-    };
+    const hasRoomFor = (peerId: string) => this.#present.peers < MAX_CALLERS && !this.#present.has(peerId);
+    return this.#present.widen(gater, (peerId) => this.handler?.isWanted() === true && hasRoomFor(peerId));
   }
 
   /** Hands a new connection of an unknown caller to the handler, and then ends it. A proven member connects again. */

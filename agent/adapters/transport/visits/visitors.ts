@@ -8,6 +8,7 @@ import type { Clock } from "../../../ports/clock.ts";
 import type { Logger } from "../../../ports/logger.ts";
 import { refusalCounter } from "../refusals.ts";
 import { MAX_REQUEST_STREAMS, RequestStreams } from "../requests/requestStreams.ts";
+import { BriefStays } from "./briefStays.ts";
 
 /** The protocol id for all requests about invitations. */
 export const VISIT_PROTOCOL = "/edso/invitation/1";
@@ -15,8 +16,6 @@ export const VISIT_PROTOCOL = "/edso/invitation/1";
 export const PASSES_AT_ONCE = 60;
 /** Limits for one request and its response. */
 export const VISIT_LIMITS = { timeoutMs: 10_000, maxAnswerBytes: MAX_JOIN_ANSWER_BYTES };
-/** Maximum duration of a visit. Its requests take only seconds. */
-export const VISIT_MS = 60_000;
 
 /**
  * Maximum number of connections per visitor: one for each address in its invitation, and one that is dead but
@@ -49,45 +48,22 @@ export function visitStreams({ clock, logger }: VisitModules): RequestStreams {
 /** Owns the visitors' connections. */
 export class Visitors {
   readonly streams: RequestStreams;
-  readonly #clock: Clock;
   readonly #isExpected: (peerId: string) => boolean;
-  /**
-   * Number of connections by peer id. A peer that connected as a visitor remains one, even after its pass is
-   * gone.
-   */
-  readonly #present = new Map<string, number>();
+  /** A peer that connected as a visitor remains one, even after its pass is gone. */
+  readonly #present: BriefStays;
 
   constructor(modules: VisitModules, isExpected: (peerId: string) => boolean) {
     this.streams = visitStreams(modules);
-    this.#clock = modules.clock;
+    this.#present = new BriefStays(modules.clock);
     this.#isExpected = isExpected;
   }
 
-  /**
-   * Extends a gater for members so that it also admits visitors. An unknown peer costs one additional lookup.
-   */
+  /** Extends a gater for members so that it also admits visitors. */
   widen(gater: Required<ConnectionGater>): Required<ConnectionGater> {
-    return {
-      ...gater,
-      denyInboundEncryptedConnection: async (peer, caller) => {
-        if (!(await gater.denyInboundEncryptedConnection(peer, caller))) return false;
-        const peerId = peer.toString();
-        const isCrowded = (this.#present.get(peerId) ?? 0) >= CONNECTIONS_PER_VISITOR;
-        if (!this.#isExpected(peerId) || isCrowded || caller.status !== "open") return true;
-        this.#count(peerId, 1);
-        const cancel = this.#clock.after(VISIT_MS, () => caller.abort(new Error("the visit is over")));
-        const leave = () => {
-          cancel();
-          this.#count(peerId, -1);
-        };
-        caller.addEventListener("close", leave, { once: true });
-        return false;
-      },
-      denyInboundUpgradedConnection: (peer, caller) =>
-        !this.#present.has(peer.toString()) && gater.denyInboundUpgradedConnection(peer, caller),
-      denyInboundRelayedConnection: (relay, peer) =>
-        !this.#isExpected(peer.toString()) && gater.denyInboundRelayedConnection(relay, peer),
-    };
+    return this.#present.widen(
+      gater,
+      (peerId) => this.#isExpected(peerId) && this.#present.connectionsOf(peerId) < CONNECTIONS_PER_VISITOR,
+    );
   }
 
   /**
@@ -116,11 +92,5 @@ export class Visitors {
       (stream, { remotePeer }) => this.streams.answer(stream, remotePeer.toString()),
       { maxInboundStreams: MAX_REQUEST_STREAMS },
     );
-  }
-
-  #count(peerId: string, more: number): void {
-    const connections = (this.#present.get(peerId) ?? 0) + more;
-    if (connections > 0) this.#present.set(peerId, connections);
-    else this.#present.delete(peerId);
   }
 }

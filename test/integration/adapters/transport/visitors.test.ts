@@ -10,13 +10,10 @@ import { VISITOR_BYTES_A_DAY } from "../../../../agent/adapters/transport/relay/
 import { RelayRegister } from "../../../../agent/adapters/transport/relay/relayRegister.ts";
 import { startRelay } from "../../../../agent/adapters/transport/relay/relayServer.ts";
 import { RequestStreams } from "../../../../agent/adapters/transport/requests/requestStreams.ts";
+import { VISIT_MS } from "../../../../agent/adapters/transport/visits/briefStays.ts";
 import { dialInviter, visitorNode } from "../../../../agent/adapters/transport/visits/dialInviter.ts";
 import { GatewayVisitorAccess } from "../../../../agent/adapters/transport/visits/gatewayVisitorAccess.ts";
-import {
-  VISIT_LIMITS,
-  VISIT_MS,
-  visitStreams,
-} from "../../../../agent/adapters/transport/visits/visitors.ts";
+import { VISIT_LIMITS, visitStreams } from "../../../../agent/adapters/transport/visits/visitors.ts";
 import { encode } from "../../../../agent/core/codec.ts";
 import { ZERO_HASH } from "../../../../agent/core/hash.ts";
 import { cborPass, type Pass, signPass } from "../../../../agent/core/membership/pass.ts";
