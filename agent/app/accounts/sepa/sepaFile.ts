@@ -53,7 +53,7 @@ export async function planSepaFile(
     one.bills.slice(-1).map((bill) => ({ ...one, bill: documentOf(bill) })),
   );
   const planned = planSepa({ ...order, claims, settings, bankDetails, batches, nowMs: accounting.nowMs() });
-  const mayRepeat = planned.batch !== null && (await isFirstSinceRestore(accounting, planned.batch, batches));
+  const mayRepeat = planned.batch !== null && (await mayRepeatLostOrders(accounting, planned.batch, batches));
   const preview = {
     ...planned,
     warnings: [
@@ -130,8 +130,11 @@ async function changedIbans(
   });
 }
 
-/** A street's ledger shows whether restored accounts are current, and a handover replaces others. A site's ledger is as old as the backup. */
-async function isFirstSinceRestore(
+/**
+ * Returns true for the first file of its kind since an unchecked handover in a street, or since a restore elsewhere.
+ * A street's ledger shows whether restored accounts are current, but a site's ledger is as old as the backup.
+ */
+async function mayRepeatLostOrders(
   { kind, dataDirectory }: Accounting,
   batch: SepaBatch,
   batches: readonly SepaBatch[],
