@@ -84,7 +84,6 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
   const ledger = new LedgerService(common);
   const audit = new LedgerAudit({ ...common, onDamage: faults.send });
   closers.push(() => shutDown(modules, ledger, audit));
-  // Create this before the ledger opens, because opening it may advance the outbox's sequence number.
   const heard = lostReadingsOf(common, ledger);
   const releases = new Releases({ ...common, ledger });
   closers.push(async () => releases.stop());

@@ -3,7 +3,7 @@
  * were signed before the disk was lost. Signing those intervals again would be evidence against the member,
  * and that is more likely the further the clock was set back.
  *
- * A gateway whose outbox has never issued a sequence number also asks its peers before it signs anything.
+ * A gateway whose outbox has never held a reading also asks its peers before it signs anything.
  */
 
 import type { LedgerState } from "../../core/ledger/state/state.ts";
@@ -16,19 +16,18 @@ import type { Outbox } from "../../ports/outbox.ts";
 import type { Transport } from "../../ports/transport.ts";
 import type { VoteJournal } from "../../ports/voteJournal.ts";
 import { MAX_FORGOTTEN } from "../ledger/forgottenReadings.ts";
-import { knowsNoNeighbour } from "../ledger/knowsNoNeighbour.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { firstUnsigned } from "./firstUnsigned.ts";
 
 /** The dependencies of {@link LostReadings}. */
 export type LostReadingsModules = {
-  readonly outbox: Pick<Outbox, "pending" | "nextSequence">;
+  readonly outbox: Pick<Outbox, "pending" | "nextSequence" | "lastRelease">;
   /** Returns the ledger state, which covers every reading that has left the outbox. */
   readonly state: () => Pick<LedgerState, "nextInterval">;
   /** Returns true while there is a peer to ask. */
   readonly hasOthers: () => boolean;
-  /** Returns true while a restored gateway cannot know whether it has peers. */
-  readonly mayHaveUnknownPeers?: () => boolean;
+  /** Returns true while the gateway has `AMNESIA`. Its key may then have signed readings that only peers hold. */
+  readonly isAmnesiac: () => boolean;
   readonly clock: Pick<Clock, "monotonicMs">;
   readonly logger: Logger;
 };
@@ -42,18 +41,16 @@ const MAX_ASKING_MS = 60_000;
 /** Tracks the readings that this gateway signed and has since lost. */
 export class LostReadings {
   readonly #modules: LostReadingsModules;
-  /** Null while the gateway does not know whom to ask. */
-  #askingSinceMs: number | null;
+  readonly #askingSinceMs: number;
   #isAsking: boolean;
   #isLogged = false;
   #lastInterval: IntervalIndex | null = null;
   #firstFree = 1;
 
-  /** Create this while the outbox is still as it was opened. */
   constructor(modules: LostReadingsModules) {
     this.#modules = modules;
     this.#askingSinceMs = modules.clock.monotonicMs();
-    this.#isAsking = modules.outbox.nextSequence() === 1;
+    this.#isAsking = modules.outbox.pending().length === 0 && modules.outbox.lastRelease() === null;
   }
 
   /** The newest interval for which peers hold a lost reading, or null if they hold none. */
@@ -107,13 +104,9 @@ export class LostReadings {
   }
 
   #mustAsk(): boolean {
-    const { clock, hasOthers, mayHaveUnknownPeers } = this.#modules;
+    const { clock, hasOthers, isAmnesiac } = this.#modules;
     if (!this.#isAsking) return false;
-    if (mayHaveUnknownPeers?.()) {
-      this.#askingSinceMs = null;
-      return true;
-    }
-    this.#askingSinceMs ??= clock.monotonicMs();
+    if (isAmnesiac()) return true;
     const isOver = clock.monotonicMs() - this.#askingSinceMs >= MAX_ASKING_MS;
     if (isOver || !hasOthers()) this.#isAsking = false;
     return this.#isAsking;
@@ -127,17 +120,16 @@ export class LostReadings {
 
 /** Creates the {@link LostReadings} of a running agent. */
 export function lostReadingsOf(
-  modules: Omit<LostReadingsModules, "state" | "hasOthers"> & {
+  modules: Omit<LostReadingsModules, "state" | "hasOthers" | "isAmnesiac"> & {
     readonly transport: Pick<Transport, "peers">;
     readonly voteJournal: Pick<VoteJournal, "abstention">;
   },
-  ledger: Pick<LedgerService, "next" | "state">,
+  ledger: Pick<LedgerService, "state">,
 ): LostReadings {
   return new LostReadings({
     ...modules,
     state: () => ledger.state,
-    mayHaveUnknownPeers: () =>
-      modules.voteJournal.abstention()?.code === "AMNESIA" && knowsNoNeighbour(ledger),
+    isAmnesiac: () => modules.voteJournal.abstention()?.code === "AMNESIA",
     hasOthers: () => modules.transport.peers().some(({ connected }) => connected),
   });
 }

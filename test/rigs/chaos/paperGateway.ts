@@ -106,7 +106,7 @@ export class PaperGateway {
     const electorsAt = (at: Height) => this.ledger.contextAt(at).voters.voters.map(({ id }) => id);
     this.#votes = ownVotes({ context, signer, journal: voteJournal, electorsAt, onFailed: onFault });
     const state = () => this.ledger.state;
-    const heard = new LostReadings({ ...common, state, hasOthers: () => false });
+    const heard = new LostReadings({ ...common, state, hasOthers: () => false, isAmnesiac: () => false });
     const own = {
       ...common,
       heard,

@@ -26,9 +26,10 @@ export const SILENT: Logger = { debug: () => {}, info: () => {}, warn: () => {},
 export function simHeard(outbox: SimOutbox, ledger: SimLedger, clock: Clock): LostReadings {
   const last = () => Math.max(0, ...outbox.records.map(({ reading }) => reading.sequence));
   return new LostReadings({
-    outbox: { pending: () => outbox.pending, nextSequence: () => last() + 1 },
+    outbox: { pending: () => outbox.pending, nextSequence: () => last() + 1, lastRelease: () => null },
     state: () => ledger.state,
     hasOthers: () => false,
+    isAmnesiac: () => false,
     clock,
     logger: SILENT,
   });

@@ -6,9 +6,10 @@ import { eventLog } from "./eventLog.ts";
 /** Returns that state for a gateway that has no neighbours and has already used a sequence number. */
 export function nothingHeard(): LostReadings {
   return new LostReadings({
-    outbox: { pending: () => [], nextSequence: () => 2 },
+    outbox: { pending: () => [], nextSequence: () => 2, lastRelease: () => null },
     state: () => ({ nextInterval: intervalIndex(0) }),
     hasOthers: () => false,
+    isAmnesiac: () => false,
     clock: { monotonicMs: () => 0 },
     logger: eventLog(),
   });

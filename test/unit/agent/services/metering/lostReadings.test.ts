@@ -2,7 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeReading, type SignedReading } from "../../../../../agent/core/metering/reading.ts";
-import { type IntervalIndex, intervalIndex } from "../../../../../agent/core/units.ts";
+import { height, type IntervalIndex, intervalIndex } from "../../../../../agent/core/units.ts";
 import { LostReadings } from "../../../../../agent/services/metering/lostReadings.ts";
 import { eventLog } from "../../../../support/fakes/eventLog.ts";
 import { FakeClock } from "../../../../support/fakes/fakeClock.ts";
@@ -20,24 +20,34 @@ const at = (offset: number): IntervalIndex => intervalIndex(FIRST_INTERVAL + off
 const said = (offset: number, sequence: number): SignedReading =>
   testReading(context, "dep1", measured([1, 1]), { interval: at(offset), sequence });
 const content = measured([1, 1]);
+const RELEASE = { sequence: 1, height: height(1), blockHash: context.roster.chainId };
 const authentic = () => true;
 
 type Options = {
   readonly pending?: readonly SignedReading[];
   readonly nextSequence?: number;
   readonly hasOthers?: boolean;
+  readonly isAmnesiac?: boolean;
 };
 
-function world({ pending = [], nextSequence = 2, hasOthers = true }: Options = {}) {
+function world({ pending = [], nextSequence = 2, hasOthers = true, isAmnesiac = false }: Options = {}) {
   const clock = new FakeClock();
   const log = eventLog();
   const outbox = {
     pending: () =>
       pending.map((signed) => ({ sequence: signed.reading.sequence, bytes: encodeReading(signed) })),
     nextSequence: () => nextSequence,
+    lastRelease: () => (nextSequence === 1 ? null : RELEASE),
   };
   const state = () => ({ nextInterval: at(2) });
-  const heard = new LostReadings({ outbox, state, hasOthers: () => hasOthers, clock, logger: log });
+  const heard = new LostReadings({
+    outbox,
+    state,
+    hasOthers: () => hasOthers,
+    isAmnesiac: () => isAmnesiac,
+    clock,
+    logger: log,
+  });
   const withheld = (...offsets: readonly number[]) =>
     offsets.map((offset) => heard.withholds({ interval: at(offset), content }));
   return { clock, heard, withheld, events: () => log.events.map(({ event }) => event) };
@@ -83,7 +93,7 @@ test("that are catch-up readings use up only a sequence number, and may be signe
   assert.is(heard.withholds({ interval: at(4), content: spanning }), false);
 });
 
-test("are requested before the first reading of an outbox that never issued a sequence number", () => {
+test("are requested before the first reading of an outbox that never held one", () => {
   const { heard, withheld, events } = world({ nextSequence: 1 });
   assert.equal(withheld(3, 4), [true, true]);
   heard.noteLevel();
@@ -100,24 +110,12 @@ test("are not waited for where there is nobody to ask, or nobody answers for a m
   assert.equal(withheld(4), [false]);
 });
 
-test("a gateway that may have unknown peers signs nothing, and still asks them once it knows them", async () => {
-  const clock = new FakeClock();
-  let knowsPeers = false;
-  const heard = new LostReadings({
-    outbox: { pending: () => [], nextSequence: () => 1 },
-    state: () => ({ nextInterval: at(2) }),
-    hasOthers: () => knowsPeers,
-    mayHaveUnknownPeers: () => !knowsPeers,
-    clock,
-    logger: eventLog(),
-  });
-  const withholds = () => heard.withholds({ interval: at(4), content });
+test("are waited for without a limit by a restored gateway, but not by one that has kept its outbox", async () => {
+  const { clock, heard, withheld } = world({ nextSequence: 1, hasOthers: false, isAmnesiac: true });
   await clock.advance(600_000);
-  assert.ok(withholds());
-  knowsPeers = true;
-  assert.ok(withholds());
+  assert.equal(withheld(4), [true]);
   heard.noteLevel();
-  assert.not(withholds());
+  assert.equal([withheld(4), world({ isAmnesiac: true }).withheld(4)], [[false], [false]]);
 });
 
 test.run();
