@@ -28,6 +28,7 @@ import type { LedgerReader } from "../app/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
 import { changeFile } from "../config/stored/changeFile.ts";
 import { mismatchReportsFile } from "../config/stored/mismatchReportsFile.ts";
+import { neighboursNoteFile } from "../config/stored/neighboursNoteFile.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
 import { isAgentError } from "../core/errors.ts";
 import { replaceDurably } from "../files/durableFile.ts";
@@ -98,6 +99,7 @@ export async function openDisk(
     counterSeriesStore: addressFile(join(dataDirectory, "meter-series.json")),
     counterCheckStore: durableFile(join(dataDirectory, "counter-checks.json")),
     mismatchReportStore: mismatchReportsFile(dataDirectory),
+    neighboursNote: neighboursNoteFile(dataDirectory),
     uploadNoticeStore: uploadNoticeFiles(dataDirectory),
     baselineStore: durableFile(join(dataDirectory, "baselines.cbor")),
     ...openRings(dataDirectory, profile, closers),

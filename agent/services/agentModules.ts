@@ -16,6 +16,7 @@ import type { FrameStore } from "../ports/frameStore.ts";
 import type { LedgerStore } from "../ports/ledgerStore.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { MismatchReportStore } from "../ports/mismatchReportStore.ts";
+import type { NeighboursNote } from "../ports/neighboursNote.ts";
 import type { Outbox } from "../ports/outbox.ts";
 import type { PriceQueueStore, PriceSource } from "../ports/prices.ts";
 import type { Random } from "../ports/random.ts";
@@ -112,6 +113,8 @@ export type AgentModules = OpenRecords &
     readonly inviter?: RosterEntry | null;
     /** If absent, a restored gateway finds only the neighbours that its ledger knows. */
     readonly unknownCallers?: UnknownCallers;
+    /** Stores that the street has other gateways. Absent if nothing is persisted. */
+    readonly neighboursNote?: NeighboursNote;
     /** Follows this gateway's admission. Absent for a founder. */
     readonly admission?: AdmissionFacts["admission"];
     /** The router on which to open a port. Absent unless the owner has agreed to that. */

@@ -42,7 +42,7 @@ export type Agreement = {
   readonly votesCast: () => number;
   /** Returns what is known about this gateway's public reachability. */
   readonly reachability: () => Reachability;
-  readonly search: Pick<NeighbourSearch, "seemsAlone" | "continueAlone">;
+  readonly search: Pick<NeighbourSearch, "seemsAlone" | "lacksKnownBlocks" | "continueAlone">;
 };
 
 type AgreementModules = SharedServices & AgreementParts;
@@ -108,7 +108,7 @@ function startLinks(modules: AgreementModules, closers: Closers): NeighbourSearc
   closers.push(async () => links.stop());
   links.start();
   const search = new NeighbourSearch({ ...modules, links });
-  closers.push(async () => search.stop());
+  closers.push(() => search.stop());
   search.start();
   return search;
 }

@@ -45,7 +45,8 @@ async function loseCard(site: LoneSite, root: string): Promise<void> {
   await site.end("SIGKILL");
 
   assert.match(await site.edso(["restore", file, "--data", restored, ...passphrase]), "the only gateway");
-  site.start(restored);
+  await site.start(restored).logged("agent.started");
+  await site.edso(["recover", "alone", "--yes", "--data", restored]);
   // The gateway begins to meter, measures an interval, and then signs the readings that span the gap before it.
   await site.nextBlock();
   await site.nextBlock();

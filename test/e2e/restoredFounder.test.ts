@@ -1,10 +1,11 @@
-/** A founder is restored from a full backup that knows no neighbour. */
+/** A founder is restored from a full backup that knows no neighbour, and from a later small one. */
 
 import { copyFile, rm, writeFile } from "node:fs/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { recoveryFacts } from "../../agent/app/backup/recoveryFacts.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
+import { keepBackupRecord, readBackupRecord } from "../../agent/config/stored/backupRecordFile.ts";
 import { QUARTER_MS } from "../support/base/quarterMs.ts";
 import { agentAt } from "../support/processes/nextBlock.ts";
 import { type SteppedStreet, withSteppedStreet } from "../support/processes/steppedStreet.ts";
@@ -24,7 +25,8 @@ test("it waits for a confirmation while it is alone, and finds the neighbours th
     const saved = await street.nextBlock();
     await street.run(`backup --full --out ~/old.backup ${OWN}`);
 
-    await replaceCard(street);
+    await street.end("oak-1", "SIGKILL");
+    await replaceCard(street, "old");
     await street.clock.stepTo(street.clock.lastBoundaryMs() + QUARTER_MS);
     await street.until("oak-1", async () =>
       (await status()).health?.faults.some(({ code }) => code === "NEIGHBOURS_UNKNOWN"),
@@ -42,19 +44,32 @@ test("it waits for a confirmation while it is alone, and finds the neighbours th
     await Promise.all(LATER.map((name) => street.start(name)));
     await street.stepUntil("oak-1", async () => (await status()).voters.total === 3);
     const config = loadConfig(street.path("oak-1", "edso.yaml"), {});
-    assert.equal((await recoveryFacts(config, agentAt(street.path("oak-1")), 0)).gaps, ["neighbours"]);
+    const gaps = async () => (await recoveryFacts(config, agentAt(street.path("oak-1")), 0)).gaps;
+    assert.equal(await gaps(), ["neighbours"]);
+    // Release 0.3.0 wrote only these fields.
+    const { madeAtMs, isFull, state } = readBackupRecord(config.dataDirectory)!;
+    await keepBackupRecord(config.dataDirectory, { madeAtMs, isFull, state });
+    assert.equal(await gaps(), ["neighbours"]);
+    await street.end("oak-1", "SIGTERM");
+    await street.run(`backup --out ~/small.backup ${OWN}`);
+    assert.equal(await gaps(), []);
 
-    await replaceCard(street);
+    for (const name of LATER) await street.end(name, "SIGTERM");
+    await replaceCard(street, "small");
+    assert.match(await street.run(ALONE, 69), "RESTORE_NOT_ALONE");
+
+    await street.end("oak-1", "SIGKILL");
+    await replaceCard(street, "old");
+    await Promise.all(LATER.map((name) => street.start(name)));
     await street.until("oak-1", async () => (await status()).voters.total === 3);
     assert.match(await street.run(ALONE, 69), "RESTORE_NOT_ALONE");
     await street.stepUntil("oak-1", async () => (await status()).participation === "voter");
     assert.is((await status()).ledger.head, (await agentAt(street.path("oak-2")).status()).ledger.head);
   }));
 
-async function replaceCard(street: SteppedStreet): Promise<void> {
-  await street.end("oak-1", "SIGKILL");
+async function replaceCard(street: SteppedStreet, backup: string): Promise<void> {
   await rm(street.path("oak-1"), { recursive: true });
-  await street.run(`restore ~/old.backup ${OWN}`);
+  await street.run(`restore ~/${backup}.backup ${OWN}`);
   await street.start("oak-1");
   await street.until("oak-1", (agent) => agent.status());
 }

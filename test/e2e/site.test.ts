@@ -51,6 +51,8 @@ test("settles what its main meter counts, and continues on a successor from the 
       await edso(`site init --join ~/site/genesis.cbor --name gateway-2 --data ~/next ${lines} ${listen}3`);
       await edso(`admin admit ~/witness/enrolment.cbor --guest ${admin} --sequence 2 --out ~/admit.tx`);
       while ((await nextBlock(clock, [site])) < 2);
+      await writeFile(`${root}/words`, "copper lantern meadow river\n");
+      await edso("backup --full --out ~/old.backup --passphrase-file ~/words --data ~/site");
       await applyChangesDuring(edso("submit ~/admit.tx --wait --data ~/site"), clock, [site]);
       await start("witness");
       const isWhole = ({ body }: Block) => body.intervals[0]?.main?.rule === "consumption";
@@ -63,6 +65,11 @@ test("settles what its main meter counts, and continues on a successor from the 
       );
       assert.match(await edso("status --verbose --data ~/site"), /flat-2 +eastron-sdm120/);
 
+      await killOldest();
+      // A backup from before the witness must not continue a chain of its own.
+      await edso("restore ~/old.backup --passphrase-file ~/words --data ~/restored");
+      await (await start("restored")).logged("neighbours.found");
+      assert.match(await edso("recover alone --yes --data ~/restored", 69), "RESTORE_NOT_ALONE");
       await killOldest();
       await killOldest();
       const blocks = execFileSync(process.execPath, [

@@ -17,11 +17,13 @@ import { MAX_ACCOUNTS_JSON_BYTES } from "../../config/stored/accountsJsonFile.ts
 import { BANK_DETAILS_FILE } from "../../config/stored/bankDetailsFile.ts";
 import { BANK_IMPORTS_FILE } from "../../config/stored/bankImportsFile.ts";
 import { BILL_TEXTS_FILE } from "../../config/stored/billTextsFile.ts";
+import { notedHeight } from "../../config/stored/neighboursNoteFile.ts";
 import { ENROLMENT_FILE_NAME } from "../../config/stored/ownEnrolment.ts";
 import { TENANTS_FILE } from "../../config/stored/tenantsFile.ts";
 import { bytes, decode, encode, list, text, tuple } from "../../core/codec.ts";
 import { MAX_ENROLMENT_BYTES } from "../../core/membership/enrolment.ts";
 import { MAX_GENESIS_FILE_BYTES } from "../../core/membership/genesisFile.ts";
+import type { Height } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { MAX_CONFIG_BYTES } from "../../input/configError.ts";
 import { MAX_SEALED_BYTES } from "./sealedFile.ts";
@@ -48,7 +50,7 @@ const MAX_KEY_BYTES = 16_384;
 const MAX_FILES = 64;
 const MAX_PATH_CHARACTERS = 300;
 const MAX_NAME_CHARACTERS = 64;
-const MADE_AT = " at ";
+const AT = " at ";
 /** The only paths that a backup may contain, so that a restore cannot write anywhere else. */
 const PATH = new RegExp(
   `^((edso|bill)\\.yaml|accounts/(revisions|tenants|bank-details|bank-imports|bill-texts)\\.json|genesis\\.cbor|enrolment\\.cbor|${KEYS_DIRECTORY}/[a-z]+(-\\d+)?\\.key|${DEFINITIONS_DIRECTORY}/[^/\\0]+\\.[yY][aA]?[mM][lL])$`,
@@ -65,6 +67,8 @@ export type BackupContents = {
   readonly version: string;
   /** Absent in the backups of earlier releases. */
   readonly madeAtMs?: number;
+  /** The height of a block that names another gateway, if the gateway had noted one. */
+  readonly neighboursAt?: Height;
   readonly files: readonly StoredFile[];
 };
 
@@ -128,10 +132,10 @@ export function serviceFiles({
   return files.flatMap((file) => (file === undefined ? [] : [resolve(dataDirectory, file)]));
 }
 
-/** The time follows the version in one text, so that earlier releases can still open the file. */
-export function encodeContents({ name, version, madeAtMs, files }: BackupContents): Uint8Array {
-  const time = madeAtMs === undefined ? "" : `${MADE_AT}${new Date(madeAtMs).toISOString()}`;
-  return encode([name, version + time, files]);
+/** The time and the height follow the version in one text, so that earlier releases can still open the file. */
+export function encodeContents({ name, version, madeAtMs, neighboursAt, files }: BackupContents): Uint8Array {
+  const later = madeAtMs === undefined ? [] : [new Date(madeAtMs).toISOString(), neighboursAt ?? []].flat();
+  return encode([name, [version, ...later].join(AT), files]);
 }
 
 /**
@@ -143,13 +147,20 @@ export function readContents(encoded: Uint8Array, path: string): BackupContents 
   const read = decode(encoded, contentsDecoder, MAX_SEALED_BYTES);
   if (read.kind !== "accept") throw damaged(path, `it does not contain a gateway's files (${read.code})`);
   const [name, origin, files] = read.value;
-  const [version = "", time = ""] = origin.split(MADE_AT);
+  const [version = "", time = "", noted = ""] = origin.split(AT);
+  const neighboursAt = notedHeight(noted);
   const madeAtMs = Date.parse(time);
   const paths = new Set(files.map(([file]) => file));
   const isWhole = paths.size === files.length && paths.has(CONFIG_FILE_NAME);
   if (!isWhole || ![...paths].some((file) => dirname(file) === KEYS_DIRECTORY))
     throw damaged(path, "it lacks the configuration or the keys, or contains a file twice");
-  return { name, version, ...(Number.isNaN(madeAtMs) ? {} : { madeAtMs }), files };
+  return {
+    name,
+    version,
+    ...(Number.isNaN(madeAtMs) ? {} : { madeAtMs }),
+    ...(neighboursAt === null ? {} : { neighboursAt }),
+    files,
+  };
 }
 
 /**

@@ -1,4 +1,4 @@
-/** Lets a restored gateway continue a street that has no other home. */
+/** Lets a restored gateway continue a street or site that has no other gateway. */
 
 import type { LocalApi } from "../../api/endpoints.ts";
 import type { Audit } from "../access/audit.ts";

@@ -1,9 +1,9 @@
 /** Makes a gateway's backup as a stream, while its agent may keep running. */
 
 import { join } from "node:path";
-import type { LocalApi } from "../../api/endpoints.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import type { BackupRecord } from "../../config/stored/backupRecordFile.ts";
+import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { height } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { exportBytes } from "../ledger/exportBytes.ts";
@@ -23,7 +23,6 @@ export type BackupSource = {
   readonly version: string;
   readonly scryptCost: ScryptCost;
   readonly nowMs: () => number;
-  agent(): Pick<LocalApi, "charter">;
   loadIdentity(directory: string): Promise<Identity>;
 };
 
@@ -62,13 +61,10 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   // The state is read before the files, so that a change during the backup counts as missing from it.
   const madeAtMs = source.nowMs();
   const state = await stateOfGateway(config);
-  const street = await source
-    .agent()
-    .charter()
-    .catch(() => null);
-  const wasAlone = street?.members.length === 1;
+  const neighboursAt = neighboursNoteFile(dataDirectory).read();
+  const hasNeighbours = neighboursAt !== null;
   const files = await gatherFiles(configFile, config);
-  const first = encodeContents({ name, version, madeAtMs, files });
+  const first = encodeContents({ name, version, madeAtMs, ...(hasNeighbours && { neighboursAt }), files });
   readContents(first, configFile);
   return {
     names: files.map(([file]) => file),
@@ -82,7 +78,7 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
         onFile: (path: string) => void paths.push(path),
       };
       const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
-      return { paths, height: newest, record: { madeAtMs, isFull: ledger !== null, wasAlone, state } };
+      return { paths, height: newest, record: { madeAtMs, isFull: ledger !== null, hasNeighbours, state } };
     },
   };
 }

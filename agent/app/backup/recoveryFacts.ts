@@ -10,6 +10,7 @@ import type { LocalApi } from "../../api/endpoints.ts";
 import type { Config } from "../../config/settings/schema.ts";
 import { type BackupRecord, readBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityFile.ts";
+import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import { hasStoredAdminKeys, keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { spareKeyState } from "../admin/succession.ts";
 import { serviceFiles } from "./contents.ts";
@@ -54,7 +55,7 @@ export async function recoveryFacts(
 }
 
 async function gapsOf(
-  { state: saved, isFull, madeAtMs, wasAlone }: BackupRecord,
+  { state: saved, isFull, madeAtMs, hasNeighbours }: BackupRecord,
   config: Config,
   agent: FactsAgent,
   nowMs: number,
@@ -69,8 +70,7 @@ async function gapsOf(
     if (isOnlyCopy || !(await hasOtherCopy(agent).catch(() => false))) gaps.push("accounts");
   }
   if (isSite && (!isFull || nowMs - (madeAtMs ?? 0) > SITE_BACKUP_MS)) gaps.push("ledger");
-  const street = wasAlone && !isSite ? await agent.charter().catch(() => null) : null;
-  if (street !== null && street.members.length > 1) gaps.push("neighbours");
+  if (!hasNeighbours && neighboursNoteFile(config.dataDirectory).read() !== null) gaps.push("neighbours");
   return gaps;
 }
 

@@ -9,6 +9,7 @@ import { SCHEMA_FILE_NAME } from "../../config/settings/template.ts";
 import { RESTORED_FILE } from "../../config/stored/accountsFiles.ts";
 import { keepBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityFile.ts";
+import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
@@ -46,7 +47,7 @@ export async function restoreGateway(
   { directory, interrupted, configText = configTextOf(backup.contents) }: RestoreOrder,
   tools: RestoreTools,
 ): Promise<RestoredGateway> {
-  const { files, madeAtMs = null } = backup.contents;
+  const { files, madeAtMs = null, neighboursAt = null } = backup.contents;
   const config = parseConfig(configText, join(directory, CONFIG_FILE_NAME));
   const write = (some: readonly StoredFile[], mode = PUBLIC_MODE) => writePieces(directory, some, mode);
   const writeText = (name: string, text: string) => write([[name, new TextEncoder().encode(text)]]);
@@ -57,7 +58,8 @@ export async function restoreGateway(
     await write(others.filter(([name]) => name === GENESIS_FILE_NAME));
     await writePieces(directory, piecesOf(backup, interrupted), SECRET_MODE);
     if (backup.isFull) ledger = await restoreHistory(directory, tools, interrupted);
-    else await tools.createVoteJournal(directory, "restored");
+    await tools.createVoteJournal(directory, "restored");
+    await neighboursNoteFile(directory).keep(neighboursAt);
     for (const folder of [".", COMMUNITY_DIRECTORY])
       if (folder === "." || isCommunity(join(directory, folder)))
         await writeText(join(folder, RESTORED_FILE), `${await countBatches(join(directory, folder))}`);
@@ -67,7 +69,7 @@ export async function restoreGateway(
     await keepBackupRecord(directory, {
       madeAtMs,
       isFull: backup.isFull,
-      wasAlone: ledger?.isOnlyGateway === true,
+      hasNeighbours: neighboursAt !== null || ledger?.isOnlyGateway === false,
       state: await stateOfGateway(config),
     });
     await writeText(SCHEMA_FILE_NAME, `${JSON.stringify(configJsonSchema(), null, 2)}\n`);

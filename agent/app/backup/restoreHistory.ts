@@ -7,9 +7,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { readGenesisFile } from "../../config/stored/genesisFile.ts";
-import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
-import { contextOfNext } from "../../core/ledger/state/context.ts";
-import { gatewaysOf } from "../../core/membership/roster.ts";
+import { onlyGatewayOf } from "../../core/ledger/state/onlyGateway.ts";
 import type { Verify } from "../../core/signature.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { ExportItem } from "../ledger/exportFormat.ts";
@@ -29,15 +27,13 @@ export type RestoredLedger = {
   readonly height: number;
   /** True if no other gateway was on the roster at the time of the backup. */
   readonly isOnlyGateway: boolean;
-  /** True for the only gateway of a site. A street may have gained homes that hold later blocks. */
-  readonly mayVote: boolean;
 };
 
 /** Journals that are created while the ledger is filled. They would allow the gateway to vote. */
 const JOURNALS = ["votes.journal", "outbox.journal"];
 
 /**
- * Fills the ledger from its export. The new vote journal makes the gateway abstain, unless it is a site's only one.
+ * Fills the ledger from its export, and leaves no journal.
  *
  * @param directory the new data directory, which has the genesis and the export but no keys yet
  * @throws AppError `BACKUP_DAMAGED`; StoreError
@@ -54,12 +50,6 @@ export async function restoreHistory(
   const file = { path, items: tools.readExport(path), failure: "BACKUP_DAMAGED" } as const;
   const state = await fillLedger(store, context, file, interrupted).finally(() => store.close());
   await rm(path);
-  const isOnlyGateway =
-    state.pendingChange === null && gatewaysOf(contextOfNext(context, state).roster).length === 1;
-  const mayVote = isOnlyGateway && keepsSiteAccounts(directory);
-  if (!mayVote) {
-    for (const name of JOURNALS) await rm(join(directory, name), { force: true });
-    await tools.createVoteJournal(directory, "restored");
-  }
-  return { height: state.height, isOnlyGateway, mayVote };
+  for (const name of JOURNALS) await rm(join(directory, name), { force: true });
+  return { height: state.height, isOnlyGateway: onlyGatewayOf(context, state) !== null };
 }

@@ -11,7 +11,7 @@ const GAPS: Readonly<Record<BackupGap, string>> = {
   meters: "the meters have changed",
   epoch: "the genesis has changed",
   accounts: "the accounts have changed and have no other copy",
-  neighbours: "the first neighbour has joined",
+  neighbours: "it does not record that other gateways have joined",
   ledger: "the site has no full backup from the last 7 days",
 };
 

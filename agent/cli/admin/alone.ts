@@ -1,4 +1,4 @@
-/** `edso recover alone`: lets a restored gateway continue a street that has no other home. */
+/** `edso recover alone`: lets a restored gateway continue a street or site that has no other gateway. */
 
 import { Command } from "commander";
 import { continueAlone } from "../../app/backup/continueAlone.ts";
@@ -12,16 +12,16 @@ import { type ConfirmFlags, isConfirmed } from "../shared/terminal/confirm.ts";
 
 export function aloneCommand(dependencies: BaseDependencies): Command {
   return withGateway(new Command("alone"))
-    .description("after a restore, confirm that no other home has joined the street")
+    .description("after a restore, confirm that no other home or witness has joined")
     .option("--yes", "confirm without asking")
     .action(async (flags: GatewayFlags & Pick<ConfirmFlags, "yes">) => {
       const { terminal } = dependencies;
       const agent = agentOf(flags, dependencies);
       const { height } = (await agent.status()).ledger;
       terminal.out(
-        `This gateway would continue after block ${height}, and later blocks stay lost.\nIf another home has joined, that splits the street for good.\n`,
+        `This gateway would continue after block ${height}, and later blocks stay lost.\nIf another home or a witness has joined, or a successor has taken over, that splits the ledger for good.\n`,
       );
-      if (!(await isConfirmed(terminal, "Is this still the street's only gateway?", flags)))
+      if (!(await isConfirmed(terminal, "Is this still the only gateway?", flags)))
         throw usageError(
           "the answer was not yes",
           "leave the gateway running, so that its neighbours find it",

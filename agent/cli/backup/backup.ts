@@ -45,7 +45,6 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
   if (existsSync(path)) throw new AppError("CLI_FILE_EXISTS", { path });
   const backup = await prepareBackup({
     configFile: configPath(flags, env),
-    agent: () => dependencies.agentClient(config.api.socket),
     config,
     version,
     loadIdentity,

@@ -44,21 +44,22 @@ async function restore(path: string, flags: Flags, dependencies: CliDependencies
   printSummary(backup.contents, ledger, config, dependencies);
 }
 
-function votingNotes(ledger: RestoredLedger | null): readonly string[] {
+function votingNotes(ledger: RestoredLedger | null, hasNeighbours: boolean): readonly string[] {
   if (ledger === null)
     return [
       "The gateway fetches the ledger and does not vote at first (AMNESIA). It regains its vote automatically.",
+      ...(hasNeighbours
+        ? []
+        : ["If there is no other gateway, see docs/guides/recovery.md#after-restoring-a-backup."]),
     ];
-  if (!ledger.isOnlyGateway)
+  if (hasNeighbours || !ledger.isOnlyGateway)
     return [
       `The ledger is restored up to height ${ledger.height}. The gateway fetches newer blocks and does not vote at first (AMNESIA).`,
       "The other voters restore its vote. If it was the only voter, it needs a successor: see docs/guides/recovery.md#recover-a-site.",
     ];
   return [
     `The ledger is restored up to height ${ledger.height}.`,
-    ledger.mayVote
-      ? "This is the only gateway, so it continues from there. Do not start it if a witness has joined since the backup."
-      : "The gateway waits for neighbours that have joined since the backup. If there are none, start it and run `edso recover alone`. In that case:",
+    "The backup names no other gateway, so this one waits for any neighbour or witness that has joined since. If it is still the only gateway, start it and run `edso recover alone`. In that case:",
     "Energy since the backup is settled from the meter registers. Enter any later payments, adjustments and tenant moves again.",
     "Bills that were issued after the backup are unknown here, and their numbers will be used again.",
     "SEPA files that were created after the backup are unknown too. Do not upload their orders a second time.",
@@ -67,7 +68,7 @@ function votingNotes(ledger: RestoredLedger | null): readonly string[] {
 }
 
 function printSummary(
-  { name, version, files }: BackupContents,
+  { name, version, neighboursAt, files }: BackupContents,
   ledger: RestoredLedger | null,
   config: Config,
   { terminal }: CliDependencies,
@@ -88,7 +89,7 @@ function printSummary(
         `restored gateway ${name} into ${directory}, from a backup created by edso ${version}`,
         "next:",
         ...steps.map((step, index) => `  ${index + 1}. ${step}`),
-        ...votingNotes(ledger),
+        ...votingNotes(ledger, neighboursAt !== undefined),
         ...(hasAccounts ? [ACCOUNTS_NOTE] : []),
         ...(isCommunity(join(directory, COMMUNITY_DIRECTORY)) ? [COMMUNITY_NOTE] : []),
         "",

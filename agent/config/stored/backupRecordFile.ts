@@ -13,8 +13,8 @@ const backupRecord = z.object({
   /** Null after the restore of a backup that has no date. */
   madeAtMs: z.int().nullable(),
   isFull: z.boolean(),
-  /** True if the street had no other home. */
-  wasAlone: z.boolean().optional(),
+  /** True if the backup records that the street has other gateways. Absent in the records of earlier releases. */
+  hasNeighbours: z.boolean().optional(),
   state: z.object({ keys: digest, meters: digest, epoch: digest, accounts: digest }),
 });
 export type BackupRecord = Readonly<z.infer<typeof backupRecord>>;

@@ -2,65 +2,84 @@
  * Finds the neighbours that have joined since a restored gateway's backup. They know this gateway and keep calling it,
  * so it asks each unknown caller for the membership history, which proves who they are.
  *
+ * A gateway that was once alone also keeps a note of its neighbours, because its genesis does not name them.
+ *
  * @source docs/reference/protocol/recovery.md, "Unknown neighbours"
  */
 
-import { contextAt, type LedgerContext } from "../../core/ledger/state/context.ts";
+import { Turns } from "../../base/turns.ts";
+import { contextAt, genesisState, type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
+import { FAR_HEIGHT, onlyGatewayOf } from "../../core/ledger/state/onlyGateway.ts";
 import { ACTIVE_AFTER } from "../../core/ledger/transactions/applyRosterChange.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { baseHeight } from "../../core/membership/epoch.ts";
 import { gatewaysOf } from "../../core/membership/roster.ts";
-import { height } from "../../core/units.ts";
+import { type Height, height } from "../../core/units.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
+import type { NeighboursNote } from "../../ports/neighboursNote.ts";
 import type { UnknownCaller, UnknownCallers } from "../../ports/transport.ts";
 import type { RosterLinks } from "../duties/rosterLinks.ts";
-import { knowsNoNeighbour } from "../ledger/knowsNoNeighbour.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { fetchRosterHistory } from "./rosterHistoryFetch.ts";
 
-/** The caller's head is not known, and no chain gets this high. */
-const ANY_HEIGHT = height(2 ** 32 - 1);
 const LIMITS = { timeoutMs: 10_000, maxAnswerBytes: 1_048_576 };
 
 export type NeighbourSearchModules = {
   readonly self: MemberId;
   readonly context: LedgerContext;
-  readonly ledger: Pick<LedgerService, "state" | "next">;
-  readonly votingRight: Pick<VotingRight, "isAmnesiac" | "regain">;
+  readonly ledger: Pick<LedgerService, "state" | "onHeight">;
+  readonly votingRight: Pick<VotingRight, "isAmnesiac" | "isVoter" | "regain">;
   readonly links: Pick<RosterLinks, "admitProven">;
   readonly unknownCallers?: UnknownCallers;
+  readonly neighboursNote?: NeighboursNote;
   readonly clock: Clock;
   readonly logger: Logger;
 };
 
 export class NeighbourSearch {
   readonly #modules: NeighbourSearchModules;
-  #hasFound = false;
+  readonly #writes = new Turns();
+  /** True if a backup of this gateway may have a ledger that names no other gateway. */
+  #wasAlone: boolean;
+  /** The height of a block that names another gateway. */
+  #noted: Height | null;
+  #stopListening: () => void = () => {};
 
   constructor(modules: NeighbourSearchModules) {
+    const { context, self, neighboursNote } = modules;
     this.#modules = modules;
+    this.#wasAlone = onlyGatewayOf(context, genesisState(context)) === self;
+    this.#noted = neighboursNote?.read() ?? null;
+  }
+
+  /** True while the ledger ends below a block that the note or a recovery names. */
+  get lacksKnownBlocks(): boolean {
+    const { context, ledger } = this.#modules;
+    return ledger.state.height < Math.max(this.#noted ?? 0, baseHeight(newestEpoch(context)));
   }
 
   /** True while the gateway has no vote, and nothing shows that the street has another gateway. */
   get seemsAlone(): boolean {
-    const { votingRight, ledger, self } = this.#modules;
-    // A home that joined later begins with the genesis, whose only gateway is the founder's.
-    const isOnlyGateway = knowsNoNeighbour(ledger) && ledger.next.roster.byId.has(self);
-    return votingRight.isAmnesiac && isOnlyGateway && !this.#hasFound;
+    return this.#modules.votingRight.isAmnesiac && this.#isOnlyGateway() && !this.lacksKnownBlocks;
   }
 
   start(): void {
-    const { unknownCallers, votingRight } = this.#modules;
+    const { unknownCallers, votingRight, ledger } = this.#modules;
+    this.#follow();
+    this.#stopListening = ledger.onHeight(() => this.#follow());
     unknownCallers?.serveUnknown({
       isWanted: () => votingRight.isAmnesiac,
       meet: (caller) => this.#meet(caller),
     });
   }
 
-  stop(): void {
+  async stop(): Promise<void> {
+    this.#stopListening();
     this.#modules.unknownCallers?.serveUnknown(null);
+    await this.#writes.ended();
   }
 
   /** Restores the vote once the user has confirmed that nobody has joined, so that nobody can hold a later block. */
@@ -71,18 +90,41 @@ export class NeighbourSearch {
     return votingRight.isAmnesiac ? reject("JOURNAL_WRITE") : accept(null);
   }
 
+  #isOnlyGateway(): boolean {
+    const { context, ledger, self } = this.#modules;
+    return onlyGatewayOf(context, ledger.state) === self;
+  }
+
+  /** Notes the first neighbour, and deletes the note when the last one has left. */
+  #follow(): void {
+    const { ledger, votingRight } = this.#modules;
+    if (this.#isOnlyGateway()) {
+      this.#wasAlone = true;
+      // A rewind or a forced recovery may have given up the noted block.
+      if (this.#noted !== null && (votingRight.isVoter || !this.lacksKnownBlocks)) void this.#note(null);
+    } else if (this.#wasAlone && this.#noted === null) void this.#note(ledger.state.height);
+  }
+
+  async #note(at: Height | null): Promise<void> {
+    const { neighboursNote, logger } = this.#modules;
+    this.#noted = at;
+    await this.#writes
+      .take(async () => neighboursNote?.keep(at))
+      .catch((error: unknown) => logger.error("neighbours.not-noted", error));
+  }
+
   async #meet({ peerId, request }: UnknownCaller): Promise<void> {
     const { context, ledger, links, clock, logger } = this.#modules;
     const ask = (bytes: Uint8Array) => request(bytes, LIMITS).catch(() => null);
     const history = await fetchRosterHistory(
       { context, state: ledger.state, clock, ask, ...LIMITS },
-      ANY_HEIGHT,
+      FAR_HEIGHT,
     );
     if (history.kind !== "accept") return;
     const { voters } = history.value;
     const { roster } = contextAt(context, voters, height(voters.height + ACTIVE_AFTER));
     if (!gatewaysOf(roster).some((one) => one.peerId === peerId)) return;
-    this.#hasFound = true;
+    if (this.#wasAlone && voters.height > (this.#noted ?? 0)) await this.#note(voters.height);
     logger.info("neighbours.found", { gateways: gatewaysOf(roster).length, height: voters.height });
     links.admitProven({ roster, height: voters.height });
   }

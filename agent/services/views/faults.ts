@@ -108,8 +108,12 @@ function rejoinFaults(
   { voters, sync }: Pick<StatusView, "voters" | "sync">,
 ): readonly FoundFault[] {
   if (agreement.search.seemsAlone) return [fault("NEIGHBOURS_UNKNOWN", "error")];
+  if (sync.behindBy > 0) return [];
+  // The voters of an outdated ledger say nothing about the street's quorum.
+  if (agreement.search.lacksKnownBlocks)
+    return [fault("NEIGHBOURS_AWAITED", "error", { afterMs: FIRST_CONTACT_MS })];
   const hasSeat = ledger.next.roster.byId.get(enrolled.id)?.isVoter === true;
-  if (!hasSeat || sync.behindBy > 0 || voters.total > 2 || voters.connected < voters.total) return [];
+  if (!hasSeat || voters.total > 2 || voters.connected < voters.total) return [];
   const untilVoteMs = voters.total === 2 ? context.genesis.intervalMs : 0;
   return [fault("QUORUM_LOST", "error", { afterMs: untilVoteMs + FIRST_CONTACT_MS })];
 }

@@ -37,7 +37,7 @@ export type StreetFacts = {
     };
     /** Returns the number of votes cast since the agent started. */
     readonly votesCast: () => number;
-    readonly search: Pick<NeighbourSearch, "seemsAlone" | "continueAlone">;
+    readonly search: Pick<NeighbourSearch, "seemsAlone" | "lacksKnownBlocks" | "continueAlone">;
     readonly reachability: () => Reachability;
   };
 };

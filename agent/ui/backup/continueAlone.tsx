@@ -1,4 +1,4 @@
-/** Asks a restored gateway's user whether the street still has only this home. */
+/** Asks a restored gateway's user whether it is still the only gateway. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
@@ -8,11 +8,10 @@ import { Checkbox } from "../shared/fields.tsx";
 import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { recoveryFault, texts } from "./messages.ts";
 
-const t = texts.alone;
-
 export function ContinueAlone({ view }: { readonly view: RecoveryView }): VNode | null {
   const [isSure, setSure] = useState(false);
   if (!view.seemsAlone) return null;
+  const t = view.isSite ? texts.aloneOnSite : texts.alone;
   return (
     <Notice title={t.title} text={t.text}>
       <Form onSubmit={async () => recoveryFault(await act("recovery/alone"))}>

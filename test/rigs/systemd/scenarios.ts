@@ -129,6 +129,7 @@ async function restore(gateway: Gateway, notes: Notes): Promise<void> {
       );
       await phone.does("Open the backup", "The old gateway is switched off", "Restore this gateway");
       await phone.sees("The gateway is restored");
+      await phone.does("No other home has ever joined this street", "Continue alone");
       await gateway.settles();
       assert.is((await gateway.json("status")).address, backup.address);
       await gateway.container.kill();

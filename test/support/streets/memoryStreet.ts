@@ -104,6 +104,8 @@ export type StreetOptions = {
     | "uploadNoticeStore"
     | "changeStore"
     | "treasury"
+    | "unknownCallers"
+    | "neighboursNote"
   >;
   /** Replaces {@link enrolmentOf}. The hub knows a gateway by the PeerId in its enrolment. */
   readonly enrolment?: (name: string) => Enrolment;

@@ -35,6 +35,14 @@ export const de: typeof en = {
       "Wenn doch einer beigetreten ist, wird die Gemeinschaft dauerhaft geteilt. Abrechnungen, Zahlungen und Rechnungen, die in der Sicherung fehlen, bleiben verloren. Enthält sie keine Abrechnungen, beginnt die Gemeinschaft bei null.",
     submit: "Allein fortsetzen",
   },
+  aloneOnSite: {
+    title: "Das Gateway wartet auf Ihre Bestätigung",
+    text: "Es rechnet noch nicht ab, weil ein zweites Gateway neuere Abrechnungen haben kann als die Sicherung. Wenn das Gebäude ein zweites Gateway oder einen Nachfolger hat, fahren Sie nicht fort und fragen Sie Ihren Installateur.",
+    isAlone: "Dies ist das einzige Gateway des Gebäudes",
+    warning:
+      "Wenn es ein weiteres gibt, werden die Abrechnungen des Gebäudes dauerhaft geteilt. Zahlungen, Umzüge und Rechnungen seit der Sicherung müssen Sie erneut eingeben. Enthält sie keine Abrechnungen, beginnt das Gebäude bei null.",
+    submit: "Allein fortsetzen",
+  },
   start: {
     question: "Was möchten Sie tun?",
     new: "Neues Gateway einrichten",

@@ -12,7 +12,7 @@ export const deAdvice: typeof enAdvice = {
     meters: "Die Zähler haben sich geändert.",
     epoch: "Die Gemeinschaft wurde seitdem wiederhergestellt.",
     accounts: "Die Konten haben sich geändert, und kein anderes Gateway hat eine Kopie.",
-    neighbours: "Seitdem ist der erste Nachbar beigetreten.",
+    neighbours: "In ihr ist nicht vermerkt, dass andere Gateways beigetreten sind.",
     ledger: "Dieses Gebäude hat keine vollständige Sicherung aus den letzten 7 Tagen.",
   },
   backUp: "Sicherung erstellen",

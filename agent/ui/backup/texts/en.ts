@@ -33,6 +33,14 @@ export const en = {
       "If one has joined, continuing splits the street for good. Settlements, payments and bills that the backup lacks stay lost, and a backup without the ledger starts the street from zero.",
     submit: "Continue alone",
   },
+  aloneOnSite: {
+    title: "The gateway is waiting for your confirmation",
+    text: "It settles nothing yet, because a second gateway may hold later settlements than the backup. If the building has a witness or a successor, do not continue, and ask your installer.",
+    isAlone: "This is the building’s only gateway",
+    warning:
+      "If there is another one, continuing splits the building’s ledger for good. You have to enter the payments, moves and bills since the backup again, and a backup without the ledger starts from zero.",
+    submit: "Continue alone",
+  },
   start: {
     question: "What do you want to do?",
     new: "Set up a new gateway",

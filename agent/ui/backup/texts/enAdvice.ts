@@ -10,7 +10,7 @@ export const enAdvice = {
     meters: "The meters have changed.",
     epoch: "The street has been recovered since.",
     accounts: "The accounts have changed, and no other gateway has a copy.",
-    neighbours: "The first neighbour has joined since.",
+    neighbours: "It does not record that other gateways have joined.",
     ledger: "This building has no full backup from the last 7 days.",
   },
   backUp: "Make a backup",

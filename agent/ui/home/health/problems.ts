@@ -52,6 +52,7 @@ const KINDS = {
   tooFew: { codes: "PEERS_TOO_FEW" },
   standstill: { codes: "LEDGER_STANDS" },
   searching: { codes: "NEIGHBOURS_UNKNOWN", screen: "backup" },
+  awaiting: { codes: "NEIGHBOURS_AWAITED" },
   rejoining: { codes: "AMNESIA LEDGER_BEHIND_VOTES RULES_ON_TRIAL" },
   catchingUp: { codes: "LEDGER_CATCHES_UP" },
   offline: { codes: "PEER_OFFLINE" },

@@ -2,6 +2,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { encodeContents, readContents, type StoredFile } from "../../../../../agent/app/backup/contents.ts";
+import { height } from "../../../../../agent/core/units.ts";
 import { failsWith } from "../../../../support/base/failure.ts";
 
 const test = suite("contents of a backup");
@@ -19,6 +20,14 @@ test("are what was sealed", () => {
     "definitions/Zähler 1.yaml",
   ];
   assert.equal(read(...paths), { name: "dep1", version: "1.2.3", files: paths.map(file) });
+});
+
+test("record the neighbours in a text from which earlier releases still read the version and the time", () => {
+  const files = [file("edso.yaml"), file("keys/ledger.key")];
+  const contents = { name: "dep1", version: "1.2.3", madeAtMs: 0, neighboursAt: height(18), files };
+  const encoded = encodeContents(contents);
+  assert.equal(readContents(encoded, "dep1.backup"), contents);
+  assert.match(Buffer.from(encoded).toString(), "1.2.3 at 1970-01-01T00:00:00.000Z at 18");
 });
 
 test("are refused when a file has a foreign path, appears twice, or is missing", async () => {

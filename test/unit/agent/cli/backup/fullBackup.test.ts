@@ -66,7 +66,7 @@ test("restores a pruned ledger with its statements, and a gateway with neighbour
     assert.not.ok(existsSync(join(back, "ledger.export")));
   }));
 
-test("restores a site's files byte for byte, lets its only gateway vote, and refuses a wrong or damaged file", () =>
+test("restores a site's files byte for byte, lets its only gateway wait, and refuses a wrong or damaged file", () =>
   withTemporaryDirectory(async (root) => {
     const data = join(root, "site");
     const file = join(root, "site.backup");
@@ -89,7 +89,7 @@ test("restores a site's files byte for byte, lets its only gateway vote, and ref
     assert.match((await restore(join(root, "changed"))).error, "BACKUP_PASSPHRASE_WRONG");
     assert.not.ok(existsSync(back));
 
-    assert.match((await restore(file)).out, "This is the only gateway");
+    assert.match((await restore(file)).out.replace(/\s+/g, " "), "edso recover alone");
     assert.equal(await readdir(join(back, "accounts/bills")), ["empty.json", "long.json"]);
     for (const name of ["accounts/bills/long.json", "accounts/sheets/499440.1.gz", "accounts/tenants.json"])
       assert.ok((await readFile(join(back, name))).equals(await readFile(join(data, name))), name);
@@ -97,7 +97,7 @@ test("restores a site's files byte for byte, lets its only gateway vote, and ref
       (await REAL_DISK.loadIdentity(join(place, "grid-admin"))).publicKey;
     assert.equal(await adminOf(back), await adminOf(data));
     assert.is((await stat(join(back, "accounts"))).mode & 0o777, 0o700);
-    assert.is(await abstentionIn(back), null);
+    assert.is(await abstentionIn(back), "AMNESIA");
   }));
 
 test("a record may name no file outside the folders of a backup", async () => {

@@ -1,0 +1,17 @@
+/** Recognises the state of a street or site that has a single gateway. */
+
+import type { MemberId } from "../../membership/address.ts";
+import { gatewaysOf } from "../../membership/roster.ts";
+import { height } from "../../units.ts";
+import { contextAt, contextOfNext, type LedgerContext } from "./context.ts";
+import type { LedgerState } from "./state.ts";
+
+/** No chain gets this high, so every known change of the roster is active by then. */
+export const FAR_HEIGHT = height(2 ** 32 - 1);
+
+/** Returns the only gateway, or null if the roster has another one now or after its pending changes. */
+export function onlyGatewayOf(context: LedgerContext, state: LedgerState): MemberId | null {
+  const rosters = [contextOfNext(context, state).roster, contextAt(context, state, FAR_HEIGHT).roster];
+  const [first, ...others] = rosters.flatMap(gatewaysOf);
+  return first !== undefined && others.every(({ peerId }) => peerId === first.peerId) ? first.id : null;
+}
