@@ -4,17 +4,16 @@ import { join } from "node:path";
 import { type Height, height } from "../../core/units.ts";
 import { removeDurably, replaceDurably } from "../../files/durableFile.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
-import type { NeighboursNote } from "../../ports/neighboursNote.ts";
 
 const FILE_NAME = "neighbours-at";
 /** A height and a line end. */
 const MAX_BYTES = 16;
 
-export function neighboursNoteFile(dataDirectory: string): NeighboursNote {
+export function neighboursNoteFile(dataDirectory: string) {
   const path = join(dataDirectory, FILE_NAME);
   return {
     read: () => notedHeight(Buffer.from(readSmallFile(path, MAX_BYTES) ?? []).toString()),
-    keep: (at) => (at === null ? removeDurably(path) : replaceDurably(path, `${at}\n`)),
+    keep: (at: Height | null) => (at === null ? removeDurably(path) : replaceDurably(path, `${at}\n`)),
   };
 }
 
