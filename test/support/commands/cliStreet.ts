@@ -119,6 +119,7 @@ export function running(agreed: CliStreet, disk: StoreDisk = agreed.disk): CliOv
     recordAccounts: never,
     copyHolders: never,
     copyBlock: never,
+    continueAlone: never,
     castBallot: never,
     grid: never,
     placeOffer: never,

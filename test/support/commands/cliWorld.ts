@@ -244,6 +244,7 @@ function fakeDependencies(): Omit<
         recordAccounts: unreachable,
         copyHolders: unreachable,
         copyBlock: unreachable,
+        continueAlone: unreachable,
         votes: unreachable,
         propose: unreachable,
         vote: unreachable,

@@ -83,6 +83,7 @@ function answering(asked: unknown[]): (socketPath: string) => LocalApi {
     recordAccounts: never,
     copyHolders: never,
     copyBlock: never,
+    continueAlone: never,
     votes: never,
     propose: never,
     vote: never,

@@ -257,6 +257,7 @@ function answering(status: StatusView, asked: string[]): (socketPath: string) =>
       recordAccounts: never,
       copyHolders: never,
       copyBlock: never,
+      continueAlone: never,
       votes: never,
       propose: never,
       vote: never,
