@@ -49,23 +49,27 @@ export const holdersView = z.object({
     .array(z.string())
     .optional()
     .describe(
-      "The gateways that are online, and whose release asks for payments to an unconfirmed treasurer.",
+      "The gateways that do not respond, or whose release asks for payments to an unconfirmed treasurer.",
     ),
 });
 export type HoldersView = InferReadonly<typeof holdersView>;
+
+/** `one` stops at the first holder, and leaves out `changes` and `unprotected`. */
+// biome-ignore lint/suspicious/noConfusingVoidType: only void lets a caller leave the argument out
+type HoldersWanted = "one" | void;
 
 /** The agent's operations for the accounts of a street. */
 export interface TreasurerApi {
   view(): Promise<TreasurerView>;
   record(): Promise<TreasurerView>;
-  holders(): Promise<HoldersView>;
+  holders(wanted?: HoldersWanted): Promise<HoldersView>;
   copyBlock(digest: Hash): Promise<Uint8Array | null>;
 }
 
 export const TREASURER_ENDPOINTS: {
   readonly treasurer: Endpoint<void, TreasurerView>;
   readonly recordAccounts: Endpoint<void, TreasurerView>;
-  readonly copyHolders: Endpoint<void, HoldersView>;
+  readonly copyHolders: Endpoint<HoldersWanted, HoldersView>;
   readonly copyBlock: Endpoint<Hash, Uint8Array | null>;
 } = {
   treasurer: {
@@ -87,8 +91,13 @@ export const TREASURER_ENDPOINTS: {
     method: "GET",
     path: "/api/v1/treasurer/holders",
     patienceMs: PATIENCE_MS,
-    says: "Lists the gateways besides the treasurer's that are online and hold the copy of the newest revision.",
-    asked: { in: "nothing" },
+    says: "Lists the gateways besides the treasurer's that are online and hold the copy of the newest revision. With `find=one`, it lists only the first.",
+    asked: {
+      in: "url",
+      schema: z.object({ find: z.literal("one").optional() }).transform(({ find }) => find),
+      write: (find): Record<string, string> => (find ? { find } : {}),
+      refusal: { code: "API_BAD_FIND", message: "find must be one, or be left out" },
+    },
     answer: jsonResponse("edso.accounts-holders/1"),
   },
   copyBlock: {

@@ -88,6 +88,7 @@ const BILLS: OwnBillsView = {
     bic: null,
     reference: "RF18",
     code: null,
+    isPayeeChanged: true,
   },
   missing: 0,
   sender: null,

@@ -145,7 +145,7 @@ function serveRestore(api: Hono, view: AgentView): void {
 function serveTreasurer(api: Hono, { treasurer }: AgentView): void {
   serveCall(api, SOCKET_ENDPOINTS.treasurer, () => treasurer.view());
   serveCall(api, SOCKET_ENDPOINTS.recordAccounts, () => treasurer.record());
-  serveCall(api, SOCKET_ENDPOINTS.copyHolders, () => treasurer.holders());
+  serveCall(api, SOCKET_ENDPOINTS.copyHolders, (wanted) => treasurer.holders(wanted));
   serveCall(api, SOCKET_ENDPOINTS.copyBlock, (digest) => treasurer.copyBlock(digest));
 }
 

@@ -9,6 +9,7 @@ import type { SepaOrder, SepaPlanView } from "../../api/printed/sepa.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import type { LowerTolerance } from "../admin/lowerTolerance.ts";
 import type { Statement } from "./bank/statement.ts";
+import type { Payee } from "./payee.ts";
 import type { PaymentBooking, PlannedRow } from "./payments/importPlan.ts";
 import type { SepaPlan } from "./sepa/planSepa.ts";
 import type { SharingWarning } from "./street/billedSharing.ts";
@@ -172,6 +173,3 @@ export type MoveOutPreview = {
   readonly isSigned: boolean;
   readonly lowerTolerance: LowerTolerance | null;
 };
-
-/** Who receives the money. `formerIban` is set if the previous bill or file named another account. */
-export type Payee = { readonly name: string; readonly iban: string; readonly formerIban: string | null };

@@ -78,5 +78,5 @@ async function gapsOf(
 async function hasOtherCopy(agent: FactsAgent): Promise<boolean> {
   const { self, treasurer } = await agent.treasurer();
   if (treasurer === null) return false;
-  return treasurer.gateway !== self || (await agent.copyHolders()).names.length > 0;
+  return treasurer.gateway !== self || (await agent.copyHolders("one")).names.length > 0;
 }

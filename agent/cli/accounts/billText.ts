@@ -181,6 +181,6 @@ function notes(
     lacksEarlierBills &&
       "this gateway has no bills for the time just before this period; if any were issued, first restore accounts/bills, or their numbers will be used again",
     bills.some(({ standing }) => standing === "outdated") &&
-      `figures or recipients have changed since the outdated bills were issued; use --correct to replace them; otherwise the next bill makes up only for changes ${accounting.kind === "community" ? "of the amounts" : "on the ledger"}`,
+      `${accounting.kind === "street" ? "figures, recipients or the IBAN" : "figures or recipients"} have changed since the outdated bills were issued; use --correct to replace them; otherwise the next bill makes up only for changes ${accounting.kind === "community" ? "of the amounts" : "on the ledger"}`,
   ].filter((note) => note !== false);
 }

@@ -1,8 +1,8 @@
 /** What the commands for the accounts of a site and of a street share: their output and their confirmation. */
 
 import type { Accounting } from "../../app/accounts/accounting.ts";
-import type { Payee } from "../../app/accounts/accountingViews.ts";
 import { BillingError } from "../../app/accounts/billingError.ts";
+import type { Payee } from "../../app/accounts/payee.ts";
 import { householdOf } from "../../app/accounts/street/streetAccounts.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
@@ -62,6 +62,6 @@ export function partyText({ accounting }: Session, party: string): string {
 
 export function payeeLines(payee: Payee | null): readonly string[] {
   if (payee === null) return [];
-  const change = payee.formerIban === null ? "" : `; CHANGED from ${payee.formerIban}`;
+  const change = payee.former === null ? "" : `; CHANGED from ${payee.former.name}, ${payee.former.iban}`;
   return [`payments go to ${payee.name}, ${payee.iban}${change}`];
 }

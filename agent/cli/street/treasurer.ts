@@ -17,7 +17,11 @@ import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { agentOf } from "../shared/options/gatewayOption.ts";
 import { commandAudit } from "../shared/options/ownerFilesOption.ts";
 
-type Flags = AccountsFlags & { readonly acceptLoss?: boolean; readonly keepOwn?: boolean };
+type Flags = AccountsFlags & {
+  readonly acceptLoss?: boolean;
+  readonly keepOwn?: boolean;
+  readonly acceptIban?: readonly string[];
+};
 
 export function treasurerCommand(dependencies: BaseDependencies): Command {
   const subcommand = (
@@ -50,6 +54,7 @@ export function treasurerCommand(dependencies: BaseDependencies): Command {
             "use this gateway's accounts, because another claimed by mistake",
           ).conflicts("acceptLoss"),
         )
+        .option("--accept-iban <ibans...>", "take these IBANs over from a treasurer who was not confirmed")
         .option("--yes", "sign without asking"),
     )
     .addCommand(
@@ -108,9 +113,10 @@ async function take(session: StreetSession, flags: Flags): Promise<void> {
     agent: agentOf(flags, dependencies),
     packing: (await dependencies.readerTools()).packing,
     accounts: flags.keepOwn ? "own" : flags.acceptLoss ? "newest" : "current",
-    confirm: (plan) => {
+    acceptedIbans: flags.acceptIban,
+    confirm: async (plan) => {
       printLines(session, planLines(street, plan));
-      return confirm(session, "Sign this?");
+      if (plan.unknownIbans.length === 0) await confirm(session, "Sign this?");
     },
   });
   if (submitted !== null)
@@ -157,7 +163,7 @@ function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[
     plan.discards &&
       `The former treasurer's ${plan.discards.lastBill} bills and ${plan.discards.lastSepaFile} SEPA files are disregarded, so their numbers and orders can be repeated.`,
     plan.isFromUnconfirmed &&
-      "WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. If it claimed the accounts by mistake, answer no and add --keep-own.",
+      "WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. If it claimed the accounts by mistake, use --keep-own instead.",
     ...destinationLines(plan),
     ...unprotectedLines(plan.unprotected),
   ].flatMap((line) => line || []);
@@ -181,7 +187,7 @@ function unprotectedLines(names: readonly string[]): readonly string[] {
   return names.length === 0
     ? []
     : [
-        `Update edso on ${names.join(", ")}, whose release does not check whether the treasurer is confirmed. Gateways that are offline were not asked.`,
+        `Make sure that edso is up to date on ${names.join(", ")}. Each is offline, or its release does not check whether the treasurer is confirmed.`,
       ];
 }
 

@@ -76,6 +76,14 @@ export class AccountsCopies {
     return (await Promise.all(asked)).flat();
   }
 
+  /** Returns at most one such gateway. It asks the others only if the likeliest one lacks the copy. */
+  async oneHolder(treasurer: Treasurer): Promise<readonly MemberId[]> {
+    const { copy } = treasurer.revisions[0];
+    const [first] = this.#ranked(presentGateways(this.#modules).filter((id) => id !== treasurer.gateway));
+    if (copy !== null && first !== undefined && (await this.#blockOf(first, copy)) !== null) return [first];
+    return (await this.holders(treasurer)).slice(0, 1);
+  }
+
   /** Fetches the newest copy if this gateway is a holder or has been one, and deletes what is no longer needed. */
   async follow(treasurer: Treasurer): Promise<void> {
     const { self, files, ledger } = this.#modules;

@@ -1,10 +1,12 @@
 /** Starts what the gateways of a street with a treasurer share: the copy of the accounts, and the bills. */
 
 import type { HoldersView } from "../../api/treasurer.ts";
+import { isStopped } from "../../core/council/council.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Treasurer } from "../../core/ledger/state/treasurer.ts";
 import { confirms } from "../../core/ledger/state/treasurerConfirmation.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
 import type { RunningLedger, TreasuryIo } from "../../ports/treasury.ts";
 import { ledgerHistory } from "../ledger/ledgerHistory.ts";
@@ -17,7 +19,8 @@ import type { RecordsContext } from "./recordsContext.ts";
 
 export type Survey = {
   readonly changes: NonNullable<HoldersView["changes"]>;
-  readonly older: readonly MemberId[];
+  /** The gateways that have not shown that they check the confirmation. */
+  readonly unprotected: readonly MemberId[];
 };
 
 export type AccountsSharing = {
@@ -35,6 +38,7 @@ type Modules = Omit<DeliveryModules, "bills"> &
   TreasuryIo &
   Pick<RecordsContext, "clock" | "disk" | "refusals"> & {
     readonly expected: () => Treasurer | null;
+    readonly onConfirmed: () => Promise<void>;
     readonly store: LedgerStore;
     readonly context: LedgerContext;
   };
@@ -60,17 +64,20 @@ export function startSharing({ bills, ...modules }: Modules): AccountsSharing {
         (await bills?.confirmation(gateway === modules.self ? "own" : "received")) ?? null,
       ),
     survey: async (treasurer) =>
-      server === null ? { changes: "unknown", older: [] } : survey({ ...modules, server }, treasurer),
+      server === null ? { changes: "unknown", unprotected: [] } : survey({ ...modules, server }, treasurer),
   };
 }
 
 async function survey(modules: RequestModules, { gateway, revisions: [newest] }: Treasurer): Promise<Survey> {
   const asked = [modules.self, ...presentGateways(modules)];
   const statuses = await Promise.all(asked.map((id) => askStatus(modules, id)));
-  const older = asked.filter((_, at) => statuses[at] === "older-release");
+  const protectedOnes = asked.filter((_, at) => statuses[at] !== null && statuses[at] !== "older-release");
+  const unprotected = gatewaysOf(modules.ledger.next.roster)
+    .map(({ id }) => id)
+    .filter((id) => !protectedOnes.includes(id) && !isStopped(modules.ledger.state, id));
   const status = statuses[asked.indexOf(gateway)];
-  if (status === "older-release" || !status?.digest) return { changes: "unknown", older };
-  return { changes: status.digest === newest.digest ? "recorded" : "waiting", older };
+  if (status === "older-release" || !status?.digest) return { changes: "unknown", unprotected };
+  return { changes: status.digest === newest.digest ? "recorded" : "waiting", unprotected };
 }
 
 function runningLedger({

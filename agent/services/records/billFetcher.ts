@@ -1,6 +1,6 @@
 /**
- * Fetches this household's bills from the treasurer's gateway. It asks once after its start, and then whenever the
- * ledger shows a change of the accounts. It holds no timer while it has the current list.
+ * Fetches this household's bills and the GridAdmin's confirmation from the treasurer's gateway. It asks once after its
+ * start, and then whenever the ledger shows a change of the accounts. It holds no timer while it has the current list.
  *
  * @source docs/reference/protocol/bill-delivery.md
  */
@@ -36,7 +36,9 @@ const SPACING_MS = 500;
 /** A link may still be opening, or the treasurer may not have the block yet. After these tries, blocks set the pace. */
 const RETRIES_MS = [0, 5_000, 60_000];
 
-type Modules = DeliveryModules & RequestModules & Pick<RecordsContext, "clock" | "disk">;
+type Modules = DeliveryModules &
+  RequestModules &
+  Pick<RecordsContext, "clock" | "disk"> & { readonly onConfirmed: () => Promise<void> };
 
 export class BillFetcher {
   readonly #modules: Modules;
@@ -67,11 +69,14 @@ export class BillFetcher {
   }
 
   async #fetchIfDue(): Promise<void> {
-    const { self, ledger, isStopping } = this.#modules;
+    const { self, ledger, bills, isStopping } = this.#modules;
     const treasurer = this.#modules.treasurer();
     const place = gatewaysOf(ledger.next.roster).findIndex(({ id }) => id === self);
-    if (treasurer === null || treasurer.revisions[0].lastBill === 0 || place < 0) return;
+    if (treasurer === null || place < 0) return;
     const { gateway } = treasurer;
+    const hasBills = treasurer.revisions[0].lastBill > 0;
+    if (!hasBills && (gateway === self || confirms(ledger, gateway, await bills.confirmation("received"))))
+      return;
     const version = versionOf(this.#modules, treasurer);
     if (gateway !== self && !presentGateways(this.#modules).includes(gateway)) return;
     await this.#due(`${gateway} ${version.revision} ${version.sequence}`, async () => {
@@ -79,7 +84,7 @@ export class BillFetcher {
         if (!isStopping()) await this.#pause(waitMs + (place + 1) * SPACING_MS);
         if (isStopping() || this.#modules.treasurer()?.gateway !== gateway) return false;
         const hasAnswered = await this.#fetchConfirmation(gateway);
-        if ((await this.#fetch(gateway, version)) && hasAnswered) return true;
+        if ((!hasBills || (await this.#fetch(gateway, version))) && hasAnswered) return true;
       }
       return false;
     });
@@ -90,13 +95,11 @@ export class BillFetcher {
     const { ledger, bills } = this.#modules;
     if (confirms(ledger, treasurer, await bills.confirmation("received"))) return true;
     const status = await askStatus(this.#modules, treasurer);
-    if (
-      status !== "older-release" &&
-      status?.confirmation &&
-      confirms(ledger, treasurer, status.confirmation)
-    )
-      await bills.received.write(RECEIVED_CONFIRMATION_FILE, status.confirmation);
-    return status !== null;
+    const signature = status === "older-release" ? null : status?.confirmation;
+    if (!signature || !confirms(ledger, treasurer, signature)) return status !== null;
+    await bills.received.write(RECEIVED_CONFIRMATION_FILE, signature);
+    await this.#modules.onConfirmed();
+    return true;
   }
 
   /** Returns true if all bills are stored, and the treasurer knows it. */

@@ -47,6 +47,7 @@ export class TreasuryService implements TreasurerApi {
   #isDue = false;
   #isStopping = false;
   #hasFailed = false;
+  #unconfirmed: MemberId | null = null;
 
   constructor(modules: TreasuryModules) {
     this.#modules = modules;
@@ -81,21 +82,27 @@ export class TreasuryService implements TreasurerApi {
     };
   }
 
+  /** The treasurer's gateway, if this one lacks the GridAdmin's signature for it. */
+  get unconfirmed(): MemberId | null {
+    return this.#unconfirmed;
+  }
+
   async record(): Promise<TreasurerView> {
     await this.#turns.take(() => this.#record());
     return this.view();
   }
 
-  async holders(): Promise<HoldersView> {
+  async holders(wanted?: Parameters<TreasurerApi["holders"]>[0]): Promise<HoldersView> {
     const { treasurer } = this.#expected();
     const { byId } = this.#modules.ledger.next.roster;
     const schema = "edso.accounts-holders/1";
     const opened = treasurer && (await this.#open());
     if (treasurer === null || !opened) return { schema, names: [] };
     const namesOf = (ids: readonly MemberId[]) => ids.map((id) => byId.get(id)?.name ?? id).sort();
+    if (wanted === "one") return { schema, names: namesOf(await opened.copies.oneHolder(treasurer)) };
     const names = namesOf(await opened.copies.holders(treasurer));
-    const { changes, older } = await opened.survey(treasurer);
-    return { schema, names, changes, unprotected: namesOf(older) };
+    const { changes, unprotected } = await opened.survey(treasurer);
+    return { schema, names, changes, unprotected: namesOf(unprotected) };
   }
 
   async copyBlock(digest: Hash): Promise<Uint8Array | null> {
@@ -146,9 +153,18 @@ export class TreasuryService implements TreasurerApi {
     if (isCurrent && !this.#ownWaiting().some(isOfTreasurer)) await this.#record();
     const { treasurer } = this.#expected();
     const opened = treasurer && (await this.#open());
+    await this.#checkConfirmation();
     if (treasurer === null || !isCurrent) return;
     opened?.fetcher?.follow();
     await opened?.copies.follow(treasurer);
+  }
+
+  /** A gateway without the newest blocks fetches no confirmation, so its lack of one means nothing. */
+  async #checkConfirmation(): Promise<void> {
+    const treasurer = this.#standing() === "current" ? this.#named() : null;
+    const opened = treasurer && (await this.#open());
+    const isLacking = treasurer !== null && opened?.fetcher && !(await opened.isConfirmed(treasurer));
+    this.#unconfirmed = isLacking ? treasurer.gateway : null;
   }
 
   /** A waiting claim or handover may still be refused, so only a block decides whose bills count. */
@@ -186,6 +202,7 @@ export class TreasuryService implements TreasurerApi {
       const own = {
         isStopping: () => this.#isStopping,
         treasurer: () => this.#named(),
+        onConfirmed: () => this.#checkConfirmation(),
         expected: () => this.#expected().treasurer,
       };
       return { ...io, ...startSharing({ ...this.#modules, ...io, ...own }) };

@@ -7,6 +7,7 @@
 import type { FaultView } from "../../api/health.ts";
 import type { NoticeView, StatusView } from "../../api/status.ts";
 import { newestTariff } from "../../core/market/policy.ts";
+import type { MemberId } from "../../core/membership/address.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { LastUpdate } from "../../ports/updateReport.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
@@ -35,6 +36,7 @@ export type FaultFacts = NoticeFacts &
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
     readonly hasNetwork?: () => boolean;
     readonly update: { readonly last: LastUpdate | null };
+    readonly treasurer: { readonly unconfirmed: MemberId | null };
     readonly uploads: Pick<Uploads, "sender" | "note">;
   };
 
@@ -50,6 +52,8 @@ const NOTICE_SEVERITIES: readonly (readonly [RegExp, FaultView["severity"]])[] =
 const BEHIND_MS = 20_000;
 /** A restored gateway knows only the founders until it has reached a neighbour. */
 const FIRST_CONTACT_MS = 60_000;
+/** A gateway's three requests for the treasurer's confirmation take less than this. */
+const CONFIRMATION_MS = 120_000;
 /** These limits leave weeks to get another SD card. The first is four times the limit at which voting stops. */
 const LOW_SPACE_BYTES = 256 * 1_048_576;
 const FEW_YEARS = 0.25;
@@ -86,6 +90,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     })),
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
     ...ledgerFaults(street, times.nowMs),
+    ...treasurerFaults(facts),
     ...softwareFaults(facts),
     ...regionFaults(facts),
   ]);
@@ -132,6 +137,17 @@ function ledgerFaults(
   if (sync.behindBy > 0) return [fault("LEDGER_CATCHES_UP", "warning", { afterMs: BEHIND_MS })];
   if (settlement.since === null) return [];
   return [fault("LEDGER_STANDS", "error", { lastedMs: nowMs - Date.parse(settlement.since) })];
+}
+
+function treasurerFaults({ treasurer, ledger, displayNames }: FaultFacts): readonly FoundFault[] {
+  if (treasurer.unconfirmed === null) return [];
+  const subject = ledger.next.roster.byId.get(treasurer.unconfirmed)?.name ?? null;
+  const says =
+    subject &&
+    `This gateway has no confirmation of the treasurer ${shownName(subject, displayNames.all())}, so it asks for no payment.`;
+  return [
+    fault("TREASURER_UNCONFIRMED", "warning", { subject, afterMs: CONFIRMATION_MS, ...(says && { says }) }),
+  ];
 }
 
 function regionFaults({ uploads }: FaultFacts): readonly FoundFault[] {

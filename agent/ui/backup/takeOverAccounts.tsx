@@ -56,10 +56,10 @@ function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmatio
   const submit = async () => {
     const key = await adminKeyOf(adminKey.value);
     if (key === null) return { text: texts.keys.keyMissing };
-    if (review?.isFromUnconfirmed && !isChecked) return { text: t.fromUnconfirmed };
+    const acceptedIbans = isChecked ? review?.unknownIbans : [];
     setChecked(false);
     if (review !== null) {
-      const { fault } = await send(ROUTE, { accounts, digest: review.digest, ...key });
+      const { fault } = await send(ROUTE, { accounts, digest: review.digest, acceptedIbans, ...key });
       setReview(null);
       return inOwnWords(fault);
     }
@@ -75,8 +75,12 @@ function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmatio
     <Form onSubmit={submit}>
       <AdminKeyFields adminKey={adminKey} fileId="key-file" id="key-passphrase" />
       {review && <Review {...review} />}
-      {review?.isFromUnconfirmed && (
-        <Checkbox label={t.isChecked} isChecked={isChecked} onChange={setChecked} />
+      {review !== null && review.unknownIbans.length > 0 && (
+        <Checkbox
+          label={t.isChecked(review.unknownIbans.join(", "))}
+          isChecked={isChecked}
+          onChange={setChecked}
+        />
       )}
       <FormFault />
       <p class="buttons">

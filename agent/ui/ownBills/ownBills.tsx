@@ -63,6 +63,7 @@ function Transfer({ transfer, ...currency }: Currency & { readonly transfer: Own
     <section class="own-transfer">
       <h2>{t.toTransfer}</h2>
       <p class="figure">{amountText(cents, currency)}</p>
+      {transfer.isPayeeChanged && <p class="notice bad">{t.payeeChanged}</p>}
       <ul class="checks rows">
         {facts.map(([name, value]) => (
           <li>

@@ -6,6 +6,10 @@ import { isPublicKey, PUBLIC_KEY_HEX } from "../../core/signature.ts";
 import { admitRequest, inviteRequest, scanRequest } from "../requestSchemas.ts";
 
 const MAX_LINES = 64;
+/** @source ISO 13616 */
+const MAX_IBAN_CHARACTERS = 34;
+/** Genuine accounts name one IBAN, or two after a change of bank. */
+const MAX_IBANS = 16;
 const { passphrase } = admitRequest.shape;
 const id = z.hex().max(64);
 
@@ -36,5 +40,6 @@ export const nameRequest = keyFileRequest.extend({
 export const accountsRequest = keyFileRequest.extend({
   accounts: z.enum(["current", "newest", "own"]),
   digest: id.optional(),
+  acceptedIbans: z.array(z.string().max(MAX_IBAN_CHARACTERS)).max(MAX_IBANS).optional(),
 });
 export type AccountsRequest = z.infer<typeof accountsRequest>;

@@ -78,7 +78,7 @@ async function treasuryView({ recovery, dataDirectory }: PageModules): Promise<T
 function recentHolders(modules: PageModules): Holders {
   let asked = askedHolders.get(modules);
   if (asked === undefined || performance.now() - asked.atMs > HOLDERS_KEPT_MS) {
-    asked = { atMs: performance.now(), answer: modules.recovery.agent().copyHolders() };
+    asked = { atMs: performance.now(), answer: modules.recovery.agent().copyHolders("one") };
     askedHolders.set(modules, asked);
   }
   const late = sleep(HOLDERS_WAIT_MS, { schema: "edso.accounts-holders/1", names: [] } as const, {

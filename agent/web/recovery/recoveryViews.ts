@@ -81,7 +81,13 @@ export type NewSpareKey = { readonly file: string; readonly publicKey: string };
 /** What taking over the accounts would do. The numbers above `has` up to `last` are lost. */
 export type TakeOverReview = Pick<
   TakeOverPlan,
-  "destinations" | "replaced" | "mayLackChanges" | "unprotected" | "discards" | "isFromUnconfirmed"
+  | "destinations"
+  | "replaced"
+  | "mayLackChanges"
+  | "unprotected"
+  | "discards"
+  | "isFromUnconfirmed"
+  | "unknownIbans"
 > & {
   readonly home: string;
   readonly digest: string;

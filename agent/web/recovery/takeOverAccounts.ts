@@ -31,7 +31,7 @@ class Reviewed extends Error {
  */
 export function takeOverAccounts(
   { modules, installer }: PageParts,
-  { sealedKey, accounts, digest }: AccountsRequest,
+  { sealedKey, accounts, digest, acceptedIbans }: AccountsRequest,
   passphrase: string,
 ): Promise<TakeOverReview | null> {
   return installer.inTurn(async () => {
@@ -44,7 +44,8 @@ export function takeOverAccounts(
       if (digest === undefined) throw new Reviewed(review);
       if (digest !== review.digest) throw new AccountsError("PAGE_REVIEW_OUTDATED");
     };
-    return takeOver(street, { agent: modules.recovery.agent(), packing, admin, accounts, confirm }).then(
+    const agent = modules.recovery.agent();
+    return takeOver(street, { agent, packing, admin, accounts, acceptedIbans, confirm }).then(
       () => null,
       (error: unknown) => (error instanceof Reviewed ? error.review : Promise.reject(error)),
     );
@@ -78,6 +79,7 @@ function reviewOf(street: StreetAccounts, plan: TakeOverPlan): TakeOverReview {
     unprotected,
     discards: plan.discards,
     isFromUnconfirmed: plan.isFromUnconfirmed,
+    unknownIbans: plan.unknownIbans,
   };
 }
 

@@ -39,6 +39,8 @@ const test = suite("the delivery of bills");
 
 const TAKE_OVER = "street treasurer take-over";
 const FALSE_IBAN = "NL91ABNA0417164300";
+const OWN_IBAN = "DE89370400440532013000";
+const UNCONFIRMED = "TREASURER_UNCONFIRMED";
 
 async function placeAt({ data }: Pick<Desk, "data">): Promise<OwnBillsPlace> {
   const standing = await agentClient(join(data, "agent.sock")).treasurer();
@@ -292,7 +294,113 @@ test("a member's bills ask for no payment, and the GridAdmin's review shows the 
       ["DE89370400440532013000", null],
     );
     await writeFile(join(admin.data, "bill.yaml"), `issuer: Street\niban: ${FALSE_IBAN}\n`);
-    assert.match((await admin.ok(admin.billLine(31).replace(" --json", ""))).out, /CHANGED from\sDE89/);
+    assert.match(
+      (await admin.ok(admin.billLine(31).replace(" --json", ""))).out,
+      /CHANGED from\sTest.*DE89/s,
+    );
+  }));
+
+test("a member's IBAN is taken over only if the GridAdmin names it, and corrected bills replace it", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const admin = await deskOf("dep1");
+    const member = await deskOf("dep3");
+    const buyer = await deskOf("dep4");
+    const settings = await readFile(join(admin.data, "bill.yaml"), "utf8");
+    await writeFile(join(member.data, "bill.yaml"), `issuer: Street\niban: ${FALSE_IBAN}\n`);
+    await member.bill(30);
+    await member.bill(31);
+    await deliver(street);
+    const refusals = async () => {
+      for (const option of ["", " --accept-loss", ` --accept-iban ${OWN_IBAN}`])
+        assert.is((await admin.run(`${TAKE_OVER}${option} as grid-admin`)).code, "TREASURER_PAYEE_UNKNOWN");
+      assert.is(await readFile(join(admin.data, "bill.yaml"), "utf8"), settings);
+    };
+    await refusals();
+    await writeFile(join(member.data, "bill.yaml"), settings);
+    await deliver(street);
+    await refusals();
+
+    await admin.ok(`${TAKE_OVER} --accept-iban ${FALSE_IBAN.toLowerCase()} as grid-admin`);
+    await deliver(street);
+    const adopted = (await viewAt(buyer))?.transfer;
+    assert.equal([adopted?.iban, adopted?.isPayeeChanged], [FALSE_IBAN, false]);
+    const latest = () => admin.billLine(31).replace(" --json", "");
+    assert.match((await admin.ok(latest())).out, /outdated/);
+    assert.match((await admin.ok(`${latest()} --correct`)).out, /CHANGED from\sStreet,\sNL91/);
+    await deliver(street);
+    const { transfer, bills } = (await viewAt(buyer))!;
+    const place = await placeAt(buyer);
+    assert.equal(
+      [transfer?.iban, transfer?.cents, transfer?.isPayeeChanged],
+      [OWN_IBAN, adopted?.cents, true],
+    );
+    assert.equal(
+      bills.map(({ hash }) => ownBillDocument(place, hash)?.terms?.iban ?? null),
+      [OWN_IBAN, null, null],
+    );
+    assert.not.match((await admin.ok(latest())).out, /outdated/);
+  }));
+
+test("a damaged file of the mail server does not prevent a handover", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const first = await deskOf("dep1");
+    const second = await deskOf("dep2");
+    await first.ok(MANDATE);
+    await writeFile(join(first.data, "accounts/mail-server.json"), "{");
+    await deliver(street);
+    await deliver(street);
+    assert.match((await second.ok(`${TAKE_OVER} as grid-admin`)).out, "Mail server: not set");
+  }));
+
+test("every gateway reports a treasurer until the GridAdmin has confirmed it, also before the first bill", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const desks = [await deskOf("dep3"), await deskOf("dep4")] as const;
+    const reported = async () => {
+      for (let blocks = 0; blocks < 2; blocks += 1) await deliver(street);
+      const all = await Promise.all(desks.map(({ data }) => agentClient(join(data, "agent.sock")).status()));
+      return all.map(({ health }) => health?.faults.find(({ code }) => code === UNCONFIRMED)?.subject);
+    };
+    assert.equal(await reported(), [undefined, undefined]);
+    await desks[0].ok(MANDATE);
+    assert.equal(await reported(), ["dep3", "dep3"]);
+    assert.match((await desks[1].run("status")).out, UNCONFIRMED);
+    await desks[0].ok(`${TAKE_OVER} as grid-admin`);
+    assert.equal(await reported(), [undefined, undefined]);
+  }));
+
+test("a home that is offline is named as not known to be protected, and Health asks one holder only", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const treasurer = await deskOf("dep1");
+    for (const name of ["dep2", "dep3", "dep4", "dep5", "dep6"]) await deskOf(name);
+    await treasurer.ok(MANDATE);
+    await deliver(street);
+    await deliver(street);
+    const agent = agentClient(join(treasurer.data, "agent.sock"));
+    const asked = street.treasuries.received.length;
+    assert.is((await agent.copyHolders("one")).names.length, 1);
+    assert.is(street.treasuries.received.length - asked, 1);
+    assert.equal((await agent.copyHolders()).unprotected, []);
+    await street.street.gateway("dep5").stop();
+    assert.match((await treasurer.ok("street treasurer")).error, /on\sdep5\./);
+  }));
+
+test("a review marks a payee's new name, and an IBAN that differs from that of the account's last order", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const desk = await deskOf("dep1");
+    await desk.ok(MANDATE);
+    await desk.bill(30);
+    await desk.debits();
+    await deliver(street);
+    const settings = join(desk.data, "bill.yaml");
+    await writeFile(settings, `${await readFile(settings, "utf8")}accountHolder: Somebody\n`);
+    const changed = /go to Somebody, DE89\d+; CHANGED from\sTest\sStreet/;
+    assert.match((await desk.ok(desk.billLine(31).replace(" --json", ""))).out, changed);
+    await desk.ok(MANDATE.replace("AT611904300234573201", FALSE_IBAN).replace("M-1", "M-2"));
+    // The note of a change expires, and an edited file has none.
+    await rm(join(desk.data, "accounts/bank-changes.json"));
+    const { out } = await desk.ok("sepa debits");
+    assert.match(out, changed);
+    assert.match(out, "the IBAN of account 0002 is new");
   }));
 
 test("a confirmation reaches bills that have arrived, and names the homes that would not check it", () =>
@@ -304,7 +412,7 @@ test("a confirmation reaches bills that have arrived, and names the homes that w
     assert.is((await viewAt(buyer))?.transfer, null);
     // A gateway without a data directory refuses the request for its status, as release 0.3.0 does.
     const { out } = await treasurer.ok(`${TAKE_OVER} as grid-admin`);
-    assert.match(out, /dep1, is confirmed.*Payee: Test Street.*IBAN: DE89.*on dep2, dep3, dep5, dep6,/s);
+    assert.match(out, /dep1, is confirmed.*Payee: Test Street.*IBAN: DE89.*on dep2, dep3, dep5, dep6\./s);
     await deliver(street);
     assert.is((await viewAt(buyer))?.transfer?.iban, "DE89370400440532013000");
   }));

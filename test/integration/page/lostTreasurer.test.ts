@@ -14,6 +14,7 @@ import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
 import { managerOf } from "../../support/accounts/accountsManager.ts";
 import { type BilledStreet, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
+import { withTreasurers } from "../../support/accounts/treasurers.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { expectedBills } from "../../support/browser/month/expectedBills.ts";
 import { CHEAP_SCRYPT } from "../../support/fakes/cheapScrypt.ts";
@@ -192,5 +193,28 @@ test("an empty gateway bills the next month from the backup of its setup, the ne
       run(billed, root),
     ),
   ));
+
+test("the web UI takes over an unconfirmed treasurer's IBAN only if the request accepts it", () =>
+  withTreasurers({}, async (deskOf, street) => {
+    const admin = await deskOf("dep1");
+    const member = await deskOf("dep3");
+    const iban = "NL91ABNA0417164300";
+    await writeFile(join(member.data, "bill.yaml"), `issuer: Street\niban: ${iban}\n`);
+    await member.ok("street recipient 0002 --name Somebody");
+    await street.nextBlock();
+    await createKeys(join(admin.data, "keys"), keysWith(secretKeyOf("dep1")));
+    await writeFile(join(admin.data, "enrolment.cbor"), encode(cborEnrolment(enrolmentOf("dep1"))));
+    const key = await sealAdminKey(keysWith(secretKeyOf("grid-admin")), ADMIN_PASSPHRASE, CHEAP_SCRYPT);
+    const asked = { accounts: "current", sealedKey: Buffer.from(key).toString("base64") };
+    await withGatewayPage(admin.data, { nowMs: () => street.street.clock.nowMs() }, async (page) => {
+      const { post } = await installerAt(page.url);
+      const takeOver = (more: object) =>
+        post("accounts/take-over", { passphrase: ADMIN_PASSPHRASE }, { ...asked, ...more });
+      const { digest, unknownIbans } = await takeOver({});
+      assert.is((await takeOver({ digest }))?.code, "TREASURER_PAYEE_UNKNOWN");
+      assert.equal(unknownIbans, [iban]);
+      assert.is(await takeOver({ digest, acceptedIbans: unknownIbans }), null);
+    });
+  }));
 
 test.run();

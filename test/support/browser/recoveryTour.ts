@@ -194,7 +194,7 @@ async function takeOver({ tab, t, w, advice, street, take, go }: Visit, kept: Ke
   );
   await tab.sees(t.accounts.has(true, 0, 0));
   await take("accounts");
-  await tab.does(t.accounts.isChecked, t.accounts.takeOver);
+  await tab.press(t.accounts.takeOver);
   await street.applyChangesDuring(tab.sees(t.accounts.current));
   assert.match(await street.run(`street recipient 0001 --data ~/${HOME}`), "Later");
   await go("#/backup/keys");

@@ -7,13 +7,14 @@ import { type BankDetailsByAccount, readBankDetails } from "../../../config/stor
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
-import type { BillsPreview, Payee } from "../accountingViews.ts";
+import type { BillsPreview } from "../accountingViews.ts";
 import { BillingError } from "../billingError.ts";
 import { lateCreditsOf } from "../books/lateCredits.ts";
 import { timeOf } from "../books/movement.ts";
 import { readBooks } from "../books/readBooks.ts";
 import { countFindings } from "../books/reviewBooks.ts";
 import { qrBillWarnings } from "../document/swissQrBill.ts";
+import { type Payee, payeeOfBill } from "../payee.ts";
 import { counterWarnings } from "./counterWarnings.ts";
 import { isOwnLine } from "./lineOrigin.ts";
 import type { Run, RunBill } from "./planRun.ts";
@@ -46,11 +47,9 @@ export async function billAdvice(
 }
 
 async function payeeOf({ issued }: Accounting, planned: readonly RunBill[]): Promise<Payee | null> {
-  const terms = planned.find(({ standing, bill }) => standing === "new" && bill.terms?.iban)?.bill.terms;
-  if (!terms?.iban) return null;
+  const first = planned.find(({ standing, bill }) => standing === "new" && bill.terms?.iban);
   const last = issued.entries.at(-1);
-  const former = (last && (await issued.load(last))?.terms?.iban) || terms.iban;
-  return { name: terms.holder, iban: terms.iban, formerIban: former === terms.iban ? null : former };
+  return first ? payeeOfBill(first.bill, last && (await issued.load(last))) : null;
 }
 
 async function reminders(accounting: Accounting): Promise<readonly string[]> {

@@ -13,6 +13,7 @@ import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
+import { newestBill } from "../books/billStates.ts";
 import type { Movement, Valuation } from "../books/movement.ts";
 import { asCorrection, isUnchanged } from "./billChanges.ts";
 import { billLostError, nullIfLost } from "./billFiles.ts";
@@ -50,6 +51,8 @@ export type BillSource<Drafted extends Drafts> = Calendar &
   Pick<Valuation, "round"> & {
     readonly tenants: Tenants;
     readonly lastNumber: number;
+    /** True if recipients are asked to pay all that is open to the IBAN on their newest bill. */
+    readonly paysToNewestBill?: boolean;
     readonly adjustments: readonly TaxedAdjustment[];
     /** The first interval that can be billed. */
     readonly since: number;
@@ -170,7 +173,12 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
     const { account, issued, kept } = part;
     const draft = await completed(part, drafted.bills[index] ?? null, pass);
     const isSameCurrency = [null, draft?.style.currency].includes(kept?.style.currency);
-    const holds = kept !== null && draft !== null && isSameCurrency && isUnchanged(kept, draft);
+    const holds =
+      kept !== null &&
+      draft !== null &&
+      isSameCurrency &&
+      isUnchanged(kept, draft) &&
+      !hasFormerIban(part, draft, source);
     // After a new bill for an earlier time, the later ones must open with its balance, or they would charge it again.
     const corrects =
       request.corrects ||
@@ -195,6 +203,12 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
     }
   }
   return bills;
+}
+
+/** Returns true if the part's bill directs the recipient's payments to an IBAN that the settings have replaced. */
+function hasFormerIban({ account, issued, kept }: Part, draft: Bill, source: Pass["source"]): boolean {
+  if (!source.paysToNewestBill || !kept?.terms?.iban || kept.terms.iban === draft.terms?.iban) return false;
+  return newestBill(source.issued.current(account))?.number === issued?.number;
 }
 
 /** Adds what the ledger does not have. Without the blocks, an issued bill can only get a new recipient. */

@@ -17,6 +17,7 @@ import { newestBill } from "../books/billStates.ts";
 import { timeOf } from "../books/movement.ts";
 import type { BillDocument } from "../document/billDocument.ts";
 import { type PaymentCode, paymentCodeOf, swissCodeOf } from "../document/paymentCode.ts";
+import { payeeOfBill } from "../payee.ts";
 
 /** Amounts are in the currency's smallest unit, and a credit is negative. */
 export type OwnBill = Pick<ListedBill, "number" | "hash" | "date" | "openCents"> &
@@ -37,6 +38,8 @@ export type OwnTransfer = {
   readonly bic: string | null;
   readonly reference: string;
   readonly code: PaymentCode | null;
+  /** True if the bill of the previous run named another holder or IBAN. */
+  readonly isPayeeChanged: boolean;
 };
 
 export type OwnBillsView = Pick<BillList, "currency" | "digits"> & {
@@ -79,8 +82,10 @@ export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView 
     treasurer?.gateway !== sentBy || !treasurerName
       ? null
       : shownName(treasurerName, readDisplayNames(dataDirectory));
-  const newest = newestBill(list.bills.filter(({ state }) => state !== "withdrawn"));
-  const terms = isUnconfirmed ? undefined : found.find(({ hash }) => hash === newest?.hash);
+  const newest = isUnconfirmed
+    ? undefined
+    : found.find(({ hash }) => hash === newestListed(list.bills)?.hash)?.bill;
+  const previous = newestListed(found.filter(({ bill }) => bill.issuedMs !== newest?.issuedMs))?.bill;
   return {
     currency: list.currency,
     digits: list.digits,
@@ -93,7 +98,7 @@ export function ownBillsView(place: OwnBillsPlace, nowMs: number): OwnBillsView 
       )
       .sort((one, other) => other.number - one.number),
     missing: list.bills.length - found.length,
-    transfer: terms === undefined ? null : transferOf(documentOf(terms.bill), list),
+    transfer: newest === undefined ? null : transferOf(newest, previous, list),
     isBehind: list.revision < (treasurer?.revisions[0].number ?? 0),
   };
 }
@@ -104,9 +109,16 @@ export function ownBillDocument(place: OwnBillsPlace, hash: string): BillDocumen
   const listed = received?.list.bills.find((one) => one.hash === hash);
   const bill = listed && readOwnBill(place, listed.hash);
   if (!received || !listed || !bill) return null;
-  // A withdrawn bill may come from a gateway that had claimed the accounts without the GridAdmin.
-  if (isFromConfirmed(received, place) && listed.state !== "withdrawn") return documentOf(bill);
+  // A withdrawn bill, or one with a former IBAN, may come from a gateway that had claimed the accounts by itself.
+  const iban = readOwnBill(place, (newestListed(received.list.bills) ?? listed).hash)?.terms?.iban;
+  const hasFormerIban = listed.state !== "settled" && (bill.terms?.iban ?? iban) !== iban;
+  if (isFromConfirmed(received, place) && listed.state !== "withdrawn" && !hasFormerIban)
+    return documentOf(bill);
   return { ...documentOf(bill), terms: null, isPaymentWithheld: true };
+}
+
+function newestListed<One extends ListedBill>(bills: readonly One[]): One | undefined {
+  return newestBill(bills.filter(({ state }) => state !== "withdrawn"));
 }
 
 function isFromConfirmed(received: ReceivedList, { standing }: OwnBillsPlace): boolean {
@@ -146,10 +158,12 @@ function ownBillOf(listed: ListedBill, bill: Bill, { currency, digits }: BillLis
 
 /** The code asks for what is open now, which differs from the bill's own code after a part payment. */
 function transferOf(
-  bill: BillDocument,
+  newest: Bill,
+  previous: Bill | undefined,
   { transferCents: cents, currency, digits }: BillList,
 ): OwnTransfer | null {
   if (cents === 0) return null;
+  const bill = documentOf(newest);
   const { terms, reference } = bill;
   const asked: BillDocument = {
     ...bill,
@@ -160,5 +174,7 @@ function transferOf(
     terms: terms && { ...terms, directDebit: null },
   };
   const { holder = "", iban = null, bic = null } = terms ?? {};
-  return { cents, holder, iban, bic, reference, code: swissCodeOf(asked) ?? paymentCodeOf(asked) };
+  const code = swissCodeOf(asked) ?? paymentCodeOf(asked);
+  const isPayeeChanged = Boolean(payeeOfBill(newest, previous)?.former);
+  return { cents, holder, iban, bic, reference, code, isPayeeChanged };
 }

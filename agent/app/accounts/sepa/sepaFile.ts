@@ -12,16 +12,16 @@ import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { LocalPlan } from "../../plan.ts";
 import type { Accounting, NamedFile } from "../accounting.ts";
-import type { Payee } from "../accountingViews.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import { readBooks } from "../books/readBooks.ts";
+import { type Payee, payeeAfter } from "../payee.ts";
 import { cancelBatch, readBatches, saveBatch } from "./batchFiles.ts";
 import { planSepa, type SepaPlan, type SepaRequest } from "./planSepa.ts";
 import { sepaXml } from "./sepaXml.ts";
 
 const MAX_RESTORED_BYTES = 16;
-/** A change stays marked for two monthly runs, unless a file has used it. */
+/** An IBAN is marked in an account's first order if it was entered within two monthly runs. */
 const RECENT_MS = 60 * DAY_MS;
 const AFTER_RESTORE = "these accounts come from a backup, and lack any SEPA file that was created after it";
 const AFTER_HANDOVER =
@@ -103,10 +103,8 @@ export function sepaFile(batch: SepaBatch): NamedFile | null {
 
 function payeeOf(batch: SepaBatch | null, earlier: readonly SepaBatch[]): Payee | null {
   if (batch?.kind !== "debit") return null;
-  const { name, iban } = batch.issuer;
-  const former =
-    earlier.findLast(({ kind, orders }) => kind === "debit" && orders.length > 0)?.issuer.iban ?? iban;
-  return { name, iban, formerIban: former === iban ? null : former };
+  const last = earlier.findLast(({ kind, orders }) => kind === "debit" && orders.length > 0);
+  return payeeAfter(batch.issuer, last?.issuer);
 }
 
 async function changedIbans(
@@ -114,19 +112,17 @@ async function changedIbans(
   batch: SepaBatch | null,
   earlier: readonly SepaBatch[],
 ): Promise<SepaFilePlan["changedIbans"]> {
-  const changes = (await readBankChanges(dataDirectory)).filter(
-    (one) => one.isNewIban && nowMs() - one.atMs < RECENT_MS,
-  );
-  const used = new Set(
+  const changes = (await readBankChanges(dataDirectory)).filter((one) => one.isNewIban);
+  const lastUsed = new Map(
     earlier.flatMap(({ orders }) =>
-      orders.flatMap((one) => (one.isCancelled ? [] : `${one.account} ${one.party.iban}`)),
+      orders.flatMap((one) => (one.isCancelled ? [] : [[one.account, one.party.iban] as const])),
     ),
   );
   return (batch?.orders ?? []).flatMap(({ account, party }) => {
     const change = changes.findLast((one) => one.account === account);
-    return change && !used.has(`${account} ${party.iban}`)
-      ? { account, day: dateAt(new LocalTime(settings.timeZone), change.atMs) }
-      : [];
+    const last = lastUsed.get(account);
+    const isNew = last === undefined ? change && nowMs() - change.atMs < RECENT_MS : last !== party.iban;
+    return isNew ? { account, day: dateAt(new LocalTime(settings.timeZone), change?.atMs ?? nowMs()) } : [];
   });
 }
 

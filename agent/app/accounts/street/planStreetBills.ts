@@ -77,6 +77,7 @@ export async function planStreetBills(
     issued,
     round: roundOwed,
     lastNumber: issued.entries.length,
+    paysToNewestBill: true,
     adjustments: await taxedAdjustments(modules.dataDirectory, settings),
     currencies: await currenciesOf(ledger),
     since: ledger.base.height === 0 ? 0 : ledger.base.nextInterval,

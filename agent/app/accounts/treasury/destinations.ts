@@ -33,7 +33,8 @@ export async function destinationsOf(
   }
   return {
     ...payee,
-    mailServer: (await readMailServer(directory))?.host ?? "",
+    // A damaged file sends no mail, and must not keep a deputy from taking it over to replace it.
+    mailServer: (await readMailServer(directory).catch(() => null))?.host ?? "",
     billedIbans: [...billedIbans],
   };
 }

@@ -22,6 +22,7 @@ import {
   replaceDurably,
   syncDirectory,
 } from "../../../files/durableFile.ts";
+import { compactIdentifier } from "../../../input/bankIdentifiers.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import type { RecordPacking } from "../../../ports/records.ts";
 import type { Identity } from "../../../ports/signer.ts";
@@ -47,6 +48,8 @@ export type TakeOverOrder = {
    * that were used since. `own` takes this gateway's files, and disregards the ledger's revisions.
    */
   readonly accounts: "current" | "newest" | "own";
+  /** The IBANs in an unconfirmed treasurer's accounts that the user knows to be the street's. */
+  readonly acceptedIbans?: readonly string[] | undefined;
   /** Shows the plan, and throws unless the user agrees. */
   readonly confirm: (plan: TakeOverPlan) => Promise<void>;
 };
@@ -74,9 +77,11 @@ export type TakeOverPlan = {
   readonly mayLackChanges: boolean;
   /** The last numbers of the accounts that this gateway's own replace, if they are disregarded. */
   readonly discards: Numbers | null;
-  /** True if the copy comes from a treasurer for whom the GridAdmin's present key has not signed. */
+  /** True if the copy comes from another gateway, for which the GridAdmin's present key has not signed. */
   readonly isFromUnconfirmed: boolean;
-  /** The homes whose release would ask for payments to any treasurer. */
+  /** The IBANs in such a copy that are neither this gateway's nor accepted. Any of them prevents the handover. */
+  readonly unknownIbans: readonly string[];
+  /** The homes that are not known to check the treasurer's confirmation. */
   readonly unprotected: readonly string[];
 };
 
@@ -85,7 +90,7 @@ export type TakeOverPlan = {
  * failure or a power cut, it can simply be run again.
  *
  * @throws TreasuryError `TREASURER_NO_COPY`, `TREASURER_WOULD_LOSE`, `TREASURER_WAITING`, `TREASURER_UNRECORDED`,
- *   `BOOKS_BEHIND`; the errors of {@link submitPlanned}
+ *   `TREASURER_PAYEE_UNKNOWN`, `BOOKS_BEHIND`; the errors of {@link submitPlanned}
  */
 export async function takeOver(
   street: StreetAccounts,
@@ -102,6 +107,10 @@ export async function takeOver(
   try {
     const plan = await planTakeOver(street, order, view, isConfirmation);
     await order.confirm(plan);
+    if (plan.unknownIbans.length > 0)
+      throw new TreasuryError("TREASURER_PAYEE_UNKNOWN", {
+        why: `they name ${plan.unknownIbans.join(", ")}`,
+      });
     if (!isConfirmation) return await handOver(street, order, plan, treasurer?.revisions[0]);
     await asTreasurer(street, () => confirmTreasurer(own, self as MemberId, order.admin));
     return "confirmed";
@@ -131,8 +140,15 @@ async function planTakeOver(
   if (installs !== null && order.accounts === "current") await assertNoMoreThan(own, has);
   const { lastBill, lastSepaFile } = binding[0] ?? has;
   const replaces = installs !== null && (await own.pieces()).length > 0;
+  const former = treasurer?.gateway ?? null;
+  const destinations = await destinationsOf(taken, street);
+  const replaced = replaces ? await destinationsOf(own, street).catch(() => null) : null;
+  const isFromUnconfirmed =
+    installs !== null && former !== self && !hasConfirmation(incoming, former as MemberId, street);
+  const known = ["", replaced?.iban, ...(order.acceptedIbans ?? []).map(compactIdentifier)];
+  const ibans = isFromUnconfirmed ? [destinations.iban, ...destinations.billedIbans] : [];
   return {
-    former: treasurer?.gateway ?? null,
+    former,
     installs,
     movesTo: replaces ? `accounts-replaced-${street.modules.nowMs()}` : null,
     has,
@@ -142,12 +158,12 @@ async function planTakeOver(
     },
     gateway: self,
     isConfirmation,
-    destinations: await destinationsOf(taken, street),
-    replaced: replaces ? await destinationsOf(own, street).catch(() => null) : null,
+    destinations,
+    replaced,
     mayLackChanges: !isComplete,
     discards: order.accounts === "own" && !isConfirmation ? (treasurer?.revisions[0] ?? null) : null,
-    isFromUnconfirmed:
-      installs !== null && !hasConfirmation(incoming, treasurer?.gateway as MemberId, street),
+    isFromUnconfirmed,
+    unknownIbans: ibans.filter((iban) => !known.includes(iban)),
     unprotected,
   };
 }

@@ -1,16 +1,16 @@
 /** Shows in a review who receives the money. */
 
 import type { VNode } from "preact";
-import type { Payee } from "../../../app/accounts/accountingViews.ts";
+import type { Payee } from "../../../app/accounts/payee.ts";
 import { inGroupsOfFour } from "../../../input/bankIdentifiers.ts";
 import { isolateName } from "../../shared/format.ts";
 import { t } from "../messages.ts";
 
-export function PayeeNote({ name, iban, formerIban }: Payee): VNode {
+export function PayeeNote({ name, iban, former }: Payee): VNode {
   return (
-    <p class={formerIban === null ? "notice" : "notice bad"}>
+    <p class={former === null ? "notice" : "notice bad"}>
       {t.payee.text(isolateName(name), inGroupsOfFour(iban))}{" "}
-      {formerIban !== null && <b>{t.payee.changed(inGroupsOfFour(formerIban))}</b>}
+      {former !== null && <b>{t.payee.changed(isolateName(former.name), inGroupsOfFour(former.iban))}</b>}
     </p>
   );
 }

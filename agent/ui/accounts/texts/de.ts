@@ -251,7 +251,7 @@ export const de: Texts = {
     unread: (names) =>
       `Von ${names} fehlen noch Messwerte. Diese Energie wird abgerechnet, sobald sie eintreffen.`,
     outdated: (bills) =>
-      `Bei ${count(bills, "ausgestellten Rechnung", "ausgestellten Rechnungen")} haben sich Zahlen oder Empfänger geändert.`,
+      `Bei ${count(bills, "ausgestellten Rechnung", "ausgestellten Rechnungen")} haben sich Zahlen, Empfänger oder IBAN geändert.`,
     correct: "Vorschau der Korrekturen",
     issue: (bills) => `${count(bills, "Rechnung", "Rechnungen")} ausstellen`,
     issued: (bills) => `Sie haben ${count(bills, "Rechnung", "Rechnungen")} ausgestellt.`,

@@ -5,7 +5,7 @@ export const deSettings: typeof enSettings = {
   administration: "Verwaltung",
   payee: {
     text: (name, iban) => `Zahlungen gehen an ${name}, ${iban}.`,
-    changed: (iban) => `Die IBAN hat sich geändert. Zuletzt lautete sie ${iban}.`,
+    changed: (name, iban) => `Das hat sich geändert. Zuletzt gingen sie an ${name}, ${iban}.`,
   },
   unconfirmed: {
     text: "Die Verwaltung hat diesem Gateway die Kasse noch nicht übertragen. Bis dahin fordert kein Gateway einen Haushalt zur Zahlung auf.",

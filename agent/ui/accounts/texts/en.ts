@@ -224,7 +224,7 @@ export const en = {
     unread: (names: string) =>
       `Some readings of ${names} are still missing. That energy is billed when they arrive.`,
     outdated: (bills: number) =>
-      `The figures or the recipient of ${count(bills, "issued bill")} have changed.`,
+      `The figures, the recipient or the IBAN of ${count(bills, "issued bill")} have changed.`,
     correct: "Preview the corrections",
     issue: (bills: number) => `Issue ${count(bills, "bill")}`,
     issued: (bills: number) => `You have issued ${count(bills, "bill")}.`,

@@ -4,7 +4,7 @@ export const enSettings = {
   administration: "Administration",
   payee: {
     text: (name: string, iban: string) => `Payments go to ${name}, ${iban}.`,
-    changed: (iban: string) => `The IBAN has changed. Last time it was ${iban}.`,
+    changed: (name: string, iban: string) => `This has changed. Last time, they went to ${name}, ${iban}.`,
   },
   unconfirmed: {
     text: "The administrator has not made this gateway the treasurer’s. Until then, no household’s gateway asks for a payment.",

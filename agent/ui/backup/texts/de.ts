@@ -166,12 +166,12 @@ export const de: typeof en = {
       `Die Rechnungen (${bills}) und SEPA-Dateien (${files}) der bisherigen Kasse werden verworfen. Ihre Nummern und Aufträge können sich deshalb wiederholen.`,
     fromUnconfirmed:
       "Die bisherige Kasse war nicht bestätigt. Prüfen Sie die IBAN, denn die Haushalte sollen an sie zahlen. Wenn sie falsch ist, wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.",
-    isChecked: "Das sind die Konten und die IBAN der Gemeinschaft",
+    isChecked: (ibans) => `Ich habe geprüft, dass die Haushalte an ${ibans} zahlen sollen`,
     billedIbans: (ibans) => `Ausgestellte Rechnungen nennen eine andere IBAN: ${ibans}.`,
     mayLackChanges:
       "Die letzten Änderungen der bisherigen Kasse können fehlen: Rechnungen, SEPA-Dateien, Bankverbindungen und Korrekturen.",
     unprotected: (homes) =>
-      `Aktualisieren Sie die Gateways von ${homes}. Ihre Version prüft nicht, ob die Kasse bestätigt ist.`,
+      `Stellen Sie sicher, dass die Gateways von ${homes} aktuell sind. Sie sind offline, oder ihre Version prüft nicht, ob die Kasse bestätigt ist.`,
     takeOver: "Konten übernehmen",
     unreconciled: "SEPA-Dateien sind verloren gegangen",
     unreconciledText:
@@ -208,6 +208,8 @@ export const de: typeof en = {
     BOOKS_BUSY: "Gleichzeitig kam eine andere Änderung an. Versuchen Sie es erneut.",
     TREASURER_UNRECORDED:
       "Die letzten Änderungen der Kasse fehlen noch in der Kopie. Versuchen Sie es nach dem nächsten Block erneut.",
+    TREASURER_PAYEE_UNKNOWN:
+      "Es wurde nichts übernommen. Prüfen Sie die Übergabe erneut und bestätigen Sie die IBAN, oder wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.",
     TREASURER_WAITING: "Eine Übergabe wartet. Versuchen Sie es nach dem nächsten Block erneut.",
     TREASURER_NO_COPY:
       "Kein erreichbares Gateway hat die aktuelle Kopie. Schalten Sie die Gateways der Nachbarn ein.",

@@ -157,12 +157,12 @@ export const en = {
       `The former treasurer’s bills (${bills}) and SEPA files (${files}) are disregarded, so their numbers and orders can be repeated.`,
     fromUnconfirmed:
       "The former treasurer was not confirmed. Check the IBAN, because households will be asked to pay to it. If it is wrong, choose “Keep this gateway’s accounts” under “If that does not work”.",
-    isChecked: "These are the street’s own accounts and IBAN",
+    isChecked: (ibans: string) => `I have checked that households should pay to ${ibans}`,
     billedIbans: (ibans: string) => `Issued bills ask for payment to another IBAN: ${ibans}.`,
     mayLackChanges:
       "The former treasurer’s last changes may be missing: bills, SEPA files, bank details and adjustments.",
     unprotected: (homes: string) =>
-      `Update the gateways of ${homes}. Their version does not check whether the treasurer is confirmed.`,
+      `Make sure that the gateways of ${homes} are up to date. Each is offline, or its version does not check whether the treasurer is confirmed.`,
     takeOver: "Take over the accounts",
     unreconciled: "SEPA files were lost",
     unreconciledText:
@@ -192,6 +192,8 @@ export const en = {
     BOOKS_BUSY: "Another change arrived at the same time. Try again.",
     TREASURER_UNRECORDED:
       "The treasurer’s last changes are not in the copy yet. Try again after the next block.",
+    TREASURER_PAYEE_UNKNOWN:
+      "Nothing was taken over. Review the handover again and confirm the IBAN, or choose “Keep this gateway’s accounts” under “If that does not work”.",
     TREASURER_WAITING: "A handover is waiting. Try again after the next block.",
     TREASURER_NO_COPY: "No gateway that is online has the current copy. Switch on the neighbours’ gateways.",
     TREASURER_WOULD_LOSE:

@@ -68,6 +68,7 @@ const KINDS = {
   changeStuck: { codes: "CHANGE_STUCK", screen: "changes" },
   changeDoubled: { codes: "CHANGE_DOUBLED", screen: "changes" },
   changesLost: { codes: "CHANGES_DAMAGED", screen: "admin" },
+  treasurer: { codes: "TREASURER_UNCONFIRMED", screen: "backup/accounts" },
   noPrices: { codes: "PRICES_NOT_SET POLICY_ENDED", screen: "prices" },
   pricesEnding: { codes: "POLICY_ENDING", screen: "prices" },
   priceService: { codes: "PRICES_SERVICE_DOWN PRICES_SERVICE_INVALID" },

@@ -63,6 +63,7 @@ export const enProblems: ProblemTexts = {
   changeStuck: { title: "A signed change is still waiting", means: "It has not taken effect yet.", action: "See in the list of changes what it is waiting for." },
   changeDoubled: { title: "A payment may have been booked twice", means: "Another gateway booked the same amount for the same account at the same time.", action: "Check the payment in the list of changes." },
   changesLost: { title: "Waiting changes may have been lost", means: "The stored list of changes was damaged.", action: "Check that your latest changes have taken effect, and repeat those that have not." },
+  treasurer: { title: "The street’s treasurer is not confirmed", means: "Bills arrive, but your gateway does not ask you to pay them.", action: "Ask the street’s administrator to confirm the treasurer, or to take the accounts back." },
   noPrices: { title: "No prices are set", means: "Your street records energy, but nobody is charged or paid for it.", action: PRICES },
   pricesEnding: { title: "Your street’s prices expire soon", means: "They end within two weeks. After that, nobody is charged or paid for energy.", action: PRICES },
   priceService: { title: "Market prices cannot be fetched", means: "The price service gives no usable answer. Your gateway keeps trying.", action: INTERNET },

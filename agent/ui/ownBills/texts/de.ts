@@ -34,6 +34,8 @@ export const de: Texts = {
     "Diese Rechnungen stammen nicht von einer Kasse, die die Verwaltung bestätigt hat. Warten Sie mit der Zahlung und fragen Sie die Verwaltung.",
   toTransfer: "Zu überweisen",
   payee: "Empfänger",
+  payeeChanged:
+    "Empfänger oder IBAN weichen von Ihrer vorigen Rechnung ab. Wenn Sie das nicht erwartet haben, fragen Sie vor der Zahlung die Verwaltung.",
   reference: "Zahlungsreferenz",
   code: "QR-Code für Ihre Banking-App",
   scan: "Scannen Sie den Code mit Ihrer Banking-App.",

@@ -34,6 +34,8 @@ export const en = {
     "These bills do not come from a treasurer whom the street’s administrator has confirmed. Wait with your payment, and ask the administrator.",
   toTransfer: "To transfer",
   payee: "Payee",
+  payeeChanged:
+    "The payee or the IBAN differs from your previous bill. If you did not expect that, ask the administrator before you pay.",
   reference: "Reference",
   code: "QR code for your banking app",
   scan: "Scan the code with your banking app.",
