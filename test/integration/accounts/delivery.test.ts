@@ -29,6 +29,7 @@ import {
   readRecordsAnswer,
 } from "../../../agent/core/records/message.ts";
 import { wrappingKeyOf } from "../../../agent/core/sealing.ts";
+import { askSocket } from "../../released/askSocket.ts";
 import { type BilledPlan, type BilledStreet, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
 import { keys } from "../../support/commands/office.ts";
@@ -380,6 +381,10 @@ test("a home that is offline is named as not known to be protected, and Health a
     assert.is((await agent.copyHolders("one")).names.length, 1);
     assert.is(street.treasuries.received.length - asked, 1);
     assert.equal((await agent.copyHolders()).unprotected, []);
+    assert.match(
+      (await askSocket(join(treasurer.data, "agent.sock"), "/api/v1/treasurer/holders?find=two")).body,
+      "API_BAD_FIND",
+    );
     await street.street.gateway("dep5").stop();
     assert.match((await treasurer.ok("street treasurer")).error, /on\sdep5\./);
   }));
