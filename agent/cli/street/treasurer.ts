@@ -164,6 +164,8 @@ function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[
       `The former treasurer's ${plan.discards.lastBill} bills and ${plan.discards.lastSepaFile} SEPA files are disregarded, so their numbers and orders can be repeated.`,
     plan.isFromUnconfirmed &&
       "WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. If it claimed the accounts by mistake, use --keep-own instead.",
+    plan.keepsSettings &&
+      "This gateway keeps its own bill.yaml, because the former treasurer's names another IBAN. Add --accept-iban to take that one.",
     ...destinationLines(plan),
     ...unprotectedLines(plan.unprotected),
   ].flatMap((line) => line || []);

@@ -115,6 +115,7 @@ function Review(review: TakeOverReview): VNode {
       {mayLackChanges && <p class="warning">{t.mayLackChanges}</p>}
       {discards && <p class="warning">{t.discards(discards.lastBill, discards.lastSepaFile)}</p>}
       {isFromUnconfirmed && <p class="warning">{t.fromUnconfirmed}</p>}
+      {review.keepsSettings && <p class="warning">{t.keepsSettings}</p>}
       <Destinations {...review} />
       {unprotected.length > 0 && <p class="warning">{t.unprotected(unprotected.join(", "))}</p>}
     </Notice>

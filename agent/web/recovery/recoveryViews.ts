@@ -88,6 +88,7 @@ export type TakeOverReview = Pick<
   | "discards"
   | "isFromUnconfirmed"
   | "unknownIbans"
+  | "keepsSettings"
 > & {
   readonly home: string;
   readonly digest: string;

@@ -80,6 +80,7 @@ function reviewOf(street: StreetAccounts, plan: TakeOverPlan): TakeOverReview {
     discards: plan.discards,
     isFromUnconfirmed: plan.isFromUnconfirmed,
     unknownIbans: plan.unknownIbans,
+    keepsSettings: plan.keepsSettings,
   };
 }
 

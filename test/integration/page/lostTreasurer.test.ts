@@ -210,6 +210,10 @@ test("the web UI takes over an unconfirmed treasurer's IBAN only if the request 
       const { post } = await installerAt(page.url);
       const takeOver = (more: object) =>
         post("accounts/take-over", { passphrase: ADMIN_PASSPHRASE }, { ...asked, ...more });
+      const unbilled = await takeOver({});
+      assert.equal([unbilled.keepsSettings, unbilled.destinations.iban], [true, "DE89370400440532013000"]);
+      await member.bill(30);
+      await street.nextBlock();
       const { digest, unknownIbans } = await takeOver({});
       assert.is((await takeOver({ digest }))?.code, "TREASURER_PAYEE_UNKNOWN");
       assert.equal(unknownIbans, [iban]);

@@ -5,7 +5,7 @@
  */
 
 import { existsSync } from "node:fs";
-import { rename, rm } from "node:fs/promises";
+import { readFile, rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { LocalApi } from "../../../api/endpoints.ts";
 import type { TransactionView } from "../../../api/governance.ts";
@@ -81,6 +81,8 @@ export type TakeOverPlan = {
   readonly isFromUnconfirmed: boolean;
   /** The IBANs in such a copy that are neither this gateway's nor accepted. Any of them prevents the handover. */
   readonly unknownIbans: readonly string[];
+  /** True if this gateway's `bill.yaml` stays, because such a copy has an unknown IBAN but no bill yet. */
+  readonly keepsSettings: boolean;
   /** The homes that are not known to check the treasurer's confirmation. */
   readonly unprotected: readonly string[];
 };
@@ -141,12 +143,9 @@ async function planTakeOver(
   const { lastBill, lastSepaFile } = binding[0] ?? has;
   const replaces = installs !== null && (await own.pieces()).length > 0;
   const former = treasurer?.gateway ?? null;
-  const destinations = await destinationsOf(taken, street);
   const replaced = replaces ? await destinationsOf(own, street).catch(() => null) : null;
   const isFromUnconfirmed =
     installs !== null && former !== self && !hasConfirmation(incoming, former as MemberId, street);
-  const known = ["", replaced?.iban, ...(order.acceptedIbans ?? []).map(compactIdentifier)];
-  const ibans = isFromUnconfirmed ? [destinations.iban, ...destinations.billedIbans] : [];
   return {
     former,
     installs,
@@ -158,14 +157,31 @@ async function planTakeOver(
     },
     gateway: self,
     isConfirmation,
-    destinations,
+    ...(await checkPayee(street, order, taken, { isFromUnconfirmed, replaced, has })),
     replaced,
     mayLackChanges: !isComplete,
     discards: order.accounts === "own" && !isConfirmation ? (treasurer?.revisions[0] ?? null) : null,
     isFromUnconfirmed,
-    unknownIbans: ibans.filter((iban) => !known.includes(iban)),
     unprotected,
   };
+}
+
+/** Keeps an unconfirmed treasurer's IBAN from taking effect, unless this gateway has it too or the user accepts it. */
+async function checkPayee(
+  street: StreetAccounts,
+  { acceptedIbans = [] }: TakeOverOrder,
+  taken: StoredAccounts,
+  { isFromUnconfirmed, replaced, has }: Pick<TakeOverPlan, "isFromUnconfirmed" | "replaced" | "has">,
+): Promise<Pick<TakeOverPlan, "destinations" | "unknownIbans" | "keepsSettings">> {
+  const destinations = await destinationsOf(taken, street);
+  const known = ["", replaced?.iban, ...acceptedIbans.map(compactIdentifier)];
+  const ibans = isFromUnconfirmed ? [destinations.iban, ...destinations.billedIbans] : [];
+  const unknownIbans = ibans.filter((iban) => !known.includes(iban));
+  const settings = join(street.modules.dataDirectory, BILL_FILE_NAME);
+  if (unknownIbans.length === 0 || has.lastBill > 0 || !replaced?.iban || !existsSync(settings))
+    return { destinations, unknownIbans, keepsSettings: false };
+  await replaceDurably(join(taken.directory, BILL_FILE_NAME), await readFile(settings));
+  return { destinations: await destinationsOf(taken, street), unknownIbans: [], keepsSettings: true };
 }
 
 async function handOver(
@@ -187,7 +203,8 @@ async function handOver(
   const digest = digestOf(await own.remember(), number, await own.pieces());
   await own.remember(digest);
   // The neighbours' copy stays valid until this gateway has made its own.
-  const revision = { number, digest, ...last, copy: installs === newest ? installs.copy : null };
+  const copy = installs === newest && !plan.keepsSettings ? installs.copy : null;
+  const revision = { number, digest, ...last, copy };
   return (await submitPlanned(street, [{ kind: "treasurer", gateway, revision }], order.admin))[0] ?? null;
 }
 

@@ -166,6 +166,8 @@ export const de: typeof en = {
       `Die Rechnungen (${bills}) und SEPA-Dateien (${files}) der bisherigen Kasse werden verworfen. Ihre Nummern und Aufträge können sich deshalb wiederholen.`,
     fromUnconfirmed:
       "Die bisherige Kasse war nicht bestätigt. Prüfen Sie die IBAN, denn die Haushalte sollen an sie zahlen. Wenn sie falsch ist, wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.",
+    keepsSettings:
+      "Dieses Gateway behält seine eigenen Rechnungsangaben, weil die der bisherigen Kasse eine andere IBAN nennen.",
     isChecked: (ibans) => `Ich habe geprüft, dass die Haushalte an ${ibans} zahlen sollen`,
     billedIbans: (ibans) => `Ausgestellte Rechnungen nennen eine andere IBAN: ${ibans}.`,
     mayLackChanges:
