@@ -165,7 +165,7 @@ function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[
     plan.isFromUnconfirmed &&
       "WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. If it claimed the accounts by mistake, use --keep-own instead.",
     plan.keepsSettings &&
-      "This gateway keeps its own bill.yaml, because the former treasurer's names another IBAN. Add --accept-iban to take that one.",
+      "This gateway keeps its own bill.yaml, because that of the former treasurer has another IBAN. Add --accept-iban to take that one.",
     ...destinationLines(plan),
     ...unprotectedLines(plan.unprotected),
   ].flatMap((line) => line || []);

@@ -158,7 +158,7 @@ export const en = {
     fromUnconfirmed:
       "The former treasurer was not confirmed. Check the IBAN, because households will be asked to pay to it. If it is wrong, choose “Keep this gateway’s accounts” under “If that does not work”.",
     keepsSettings:
-      "This gateway keeps its own billing details, because the former treasurer’s name another IBAN.",
+      "This gateway keeps its own billing details, because those of the former treasurer have another IBAN.",
     isChecked: (ibans: string) => `I have checked that households should pay to ${ibans}`,
     billedIbans: (ibans: string) => `Issued bills ask for payment to another IBAN: ${ibans}.`,
     mayLackChanges:

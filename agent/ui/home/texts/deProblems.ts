@@ -67,7 +67,7 @@ export const deProblems: ProblemTexts = {
   changeStuck: { title: "Eine signierte Änderung wartet noch", means: "Sie ist noch nicht wirksam.", action: "Sehen Sie in der Liste der Änderungen nach, worauf sie wartet." },
   changeDoubled: { title: "Eine Zahlung wurde möglicherweise doppelt gebucht", means: "Ein anderes Gateway hat gleichzeitig denselben Betrag auf dasselbe Konto gebucht.", action: "Prüfen Sie die Zahlung in der Liste der Änderungen." },
   changesLost: { title: "Wartende Änderungen sind möglicherweise verloren", means: "Die gespeicherte Liste der Änderungen war beschädigt.", action: "Prüfen Sie, ob Ihre letzten Änderungen wirksam sind, und wiederholen Sie die fehlenden." },
-  treasurer: { title: "Die Kasse der Straße ist nicht bestätigt", means: "Rechnungen kommen an, aber Ihr Gateway fordert Sie nicht zur Zahlung auf.", action: "Bitten Sie die Verwaltung, die Kasse zu bestätigen oder die Konten zurückzuholen." },
+  treasurer: { title: "Die Kasse der Gemeinschaft ist nicht bestätigt", means: "Rechnungen kommen an, aber Ihr Gateway fordert Sie nicht zur Zahlung auf.", action: "Bitten Sie die Verwaltung, die Kasse zu bestätigen oder die Konten zurückzuholen." },
   noPrices: { title: "Es sind keine Preise festgelegt", means: "Die Energie wird erfasst, aber weder berechnet noch vergütet.", action: PRICES },
   pricesEnding: { title: "Die Preise Ihrer Gemeinschaft laufen bald aus", means: "Sie enden innerhalb von zwei Wochen. Danach wird Energie weder berechnet noch vergütet.", action: PRICES },
   priceService: { title: "Die Börsenpreise können nicht abgerufen werden", means: "Der Preisdienst liefert keine brauchbare Antwort. Ihr Gateway versucht es weiter.", action: INTERNET },
