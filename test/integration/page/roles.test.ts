@@ -6,11 +6,9 @@ import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { changeTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import type { SiteAccount } from "../../../agent/core/market/siteAccount.ts";
-import { billingRoutes } from "../../../agent/web/billingRoutes.ts";
-import type { PageParts } from "../../../agent/web/pageParts.ts";
-import { pageRoutes } from "../../../agent/web/routes.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
+import { allRoutes } from "../../support/web/allRoutes.ts";
 import { householdIn, OWN_CODE, withPage } from "../../support/web/pageWorld.ts";
 import { ADMITTED as ADMIN } from "./roles/admin.ts";
 import { ADMITTED as BILLS } from "./roles/bills.ts";
@@ -90,22 +88,6 @@ const ADMITTED: Readonly<Record<string, string>> = {
     POST /page/v1/street/join, POST /page/v1/street/key/saved, POST /page/v1/street/leave
     POST /page/v1/street/terms`,
 };
-
-/** Returns the routes that the server registers, and those of the API, which it hands on. */
-async function allRoutes(url: string): Promise<readonly string[]> {
-  const parts = { modules: { household: {}, bench: {} }, assets: [] } as unknown as PageParts;
-  const own = [pageRoutes(parts), ...Object.values(billingRoutes(parts, "/page/v1"))]
-    .flatMap(({ routes }) => routes)
-    .filter(({ method, path }) => method !== "ALL" || !path.endsWith("*"))
-    .map(({ method, path }) => `${method} ${path}`);
-  const { paths } = (await (await fetch(`${url}/api/v1/openapi.json`)).json()) as {
-    paths: Record<string, object>;
-  };
-  const described = Object.entries(paths).flatMap(([path, methods]) =>
-    Object.keys(methods).map((method) => `${method.toUpperCase()} ${path}`),
-  );
-  return [...new Set([...own, ...described])].sort();
-}
 
 /** Signs in, and returns the headers of that role's requests. */
 async function headersOf(role: Role, url: string, directory: string): Promise<Record<string, string>> {

@@ -9,6 +9,7 @@ import { linkLabel } from "./labels.ts";
 import { type Told, toldBy } from "./model.ts";
 import type { User } from "./operations.ts";
 
+export const REGION_URL = "https://region.test";
 export const REGION_IDENTITY: RegionIdentity = {
   name: "Valley",
   currency: "EUR",

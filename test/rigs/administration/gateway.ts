@@ -18,11 +18,16 @@ import type { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 import { identityNamed } from "./homes.ts";
 import { Inviter } from "./invitations.ts";
 
+const WITHOUT_JSON =
+  /^(admin upgrade|site import|street (treasurer|recipient|region genesis)|sepa details|books adjust|recover)/;
+
 /** Owns what a gateway runs besides its agent. */
 export class AdminGateway {
   readonly name: string;
   readonly directory: string;
   readonly api: LocalApi;
+  /** False for a home whose user has only its own password. */
+  readonly hasAdminKey: boolean;
   /** Set this to make the power fail around the next write of the changes. After that, nothing is written. */
   powerFailure: "before-write" | "after-write" | "happened" | null = null;
   /** Holds the household's consent across restarts. */
@@ -30,9 +35,10 @@ export class AdminGateway {
   readonly #street: MemoryStreet;
   #run: { readonly server: ApiServer; readonly inviter: Inviter } | null = null;
 
-  constructor(street: MemoryStreet, root: string, name: string) {
+  constructor(street: MemoryStreet, root: string, name: string, hasAdminKey: boolean) {
     this.#street = street;
     this.name = name;
+    this.hasAdminKey = hasAdminKey;
     this.directory = join(root, name);
     this.api = agentClient(join(this.directory, "agent.sock"));
   }
@@ -86,9 +92,7 @@ export class AdminGateway {
     overrides: CliOverrides = {},
   ): Promise<CliRun> {
     const admin = async () => identityNamed("grid-admin");
-    const json = /^(admin upgrade|site import|street (treasurer|region genesis))/.test(line)
-      ? []
-      : ["--json"];
+    const json = WITHOUT_JSON.test(line) ? [] : ["--json"];
     const inviter = this.#run?.inviter;
     return edso([...line.split(" "), ...json, ...(directory === null ? [] : ["--data", directory])], {
       agentClient,

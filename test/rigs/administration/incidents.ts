@@ -1,5 +1,6 @@
 /** The table of what happens to a street between operations. */
 import { SNAPSHOT_EVERY } from "../../../agent/core/ledger/chain/snapshotPlan.ts";
+import { DAY_MS } from "../../../agent/core/units.ts";
 import { memoryStore } from "../../support/fakes/memoryStore.ts";
 import type { Draw } from "./draw.ts";
 import type { Street } from "./street.ts";
@@ -43,9 +44,9 @@ export const SITE_INCIDENTS: readonly Incident[] = [
   { name: "outage of a day", weight: 3, run: outageOfDay },
 ];
 
-/** Brings a site to the next day, so that it has a day to bill. */
+/** Brings a site or a street to the next day, so that it has a day to bill. */
 export function outageOfDay(street: Street): Promise<void> {
-  return outage(street, [...street.running], 96);
+  return outage(street, [...street.running], DAY_MS / street.memory.genesis.body.intervalMs);
 }
 
 /** Keeps a gateway off until the first snapshot. While it catches up, the others lack the older blocks. */

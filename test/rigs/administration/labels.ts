@@ -4,7 +4,11 @@
  * number.
  */
 import { toHex } from "../../../agent/core/bytes.ts";
-import type { TransactionContent } from "../../../agent/core/ledger/state/transaction.ts";
+import {
+  DELEGATE,
+  type Transaction,
+  type TransactionContent,
+} from "../../../agent/core/ledger/state/transaction.ts";
 import type { EnrolmentBody } from "../../../agent/core/membership/enrolment.ts";
 import { type AccountStep, CASH } from "../../../agent/core/site/accountSteps.ts";
 import { identityNamed } from "./homes.ts";
@@ -12,13 +16,25 @@ import { identityNamed } from "./homes.ts";
 /** A site has real intervals, because its bills cover whole days. */
 export const SITE_INTERVAL_MS = 900_000;
 const MICRO = 1_000_000;
+/** A delegate cannot change the credit limit, so its number is in the supplier's price, in steps above a base. */
+const DELEGATED_BASE = 400_000;
+const DELEGATED_STEP = 100;
 
 /** Returns the labels of a transaction. It has none if no operation makes such a transaction. */
-export function labelsOf(content: TransactionContent): readonly string[] {
+export function labelsOf({ signer, content }: Transaction): readonly string[] {
+  if (signer === DELEGATE && content.kind === "policy") {
+    const price = Number(content.signed.policy.tariff?.week[0]?.supplierSells);
+    return [`regional prices ${(price - DELEGATED_BASE) / DELEGATED_STEP}`];
+  }
   if (content.kind === "accounts") return content.steps.flatMap((step) => stepLabel(step) ?? []);
   if (content.kind !== "roster" || content.change.kind !== "points") return [labelOf(content) ?? []].flat();
   const { listed, retired } = content.change;
   return [...listed.map(({ name }) => `enrol ${name}`), ...retired.map((id) => `retire ${id}`)];
+}
+
+/** Returns the supplier's price that gives a delegate's policy the label `regional prices NUMBER`. */
+export function delegatedPrice(number: number): string {
+  return ((DELEGATED_BASE + number * DELEGATED_STEP) / MICRO).toFixed(4);
 }
 
 export function billLabel(
@@ -40,7 +56,7 @@ export function dayAt(atMs: number): string {
 
 /** Returns true if the user wants this change once, however often it is imported or signed again. */
 export function isWantedOnce(label: string): boolean {
-  return /^(payment|issue|prices|bid|proposal|move|bill) /.test(label);
+  return /^(payment|issue|prices|regional prices|bid|proposal|move|bill) /.test(label);
 }
 
 /** Returns true if a gateway also signs such a transaction without being asked. */

@@ -40,7 +40,7 @@ export type Listed = {
   isSeen: boolean;
 };
 
-type Applied = { readonly label: string; readonly transaction: string; readonly height: number };
+export type Applied = { readonly label: string; readonly transaction: string; readonly height: number };
 
 export class Model {
   readonly findings: Finding[] = [];
@@ -55,8 +55,7 @@ export class Model {
   /** Records an operation, with the list of changes that its gateway shows afterwards. */
   note(gateway: string, told: Told, views: readonly ChangeView[]): void {
     const added = this.#update(gateway, views, told.replaces ?? []);
-    if (/INTERNAL|UNEXPECTED|USAGE|BAD_REQUEST/.test(told.error ?? ""))
-      this.report("exception", `${told.labels}: ${told.error}`);
+    this.checkError(told);
     const isUnanswered = told.error === NO_ANSWER;
     if (isUnanswered) for (const label of told.labels) this.#unanswered.add(label);
     // Without an answer, the user learns from the list whether the gateway has accepted everything or nothing.
@@ -70,6 +69,12 @@ export class Model {
     for (const label of added.filter((one) => !this.deployed.has(one)))
       this.report("unacknowledged", `${gateway} lists ${label} after ${told.error ?? "no request"}`);
     if (isAccepted || isUnanswered) this.#noteSeen(gateway, told);
+  }
+
+  /** Checks that an operation has not failed by a fault of edso or of the rig. */
+  checkError({ labels, error }: Told): void {
+    if (/INTERNAL|UNEXPECTED|USAGE|BAD_REQUEST/.test(error ?? ""))
+      this.report("exception", `${labels}: ${error}`);
   }
 
   /** Checks that a gateway's status has each notice exactly while the user has not seen a change that needs it. */
@@ -195,16 +200,17 @@ function textOf({ gateway, labels, view }: Listed): string {
 
 function labelsIn({ signed, what }: ChangeView): readonly string[] {
   const read = decode(fromHex(signed), signedTransaction, MAX_TRANSACTION_BYTES);
-  const labels = read.kind === "accept" ? labelsOf(read.value.transaction.content) : [];
+  const labels = read.kind === "accept" ? labelsOf(read.value.transaction) : [];
   return labels.length > 0 ? labels : [what];
 }
 
-function appliedIn({ block, height }: StoredBlock): readonly Applied[] {
+/** Returns the changes that took effect in a block. */
+export function appliedIn({ block, height }: StoredBlock): readonly Applied[] {
   const read = readBlock(block);
   if (read.kind !== "accept") throw new Error(`block ${height} cannot be read: ${read.code}`);
   return read.value.body.transactions.flatMap(({ signed, refusal }) => {
     const hasEffect = refusal === null || refusal === "PUT_TO_VOTE";
-    const labels = hasEffect ? labelsOf(signed.transaction.content) : [];
+    const labels = hasEffect ? labelsOf(signed.transaction) : [];
     return labels.map((label) => ({ label, transaction: transactionId(signed.transaction), height }));
   });
 }

@@ -11,6 +11,7 @@ import type { AdminGateway } from "./gateway.ts";
 import { ADDRESS, writeHome } from "./homes.ts";
 import { dayAt } from "./labels.ts";
 import { type Model, noticeFor, type Told, toldBy } from "./model.ts";
+import type { Tell } from "./scenario.ts";
 import type { Street, StreetPlan } from "./street.ts";
 import { approveMeter, nameSpare, replaceGateway } from "./upkeep.ts";
 import type { WebUi } from "./webUi.ts";
@@ -24,16 +25,20 @@ export type Papers = {
   readonly signedFiles: { readonly path: string; readonly label: string }[];
 };
 
-/** A user at a running gateway. `ui` is null if the gateway has no web UI. */
-export type User = {
+/** What all users of a run share. */
+export type Setting = {
   readonly street: Street;
   readonly plan: StreetPlan;
-  readonly gateway: AdminGateway;
-  readonly ui: WebUi | null;
+  /** The web UIs by the names of their gateways. */
+  readonly uis: ReadonlyMap<string, WebUi>;
   readonly draw: Draw;
   readonly model: Model;
   readonly papers: Papers;
+  readonly tell: Tell;
 };
+
+/** A user at a running gateway. `ui` is null if the gateway has no web UI. */
+export type User = Setting & { readonly gateway: AdminGateway; readonly ui: WebUi | null };
 
 export type Operation = {
   readonly name: string;

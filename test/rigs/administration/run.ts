@@ -3,7 +3,8 @@ import { NEWEST_PROTOCOL_VERSION, SINCE } from "../../../agent/core/membership/c
 import { migrate } from "../../../agent/region/database/migrate.ts";
 import { openPglite } from "../../../agent/region/database/pglite.ts";
 import { drawnSeed, oneOf, parseFlags, runRig, type Totals, valueFlag, whole } from "../rig.ts";
-import { runStreet } from "./runStreet.ts";
+import { FAULTS, type Fault, withFaults } from "./plantedFaults.ts";
+import { runStreet as runSoundStreet } from "./runStreet.ts";
 import { KINDS } from "./street.ts";
 
 /** A street is short, so that a failure can be repeated in seconds. */
@@ -12,9 +13,12 @@ const OPERATIONS_PER_STREET = 100;
 process.exitCode = await runRig({
   name: "administration",
   usage:
-    "npm run rig -- administration [--kind street|site|region|snapshot] [--operations 1000] [--protocol-version N] [--seed N] [--log]",
+    "npm run rig -- administration [--kind street|site|region|snapshot|treasurer|delegation|restore] [--operations 1000] [--protocol-version N] [--seed N] [--plant FAULT] [--log]",
   read: readOptions,
-  run: runStreets,
+  run: (options) =>
+    options.plant === null
+      ? runStreets(options, runSoundStreet)
+      : withFaults([options.plant], (planted) => runStreets(options, planted)),
 });
 
 function readOptions(args: readonly string[]) {
@@ -25,6 +29,7 @@ function readOptions(args: readonly string[]) {
       operations: valueFlag(1_000),
       "protocol-version": valueFlag(NEWEST_PROTOCOL_VERSION),
       seed: valueFlag(drawnSeed()),
+      plant: { type: "string" },
       log: { type: "boolean", default: false },
     },
   });
@@ -38,17 +43,21 @@ function readOptions(args: readonly string[]) {
       NEWEST_PROTOCOL_VERSION,
     ),
     seed: whole("seed", values.seed),
+    plant: values.plant === undefined ? null : oneOf("plant", values.plant, Object.keys(FAULTS) as Fault[]),
     log: values.log,
   };
 }
 
-async function runStreets(options: ReturnType<typeof readOptions>): Promise<Totals> {
+async function runStreets(
+  options: ReturnType<typeof readOptions>,
+  runStreet: typeof runSoundStreet,
+): Promise<Totals> {
   const counts = new Map<string, number>();
   const onEvent = (name: string, detail: string) => {
     counts.set(name, (counts.get(name) ?? 0) + 1);
     if (options.log) console.log(`  ${name}: ${detail}`);
   };
-  const database = options.kind === "region" ? await openPglite(null) : undefined;
+  const database = ["region", "delegation"].includes(options.kind) ? await openPglite(null) : undefined;
   if (database) await migrate(database);
   const totals = { passed: 0, failed: 0, what: "streets" };
   for (let { seed, operations: left } = options; left > 0; left -= OPERATIONS_PER_STREET, seed += 1) {

@@ -12,18 +12,21 @@ import { MemoryTreasuries } from "../../support/fakes/memoryTreasuries.ts";
 import { rememberedVerify } from "../../support/ledger/rememberedVerify.ts";
 import { signPolicy } from "../../support/ledger/testPolicy.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
-import { MemoryStreet } from "../../support/streets/memoryStreet.ts";
+import { MemoryStreet, type StreetGateway } from "../../support/streets/memoryStreet.ts";
 import { adoptGenesis, blocksFile, reportsOf } from "../../support/streets/recovery.ts";
 import { AdminGateway } from "./gateway.ts";
 import { enrolmentNamed, identityNamed, writeHome } from "./homes.ts";
 import { SITE_INTERVAL_MS } from "./labels.ts";
+import { MemoryCallers } from "./unknownCallers.ts";
 
-export const KINDS = ["street", "site", "region", "snapshot"] as const;
+export const KINDS = ["street", "site", "region", "snapshot", "treasurer", "delegation", "restore"] as const;
 
 export type StreetPlan = {
   readonly kind: (typeof KINDS)[number];
   readonly founders: number;
   readonly administrators: number;
+  /** The number of further homes whose users run commands, but have no admin key. */
+  readonly members?: number;
   readonly protocolVersion: number;
   readonly hasMemberVoting: boolean;
   readonly mayUpgrade: boolean;
@@ -31,8 +34,11 @@ export type StreetPlan = {
 
 /** Each home that may join as a voter needs a running agent, and agents take most of the time of a run. */
 const NEWCOMERS = 2;
-/** A site's clock skips this long at a time, because the agents' periodic checks would take most of a run. */
-const SITE_LEAP_MS = 30_000;
+/** The clock crosses a real interval in this many leaps, because the agents' periodic checks would take most of a run. */
+const LEAPS = { site: 30, treasurer: 6 };
+/** Bills cover whole days, so their streets have real intervals. An hour is the longest that the wizard offers. */
+const INTERVALS_MS = { site: SITE_INTERVAL_MS, treasurer: 3_600_000 };
+const SHORTEST_LEAP_MS = 30_000;
 const SITE_PRICES = { timeZone: "UTC", standingCharge: "0.48" };
 const verify = rememberedVerify(nodeVerifier().verify);
 
@@ -49,13 +55,17 @@ export class Street {
   /** Set this before the start to connect every gateway to a region. */
   region: RegionAccess | undefined;
   readonly #treasuries: MemoryTreasuries = new MemoryTreasuries(() => this.memory);
-  readonly #isSite: boolean;
+  readonly #callers = new MemoryCallers();
+  readonly #kind: StreetPlan["kind"];
+  /** The names on the one side of a partition. */
+  #separated: readonly string[] = [];
   #files = 0;
 
   constructor(root: string, plan: StreetPlan, wrapChanges = (store: ChangeStore) => store) {
     const names = Array.from({ length: plan.founders + NEWCOMERS }, (_, index) => `dep${index + 1}`);
     const isSite = plan.kind === "site";
-    this.#isSite = isSite;
+    this.#kind = plan.kind;
+    this.#treasuries.deliversBills = plan.kind === "treasurer";
     this.root = root;
     this.installed = new Set(names.slice(0, plan.founders));
     this.newcomers = names.slice(plan.founders);
@@ -63,12 +73,14 @@ export class Street {
       gateways: names.length,
       newcomers: this.newcomers,
       enrolment: (name) => enrolmentNamed(name, isSite),
-      ...(isSite && { intervalMs: SITE_INTERVAL_MS }),
+      ...(hasRealIntervals(plan.kind) && { intervalMs: INTERVALS_MS[plan.kind] }),
+      wrapTransport: (name, transport) => this.#callers.wrap(name, transport),
       moreModules: (name) => {
         // MemoryStreet also asks while it is constructed, for runs that are never started.
         const admin = this.admins?.find((one) => one.name === name);
         return {
           treasury: this.#treasuries.of(name, identityNamed(name).peerId),
+          unknownCallers: this.#callers.of(name),
           ...(this.region && { region: this.region }),
           ...(admin && this.region && { uploadNoticeStore: admin.uploadNotices }),
           ...(admin && { changeStore: wrapChanges(admin.openChanges()) }),
@@ -80,20 +92,29 @@ export class Street {
         regulatorKey: identityNamed("grid-admin").publicKey,
         policies: [
           signPolicy(
-            euroPolicy(isSite ? SITE_PRICES : {}, { microgridId, intervalMs, earliest, isSite }),
+            euroPolicy(isSite ? SITE_PRICES : plan.kind === "treasurer" ? { timeZone: "UTC" } : {}, {
+              microgridId,
+              intervalMs,
+              earliest,
+              isSite,
+            }),
             "grid-admin",
           ),
         ],
         ...(plan.hasMemberVoting && { constitution: { share: [1, 2], period: 12 } }),
       }),
     });
-    const adminAt = (name: string) => new AdminGateway(this.memory, root, name);
-    this.admins = [adminAt("dep1"), ...names.slice(1, plan.administrators).map(adminAt)];
+    const adminAt = (name: string) =>
+      new AdminGateway(this.memory, root, name, names.indexOf(name) < plan.administrators);
+    this.admins = [
+      adminAt("dep1"),
+      ...names.slice(1, plan.administrators + (plan.members ?? 0)).map(adminAt),
+    ];
     for (const { name, directory } of this.admins) this.#treasuries.directories.set(name, directory);
   }
 
   async start(): Promise<void> {
-    for (const { name } of this.admins) await writeHome(this.root, name, this.#isSite);
+    for (const { name } of this.admins) await writeHome(this.root, name, this.#kind === "site");
     await this.#installGenesis(encodeGenesis(this.memory.genesis));
     await this.repair();
     await this.pass(3);
@@ -102,9 +123,11 @@ export class Street {
   async pass(intervals: number): Promise<void> {
     const { clock, genesis } = this.memory;
     const endMs = clock.nowMs() + Math.round(intervals * genesis.body.intervalMs);
-    while (this.#isSite && endMs - clock.nowMs() > 2 * SITE_LEAP_MS) {
+    if (this.#kind === "restore" && intervals > 0) this.#callNeighbours();
+    const leapMs = hasRealIntervals(this.#kind) ? genesis.body.intervalMs / LEAPS[this.#kind] : Infinity;
+    while (endMs - clock.nowMs() > 2 * SHORTEST_LEAP_MS && leapMs < Infinity) {
       await clock.advance(500);
-      clock.leapTo(clock.nowMs() + SITE_LEAP_MS);
+      clock.leapTo(Math.min(clock.nowMs() + leapMs, endMs - SHORTEST_LEAP_MS + 500));
     }
     await clock.advance(endMs - clock.nowMs());
   }
@@ -127,6 +150,7 @@ export class Street {
 
   /** Cuts the links between the named gateways and all others. */
   separate(names: readonly string[]): void {
+    this.#separated = names;
     const others = this.memory.gateways.map(({ name }) => name).filter((name) => !names.includes(name));
     this.memory.hub.partition(
       ...[names, others].map((side) => side.map((name) => identityNamed(name).peerId)),
@@ -135,6 +159,7 @@ export class Street {
 
   /** Restores all links and starts all installed gateways. */
   repair(): Promise<void> {
+    this.#separated = [];
     this.memory.hub.heal();
     return this.switchOn(this.installed);
   }
@@ -142,12 +167,16 @@ export class Street {
   /** Stops all gateways, and continues in a new epoch without the lost voters. */
   async recover(broken: readonly string[]): Promise<void> {
     await this.switchOn(this.installed);
-    const newest = this.memory.gateways.find(({ storeDisk }) => storeDisk === this.longestChain());
-    // The street info already shows pending roster changes, but the candidates are the voters of the next block.
-    const voters = (await newest?.agent.governance.dso())?.candidates.map(({ name }) => name) ?? [];
-    const lost = voters.filter((name) => broken.includes(name) && name !== newest?.name);
+    const voters = await this.voters();
+    const lost = voters.filter((name) => broken.includes(name) && name !== this.#newest()?.name);
     await this.beginEpoch(voters, lost);
     await this.repair();
+  }
+
+  /** Returns the voters of the next block. The gateway with the longest chain must be running. */
+  async voters(): Promise<readonly string[]> {
+    // The street info already shows pending roster changes, but the candidates are the voters of the next block.
+    return (await this.#newest()?.agent.governance.dso())?.candidates.map(({ name }) => name) ?? [];
   }
 
   /** Like {@link recover}, but starts no gateway. */
@@ -198,8 +227,22 @@ export class Street {
     return path;
   }
 
+  #newest(): StreetGateway | undefined {
+    return this.memory.gateways.find(({ storeDisk }) => storeDisk === this.longestChain());
+  }
+
+  #callNeighbours(): void {
+    for (const from of this.running)
+      for (const to of this.running)
+        if (this.#separated.includes(from) === this.#separated.includes(to)) this.#callers.call(from, to);
+  }
+
   async #installGenesis(encoded: Uint8Array): Promise<void> {
     adoptGenesis(this.memory, encoded, verify);
     for (const { directory } of this.admins) await writeFile(genesisPath(directory), encoded);
   }
+}
+
+function hasRealIntervals(kind: StreetPlan["kind"]): kind is keyof typeof INTERVALS_MS {
+  return kind in INTERVALS_MS;
 }

@@ -60,7 +60,8 @@ export const GROUPS: readonly Group[] = [
     name: "long variants of integration tests",
     tier: "full",
     needs: "loopback",
-    files: /^integration\/(region\/pglite|accounts\/sepaMonths|deploy\/updateCut)\.test/,
+    files:
+      /^integration\/(region\/pglite|accounts\/sepaMonths|deploy\/updateCut|rigs\/administrationPlanted)\.test/,
   },
   { name: "short runs of rigs", tier: "full", needs: "loopback", files: /^integration\/rigs\/short\// },
   {
