@@ -22,7 +22,7 @@ test("each check finds its planted fault, and the races for prices pass without 
     assert.equal(found, [
       ["member-gained", "ordered-twice", "unconfirmed-treasurer", "unseen-payee", "write-lost"],
       ["delegate-refused", "prices-undone"],
-      ["fork", "left-behind"],
+      ["fork"],
     ]);
     assert.equal(await runStreet(races), []);
   } finally {

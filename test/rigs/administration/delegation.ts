@@ -4,7 +4,7 @@ import { createKeys, generateKeys } from "../../../agent/adapters/signer/keyFile
 import { secretKeyOf } from "../../support/streets/memoryStreet.ts";
 import { REGION_IDENTITY, REGION_URL } from "./connection.ts";
 import { INCIDENTS } from "./incidents.ts";
-import { delegatedPrice, linkLabel } from "./labels.ts";
+import { linkLabel, numberedPrice } from "./labels.ts";
 import { appliedIn, toldBy } from "./model.ts";
 import { OPERATIONS, type Setting, type User } from "./operations.ts";
 import type { Steering } from "./region.ts";
@@ -19,7 +19,7 @@ const UPLOAD_INTERVALS = 6;
 export function delegationScenario(setting: Setting, steering: Steering): Scenario {
   const setRegionPrices = ({ draw }: User) => {
     const number = draw.unused();
-    const options = `--supplier-sells ${delegatedPrice(number)} --keys @region-regulator ${SIGNED}`;
+    const options = `--supplier-sells ${numberedPrice(number)} --keys @region-regulator ${SIGNED}`;
     return steering.setPrices(options, `regional prices ${number}`);
   };
   return {
@@ -53,10 +53,10 @@ async function delegate({ street, gateway }: User) {
 }
 
 async function setOwnPrices({ gateway, draw }: User) {
-  const limit = draw.unused();
+  const number = draw.unused();
   return toldBy(
-    await gateway.sign(`tariff set --supplier-sells 0.32 --credit-limit ${limit}`),
-    `prices ${limit}`,
+    await gateway.sign(`tariff set --supplier-sells ${numberedPrice(number)}`),
+    `prices ${number}`,
   );
 }
 

@@ -16,25 +16,24 @@ import { identityNamed } from "./homes.ts";
 /** A site has real intervals, because its bills cover whole days. */
 export const SITE_INTERVAL_MS = 900_000;
 const MICRO = 1_000_000;
-/** A delegate cannot change the credit limit, so its number is in the supplier's price, in steps above a base. */
-const DELEGATED_BASE = 400_000;
-const DELEGATED_STEP = 100;
+/** A delegate must keep the credit limit, so in its street the supplier's price has the number, above this base. */
+const NUMBERED_BASE = 400_000;
+const NUMBERED_STEP = 100;
 
 /** Returns the labels of a transaction. It has none if no operation makes such a transaction. */
 export function labelsOf({ signer, content }: Transaction): readonly string[] {
-  if (signer === DELEGATE && content.kind === "policy") {
-    const price = Number(content.signed.policy.tariff?.week[0]?.supplierSells);
-    return [`regional prices ${(price - DELEGATED_BASE) / DELEGATED_STEP}`];
-  }
+  const price = content.kind === "policy" ? Number(content.signed.policy.tariff?.week[0]?.supplierSells) : 0;
+  if (price > NUMBERED_BASE)
+    return [`${signer === DELEGATE ? "regional " : ""}prices ${(price - NUMBERED_BASE) / NUMBERED_STEP}`];
   if (content.kind === "accounts") return content.steps.flatMap((step) => stepLabel(step) ?? []);
   if (content.kind !== "roster" || content.change.kind !== "points") return [labelOf(content) ?? []].flat();
   const { listed, retired } = content.change;
   return [...listed.map(({ name }) => `enrol ${name}`), ...retired.map((id) => `retire ${id}`)];
 }
 
-/** Returns the supplier's price that gives a delegate's policy the label `regional prices NUMBER`. */
-export function delegatedPrice(number: number): string {
-  return ((DELEGATED_BASE + number * DELEGATED_STEP) / MICRO).toFixed(4);
+/** Returns the supplier's price that gives a policy the label `prices NUMBER`, or `regional prices NUMBER`. */
+export function numberedPrice(number: number): string {
+  return ((NUMBERED_BASE + number * NUMBERED_STEP) / MICRO).toFixed(4);
 }
 
 export function billLabel(

@@ -95,13 +95,20 @@ async function restore({ street, gateway }: User, blocks: Uint8Array): Promise<T
     directory,
     {
       verify: street.memory.context.voters.verify,
-      createVoteJournal: async (_, key) => (key === "restored" ? loseVoteJournal(disks) : undefined),
+      createVoteJournal: async (_, key) => createJournals(disks, key),
       openStore: async () => memoryStore(disks.storeDisk),
       readExport: (path) => readExportItems(path, pieces()),
     },
     new AbortController().signal,
   );
   return { labels: [], error: null };
+}
+
+/** Filling a real ledger counts as a start in both journals. Without that start, an agent assumes that it lost votes. */
+function createJournals(disks: StreetGateway, key: "new" | "restored"): void {
+  disks.voteDisk.starts = 1;
+  disks.outboxDisk.boot = key === "new" ? 1 : 0;
+  if (key === "restored") loseVoteJournal(disks);
 }
 
 function erase({ storeDisk, voteDisk, outboxDisk, transactionDisk }: StreetGateway): void {

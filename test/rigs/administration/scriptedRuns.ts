@@ -11,7 +11,8 @@ export const HANDOVERS: StreetRun = {
   ...SCRIPTED,
   kind: "treasurer",
   steps: [
-    ...["dep3: a member tries every route", "dep3: bills", 2, "dep1: take-over", 2, "outage of a day", 2],
+    ...["dep3: a member tries every route", "dep3: bills", 2, "dep1: take-over", 2],
+    ...["dep1: adjustment", "outage of a day", 2],
     ...["recipient", "recipient", "bills", "direct debits", "payouts"].map((name) => `dep1: ${name}`),
     ...["dep2: take-over", 2, "dep2: payouts"],
   ],
