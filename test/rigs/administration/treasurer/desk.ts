@@ -77,7 +77,7 @@ export function createSepaFile(desk: Desk, kind: SepaBatch["kind"]): Promise<Tol
     const isWarned = CUT_OFF.test(run.error) || warnings.some((one) => one.includes("were taken over"));
     desk.tell(`SEPA file: ${kind}${isWarned ? ", with a warning" : ""}`, `${batch.number}`);
     if (!isWarned) desk.accounts.checkOrders(desk.gateway.name, batch);
-    return [[`SEPA file ${batch.number}`, { read: "sepa files", text: batch.id }]];
+    return [[`SEPA file ${batch.id}`, { read: "sepa files", text: batch.id }]];
   });
 }
 
