@@ -35,7 +35,7 @@ export class AdminGateway {
   readonly #street: MemoryStreet;
   #run: { readonly server: ApiServer; readonly inviter: Inviter } | null = null;
 
-  constructor(street: MemoryStreet, root: string, name: string, hasAdminKey: boolean) {
+  constructor(street: MemoryStreet, root: string, name: string, hasAdminKey = true) {
     this.#street = street;
     this.name = name;
     this.hasAdminKey = hasAdminKey;
