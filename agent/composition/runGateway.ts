@@ -27,6 +27,7 @@ import { readOwnStreet } from "../config/stored/directoryFiles.ts";
 import { displayNameFiles } from "../config/stored/displayNameFiles.ts";
 import { leastKeptDaysIn } from "../config/stored/leastKeptDays.ts";
 import { surplusConsentFile } from "../config/stored/surplusConsentFile.ts";
+import { waitingHandoverFile } from "../config/stored/waitingHandoverFile.ts";
 import { NONCE_BYTES } from "../core/ledger/state/transaction.ts";
 import { gatewaysOf } from "../core/membership/roster.ts";
 import { writeStartNote } from "../files/startNote.ts";
@@ -167,6 +168,7 @@ function encryptedStoresOf(config: Config, recordsSecret: Uint8Array, running: R
   return {
     openRecords: async () => (await import("./records.ts")).openRecordsIo(config, recordsSecret, running),
     treasury: {
+      handover: waitingHandoverFile(config.dataDirectory),
       hasWritten: () => hasKnownRevisions(config.dataDirectory),
       open: async () => (await import("./treasury.ts")).openTreasuryIo(config.dataDirectory, running),
     },

@@ -61,7 +61,15 @@ export type TreasuryIo = {
   nextRevision(request: RevisionRequest): Promise<AccountsRevision | null>;
 };
 
+/** Stores the encoded transactions of a handover that waits for its block. */
+export type HandoverStore = {
+  read(): Uint8Array | null;
+  /** Durably stores the bytes, or deletes them. */
+  keep(bytes: Uint8Array | null): Promise<void>;
+};
+
 export type Treasury = {
+  readonly handover: HandoverStore;
   /** Returns true if a command or the web UI has written the accounts as the treasurer. */
   hasWritten(): boolean;
   open(): Promise<TreasuryIo>;

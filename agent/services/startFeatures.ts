@@ -9,6 +9,7 @@ import { UploadNotices } from "./network/uploadNotices.ts";
 import { startDatedPrices } from "./prices/datedPrices.ts";
 import { RecordsOnDemand } from "./records/onDemand.ts";
 import { TreasuryService } from "./records/treasury.ts";
+import { keepWaitingHandover } from "./records/waitingHandover.ts";
 import { startUploads } from "./region/onDemand.ts";
 import { startDisconnections } from "./site/startDisconnections.ts";
 import { startSurplus } from "./surplus/onDemand.ts";
@@ -43,6 +44,7 @@ export async function startOptionalFeatures(core: Started, closers: Closers): Pr
   const surplus = await startSurplus(core, closers);
   const controllers = await startControllers({ ...core, surplus, sampled: () => shownMeters(core) }, closers);
   const regionUploads = await startRegionUploads(core, closers);
+  if (core.treasury) closers.push(keepWaitingHandover(core, core.treasury.handover));
   const treasurer = new TreasuryService(core);
   closers.push(() => treasurer.stop());
   treasurer.start();

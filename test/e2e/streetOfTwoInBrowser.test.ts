@@ -33,7 +33,8 @@ test("a street of two settles again after a restore in the wizard, in its first 
     await street.start("oak-1");
     await street.until("oak-1", async (agent) => (await agent.status()).participation === "voter");
     assert.ok((await street.nextBlock()) > lost);
-    const [first, second] = await Promise.all(HOMES.map((name) => agentAt(street.path(name)).status()));
+    const first = await agentAt(street.path("oak-1")).status();
+    const second = await agentAt(street.path("oak-2")).status();
     assert.equal([first.ledger.head, first.participation], [second.ledger.head, "voter"]);
   }));
 

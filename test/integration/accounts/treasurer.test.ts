@@ -275,6 +275,24 @@ test("two gateways that cannot reach each other do not both book, and the browse
     assert.is(balanceOf(street, "dep4") - before, 80_000_000n);
   }));
 
+test("a treasurer that restarts before the block of a handover accepts no write that the block would discard", () =>
+  withTreasurers({}, async (deskOf, street) => {
+    const first = await deskOf("dep2");
+    const second = await deskOf("dep3");
+    await first.ok("street recipient 0002 --name Before");
+    await street.nextBlock();
+    await second.ok(`${TAKE_OVER} as grid-admin`);
+    street.street.cutPower("dep2");
+    await street.street.clock.advance(1_000);
+    street.street.hub.partition(["dep2"], ["dep1", "dep3", "dep4", "dep5", "dep6"]);
+    await street.street.restart("dep2");
+    await street.serve(first.data, "dep2");
+    assert.is((await first.run("street recipient 0002 --name After")).code, "TREASURER_OTHER");
+    street.street.hub.heal();
+    for (const _ of [1, 2]) await street.nextBlock();
+    assert.is(street.treasuries.of("dep2").handover.read(), null);
+  }));
+
 test("before protocol version 6, a second gateway is warned and not refused", () =>
   withTreasurers({ protocolVersion: 5 }, async (deskOf) => {
     for (const desk of [await deskOf("dep1"), await deskOf("dep2")]) {

@@ -16,6 +16,18 @@ export const FAULTS = {
   ],
   "review-hides-iban": [
     { file: "agent/cli/street/treasurer.ts", from: "    ...destinationLines(plan),\n", to: "" },
+    {
+      file: "agent/app/accounts/treasury/takeOver.ts",
+      from: "if (plan.unknownIbans.length > 0)",
+      to: "if (false)",
+    },
+  ],
+  "handover-is-forgotten": [
+    {
+      file: "agent/services/records/waitingHandover.ts",
+      from: "if (stored !== null) poolAgain(modules, stored);",
+      to: "",
+    },
   ],
   "handover-does-not-ask": [
     {
@@ -47,7 +59,11 @@ export const FAULTS = {
     { file: "agent/services/region/answerIntake.ts", from: "isOfOtherEpoch || ", to: "" },
   ],
   "restored-founder-votes": [
-    { file: "agent/app/backup/restoreHistory.ts", from: " && keepsSiteAccounts(directory)", to: "" },
+    {
+      file: "agent/services/network/neighbourSearch.ts",
+      from: "    this.#follow();\n",
+      to: "void this.continueAlone();",
+    },
   ],
 } as const satisfies Readonly<Record<string, readonly Patch[]>>;
 
@@ -82,11 +98,11 @@ const WHOLE_PRODUCT: Plugin = {
 };
 
 /** Passes a {@link runStreet} to `use` whose gateways and region have the faults. */
-export function withFaults<T>(
+export async function withFaults<T>(
   faults: readonly Fault[],
   use: (run: typeof runStreet) => Promise<T>,
 ): Promise<T> {
-  return withPlantedBug<{ runStreet: typeof runStreet }, Promise<T>>(
+  return await withPlantedBug<{ runStreet: typeof runStreet }, Promise<T>>(
     "test/rigs/administration/runStreet.ts",
     faults.flatMap((fault): readonly Patch[] => FAULTS[fault]),
     (planted) => use(planted.runStreet),

@@ -52,8 +52,7 @@ export function restoreScenario(setting: Setting): Scenario {
       { name: "admission", weight: 3, run: admit },
       { name: "confirmation of being alone", weight: 6, run: confirmAlone },
     ],
-    // A street of two needs a recovery after every restore.
-    incidents: INCIDENTS.map((row) => (row.name === "recovery" ? { ...row, weight: 3 } : row)),
+    incidents: INCIDENTS,
     observe: async () => checkOneHistory(setting),
     finish: () => checkCatchingUp(setting),
   };
@@ -95,20 +94,14 @@ async function restore({ street, gateway }: User, blocks: Uint8Array): Promise<T
     directory,
     {
       verify: street.memory.context.voters.verify,
-      createVoteJournal: async (_, key) => createJournals(disks, key),
+      createVoteJournal: async () => {},
       openStore: async () => memoryStore(disks.storeDisk),
       readExport: (path) => readExportItems(path, pieces()),
     },
     new AbortController().signal,
   );
+  loseVoteJournal(disks);
   return { labels: [], error: null };
-}
-
-/** Filling a real ledger counts as a start in both journals. Without that start, an agent assumes that it lost votes. */
-function createJournals(disks: StreetGateway, key: "new" | "restored"): void {
-  disks.voteDisk.starts = 1;
-  disks.outboxDisk.boot = key === "new" ? 1 : 0;
-  if (key === "restored") loseVoteJournal(disks);
 }
 
 function erase({ storeDisk, voteDisk, outboxDisk, transactionDisk }: StreetGateway): void {

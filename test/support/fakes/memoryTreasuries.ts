@@ -26,6 +26,7 @@ export class MemoryTreasuries {
     send: () => Promise<Uint8Array | null>,
   ) => Promise<Uint8Array | null> = (_, __, ___, send) => send();
   readonly #disks = new Map<string, Map<string, Uint8Array>>();
+  readonly #handovers = new Map<string, Uint8Array | null>();
   readonly #handlers = new Map<string, RequestHandler>();
   readonly #street: () => MemoryStreet;
 
@@ -41,6 +42,10 @@ export class MemoryTreasuries {
 
   of(name: string, peerId = name): Treasury {
     return {
+      handover: {
+        read: () => this.#handovers.get(name) ?? null,
+        keep: async (bytes) => void this.#handovers.set(name, bytes),
+      },
       hasWritten: () => this.directories.has(name) && hasKnownRevisions(this.directories.get(name)!),
       open: async () => {
         // Loading the code takes real time, which the fake clock does not see.

@@ -10,40 +10,40 @@ import { type Told, toldBy } from "../model.ts";
 import type { Operation, Setting, User } from "../operations.ts";
 import type { Scenario } from "../scenario.ts";
 import { AccountsModel } from "./accountsModel.ts";
+import { tryEveryRoute } from "./member.ts";
 import {
+  type AccountsUser,
   ADJUSTMENTS,
   adjust,
   CREDITED,
   createSepaFile,
   DEBITED,
-  type Desk,
   enterBankDetails,
   enterBillingDetails,
   issueBills,
   nameRecipient,
-} from "./desk.ts";
-import { tryEveryRoute } from "./member.ts";
+} from "./writes.ts";
 
-type Task = (desk: Desk) => Promise<Told | null>;
+type Task = (user: AccountsUser) => Promise<Told | null>;
 
 const LOSS_WARNING = /may be missing|are lost|are disregarded/;
 
 export function treasurerScenario(setting: Setting): Scenario {
   const accounts = new AccountsModel(setting.model);
-  const deskAt = (gateway: AdminGateway): Desk => ({
+  const userAt = (gateway: AdminGateway): AccountsUser => ({
     ...setting,
     gateway,
     ui: setting.uis.get(gateway.name) ?? null,
     accounts,
   });
   const at = (choose: (user: User) => Promise<AdminGateway>, task: Task) => async (user: User) =>
-    task(deskAt(await choose(user)));
+    task(userAt(await choose(user)));
   const mostlyAtTreasurer = (task: Task) => at(likelyTreasurer, task);
   const { admins } = setting.street;
   const first =
     (setting.draw.chance(0.5) ? admins.find(({ hasAdminKey }) => !hasAdminKey) : null) ?? admins[0];
   const handOver = (option: string): Operation["run"] => {
-    return async ({ gateway }) => (gateway.hasAdminKey ? takeOver(deskAt(gateway), option) : null);
+    return async ({ gateway }) => (gateway.hasAdminKey ? takeOver(userAt(gateway), option) : null);
   };
   return {
     setup: [at(async () => first, claim), ({ street }) => outageOfDay(street).then(() => null)],
@@ -53,8 +53,8 @@ export function treasurerScenario(setting: Setting): Scenario {
       { name: "bank details", weight: 2, run: mostlyAtTreasurer(enterBankDetails) },
       { name: "adjustment", weight: 6, run: mostlyAtTreasurer(adjust) },
       { name: "bills", weight: 4, run: mostlyAtTreasurer(issueBills) },
-      { name: "payouts", weight: 4, run: mostlyAtTreasurer((desk) => createSepaFile(desk, "payout")) },
-      { name: "direct debits", weight: 2, run: mostlyAtTreasurer((desk) => createSepaFile(desk, "debit")) },
+      { name: "payouts", weight: 4, run: mostlyAtTreasurer((user) => createSepaFile(user, "payout")) },
+      { name: "direct debits", weight: 2, run: mostlyAtTreasurer((user) => createSepaFile(user, "debit")) },
       { name: "take-over", weight: 8, run: handOver("") },
       { name: "take-over that accepts a loss", weight: 1, run: handOver(" --accept-loss") },
       { name: "take-over that keeps its own files", weight: 1, run: handOver(" --keep-own") },
@@ -73,19 +73,19 @@ export function treasurerScenario(setting: Setting): Scenario {
       { name: "outage of a day", weight: 8, run: outageOfDay },
     ],
     observe: async () => {
-      for (const gateway of runningIn(setting)) await readOwnBills(deskAt(gateway));
+      for (const gateway of runningIn(setting)) await readOwnBills(userAt(gateway));
     },
     readReports: async () => {
-      for (const gateway of runningIn(setting)) await readAccounts(deskAt(gateway));
+      for (const gateway of runningIn(setting)) await readAccounts(userAt(gateway));
     },
   };
 }
 
 /** Makes a gateway the treasurer's without the GridAdmin, by entering all that bills and SEPA files need. */
-async function claim(desk: Desk): Promise<Told | null> {
-  const told = [await enterBillingDetails(desk)];
-  for (const account of [...CREDITED, DEBITED]) told.push(await enterBankDetails(desk, account));
-  for (const account of ["0001", DEBITED, "0004"]) told.push(await adjust(desk, account));
+async function claim(user: AccountsUser): Promise<Told | null> {
+  const told = [await enterBillingDetails(user)];
+  for (const account of [...CREDITED, DEBITED]) told.push(await enterBankDetails(user, account));
+  for (const account of ["0001", DEBITED, "0004"]) told.push(await adjust(user, account));
   return told.find((one) => one?.error) ?? null;
 }
 
@@ -96,9 +96,13 @@ async function likelyTreasurer({ street, gateway, draw }: User): Promise<AdminGa
   return named !== undefined && draw.chance(0.9) ? named : gateway;
 }
 
-async function takeOver({ street, gateway, accounts, tell }: Desk, option: string): Promise<Told | null> {
+/** The GridAdmin accepts every IBAN for which the command asks. */
+async function takeOver(user: AccountsUser, option: string): Promise<Told | null> {
+  const { street, gateway, accounts, tell } = user;
   const { self } = await gateway.api.treasurer();
   const run = await gateway.sign(`street treasurer take-over${option}`);
+  const unknownIbans = run.error.includes("TREASURER_PAYEE_UNKNOWN") ? run.error.match(/DE\d{20}/g) : null;
+  if (unknownIbans !== null) return takeOver(user, `${option} --accept-iban ${unknownIbans.join(" ")}`);
   const review = run.out.replaceAll(/\s+/g, " ");
   if (review.includes("already the treasurer's")) return null;
   if (!review.includes("This gateway, dep")) return toldBy(run);
@@ -107,7 +111,7 @@ async function takeOver({ street, gateway, accounts, tell }: Desk, option: strin
     former !== null &&
     street.running.has(former) &&
     street.memory.hub.isOpen(identityNamed(gateway.name).peerId, identityNamed(former).peerId);
-  const mayLose = LOSS_WARNING.test(review) && (option !== "" || !isReachable);
+  const mayLose = LOSS_WARNING.test(review) && (/--accept-loss|--keep-own/.test(option) || !isReachable);
   // The review also prints the IBAN that a changed one replaces, to which the GridAdmin does not agree.
   const ibans = [...review.matchAll(/IBAN: (DE\d{20})/g)].flatMap(([, iban]) => iban ?? []);
   accounts.noteHandover({ gateway: gateway.name, former, ibans, mayLose });
@@ -119,7 +123,7 @@ async function takeOver({ street, gateway, accounts, tell }: Desk, option: strin
 }
 
 /** Reads what the page Money shows: the transfer for all open bills, and the payment code on each bill. */
-async function readOwnBills({ street, gateway, accounts, tell }: Desk): Promise<void> {
+async function readOwnBills({ street, gateway, accounts, tell }: AccountsUser): Promise<void> {
   const place = {
     dataDirectory: gateway.directory,
     standing: await gateway.api.treasurer(),
@@ -140,7 +144,7 @@ async function readOwnBills({ street, gateway, accounts, tell }: Desk): Promise<
 }
 
 /** Looks for every acknowledged write, if the gateway is up to date and says that it is the treasurer's. */
-async function readAccounts({ street, gateway, accounts, tell }: Desk): Promise<void> {
+async function readAccounts({ street, gateway, accounts, tell }: AccountsUser): Promise<void> {
   const { self, treasurer, isHandoverWaiting, ledger } = await gateway.api.treasurer();
   const isNewest =
     street.memory.gateway(gateway.name).storeDisk.blocks.length === street.longestChain().blocks.length;

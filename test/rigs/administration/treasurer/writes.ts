@@ -10,7 +10,7 @@ import type { User } from "../operations.ts";
 import type { AccountsModel, Entry } from "./accountsModel.ts";
 
 /** A user, with the model of the accounts. */
-export type Desk = User & { readonly accounts: AccountsModel };
+export type AccountsUser = User & { readonly accounts: AccountsModel };
 
 /** These accounts get only credits and the others only charges, so that the amount of every order is known. */
 export const CREDITED = ["0001", "0003"];
@@ -21,7 +21,12 @@ export const ACCOUNTS = [...CREDITED, DEBITED, "0004"];
 export const ADJUSTMENTS = "adjustments";
 const CUT_OFF = /cannot\s+see\s+a\s+recent\s+handover/;
 
-export async function enterBillingDetails({ gateway, ui, draw, accounts }: Desk): Promise<Told | null> {
+export async function enterBillingDetails({
+  gateway,
+  ui,
+  draw,
+  accounts,
+}: AccountsUser): Promise<Told | null> {
   if (ui === null) return null;
   const iban = newIban(draw);
   const { details, code } = await ui.manager.job("state", {});
@@ -31,36 +36,39 @@ export async function enterBillingDetails({ gateway, ui, draw, accounts }: Desk)
   return { labels: [], error };
 }
 
-export function nameRecipient(desk: Desk, account = anyAccount(desk)): Promise<Told> {
+export function nameRecipient(user: AccountsUser, account = anyAccount(user)): Promise<Told> {
   const read = `street recipient ${account}`;
-  const text = `Name-${desk.draw.unused()}-x`;
-  return write(desk, `${read} --name ${text}`, () => [[`the name of ${account}`, { read, text }]]);
+  const text = `Name-${user.draw.unused()}-x`;
+  return write(user, `${read} --name ${text}`, () => [[`the name of ${account}`, { read, text }]]);
 }
 
-export function enterBankDetails(desk: Desk, account = desk.draw.one([...CREDITED, DEBITED])): Promise<Told> {
+export function enterBankDetails(
+  user: AccountsUser,
+  account = user.draw.one([...CREDITED, DEBITED]),
+): Promise<Told> {
   const read = `sepa details ${account}`;
-  const text = `Holder-${desk.draw.unused()}-x`;
+  const text = `Holder-${user.draw.unused()}-x`;
   const mandate = account === DEBITED ? ` --mandate-id M-${text} --mandate-date 2025-01-01` : "";
-  return write(desk, `${read} --iban ${newIban(desk.draw)} --holder ${text}${mandate}`, () => [
+  return write(user, `${read} --iban ${newIban(user.draw)} --holder ${text}${mandate}`, () => [
     [`the bank details of ${account}`, { read, text }],
   ]);
 }
 
-export async function adjust(desk: Desk, account = anyAccount(desk)): Promise<Told> {
-  const amount = desk.draw.unused();
+export async function adjust(user: AccountsUser, account = anyAccount(user)): Promise<Told> {
+  const amount = user.draw.unused();
   const isCredit = CREDITED.includes(account);
   const text = `Reason-${amount}-x`;
   const line = `books adjust ${account} --${isCredit ? "credit" : "charge"} ${amount} --text ${text} --yes`;
-  const told = await write(desk, line, () => [[`adjustment ${amount}`, { read: ADJUSTMENTS, text }]]);
-  if (told.error === null) desk.accounts.noteDue(isCredit ? "payout" : "debit", account, 100 * amount);
+  const told = await write(user, line, () => [[`adjustment ${amount}`, { read: ADJUSTMENTS, text }]]);
+  if (told.error === null) user.accounts.noteDue(isCredit ? "payout" : "debit", account, 100 * amount);
   return told;
 }
 
 /** Bills yesterday, with all adjustments that wait. */
-export function issueBills(desk: Desk): Promise<Told> {
-  const nowMs = desk.street.memory.clock.nowMs();
+export function issueBills(user: AccountsUser): Promise<Told> {
+  const nowMs = user.street.memory.clock.nowMs();
   const days = `--from ${dayAt(nowMs - DAY_MS)} --to ${dayAt(nowMs)}`;
-  return write(desk, `bill --all ${days} --yes --out ${desk.street.newPath()}`, (run) =>
+  return write(user, `bill --all ${days} --yes --out ${user.street.newPath()}`, (run) =>
     (run.json() as BillsView).bills
       .filter(({ standing }) => standing === "new")
       .map(({ bill }) => [
@@ -70,19 +78,19 @@ export function issueBills(desk: Desk): Promise<Told> {
   );
 }
 
-export function createSepaFile(desk: Desk, kind: SepaBatch["kind"]): Promise<Told> {
-  return write(desk, `sepa ${kind}s --out ${desk.street.newPath()}`, (run) => {
+export function createSepaFile(user: AccountsUser, kind: SepaBatch["kind"]): Promise<Told> {
+  return write(user, `sepa ${kind}s --out ${user.street.newPath()}`, (run) => {
     const { batch, warnings } = run.json() as SepaPlanView;
     if (batch === null) return [];
     const isWarned = CUT_OFF.test(run.error) || warnings.some((one) => one.includes("were taken over"));
-    desk.tell(`SEPA file: ${kind}${isWarned ? ", with a warning" : ""}`, `${batch.number}`);
-    if (!isWarned) desk.accounts.checkOrders(desk.gateway.name, batch);
+    user.tell(`SEPA file: ${kind}${isWarned ? ", with a warning" : ""}`, `${batch.number}`);
+    if (!isWarned) user.accounts.checkOrders(user.gateway.name, batch);
     return [[`SEPA file ${batch.id}`, { read: "sepa files", text: batch.id }]];
   });
 }
 
 async function write(
-  { gateway, accounts }: Desk,
+  { gateway, accounts }: AccountsUser,
   line: string,
   entriesOf: (run: CliRun) => readonly (readonly [key: string, Entry])[],
 ): Promise<Told> {
@@ -93,7 +101,7 @@ async function write(
   return toldBy(run);
 }
 
-function anyAccount({ draw }: Desk): string {
+function anyAccount({ draw }: AccountsUser): string {
   return draw.one(ACCOUNTS) ?? DEBITED;
 }
 
