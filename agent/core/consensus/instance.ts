@@ -27,7 +27,7 @@ import { NO_ITEMS } from "./item.ts";
 import { validatePreparedClaim } from "./justification.ts";
 import { type Message, senderOf } from "./message.ts";
 import { onBuilt, onProposal, onValidated, refusalOfProposal, requestValidation } from "./proposal.ts";
-import { onBegin, onLacking, onRoundChange, onTimeout, tryTakeOffice } from "./roundChange.ts";
+import { enterRound, onBegin, onLacking, onRoundChange, onTimeout, tryTakeOffice } from "./roundChange.ts";
 import { emit, rememberBody, type Step, update } from "./step.ts";
 import { emptyKeeper, type KeptVote, keepVote } from "./voteKeeper.ts";
 
@@ -95,6 +95,9 @@ function perform(step: Step, input: InstanceInput): void {
       break;
     case "timeout":
       onTimeout(step, input.round);
+      break;
+    case "skip":
+      if (step.state.round < input.round) enterRound(step, input.round, "jump", "after a restore");
       break;
     case "body":
       onBody(step, input.blockHash, input.body);

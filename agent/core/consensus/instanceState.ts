@@ -78,6 +78,8 @@ export type InstanceInput =
   | { readonly kind: "lacking"; readonly round: Round; readonly items: readonly Item[] }
   /** The timer of a round expired. */
   | { readonly kind: "timeout"; readonly round: Round }
+  /** This gateway may have cast votes below this round, and has forgotten them. */
+  | { readonly kind: "skip"; readonly round: Round }
   /** The result of `need-body`. */
   | { readonly kind: "body"; readonly blockHash: Hash; readonly body: Uint8Array };
 

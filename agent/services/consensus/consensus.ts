@@ -258,6 +258,8 @@ export class ConsensusService {
 
   async #signAndSend({ message, rest }: Output<"sign-and-send">): Promise<void> {
     const { ownVotes, publish } = this.#modules;
+    const round = ownVotes.firstSafeRound(message.height);
+    if (message.round < round) return this.#enqueue(message.height, { kind: "skip", round });
     const signed = this.#isVoter ? await ownVotes.once(message, rest) : null;
     if (signed === null || !this.#isVoter) return;
     publish(signed);

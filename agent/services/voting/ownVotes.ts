@@ -5,8 +5,9 @@
 import type { VoterId } from "../../core/consensus/candidates.ts";
 import { type Message, signBytesOf, type UnsignedMessage } from "../../core/consensus/message.ts";
 import { type CommitBasis, checkOwnVote, isForeignVote, type OwnVote } from "../../core/consensus/ownVote.ts";
+import { firstSafeRound } from "../../core/consensus/streetOfTwo.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import type { Height } from "../../core/units.ts";
+import type { Height, Round } from "../../core/units.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { VoteJournal } from "../../ports/voteJournal.ts";
 import { ServiceError } from "../base/serviceError.ts";
@@ -34,6 +35,8 @@ export type OwnVotes = {
    *   `VOTE_NOT_DURABLE`
    */
   readonly once: (vote: UnsignedMessage, basis: CommitBasis | null) => Promise<Message | null>;
+  /** Returns the lowest round of a height in which this gateway may sign. */
+  readonly firstSafeRound: (height: Height) => Round;
   /** Returns the number of votes signed since the agent started. */
   readonly cast: () => number;
   /**
@@ -45,13 +48,17 @@ export type OwnVotes = {
 
 /** Creates the vote signer. The journal supplies the votes of earlier runs. */
 export function ownVotes(modules: OwnVotesModules): OwnVotes {
-  const { journal } = modules;
+  const { journal, electorsAt } = modules;
   let cast = 0;
+  const firstSafe = (height: Height) =>
+    firstSafeRound(height, journal.votes(), journal.returnedAt(), () => electorsAt(height).length);
   return {
+    firstSafeRound: firstSafe,
     at: (height) => journal.votes().filter(({ message }) => message.height === height),
     once: (vote, basis) => signOnce({ ...modules, onSigned: () => cast++ }, vote, basis),
     cast: () => cast,
-    isForeign: (message) => isForeignVote(journal.votes(), message),
+    isForeign: (message) =>
+      message.round >= firstSafe(message.height) && isForeignVote(journal.votes(), message),
   };
 }
 

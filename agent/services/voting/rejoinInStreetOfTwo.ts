@@ -6,6 +6,7 @@
 import { type Message, signBytesOf } from "../../core/consensus/message.ts";
 import { roundChangeAfterAmnesia } from "../../core/consensus/streetOfTwo.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { height } from "../../core/units.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { ConsensusService } from "../consensus/consensus.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
@@ -14,7 +15,7 @@ import type { VotingRight } from "./votingRight.ts";
 export type StreetOfTwoModules = {
   readonly context: LedgerContext;
   readonly signer: Signer;
-  readonly ledger: Pick<LedgerService, "state" | "next">;
+  readonly ledger: Pick<LedgerService, "state" | "next" | "contextAt">;
   readonly votingRight: Pick<VotingRight, "isAmnesiac" | "isVoter" | "blockers" | "regain">;
   readonly consensus: Pick<ConsensusService, "instance" | "adopt">;
   readonly publish: (message: Message) => void;
@@ -36,7 +37,8 @@ async function rejoin(modules: StreetOfTwoModules, peerId: string): Promise<void
   const isOnlyBlocker = votingRight.isAmnesiac && votingRight.blockers().length === 1;
   if (other === undefined || !isOnlyBlocker) return;
   const { instance } = consensus;
-  const vote = roundChangeAfterAmnesia(instance, other.id);
+  const above = ledger.contextAt(height(instance.config.height + 1)).voters.voters.map(({ id }) => id);
+  const vote = roundChangeAfterAmnesia(instance, other.id, above);
   if (vote === null) return;
   const { chainId, epoch } = context.voters;
   const message = { ...vote, signature: await signer.sign(signBytesOf(vote, chainId, epoch)) };

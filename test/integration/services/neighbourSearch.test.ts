@@ -87,6 +87,15 @@ test("the proof of a neighbour outlasts a restart before the first block has arr
   await street.stop();
 });
 
+test("a caller that the membership history does not name proves no neighbour", async () => {
+  const { street, dep1 } = await streetOf(1);
+  await restore(street, "small");
+  const stranger = { ...(await laterNeighbour(street)), peerId: "stranger" };
+  await Promise.all([dep1.handler?.meet(stranger), street.pass(1, {})]);
+  assert.equal([dep1.noted, await continueAlone(street)], [null, "accept"]);
+  await street.stop();
+});
+
 test("a gateway whose genesis names a recovery does not continue alone below it", () =>
   withTemporaryDirectory(async (directory) => {
     const { street } = await streetOf(1);
