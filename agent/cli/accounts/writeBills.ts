@@ -22,8 +22,8 @@ import { type Display, withProgress } from "../shared/terminal/progress.ts";
 
 /** Only the owner may read the files, because they contain personal data. */
 const PRIVATE = { file: 0o600, directory: 0o700 } as const;
-/** Enough to recognise an export. */
-const HEAD_BYTES = 64;
+/** Enough to recognise an export, including a report by its stylesheet. */
+const HEAD_BYTES = 32_768;
 
 /**
  * Writes each bill as PDF, HTML and JSON, and the files that cover all of them. Returns warnings for the user.

@@ -10,6 +10,7 @@ import { planPayment } from "../../app/accounts/payments/planPayment.ts";
 import { operatorReport } from "../../app/community/checkOperator.ts";
 import { planMembers, storedMembers } from "../../app/community/planMembers.ts";
 import { planOperatorImport } from "../../app/community/planOperatorImport.ts";
+import { REPORT_START } from "../../app/estimate/report/reportStyle.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import type { Progress } from "../../app/ledger/source.ts";
 import { loadOperatorFile } from "../../app/operator/read/readOperatorFile.ts";
@@ -139,7 +140,7 @@ async function writeReport(
 ): Promise<void> {
   if (check === null) return warn(session, [`${path} is not written, because the files are not checked`]);
   const content = operatorReport(session.accounting.community, check);
-  await writeExport(path, content, /^<!doctype html>/);
+  await writeExport(path, content, REPORT_START);
   printLines(session, [`wrote the report to ${path}`]);
 }
 

@@ -5,10 +5,12 @@ import { appendFile, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { BILL_STYLE } from "../../../agent/app/accounts/bills/billStyle.ts";
 import { planPayment } from "../../../agent/app/accounts/payments/planPayment.ts";
 import { openCommunity } from "../../../agent/app/community/community.ts";
 import { communityAccounting } from "../../../agent/app/community/communityAccounting.ts";
 import { planOperatorImport } from "../../../agent/app/community/planOperatorImport.ts";
+import { REPORT_START } from "../../../agent/app/estimate/report/reportStyle.ts";
 import {
   ANNA_IN,
   ANNA_OUT,
@@ -178,6 +180,9 @@ test("provisional values and unequal purchases and sales are billed only if acce
       [["2026-05-02", 1_402, 0.28032]],
     );
     assert.match(await readFile(join(data, "../check.html"), "utf8"), "0001 Anna Example");
+    const report = await readFile(join(data, "../check.html"), "utf8");
+    const aBill = `${report.split("<style>")[0]}<style>${BILL_STYLE}</style>`;
+    assert.equal([REPORT_START.test(report.slice(0, 32_768)), REPORT_START.test(aBill)], [true, false]);
     refusal(
       await bill(...DAYS, "--accept", "provisional"),
       "COMMUNITY_DOUBTFUL",

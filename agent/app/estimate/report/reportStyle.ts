@@ -1,6 +1,9 @@
 /** The stylesheet of the reports. It extends that of a bill, so that all documents look alike. */
 import { BILL_STYLE } from "../../accounts/bills/billStyle.ts";
 
+/** Matches the beginning of a report, and not that of a bill. */
+export const REPORT_START = /^<!doctype html>.*\n\.tiles \{/s;
+
 export const REPORT_STYLE = `${BILL_STYLE}
 article { max-width: 60em; overflow-wrap: anywhere; }
 h1 { margin: 0.15em 0 0.3em; font-size: 1.7em; text-wrap: balance; }
