@@ -163,9 +163,9 @@ function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[
     plan.discards &&
       `The former treasurer's ${plan.discards.lastBill} bills and ${plan.discards.lastSepaFile} SEPA files are disregarded, so their numbers and orders can be repeated.`,
     plan.isFromUnconfirmed &&
-      "WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. If it claimed the accounts by mistake, use --keep-own instead.",
+      `WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. It has also entered ${plan.destinations.adjustments} adjustments and the IBANs of ${plan.destinations.accountIbans} accounts, which decide the payouts. If it claimed the accounts by mistake, use --keep-own instead.`,
     plan.keepsSettings &&
-      "This gateway keeps its own bill.yaml, because that of the former treasurer has another IBAN. Add --accept-iban to take that one.",
+      "This gateway keeps its own bill.yaml, because that of the former treasurer is invalid or has another IBAN. To take another IBAN, add --accept-iban.",
     ...destinationLines(plan),
     ...unprotectedLines(plan.unprotected),
   ].flatMap((line) => line || []);

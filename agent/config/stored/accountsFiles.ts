@@ -20,6 +20,8 @@ export const UNRECONCILED_FILE = `${ACCOUNTS_DIRECTORY}/unreconciled`;
 export const CONFIRMATION_FILE = `${ACCOUNTS_DIRECTORY}/confirmation`;
 /** Holds the number of SEPA files that a handover brought, if the former treasurer may have had more. */
 export const UNCHECKED_HANDOVER_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-handover`;
+/** Holds the number of SEPA files that came from an unconfirmed treasurer, and so vouch for no IBAN. */
+export const UNCHECKED_IBANS_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-ibans`;
 /** Holds the number of SEPA files that a restore brought. A street removes it once a current ledger confirms them. */
 export const RESTORED_FILE = "restored";
 /** The encrypted copy of the street's accounts, on the treasurer's gateway and on its holders. */

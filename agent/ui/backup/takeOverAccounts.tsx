@@ -56,7 +56,8 @@ function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmatio
   const submit = async () => {
     const key = await adminKeyOf(adminKey.value);
     if (key === null) return { text: texts.keys.keyMissing };
-    const acceptedIbans = isChecked ? review?.unknownIbans : [];
+    if (review?.isFromUnconfirmed && !isChecked) return { text: t.isTrustedMissing };
+    const acceptedIbans = review?.unknownIbans;
     setChecked(false);
     if (review !== null) {
       const { fault } = await send(ROUTE, { accounts, digest: review.digest, acceptedIbans, ...key });
@@ -75,12 +76,8 @@ function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmatio
     <Form onSubmit={submit}>
       <AdminKeyFields adminKey={adminKey} fileId="key-file" id="key-passphrase" />
       {review && <Review {...review} />}
-      {review !== null && review.unknownIbans.length > 0 && (
-        <Checkbox
-          label={t.isChecked(review.unknownIbans.join(", "))}
-          isChecked={isChecked}
-          onChange={setChecked}
-        />
+      {review?.isFromUnconfirmed && (
+        <Checkbox label={consentText(review)} isChecked={isChecked} onChange={setChecked} />
       )}
       <FormFault />
       <p class="buttons">
@@ -89,6 +86,10 @@ function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmatio
       {!isConfirmation && <Choices chosen={accounts} onChoose={choose} />}
     </Form>
   );
+}
+
+function consentText({ unknownIbans }: TakeOverReview): string {
+  return unknownIbans.length > 0 ? t.isChecked(unknownIbans.join(", ")) : t.isTrusted;
 }
 
 function Choices({ chosen, onChoose }: { readonly chosen: Choice; onChoose(choice: Choice): void }): VNode {
@@ -106,6 +107,7 @@ function Choices({ chosen, onChoose }: { readonly chosen: Choice; onChoose(choic
 
 function Review(review: TakeOverReview): VNode {
   const { installsCopy, has, last, mayLackChanges, unprotected, discards, isFromUnconfirmed } = review;
+  const { adjustments, accountIbans } = review.destinations;
   return (
     <Notice title={t.review} text={t.has(installsCopy, has.lastBill, has.lastSepaFile)}>
       {last.lastBill > has.lastBill && <p class="warning">{t.lostBills(has.lastBill + 1, last.lastBill)}</p>}
@@ -114,7 +116,7 @@ function Review(review: TakeOverReview): VNode {
       )}
       {mayLackChanges && <p class="warning">{t.mayLackChanges}</p>}
       {discards && <p class="warning">{t.discards(discards.lastBill, discards.lastSepaFile)}</p>}
-      {isFromUnconfirmed && <p class="warning">{t.fromUnconfirmed}</p>}
+      {isFromUnconfirmed && <p class="warning">{t.fromUnconfirmed(adjustments, accountIbans)}</p>}
       {review.keepsSettings && <p class="warning">{t.keepsSettings}</p>}
       <Destinations {...review} />
       {unprotected.length > 0 && <p class="warning">{t.unprotected(unprotected.join(", "))}</p>}

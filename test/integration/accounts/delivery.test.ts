@@ -342,6 +342,41 @@ test("a member's IBAN is taken over only if the GridAdmin names it, and correcte
     assert.not.match((await admin.ok(latest())).out, /outdated/);
   }));
 
+test("a member's adjustments and IBANs are named in the review, and its own SEPA files vouch for none", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const admin = await deskOf("dep1");
+    const member = await deskOf("dep3");
+    const payouts = async (at: Desk) => (await at.ok(`sepa payouts --out ${at.newPath()}`)).out;
+    await member.ok(`sepa details 0003 --iban ${FALSE_IBAN} --holder Member`);
+    await member.ok("books adjust 0003 --credit 100 --text First --yes");
+    await member.bill(30);
+    await payouts(member);
+    await deliver(street);
+    await member.ok("books adjust 0003 --credit 240 --text Second --yes");
+    await deliver(street);
+    const review = (await admin.ok(`${TAKE_OVER} as grid-admin`)).out.replaceAll(/\s+/g, " ");
+    assert.match(review, "2 adjustments and the IBANs of 1 accounts");
+    await deliver(street);
+    await admin.bill(31);
+    assert.match(await payouts(admin), "the IBAN of account 0003 is new");
+  }));
+
+test("a member's invalid settings are not installed, and its IBAN with an adjustment is refused", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const admin = await deskOf("dep1");
+    const member = await deskOf("dep3");
+    const settings = await readFile(join(admin.data, "bill.yaml"), "utf8");
+    await writeFile(join(member.data, "bill.yaml"), `issuer: Street\niban: ${FALSE_IBAN}\n`);
+    await member.ok("books adjust 0003 --credit 240 --text Credit --yes");
+    await deliver(street);
+    assert.is((await admin.run(`${TAKE_OVER} as grid-admin`)).code, "TREASURER_PAYEE_UNKNOWN");
+    await writeFile(join(member.data, "bill.yaml"), `iban: ${FALSE_IBAN}\nunknown: 1\n`);
+    await deliver(street);
+    await deliver(street);
+    await admin.ok(`${TAKE_OVER} as grid-admin`);
+    assert.is(await readFile(join(admin.data, "bill.yaml"), "utf8"), settings);
+  }));
+
 test("a damaged file of the mail server does not prevent a handover", () =>
   withDelivery({}, async (deskOf, street) => {
     const first = await deskOf("dep1");
@@ -433,6 +468,17 @@ test("a handover waits for the last changes, or says before the first order that
     await first.bill(30);
     await first.ok("street recipient 0002 --name Latest");
     assert.is((await second.run(`${TAKE_OVER} as grid-admin`)).code, "TREASURER_UNRECORDED");
+    await deliver(street);
+    let questions = 0;
+    const writingDuringReview = (socket: string) => ({
+      ...agentClient(socket),
+      copyHolders: async () => {
+        if (++questions === 2) await first.ok("street recipient 0003 --name During");
+        return agentClient(socket).copyHolders();
+      },
+    });
+    const overtaken = await second.run(`${TAKE_OVER} as grid-admin`, { agentClient: writingDuringReview });
+    assert.equal([overtaken.code, /takes over/.test(overtaken.out)], ["TREASURER_UNRECORDED", true]);
     await deliver(street);
     assert.not.match((await second.ok(`${TAKE_OVER} as grid-admin`)).out, /may be missing|not confirmed/);
     await deliver(street);

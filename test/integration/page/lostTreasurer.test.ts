@@ -214,6 +214,7 @@ test("the web UI takes over an unconfirmed treasurer's IBAN only if the request 
       assert.equal([unbilled.keepsSettings, unbilled.destinations.iban], [true, "DE89370400440532013000"]);
       await member.bill(30);
       await street.nextBlock();
+      assert.is((await takeOver({ digest: unbilled.digest }))?.code, "PAGE_REVIEW_OUTDATED");
       const { digest, unknownIbans } = await takeOver({});
       assert.is((await takeOver({ digest }))?.code, "TREASURER_PAYEE_UNKNOWN");
       assert.equal(unknownIbans, [iban]);

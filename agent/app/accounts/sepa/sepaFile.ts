@@ -3,7 +3,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type { SepaBatch, SepaPlanView } from "../../../api/printed/sepa.ts";
-import { RESTORED_FILE, UNCHECKED_HANDOVER_FILE } from "../../../config/stored/accountsFiles.ts";
+import {
+  RESTORED_FILE,
+  UNCHECKED_HANDOVER_FILE,
+  UNCHECKED_IBANS_FILE,
+} from "../../../config/stored/accountsFiles.ts";
 import { readBankChanges } from "../../../config/stored/bankChangesFile.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { DAY_MS } from "../../../core/units.ts";
@@ -20,7 +24,7 @@ import { cancelBatch, readBatches, saveBatch } from "./batchFiles.ts";
 import { planSepa, type SepaPlan, type SepaRequest } from "./planSepa.ts";
 import { sepaXml } from "./sepaXml.ts";
 
-const MAX_RESTORED_BYTES = 16;
+const MAX_COUNT_BYTES = 16;
 /** An IBAN is marked in an account's first order if it was entered within two monthly runs. */
 const RECENT_MS = 60 * DAY_MS;
 const AFTER_RESTORE = "these accounts come from a backup, and lack any SEPA file that was created after it";
@@ -113,15 +117,19 @@ async function changedIbans(
   earlier: readonly SepaBatch[],
 ): Promise<SepaFilePlan["changedIbans"]> {
   const changes = (await readBankChanges(dataDirectory)).filter((one) => one.isNewIban);
+  const unchecked = await storedCount(join(dataDirectory, UNCHECKED_IBANS_FILE));
   const lastUsed = new Map(
-    earlier.flatMap(({ orders }) =>
-      orders.flatMap((one) => (one.isCancelled ? [] : [[one.account, one.party.iban] as const])),
-    ),
+    earlier
+      .filter(({ number }) => number > (unchecked ?? 0))
+      .flatMap(({ orders }) =>
+        orders.flatMap((one) => (one.isCancelled ? [] : [[one.account, one.party.iban] as const])),
+      ),
   );
   return (batch?.orders ?? []).flatMap(({ account, party }) => {
     const change = changes.findLast((one) => one.account === account);
     const last = lastUsed.get(account);
-    const isNew = last === undefined ? change && nowMs() - change.atMs < RECENT_MS : last !== party.iban;
+    const isRecent = unchecked !== null || (change && nowMs() - change.atMs < RECENT_MS);
+    const isNew = last === undefined ? isRecent : last !== party.iban;
     return isNew ? { account, day: dateAt(new LocalTime(settings.timeZone), change?.atMs ?? nowMs()) } : [];
   });
 }
@@ -136,7 +144,11 @@ async function mayRepeatLostOrders(
   batches: readonly SepaBatch[],
 ): Promise<boolean> {
   const path = join(dataDirectory, kind === "street" ? UNCHECKED_HANDOVER_FILE : RESTORED_FILE);
-  if (!existsSync(path)) return false;
-  const restored = Number(Buffer.from(await readInputFile(path, MAX_RESTORED_BYTES)).toString());
-  return !batches.some((one) => one.kind === batch.kind && one.number > restored);
+  const restored = await storedCount(path);
+  return restored !== null && !batches.some((one) => one.kind === batch.kind && one.number > restored);
+}
+
+/** Reads a file that holds a number of SEPA files. Returns null if it is missing. */
+async function storedCount(path: string): Promise<number | null> {
+  return existsSync(path) ? Number(Buffer.from(await readInputFile(path, MAX_COUNT_BYTES)).toString()) : null;
 }

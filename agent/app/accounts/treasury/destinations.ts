@@ -1,6 +1,8 @@
 /** Reads where a street's accounts send money and bills, for the GridAdmin's review. */
 
 import { readBillSettings } from "../../../config/policy/billSettings.ts";
+import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
+import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { readIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
 import { readMailServer } from "../../../config/stored/mailFiles.ts";
 import { ConfigError } from "../../../input/configError.ts";
@@ -15,6 +17,11 @@ import type { StoredAccounts } from "./storedAccounts.ts";
 export type Destinations = Readonly<Record<"payee" | "iban" | "mailServer", string>> & {
   /** Any other IBANs on the households' newest bills, to which they are asked to pay. */
   readonly billedIbans: readonly string[];
+  /** The number of accounts with an IBAN of their own, which payouts and debits use. */
+  readonly accountIbans: number;
+  readonly adjustments: number;
+  /** True if `bill.yaml` cannot be read, so that its IBAN is unknown. */
+  readonly areSettingsInvalid: boolean;
 };
 
 /** @throws FileError */
@@ -33,9 +40,12 @@ export async function destinationsOf(
   }
   return {
     ...payee,
-    // A damaged file sends no mail, and must not keep a deputy from taking it over to replace it.
+    // A damaged file sends neither mail nor money, and must not keep a deputy from taking it over to replace it.
     mailServer: (await readMailServer(directory).catch(() => null))?.host ?? "",
     billedIbans: [...billedIbans],
+    accountIbans: Object.values(await readBankDetails(directory).catch(() => ({}))).filter((one) => one?.iban)
+      .length,
+    adjustments: (await readAdjustments(directory).catch(() => [])).length,
   };
 }
 
@@ -43,12 +53,12 @@ export async function destinationsOf(
 function payeeIn(
   directory: string,
   { modules, state }: StreetAccounts,
-): Pick<Destinations, "payee" | "iban"> {
+): Pick<Destinations, "payee" | "iban" | "areSettingsInvalid"> {
   try {
     const settings = readBillSettings(directory, modules.env, tariffInForce(state));
-    return { payee: accountHolderOf(settings), iban: settings.iban ?? "" };
+    return { payee: accountHolderOf(settings), iban: settings.iban ?? "", areSettingsInvalid: false };
   } catch (error) {
-    if (error instanceof ConfigError) return { payee: "", iban: "" };
+    if (error instanceof ConfigError) return { payee: "", iban: "", areSettingsInvalid: true };
     throw error;
   }
 }

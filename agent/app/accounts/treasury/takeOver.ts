@@ -5,13 +5,17 @@
  */
 
 import { existsSync } from "node:fs";
-import { readFile, rename, rm } from "node:fs/promises";
+import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { LocalApi } from "../../../api/endpoints.ts";
 import type { TransactionView } from "../../../api/governance.ts";
 import type { TreasurerView } from "../../../api/treasurer.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
-import { UNCHECKED_HANDOVER_FILE, UNRECONCILED_FILE } from "../../../config/stored/accountsFiles.ts";
+import {
+  UNCHECKED_HANDOVER_FILE,
+  UNCHECKED_IBANS_FILE,
+  UNRECONCILED_FILE,
+} from "../../../config/stored/accountsFiles.ts";
 import { skipBillNumbers } from "../../../config/stored/issuedBillsFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
@@ -22,7 +26,6 @@ import {
   replaceDurably,
   syncDirectory,
 } from "../../../files/durableFile.ts";
-import { compactIdentifier } from "../../../input/bankIdentifiers.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import type { RecordPacking } from "../../../ports/records.ts";
 import type { Identity } from "../../../ports/signer.ts";
@@ -31,6 +34,7 @@ import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { submitPlanned } from "../street/submitPlanned.ts";
 import { asTreasurer, storedAccountsOf } from "../street/treasurer.ts";
 import { TreasuryError } from "../street/treasuryError.ts";
+import { checkPayee, type PayeeCheck } from "./checkPayee.ts";
 import { confirmTreasurer, hasConfirmation } from "./confirmTreasurer.ts";
 import { unpackCopy } from "./copy.ts";
 import { type Destinations, destinationsOf } from "./destinations.ts";
@@ -54,7 +58,7 @@ export type TakeOverOrder = {
   readonly confirm: (plan: TakeOverPlan) => Promise<void>;
 };
 
-export type TakeOverPlan = {
+export type TakeOverPlan = PayeeCheck & {
   /** The address of the treasurer's gateway until now. */
   readonly former: string | null;
   /** The revision whose copy replaces this gateway's accounts, or null if they stay. */
@@ -69,8 +73,6 @@ export type TakeOverPlan = {
   readonly gateway: string;
   /** True if this gateway already writes the current accounts, and lacks only the GridAdmin's signature. */
   readonly isConfirmation: boolean;
-  /** Where the accounts that are taken over send money and bills. */
-  readonly destinations: Destinations;
   /** The same for the accounts that a copy replaces, if they can be read. */
   readonly replaced: Destinations | null;
   /** True unless the former treasurer's gateway has said that the newest revision has all its changes. */
@@ -79,10 +81,6 @@ export type TakeOverPlan = {
   readonly discards: Numbers | null;
   /** True if the copy comes from another gateway, for which the GridAdmin's present key has not signed. */
   readonly isFromUnconfirmed: boolean;
-  /** The IBANs in such a copy that are neither this gateway's nor accepted. Any of them prevents the handover. */
-  readonly unknownIbans: readonly string[];
-  /** True if this gateway's `bill.yaml` stays, because such a copy has an unknown IBAN but no bill yet. */
-  readonly keepsSettings: boolean;
   /** The homes that are not known to check the treasurer's confirmation. */
   readonly unprotected: readonly string[];
 };
@@ -146,6 +144,9 @@ async function planTakeOver(
   const replaced = replaces ? await destinationsOf(own, street).catch(() => null) : null;
   const isFromUnconfirmed =
     installs !== null && former !== self && !hasConfirmation(incoming, former as MemberId, street);
+  const payee = isFromUnconfirmed
+    ? await checkPayee(street, taken, replaced?.iban ?? "", order.acceptedIbans ?? [])
+    : { destinations: await destinationsOf(taken, street), unknownIbans: [], keepsSettings: false };
   return {
     former,
     installs,
@@ -157,31 +158,13 @@ async function planTakeOver(
     },
     gateway: self,
     isConfirmation,
-    ...(await checkPayee(street, order, taken, { isFromUnconfirmed, replaced, has })),
+    ...payee,
     replaced,
     mayLackChanges: !isComplete,
     discards: order.accounts === "own" && !isConfirmation ? (treasurer?.revisions[0] ?? null) : null,
     isFromUnconfirmed,
     unprotected,
   };
-}
-
-/** Keeps an unconfirmed treasurer's IBAN from taking effect, unless this gateway has it too or the user accepts it. */
-async function checkPayee(
-  street: StreetAccounts,
-  { acceptedIbans = [] }: TakeOverOrder,
-  taken: StoredAccounts,
-  { isFromUnconfirmed, replaced, has }: Pick<TakeOverPlan, "isFromUnconfirmed" | "replaced" | "has">,
-): Promise<Pick<TakeOverPlan, "destinations" | "unknownIbans" | "keepsSettings">> {
-  const destinations = await destinationsOf(taken, street);
-  const known = ["", replaced?.iban, ...acceptedIbans.map(compactIdentifier)];
-  const ibans = isFromUnconfirmed ? [destinations.iban, ...destinations.billedIbans] : [];
-  const unknownIbans = ibans.filter((iban) => !known.includes(iban));
-  const settings = join(street.modules.dataDirectory, BILL_FILE_NAME);
-  if (unknownIbans.length === 0 || has.lastBill > 0 || !replaced?.iban || !existsSync(settings))
-    return { destinations, unknownIbans, keepsSettings: false };
-  await replaceDurably(join(taken.directory, BILL_FILE_NAME), await readFile(settings));
-  return { destinations: await destinationsOf(taken, street), unknownIbans: [], keepsSettings: true };
 }
 
 async function handOver(
@@ -198,6 +181,8 @@ async function handOver(
   if (installs !== null) await install(own.directory, movesTo);
   await skipLostNumbers(street, has, last);
   if (!isComplete) await replaceDurably(join(own.directory, UNCHECKED_HANDOVER_FILE), `${last.lastSepaFile}`);
+  if (plan.isFromUnconfirmed)
+    await replaceDurably(join(own.directory, UNCHECKED_IBANS_FILE), `${last.lastSepaFile}`);
   await confirmTreasurer(own, gateway, order.admin);
   const number = (newest?.number ?? 0) + 1;
   const digest = digestOf(await own.remember(), number, await own.pieces());
