@@ -7,6 +7,7 @@ import type { GossipValidator } from "../ports/transport.ts";
 import type { Closers } from "./base/closers.ts";
 import { signal } from "./base/signal.ts";
 import { ConsensusService } from "./consensus/consensus.ts";
+import { rejoinInStreetOfTwo } from "./consensus/rejoinInStreetOfTwo.ts";
 import { type RoundTrips, roundTrips } from "./consensus/roundTrips.ts";
 import { steadyClock } from "./consensus/steadyClock.ts";
 import type { Duties } from "./duties/duties.ts";
@@ -23,7 +24,6 @@ import type { SharedServices } from "./sharedServices.ts";
 import { ownOrNeighboursClock } from "./time/neighboursTime.ts";
 import type { Reachability } from "./views/reachView.ts";
 import { type OwnVotes, ownVotes } from "./voting/ownVotes.ts";
-import { rejoinInStreetOfTwo } from "./voting/rejoinInStreetOfTwo.ts";
 import { VoteRepublisher } from "./voting/voteRepublisher.ts";
 import type { VotingRight } from "./voting/votingRight.ts";
 

@@ -6,14 +6,19 @@ import { currentGridAdmin } from "../../../agent/app/founding/gridAdminSuccessio
 import { genesisPath } from "../../../agent/app/founding/ownGateway.ts";
 import type { LinkChange } from "../../../agent/app/region/planLink.ts";
 import { RequestedUpdates } from "../../../agent/app/update/requestedUpdates.ts";
-import { recoveryModules } from "../../../agent/composition/pages/recovery.ts";
 import type { Outbound } from "../../../agent/ports/outbound.ts";
 import type { Updater } from "../../../agent/ports/updater.ts";
 import { sealRequest } from "../../../agent/ui/sealPassphrase.ts";
 import type { TypedTariff } from "../../../agent/web/requestSchemas.ts";
 import { managerOf, PASSWORD } from "../../support/accounts/accountsManager.ts";
 import type { MemoryStreet } from "../../support/streets/memoryStreet.ts";
-import { householdIn, outboundIn, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
+import {
+  householdIn,
+  outboundIn,
+  type PageWorld,
+  recoveryIn,
+  withPage,
+} from "../../support/web/pageWorld.ts";
 import { REGION_IDENTITY } from "./connection.ts";
 import type { AdminGateway } from "./gateway.ts";
 import { identityNamed } from "./homes.ts";
@@ -81,10 +86,7 @@ export function withWebUi(
     outbound: (async (kind, ...job) =>
       kind === "ask-region" ? REGION_IDENTITY : outboundIn(directory)(kind, ...job)) as Outbound,
     accounts: { agent, storedAdmin: admin },
-    recovery: {
-      ...recoveryModules({ dataDirectory: directory, configFile: null, isService: false }),
-      openKeyFile,
-    },
+    recovery: { ...recoveryIn(directory), openKeyFile },
     updates: new RequestedUpdates(NO_UPDATER, "0.0.0"),
     site: {
       ledger,

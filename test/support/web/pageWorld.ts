@@ -10,6 +10,7 @@ import { networkApi } from "../../../agent/adapters/http/networkApi.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { outboundHere } from "../../../agent/composition/outboundJobs.ts";
 import { ownerPages } from "../../../agent/composition/pages/ownerPages.ts";
+import { recoveryModules } from "../../../agent/composition/pages/recovery.ts";
 import { loadReach } from "../../../agent/config/settings/partialLoad.ts";
 import { setOpenPort } from "../../../agent/config/settings/setOpenPort.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
@@ -156,4 +157,9 @@ function madeUp(directory: string, founding: FakeFounding, nowMs: () => number):
 /** Returns the real outbound jobs of a data directory, which run in this process. */
 export function outboundIn(dataDirectory: string) {
   return outboundHere({ dataDirectory, configFile: null });
+}
+
+/** Returns the real dependencies of the routes for backups and keys. */
+export function recoveryIn(dataDirectory: string): ReturnType<typeof recoveryModules> {
+  return recoveryModules({ dataDirectory, configFile: null, isService: false });
 }

@@ -13,7 +13,6 @@ import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
-import { newestBill } from "../books/billStates.ts";
 import type { Movement, Valuation } from "../books/movement.ts";
 import { asCorrection, isUnchanged } from "./billChanges.ts";
 import { billLostError, nullIfLost } from "./billFiles.ts";
@@ -208,7 +207,7 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
 /** Returns true if the part's bill directs the recipient's payments to an IBAN that the settings have replaced. */
 function hasFormerIban({ account, issued, kept }: Part, draft: Bill, source: Pass["source"]): boolean {
   if (!source.paysToNewestBill || !kept?.terms?.iban || kept.terms.iban === draft.terms?.iban) return false;
-  return newestBill(source.issued.current(account))?.number === issued?.number;
+  return source.issued.current(account).every(({ number }) => number <= (issued?.number ?? 0));
 }
 
 /** Adds what the ledger does not have. Without the blocks, an issued bill can only get a new recipient. */

@@ -8,9 +8,9 @@ import { roundChangeAfterAmnesia } from "../../core/consensus/streetOfTwo.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { height } from "../../core/units.ts";
 import type { Signer } from "../../ports/signer.ts";
-import type { ConsensusService } from "../consensus/consensus.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
-import type { VotingRight } from "./votingRight.ts";
+import type { VotingRight } from "../voting/votingRight.ts";
+import type { ConsensusService } from "./consensus.ts";
 
 export type StreetOfTwoModules = {
   readonly context: LedgerContext;
