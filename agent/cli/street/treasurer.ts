@@ -7,7 +7,7 @@ import type { StreetAccounts } from "../../app/accounts/street/streetAccounts.ts
 import { gatewayText, standingOf, storedAccountsOf, UNGUARDED } from "../../app/accounts/street/treasurer.ts";
 import { markReconciled, type TakeOverPlan, takeOver } from "../../app/accounts/treasury/takeOver.ts";
 import { usageError } from "../../app/failures/appError.ts";
-import { UNRECONCILED_FILE } from "../../config/stored/accountsFiles.ts";
+import { FORMER_SETTINGS_FILE, UNRECONCILED_FILE } from "../../config/stored/accountsFiles.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import { type AccountsFlags, confirm, printLines, warn } from "../accounts/session.ts";
 import { type StreetSession, withStreetSession } from "../accounts/streetSession.ts";
@@ -16,6 +16,8 @@ import { type BaseDependencies, withVerify } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { agentOf } from "../shared/options/gatewayOption.ts";
 import { commandAudit } from "../shared/options/ownerFilesOption.ts";
+
+const UNKNOWN_COUNT = "an unknown number of";
 
 type Flags = AccountsFlags & {
   readonly acceptLoss?: boolean;
@@ -163,9 +165,9 @@ function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[
     plan.discards &&
       `The former treasurer's ${plan.discards.lastBill} bills and ${plan.discards.lastSepaFile} SEPA files are disregarded, so their numbers and orders can be repeated.`,
     plan.isFromUnconfirmed &&
-      `WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. It has also entered ${plan.destinations.adjustments} adjustments and the IBANs of ${plan.destinations.accountIbans} accounts, which decide the payouts. If it claimed the accounts by mistake, use --keep-own instead.`,
+      `WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. It has also entered ${plan.destinations.adjustments ?? UNKNOWN_COUNT} adjustments and the IBANs of ${plan.destinations.accountIbans ?? UNKNOWN_COUNT} accounts, which decide the payouts. If it claimed the accounts by mistake, use --keep-own instead.`,
     plan.keepsSettings &&
-      "This gateway keeps its own bill.yaml, because that of the former treasurer is invalid or has another IBAN. To take another IBAN, add --accept-iban.",
+      `The former treasurer's bill.yaml is invalid or has another IBAN, so it is only kept as ${FORMER_SETTINGS_FILE}.`,
     ...destinationLines(plan),
     ...unprotectedLines(plan.unprotected),
   ].flatMap((line) => line || []);

@@ -22,6 +22,8 @@ export const CONFIRMATION_FILE = `${ACCOUNTS_DIRECTORY}/confirmation`;
 export const UNCHECKED_HANDOVER_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-handover`;
 /** Holds the number of SEPA files that came from an unconfirmed treasurer, and so vouch for no IBAN. */
 export const UNCHECKED_IBANS_FILE = `${ACCOUNTS_DIRECTORY}/unchecked-ibans`;
+/** The settings of an unconfirmed treasurer that a take-over has not adopted. */
+export const FORMER_SETTINGS_FILE = `${ACCOUNTS_DIRECTORY}/former-bill.yaml`;
 /** Holds the number of SEPA files that a restore brought. A street removes it once a current ledger confirms them. */
 export const RESTORED_FILE = "restored";
 /** The encrypted copy of the street's accounts, on the treasurer's gateway and on its holders. */

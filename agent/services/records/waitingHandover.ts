@@ -23,6 +23,8 @@ import type { HandoverStore } from "../../ports/treasury.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 
+const NOTHING = new Uint8Array();
+
 export type WaitingHandoverModules = {
   readonly self: MemberId;
   readonly context: LedgerContext;
@@ -39,16 +41,23 @@ export function keepWaitingHandover(
   const { ledger, transactionPool, logger } = modules;
   const writes = new Turns();
   let stored = store.read();
+  let hasFailed = false;
   if (stored !== null) poolAgain(modules, stored);
   const follow = () => {
     const waiting = upToHandover(modules);
     const bytes = waiting.length === 0 ? null : encode(waiting.map(cborTransaction));
-    if (bytes === null || stored === null ? bytes === stored : equalBytes(bytes, stored)) return;
+    if (!hasFailed && equalBytes(bytes ?? NOTHING, stored ?? NOTHING)) return;
     stored = bytes;
+    hasFailed = false;
     writes
       .take(() => store.keep(bytes))
-      .catch((error) => logger.error("accounts.handover.not-stored", error));
+      .catch((error: unknown) => {
+        hasFailed = true;
+        logger.error("accounts.handover.not-stored", error);
+      });
   };
+  // The sync has started earlier, and may already have brought a handover.
+  follow();
   let isStopped = false;
   const stopListening = ledger.onHeight(follow);
   transactionPool.onAdded(({ transaction }) => {

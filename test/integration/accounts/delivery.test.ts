@@ -375,6 +375,7 @@ test("a member's invalid settings are not installed, and its IBAN with an adjust
     await deliver(street);
     await admin.ok(`${TAKE_OVER} as grid-admin`);
     assert.is(await readFile(join(admin.data, "bill.yaml"), "utf8"), settings);
+    assert.match(await readFile(join(admin.data, "accounts/former-bill.yaml"), "utf8"), "unknown: 1");
   }));
 
 test("a damaged file of the mail server does not prevent a handover", () =>

@@ -12,6 +12,7 @@ import type { ChangesView } from "../../../agent/api/changes.ts";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import { paymentReference } from "../../../agent/app/accounts/paymentReference.ts";
 import { unpackCopy } from "../../../agent/app/accounts/treasury/copy.ts";
+import { waitingHandoverFile } from "../../../agent/config/stored/waitingHandoverFile.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
@@ -288,6 +289,10 @@ test("a treasurer that restarts before the block of a handover accepts no write 
     await street.street.restart("dep2");
     await street.serve(first.data, "dep2");
     assert.is((await first.run("street recipient 0002 --name After")).code, "TREASURER_OTHER");
+    const file = waitingHandoverFile(first.data);
+    await file.keep(street.treasuries.of("dep2").handover.read());
+    const whileOff = await first.run("street recipient 0002 --name After", whileStopped(street, "dep2"));
+    assert.is(whileOff.code, "TREASURER_WAITING");
     street.street.hub.heal();
     for (const _ of [1, 2]) await street.nextBlock();
     assert.is(street.treasuries.of("dep2").handover.read(), null);

@@ -12,7 +12,7 @@ import type { Scenario } from "./scenario.ts";
 
 const SIGNED = "--admin-keys @region-admin --yes";
 /** While the delegation stands, a street may refuse the region's prices only for their version, start or number. */
-const FAIR_REFUSALS = /^(POLICY_VERSION|POLICY_TOO_SOON|POLICY_TOO_MANY)$/;
+const FAIR_REFUSALS = /^(POLICY_VERSION|POLICY_TOO_SOON|POLICY_PAST|POLICY_TOO_MANY)$/;
 /** The region learns of the delegation from the street's next uploads. */
 const UPLOAD_INTERVALS = 6;
 

@@ -144,7 +144,10 @@ export class Street {
   async cutPower(names: Iterable<string>): Promise<void> {
     await this.pass(0);
     const cut = [...names].filter((name) => this.running.delete(name));
-    for (const name of cut) this.memory.cutPower(name);
+    for (const name of cut) {
+      this.memory.cutPower(name);
+      this.#treasuries.cutPower(identityNamed(name).peerId);
+    }
     for (const admin of this.admins) if (cut.includes(admin.name)) await admin.stop();
   }
 

@@ -55,6 +55,11 @@ export class MemoryTreasuries {
     };
   }
 
+  /** A gateway without power would never answer, and this channel has no timeout. */
+  cutPower(peerId: string): void {
+    this.#handlers.delete(peerId);
+  }
+
   /** Sends a request to a gateway's handler. */
   async ask(peerId: string, to: string, bytes: Uint8Array): Promise<Uint8Array | null> {
     return (await this.#handlers.get(to)?.({ peerId, bytes })) ?? null;

@@ -19,6 +19,7 @@ import {
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
+import { waitingHandoverFile } from "../../../config/stored/waitingHandoverFile.ts";
 import { isAgentError } from "../../../core/errors.ts";
 import { isInForce } from "../../../core/ledger/state/protocolVersion.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
@@ -85,7 +86,8 @@ export async function whyNotCurrent(street: StreetAccounts): Promise<TreasuryErr
 export function standingOf({ modules, state }: StreetAccounts): Promise<Standing> {
   return modules.agent.treasurer().catch((error: unknown): Standing => {
     if (!isAgentError(error) || error.code !== "API_UNREACHABLE") throw error;
-    return { self: null, ledger: "old", treasurer: state.treasurer ?? null, isHandoverWaiting: false };
+    const isHandoverWaiting = waitingHandoverFile(modules.dataDirectory).read() !== null;
+    return { self: null, ledger: "old", treasurer: state.treasurer ?? null, isHandoverWaiting };
   });
 }
 

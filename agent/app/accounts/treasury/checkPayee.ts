@@ -4,6 +4,7 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
+import { FORMER_SETTINGS_FILE } from "../../../config/stored/accountsFiles.ts";
 import { removeDurably, replaceDurably } from "../../../files/durableFile.ts";
 import { compactIdentifier } from "../../../input/bankIdentifiers.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
@@ -32,17 +33,22 @@ export async function checkPayee(
 ): Promise<PayeeCheck> {
   const known = ["", ownIban, ...acceptedIbans.map(compactIdentifier)];
   const found = await destinationsOf(copy, street);
-  const hasOnlySettings = (await copy.numbers()).lastBill + found.accountIbans + found.adjustments === 0;
+  const hasOnlySettings = [(await copy.numbers()).lastBill, found.accountIbans, found.adjustments].every(
+    (count) => count === 0,
+  );
   const keepsSettings =
     found.areSettingsInvalid || (hasOnlySettings && ownIban !== "" && !known.includes(found.iban));
-  if (keepsSettings) await copySettings(street.modules.dataDirectory, copy.directory);
+  if (keepsSettings) await replaceSettings(street.modules.dataDirectory, copy.directory);
   const destinations = keepsSettings ? await destinationsOf(copy, street) : found;
   const ibans = [destinations.iban, ...destinations.billedIbans];
   return { destinations, unknownIbans: ibans.filter((iban) => !known.includes(iban)), keepsSettings };
 }
 
-async function copySettings(from: string, to: string): Promise<void> {
-  const own = join(from, BILL_FILE_NAME);
-  const target = join(to, BILL_FILE_NAME);
+/** The former settings may be an honest treasurer's with one mistake, so they stay under another name. */
+async function replaceSettings(ownDirectory: string, copyDirectory: string): Promise<void> {
+  const own = join(ownDirectory, BILL_FILE_NAME);
+  const target = join(copyDirectory, BILL_FILE_NAME);
+  if (existsSync(target))
+    await replaceDurably(join(copyDirectory, FORMER_SETTINGS_FILE), await readFile(target));
   await (existsSync(own) ? replaceDurably(target, await readFile(own)) : removeDurably(target));
 }

@@ -13,13 +13,13 @@ import { accountHolderOf } from "../document/paymentTerms.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import type { StoredAccounts } from "./storedAccounts.ts";
 
-/** A text is empty if it is not set. */
+/** A text is empty if it is not set, and a count is null if its file is damaged. */
 export type Destinations = Readonly<Record<"payee" | "iban" | "mailServer", string>> & {
   /** Any other IBANs on the households' newest bills, to which they are asked to pay. */
   readonly billedIbans: readonly string[];
   /** The number of accounts with an IBAN of their own, which payouts and debits use. */
-  readonly accountIbans: number;
-  readonly adjustments: number;
+  readonly accountIbans: number | null;
+  readonly adjustments: number | null;
   /** True if `bill.yaml` cannot be read, so that its IBAN is unknown. */
   readonly areSettingsInvalid: boolean;
 };
@@ -43,9 +43,14 @@ export async function destinationsOf(
     // A damaged file sends neither mail nor money, and must not keep a deputy from taking it over to replace it.
     mailServer: (await readMailServer(directory).catch(() => null))?.host ?? "",
     billedIbans: [...billedIbans],
-    accountIbans: Object.values(await readBankDetails(directory).catch(() => ({}))).filter((one) => one?.iban)
-      .length,
-    adjustments: (await readAdjustments(directory).catch(() => [])).length,
+    accountIbans: await readBankDetails(directory).then(
+      (all) => Object.values(all).filter((one) => one?.iban).length,
+      () => null,
+    ),
+    adjustments: await readAdjustments(directory).then(
+      ({ length }) => length,
+      () => null,
+    ),
   };
 }
 

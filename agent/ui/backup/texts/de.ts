@@ -165,12 +165,12 @@ export const de: typeof en = {
     discards: (bills, files) =>
       `Die Rechnungen (${bills}) und SEPA-Dateien (${files}) der bisherigen Kasse werden verworfen. Ihre Nummern und Aufträge können sich deshalb wiederholen.`,
     fromUnconfirmed: (adjustments, ibans) =>
-      `Die bisherige Kasse war nicht bestätigt. Die Haushalte sollen an ihre IBAN zahlen, und ihre Korrekturen (${adjustments}) und die IBANs der Mitglieder (${ibans}) bestimmen die Auszahlungen. Wenn sie die Konten nicht führen sollte, wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.`,
+      `Die bisherige Kasse war nicht bestätigt. Die Haushalte sollen an ihre IBAN zahlen, und ihre Korrekturen (${adjustments ?? "nicht lesbar"}) und die IBANs der Mitglieder (${ibans ?? "nicht lesbar"}) bestimmen die Auszahlungen. Wenn sie die Konten nicht führen sollte, wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.`,
     isTrusted: "Die bisherige Kasse hat diese Konten im Auftrag der Gemeinschaft geführt",
     isTrustedMissing:
       "Bestätigen Sie, dass dies die Konten der Gemeinschaft sind, oder behalten Sie die dieses Gateways.",
     keepsSettings:
-      "Dieses Gateway behält seine eigenen Rechnungsangaben, weil die der bisherigen Kasse ungültig sind oder eine andere IBAN nennen.",
+      "Die Rechnungsangaben der bisherigen Kasse sind ungültig oder nennen eine andere IBAN und werden nicht übernommen. Das Gateway bewahrt sie in accounts/former-bill.yaml auf.",
     isChecked: (ibans) => `Ich habe geprüft, dass die Haushalte an ${ibans} zahlen sollen`,
     billedIbans: (ibans) => `Ausgestellte Rechnungen nennen eine andere IBAN: ${ibans}.`,
     mayLackChanges:

@@ -155,12 +155,12 @@ export const en = {
     changed: (former: string) => `This differs from the present settings of this gateway (${former}).`,
     discards: (bills: number, files: number) =>
       `The former treasurer’s bills (${bills}) and SEPA files (${files}) are disregarded, so their numbers and orders can be repeated.`,
-    fromUnconfirmed: (adjustments: number, ibans: number) =>
-      `The former treasurer was not confirmed. Households will be asked to pay to its IBAN, and its adjustments (${adjustments}) and the members’ IBANs (${ibans}) decide the payouts. If it should not have kept the accounts, choose “Keep this gateway’s accounts” under “If that does not work”.`,
+    fromUnconfirmed: (adjustments: number | null, ibans: number | null) =>
+      `The former treasurer was not confirmed. Households will be asked to pay to its IBAN, and its adjustments (${adjustments ?? "unreadable"}) and the members’ IBANs (${ibans ?? "unreadable"}) decide the payouts. If it should not have kept the accounts, choose “Keep this gateway’s accounts” under “If that does not work”.`,
     isTrusted: "The former treasurer kept these accounts on the street’s behalf",
     isTrustedMissing: "Confirm that these are the street’s accounts, or keep this gateway’s.",
     keepsSettings:
-      "This gateway keeps its own billing details, because those of the former treasurer are invalid or have another IBAN.",
+      "The former treasurer’s billing details are invalid or have another IBAN, so they are not adopted. The gateway keeps them in accounts/former-bill.yaml.",
     isChecked: (ibans: string) => `I have checked that households should pay to ${ibans}`,
     billedIbans: (ibans: string) => `Issued bills ask for payment to another IBAN: ${ibans}.`,
     mayLackChanges:

@@ -41,7 +41,7 @@ export const enProblems: ProblemTexts = {
   admission: { title: "Joining has not been completed", means: "Your energy is not settled until your street has admitted your home.", action: ADMIN },
   needsUpdate: { title: "The software needs an update", means: "Your street is moving to rules that this version does not know. Your meters are still read.", action: "Install the update." },
   recovery: { title: "Your gateway is waiting for the recovery of your street", means: "Nothing is settled until the recovery is complete.", action: ADMIN },
-  quorumLost: { title: "Settlement cannot resume by itself", means: "After a restore, your gateway needs another home that confirms settlements, and none does. Your meters are still read.", action: "Ask your installer to restart your street’s settlement." },
+  quorumLost: { title: "Settlement cannot resume by itself", means: "After a restore, other homes must confirm your gateway, and those that it knows cannot. Your meters are still read.", action: "Ask your installer to restart your street’s settlement." },
   notVoting: { title: "Your gateway has stopped confirming settlements", means: "The software has found an error in its own work. Your meters are still read.", action: REPORT },
   tooFew: { title: "Too few neighbours are online", means: "Your readings are saved, and will be settled when enough gateways are back online.", action: ASK },
   cutOff: { title: "Your gateway reaches none of your neighbours", means: "Your readings are saved, and will be settled when the connection is back.", action: "Check your internet connection. If it works, ask your neighbours whether their gateways are on." },
