@@ -19,7 +19,7 @@ export function aloneCommand(dependencies: BaseDependencies): Command {
       const agent = agentOf(flags, dependencies);
       const { height } = (await agent.status()).ledger;
       terminal.out(
-        `This gateway would continue after block ${height}, and later blocks stay lost.\nIf another home or a witness has joined, or a successor has taken over, that splits the ledger for good.\n`,
+        `This gateway would continue after block ${height}, and later blocks stay lost. Discard any newer backup, because it would no longer fit.\nIf another home or a witness has joined, or a successor has taken over, that splits the ledger for good.\n`,
       );
       if (!(await isConfirmed(terminal, "Is this still the only gateway?", flags)))
         throw usageError(

@@ -23,24 +23,34 @@ const CATCH_UP_INTERVALS = 12;
 
 export function restoreScenario(setting: Setting): Scenario {
   /** The exported ledgers of each gateway's backups, oldest first. */
-  const backups = new Map<string, Uint8Array[]>();
+  const backups = new Map<string, { readonly blocks: Uint8Array; readonly height: number }[]>();
   /** The user says yes to being alone unless it has founded the street with others, or has tried to admit a home. */
   let hasNeighbours = setting.plan.founders > 1;
   const backUp = async ({ street, gateway: { name } }: User) => {
-    backups.set(name, [...(backups.get(name) ?? []), blocksFile(street.memory.gateway(name).storeDisk)]);
+    const { storeDisk } = street.memory.gateway(name);
+    const made = { blocks: blocksFile(storeDisk), height: storeDisk.blocks.length };
+    backups.set(name, [...(backups.get(name) ?? []), made]);
     return { labels: [], error: null };
   };
   const restoreAny = async (user: User) => {
     const own = backups.get(user.gateway.name) ?? [];
-    const blocks = user.draw.chance(0.5) ? own[0] : user.draw.one(own);
+    const blocks = (user.draw.chance(0.5) ? own[0] : user.draw.one(own))?.blocks;
     return blocks === undefined || holdsOnlyCopy(user) ? null : restore(user, blocks);
   };
   const admit = async (user: User) => {
     hasNeighbours = true;
     return admitVoter(user);
   };
-  const confirmAlone = async ({ gateway }: User) =>
-    hasNeighbours ? null : toldBy(await gateway.edso("recover alone --yes"));
+  /** As the confirmation says, the user then discards the newer backups, whose blocks are given up. */
+  const confirmAlone = async ({ street, gateway }: User) => {
+    if (hasNeighbours) return null;
+    const { name } = gateway;
+    const { length } = street.memory.gateway(name).storeDisk.blocks;
+    const told = toldBy(await gateway.edso("recover alone --yes"));
+    if (told.error === null)
+      backups.set(name, backups.get(name)?.filter(({ height }) => height <= length) ?? []);
+    return told;
+  };
   return {
     discardsChanges: true,
     operationShare: 0.4,

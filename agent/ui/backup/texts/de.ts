@@ -32,7 +32,7 @@ export const de: typeof en = {
     text: "Es kennt noch keinen anderen Haushalt. Wenn es weitere gibt, schalten Sie deren Gateways ein und warten Sie. Ändert sich eine halbe Stunde lang nichts, geben Sie diesem Gateway die Netzwerkadresse des alten oder fragen Sie Ihren Installateur.",
     isAlone: "Dieser Gemeinschaft ist nie ein anderer Haushalt beigetreten",
     warning:
-      "Wenn doch einer beigetreten ist, wird die Gemeinschaft dauerhaft geteilt. Abrechnungen, Zahlungen und Rechnungen, die in der Sicherung fehlen, bleiben verloren. Enthält sie keine Abrechnungen, beginnt die Gemeinschaft bei null.",
+      "Wenn doch einer beigetreten ist, wird die Gemeinschaft dauerhaft geteilt. Abrechnungen, Zahlungen und Rechnungen, die in der Sicherung fehlen, bleiben verloren. Enthält sie keine Abrechnungen, beginnt die Gemeinschaft bei null. Eine neuere Sicherung passt danach nicht mehr. Prüfen Sie deshalb, ob Sie die neueste wiederhergestellt haben.",
     submit: "Allein fortsetzen",
   },
   aloneOnSite: {
@@ -40,7 +40,7 @@ export const de: typeof en = {
     text: "Es rechnet noch nicht ab, weil ein zweites Gateway neuere Abrechnungen haben kann als die Sicherung. Wenn das Gebäude ein zweites Gateway oder einen Nachfolger hat, fahren Sie nicht fort und fragen Sie Ihren Installateur.",
     isAlone: "Dies ist das einzige Gateway des Gebäudes",
     warning:
-      "Wenn es ein weiteres gibt, werden die Abrechnungen des Gebäudes dauerhaft geteilt. Zahlungen, Umzüge und Rechnungen seit der Sicherung müssen Sie erneut eingeben. Enthält sie keine Abrechnungen, beginnt das Gebäude bei null.",
+      "Wenn es ein weiteres gibt, werden die Abrechnungen des Gebäudes dauerhaft geteilt. Zahlungen, Umzüge und Rechnungen seit der Sicherung müssen Sie erneut eingeben. Enthält sie keine Abrechnungen, beginnt das Gebäude bei null. Eine neuere Sicherung passt danach nicht mehr. Prüfen Sie deshalb, ob Sie die neueste wiederhergestellt haben.",
     submit: "Allein fortsetzen",
   },
   start: {

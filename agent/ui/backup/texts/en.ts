@@ -30,7 +30,7 @@ export const en = {
     text: "It does not know any other home yet. If the street has other homes, switch their gateways on and wait. If nothing changes within half an hour, give this gateway the old one’s network address, or ask your installer.",
     isAlone: "No other home has ever joined this street",
     warning:
-      "If one has joined, continuing splits the street for good. Settlements, payments and bills that the backup lacks stay lost, and a backup without the ledger starts the street from zero.",
+      "If one has joined, continuing splits the street for good. Settlements, payments and bills that the backup lacks stay lost, and a backup without the ledger starts the street from zero. A newer backup no longer fits afterwards, so make sure that you have restored the newest.",
     submit: "Continue alone",
   },
   aloneOnSite: {
@@ -38,7 +38,7 @@ export const en = {
     text: "It settles nothing yet, because a second gateway may hold later settlements than the backup. If the building has a witness or a successor, do not continue, and ask your installer.",
     isAlone: "This is the building’s only gateway",
     warning:
-      "If there is another one, continuing splits the building’s ledger for good. You have to enter the payments, moves and bills since the backup again, and a backup without the ledger starts from zero.",
+      "If there is another one, continuing splits the building’s ledger for good. You have to enter the payments, moves and bills since the backup again, and a backup without the ledger starts from zero. A newer backup no longer fits afterwards, so make sure that you have restored the newest.",
     submit: "Continue alone",
   },
   start: {
