@@ -262,7 +262,8 @@ test("a gateway's backup restores its community", () =>
     const journal = await edso(["books", "journal", "--data", join(restored, "community")]);
     assert.equal([journal.exit, journal.out], [0, (await run("books", "journal")).out]);
     const openLedger = () => Promise.reject(new AgentError("LEDGER_MISSING"));
-    assert.is((await edso(["reset", "--yes", "--data", restored], { openLedger })).error, "");
+    const reset = await edso(["reset", "--yes", "--data", restored], { openLedger });
+    assert.equal([reset.exit, /warning: this gateway has accounts/.test(reset.error)], [0, true]);
     assert.equal(await filesOf(restored), []);
   }));
 

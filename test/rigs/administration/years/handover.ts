@@ -2,6 +2,7 @@
 import { cp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { SINCE } from "../../../../agent/core/membership/contracts.ts";
+import { OWN_IBAN } from "./bank.ts";
 import { attempt, command, signing, treasurerOf, type World } from "./world.ts";
 
 export async function backUp(world: World): Promise<void> {
@@ -42,7 +43,7 @@ async function moveCommunity(world: World): Promise<void> {
 }
 
 async function takeOver(world: World): Promise<void> {
-  await command(world, ["street", "treasurer", "take-over", ...signing(world)]);
+  await command(world, ["street", "treasurer", "take-over", "--accept-iban", OWN_IBAN, ...signing(world)]);
   await world.ledger.settleUntil(world.ledger.state.nextInterval + 1);
 }
 
