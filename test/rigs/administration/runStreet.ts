@@ -7,6 +7,7 @@ import { SINCE } from "../../../agent/core/membership/contracts.ts";
 import type { ChangeStore } from "../../../agent/ports/changeStore.ts";
 import type { Database } from "../../../agent/region/database/database.ts";
 import { cheapDirectory } from "../rig.ts";
+import { delegationScenario } from "./delegation.ts";
 import { type Draw, drawFrom } from "./draw.ts";
 import type { AdminGateway } from "./gateway.ts";
 import { INCIDENTS, outageUntilSnapshot, SITE_INCIDENTS } from "./incidents.ts";
@@ -86,8 +87,7 @@ export async function runStreet(run: StreetRun): Promise<readonly Finding[]> {
 /** The regional service is loaded only for the kinds that need it. */
 async function scenarioOf(setting: Setting, steering: Steering | undefined): Promise<Scenario> {
   const { kind } = setting.plan;
-  if (steering && kind === "delegation")
-    return (await import("./delegation.ts")).delegationScenario(setting, steering);
+  if (steering && kind === "delegation") return delegationScenario(setting, steering);
   if (steering) return (await import("./region.ts")).regionScenario(setting, steering);
   if (kind === "site") return { operations: SITE_OPERATIONS, incidents: SITE_INCIDENTS, setup: SITE_SETUP };
   if (kind === "treasurer") return treasurerScenario(setting);
