@@ -5,9 +5,9 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../agent/adapters/http/client.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { agentClient } from "../support/commands/agentClient.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
 

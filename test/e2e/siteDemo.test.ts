@@ -8,8 +8,8 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../agent/adapters/http/client.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { agentClient } from "../support/commands/agentClient.ts";
 import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
 
 const test = suite("edso site demo");

@@ -5,7 +5,6 @@ import { cp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { billView } from "../../../agent/api/printed/bills.ts";
 import {
   type OwnBillsPlace,
@@ -32,6 +31,7 @@ import { wrappingKeyOf } from "../../../agent/core/sealing.ts";
 import { askSocket } from "../../released/askSocket.ts";
 import { type BilledPlan, type BilledStreet, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { keys } from "../../support/commands/office.ts";
 import { signMessage } from "../../support/ledger/fixtureSignatures.ts";
 import { secretKeyOf } from "../../support/streets/memoryStreet.ts";

@@ -6,7 +6,6 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
@@ -19,6 +18,7 @@ import { type WebUi, withWebUi } from "../../rigs/administration/webUi.ts";
 import { hourAt, memberIdOfKey, withBilledStreet } from "../../support/accounts/billedStreet.ts";
 import { chargedCents, totalCents } from "../../support/accounts/billSums.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import type { CliRun } from "../../support/commands/cliWorld.ts";
 import type { MemoryStreet } from "../../support/streets/memoryStreet.ts";
 

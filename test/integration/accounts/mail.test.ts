@@ -4,7 +4,6 @@ import { readFile, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { MailRow, MailView } from "../../../agent/api/printed/mail.ts";
 import { listAudit } from "../../../agent/app/access/audit.ts";
 import { selfSigned } from "../../../agent/app/access/selfSigned.ts";
@@ -15,6 +14,7 @@ import { lastMailAttempts } from "../../../agent/config/stored/mailFiles.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
 import { type Desk, MANDATE, withTreasurers } from "../../support/accounts/treasurers.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import type { CliOverrides } from "../../support/commands/cliWorld.ts";
 import { MAIL_LOGIN, type MailServer, withMailServer } from "../../support/network/mailServer.ts";
 

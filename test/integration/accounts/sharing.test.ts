@@ -4,7 +4,6 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
@@ -13,6 +12,7 @@ import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
 import { dated, euros, withTreasurer } from "../../support/accounts/billedTreasurer.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { signPolicy } from "../../support/ledger/testPolicy.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
 

@@ -6,7 +6,6 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
 import { withRoundingShare } from "../../../agent/app/accounts/bills/runRounding.ts";
@@ -15,6 +14,7 @@ import { readStreetAccounts } from "../../../agent/app/accounts/street/streetAcc
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { BilledStreet, hourAt, memberIdOfKey } from "../../support/accounts/billedStreet.ts";
 import { assertBalanced, chargedCents, totalCents } from "../../support/accounts/billSums.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { identityOf } from "../../support/commands/cliWorld.ts";
 import { keys } from "../../support/commands/office.ts";
 import { guideText } from "../../support/guides/guideSteps.ts";

@@ -2,10 +2,10 @@
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { StatementView } from "../../../agent/api/printed/statement.ts";
 import { signedSumText, sumText } from "../../../agent/cli/shared/terminal/money.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
 import { keys, type Office, withOffice } from "../../support/commands/office.ts";
 import { signPolicy } from "../../support/ledger/testPolicy.ts";

@@ -5,9 +5,9 @@
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { toHex } from "../../../agent/core/bytes.ts";
 import { failsWith } from "../../support/base/failure.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
 import { keys, type Office, withOffice } from "../../support/commands/office.ts";
 import { keyOf } from "../../support/ledger/governedChain.ts";

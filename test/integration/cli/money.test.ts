@@ -2,7 +2,6 @@
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { StatementLineView } from "../../../agent/api/printed/statement.ts";
 import { encode } from "../../../agent/core/codec.ts";
 import { encodeTransaction } from "../../../agent/core/ledger/state/transaction.ts";
@@ -11,6 +10,7 @@ import { cborSignedPolicy } from "../../../agent/core/membership/policy.ts";
 import { microCoins } from "../../../agent/core/units.ts";
 import { writeStartNote } from "../../../agent/files/startNote.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { type CliOverrides, edso } from "../../support/commands/cliWorld.ts";
 import { clientWithBlocks, type Office, withOffice } from "../../support/commands/office.ts";
 import { testContext, testEnrolment } from "../../support/ledger/chainBuilder.ts";

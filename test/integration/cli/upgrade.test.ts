@@ -2,8 +2,8 @@
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { type CliOverrides, edso, identityOf } from "../../support/commands/cliWorld.ts";
 import { keys, type Office, withOffice } from "../../support/commands/office.ts";
 

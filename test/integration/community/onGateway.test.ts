@@ -4,7 +4,6 @@ import { cp, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { ReconciliationView } from "../../../agent/api/printed/reconciliation.ts";
 import { AgentError } from "../../../agent/core/errors.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
@@ -17,6 +16,7 @@ import {
 } from "../../support/accounts/communityWorld.ts";
 import { edaWorkbook } from "../../support/accounts/operatorFiles.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { edso, writeConfig } from "../../support/commands/cliWorld.ts";
 
 const day = (number: number) => `2026-03-0${number}`;

@@ -3,7 +3,6 @@ import { randomBytes } from "node:crypto";
 import { writeFile } from "node:fs/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { boundPassphrase } from "../../../agent/api/boundPassphrase.ts";
 import { submitChanges } from "../../../agent/app/admin/submitChanges.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
@@ -18,6 +17,7 @@ import { enChanges } from "../../../agent/ui/texts/enChanges.ts";
 import { contentOf, type ListedChange, type SigningReview } from "../../../agent/web/changes/changeViews.ts";
 import { Chromium, type Tab } from "../../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../../support/browser/pageFlaws.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import type { Office } from "../../support/commands/office.ts";
 import { signPolicy } from "../../support/ledger/testPolicy.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
@@ -193,7 +193,7 @@ function pricesFrom(from: number, trade: string, version: number) {
 }
 
 async function submitPrices({ street, file }: Office, sequence: number, trade: string) {
-  const agent = agentClient(file("socket"), { timeoutMs: 300_000 });
+  const agent = agentClient(file("socket"));
   const signed = pricesFrom((await agent.tariff()).nextInterval + 6, trade, 2);
   await submitChanges({ agent, context: street.context, admin: signerOf("grid-admin"), sequence }, [
     { kind: "policy", signed },
@@ -209,7 +209,7 @@ function withRefusedPrices(payments: number, act: (world: PageWorld, office: Off
     { gateways: 2, policiesFrom: (first) => [pricesFrom(first, "0.20", 1)] },
     async (world, office) => {
       const { street, file } = office;
-      const agent = agentClient(file("socket"), { timeoutMs: 300_000 });
+      const agent = agentClient(file("socket"));
       const signing = { agent, context: street.context, admin: signerOf("grid-admin") };
       street.cutPower("dep2");
       await street.pass(2, {});

@@ -4,7 +4,6 @@ import { rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { voteJournalAtStart } from "../../../agent/adapters/journal/voteJournalAtStart.ts";
 import { createKeys, loadKeys } from "../../../agent/adapters/signer/keyFiles.ts";
 import { listAudit } from "../../../agent/app/access/audit.ts";
@@ -17,6 +16,7 @@ import { type BilledStreet, hourAt, withBilledStreet } from "../../support/accou
 import { withTreasurers } from "../../support/accounts/treasurers.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { expectedBills } from "../../support/browser/month/expectedBills.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { CHEAP_SCRYPT } from "../../support/fakes/cheapScrypt.ts";
 import { emptyOutboxDisk } from "../../support/fakes/memoryOutbox.ts";
 import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";

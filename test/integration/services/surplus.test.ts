@@ -3,7 +3,6 @@
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import { STATUS_METRICS } from "../../../agent/adapters/metrics/statusMetrics.ts";
 import { surplusConsentFile } from "../../../agent/config/stored/surplusConsentFile.ts";
@@ -17,6 +16,7 @@ import { encodeNote, type Note, noteSignBytes } from "../../../agent/core/surplu
 import { microCoins } from "../../../agent/core/units.ts";
 import { blockerOf } from "../../../agent/services/surplus/blockers.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
 import { publicKeyOf, signMessage } from "../../support/ledger/fixtureSignatures.ts";

@@ -1,7 +1,6 @@
 /** A gateway at which somebody administers the street. It has a data directory, the local API and the command line. */
 
 import { join } from "node:path";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import { adoptWaiting } from "../../../agent/app/admin/adoptWaiting.ts";
@@ -12,6 +11,7 @@ import type { InvitationRequest } from "../../../agent/ports/invitations.ts";
 import type { UploadNoticeStore } from "../../../agent/ports/uploadNoticeStore.ts";
 import type { StartedAgent } from "../../../agent/services/startAgent.ts";
 import { readerTools } from "../../support/accounts/billedStreet.ts";
+import { agentClient } from "../../support/commands/agentClient.ts";
 import { stopped } from "../../support/commands/cliStreet.ts";
 import { type CliOverrides, type CliRun, edso } from "../../support/commands/cliWorld.ts";
 import type { MemoryStreet } from "../../support/streets/memoryStreet.ts";

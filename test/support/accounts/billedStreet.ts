@@ -6,7 +6,6 @@
 
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import { PACKING } from "../../../agent/adapters/records/packing.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
@@ -25,6 +24,7 @@ import { intervalIndex } from "../../../agent/core/units.ts";
 import { LocalTime } from "../../../agent/input/localTime.ts";
 import type { ReaderTools } from "../../../agent/ports/records.ts";
 import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
+import { agentClient } from "../commands/agentClient.ts";
 import { type CliOverrides, edso, writeConfig } from "../commands/cliWorld.ts";
 import { eventLog } from "../fakes/eventLog.ts";
 import { emptyStoreDisk, memoryStore, type StoreDisk } from "../fakes/memoryStore.ts";

@@ -2,13 +2,13 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { eventLog } from "../fakes/eventLog.ts";
 import { MemoryStreet, type StreetOptions } from "../streets/memoryStreet.ts";
+import { agentClient } from "./agentClient.ts";
 import { edso, writeConfig } from "./cliWorld.ts";
 
 export const keys = (name: string) => `test key of ${name}`;

@@ -4,7 +4,6 @@
  */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import { readCar, writeCar } from "../../../agent/adapters/records/carFile.ts";
 import { PACKING } from "../../../agent/adapters/records/packing.ts";
@@ -12,6 +11,7 @@ import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import type { ReaderConnection } from "../../../agent/ports/records.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { identityNamed, type RecordsStreet, recordsSecretOf } from "../streets/recordsStreet.ts";
+import { agentClient } from "./agentClient.ts";
 import { type CliRun, edso, writeConfig } from "./cliWorld.ts";
 
 /** Runs a command line. `--keys NAME` selects the named test key, and `--genesis` needs no file. */
@@ -37,7 +37,7 @@ export function withCommands(
     const run: RunLine = (line) =>
       edso(line.replace("--genesis", `$& ${genesis}`).split(" "), {
         env: { EDSO_CONFIG: join(directory, "edso.yaml") },
-        agentClient: (socket) => agentClient(socket, { timeoutMs: 120_000 }),
+        agentClient,
         nowMs: () => street.clock.nowMs(),
         createKeys: async () => {},
         loadIdentity: async (keys) => identityNamed(nameOf(keys)),

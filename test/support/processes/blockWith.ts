@@ -1,9 +1,9 @@
 /** Waits for a block of a running gateway. */
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { type Block, readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { height } from "../../../agent/core/units.ts";
+import { agentClient } from "../commands/agentClient.ts";
 
 /** Returns a block that the gateway has committed. */
 export function blockAt(directory: string, at: number): Promise<Block> {

@@ -3,11 +3,11 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import type { LocalApi } from "../../../agent/api/endpoints.ts";
 import type { StatusView } from "../../../agent/api/status.ts";
 import { graceMs } from "../../../agent/core/consensus/timing.ts";
 import { QUARTER_MS } from "../base/quarterMs.ts";
+import { agentClient } from "../commands/agentClient.ts";
 import type { SteppedClock } from "./steppedClock.ts";
 
 const POLL_MS = 100;
@@ -18,8 +18,6 @@ const STEP_PAUSE_MS = 1_500;
 const PROMPT_STEPS = 8;
 /** Nine of these pauses last as long as the longest period of the sync. */
 const SYNC_PAUSE_MS = 10_000;
-/** The test runner ends a file that makes no progress before this time is over. */
-const ANSWER_LIMIT_MS = 600_000;
 /** A gateway logs one of these events for a boundary at which it signs no reading. */
 const NO_READING = /metering\.began|reading\.withheld/g;
 
@@ -35,7 +33,7 @@ type Seen = StatusView & { readonly unsigned: number };
 
 /** Returns a client of the agent of a data directory. */
 export function agentAt(directory: string): LocalApi {
-  return agentClient(join(directory, "agent.sock"), { timeoutMs: ANSWER_LIMIT_MS });
+  return agentClient(join(directory, "agent.sock"));
 }
 
 /**

@@ -2,13 +2,13 @@
 
 import { writeFile } from "node:fs/promises";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { type MeterGateway, readHome } from "../../../agent/app/meters/homeMeters.ts";
 import { readOwnStreet } from "../../../agent/config/stored/directoryFiles.ts";
 import { kindInfo } from "../../../drivers/commissioning/definitionSummary.ts";
 import { eastronSdm120 } from "../../../drivers/definitions/eastronSdm120.ts";
 import { type RewirableLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { freePorts } from "../base/freePorts.ts";
+import { agentClient } from "../commands/agentClient.ts";
 import { SETTINGS } from "../devices/simulatedLine.ts";
 import { Board, optionsOf } from "../web/foundingStreet.ts";
 import type { CommandStreet } from "./commandStreet.ts";

@@ -1,11 +1,11 @@
 /** A street in memory whose gateways exchange upload notices. Only dep1 generates, and only dep3 has `region.url`. */
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import { encodeGenesis } from "../../../agent/core/membership/genesis.ts";
 import type { RequestChannel, RequestHandler } from "../../../agent/ports/transport.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
+import { agentClient } from "../commands/agentClient.ts";
 import { type CliRun, edso, writeConfig } from "../commands/cliWorld.ts";
 import { wrappedTransport } from "../fakes/wrappedTransport.ts";
 import { signPolicy, testPolicy } from "../ledger/testPolicy.ts";
@@ -80,7 +80,7 @@ export class NoticedStreet {
       const run = (line: string) =>
         edso(line.split(" "), {
           env: { EDSO_CONFIG: join(directory, "edso.yaml") },
-          agentClient: (socket) => agentClient(socket, { timeoutMs: 120_000 }),
+          agentClient,
         });
       await use(run, directory).finally(() => server.stop());
     });

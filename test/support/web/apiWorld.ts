@@ -3,12 +3,12 @@ import { renameSync } from "node:fs";
 import { type IncomingMessage, request } from "node:http";
 import { createServer } from "node:net";
 import { join } from "node:path";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { ApiServer } from "../../../agent/adapters/http/server.ts";
 import type { CommitEvent } from "../../../agent/api/endpoints.ts";
 import { height } from "../../../agent/core/units.ts";
 import type { LineLender } from "../../../agent/ports/commissioning.ts";
 import type { Logger } from "../../../agent/ports/logger.ts";
+import { agentClient } from "../commands/agentClient.ts";
 import { FakeAgentView } from "../fakes/fakeAgentView.ts";
 
 export type World = {

@@ -5,7 +5,6 @@ import { existsSync } from "node:fs";
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { networkApi } from "../../../agent/adapters/http/networkApi.ts";
 import { nodeVerifier } from "../../../agent/adapters/signer/nodeVerifier.ts";
 import { outboundHere } from "../../../agent/composition/outboundJobs.ts";
@@ -24,6 +23,7 @@ import {
 } from "../../../agent/web/householdModules.ts";
 import type { PageModules } from "../../../agent/web/pageModules.ts";
 import { type PageOptions, PageServer } from "../../../agent/web/pageServer.ts";
+import { agentClient } from "../commands/agentClient.ts";
 import { fakeBench } from "../fakes/fakeBench.ts";
 import { FakeFounding } from "../fakes/fakeFounding.ts";
 import { REAL_DISK } from "../storage/realDisk.ts";

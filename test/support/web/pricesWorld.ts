@@ -1,10 +1,10 @@
 /** Runs the web UI's price routes against a street of real agents. */
 
-import { agentClient } from "../../../agent/adapters/http/client.ts";
 import { sealAdminKey } from "../../../agent/app/admin/sealedAdminKey.ts";
 import { currentGridAdmin } from "../../../agent/app/founding/gridAdminSuccession.ts";
 import { publicKeyOf } from "../../../agent/core/signature.ts";
 import type { PriceModules } from "../../../agent/web/prices/priceModules.ts";
+import { agentClient } from "../commands/agentClient.ts";
 import { type Office, withOffice } from "../commands/office.ts";
 import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { type StreetOptions, secretKeyOf } from "../streets/memoryStreet.ts";

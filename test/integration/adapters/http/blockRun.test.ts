@@ -3,11 +3,11 @@ import { createServer } from "node:http";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { STORED_BLOCK } from "../../../../agent/api/blocks.ts";
 import { type Height, height } from "../../../../agent/core/units.ts";
 import { blockRun, RUN_BYTES, storedBlocks } from "../../../../agent/history/storedBlocks.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { agentClient } from "../../../support/commands/agentClient.ts";
 import { FakeAgentView, hashAt } from "../../../support/fakes/fakeAgentView.ts";
 import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 

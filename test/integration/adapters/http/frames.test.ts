@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { intervalIndex, unixMs } from "../../../../agent/core/units.ts";
 import type { FrameSet } from "../../../../agent/ports/frameStore.ts";
 import { failsWith } from "../../../support/base/failure.ts";
+import { agentClient } from "../../../support/commands/agentClient.ts";
 import { hashAt } from "../../../support/fakes/fakeAgentView.ts";
 import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 

@@ -9,7 +9,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import type { BidRequest } from "../../../../agent/api/bids.ts";
 import type { SwapRequest } from "../../../../agent/api/governance.ts";
 import {
@@ -19,6 +18,7 @@ import {
 } from "../../../../agent/core/ledger/state/transaction.ts";
 import { ServiceError } from "../../../../agent/services/base/serviceError.ts";
 import { failsWith } from "../../../support/base/failure.ts";
+import { agentClient } from "../../../support/commands/agentClient.ts";
 import { ACCOUNTS, BIDS, DSO, EVIDENCE, POLICIES } from "../../../support/fakes/fakeAgentView.ts";
 import { signTransaction, testContext } from "../../../support/ledger/chainBuilder.ts";
 import { withServer } from "../../../support/web/apiWorld.ts";

@@ -1,9 +1,9 @@
 /** Tests states, the membership history and statement archives over the local API. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { height } from "../../../../agent/core/units.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
+import { agentClient } from "../../../support/commands/agentClient.ts";
 import { withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite("history over the local API");

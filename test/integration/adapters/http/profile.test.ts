@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { unixMs } from "../../../../agent/core/units.ts";
 import type { ProfileSample } from "../../../../agent/ports/profileStore.ts";
 import { failsWith } from "../../../support/base/failure.ts";
+import { agentClient } from "../../../support/commands/agentClient.ts";
 import { fetchBare, withServer } from "../../../support/web/apiWorld.ts";
 
 const test = suite<{ directory: string }>("profile over the local API");

@@ -3,8 +3,8 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
-import { agentClient } from "../../../../agent/adapters/http/client.ts";
 import { BilledStreet, VIENNA } from "../../accounts/billedStreet.ts";
+import { agentClient } from "../../commands/agentClient.ts";
 import { keys } from "../../commands/office.ts";
 import { MAIL_LOGIN, type MailServer, withMailServer } from "../../network/mailServer.ts";
 import type { Chromium, Tab } from "../chromium.ts";
