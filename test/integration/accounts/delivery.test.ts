@@ -359,6 +359,10 @@ test("a member's adjustments and IBANs are named in the review, and its own SEPA
     await deliver(street);
     await admin.bill(31);
     assert.match(await payouts(admin), "the IBAN of account 0003 is new");
+
+    await admin.ok("sepa cancel 2 --yes");
+    await writeFile(join(admin.data, "accounts/unchecked-ibans"), "");
+    assert.match(await payouts(admin), "the IBAN of account 0003 is new");
   }));
 
 test("a member's invalid settings are not installed, and its IBAN with an adjustment is refused", () =>

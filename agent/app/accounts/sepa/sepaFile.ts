@@ -148,7 +148,12 @@ async function mayRepeatLostOrders(
   return restored !== null && !batches.some((one) => one.kind === batch.kind && one.number > restored);
 }
 
-/** Reads a file that holds a number of SEPA files. Returns null if it is missing. */
+/**
+ * Reads a file that holds a number of SEPA files, or returns null if it is missing. A damaged file counts as more than
+ * any number, so that it cannot end a warning.
+ */
 async function storedCount(path: string): Promise<number | null> {
-  return existsSync(path) ? Number(Buffer.from(await readInputFile(path, MAX_COUNT_BYTES)).toString()) : null;
+  if (!existsSync(path)) return null;
+  const text = Buffer.from(await readInputFile(path, MAX_COUNT_BYTES)).toString();
+  return /^\d+\s*$/.test(text) ? Number(text) : Infinity;
 }
