@@ -1,6 +1,6 @@
 /** The treasurer's gateway is destroyed, and the street goes on with only what setup handed over. */
 
-import { rm, writeFile } from "node:fs/promises";
+import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
@@ -13,7 +13,6 @@ import { encode } from "../../../agent/core/codec.ts";
 import { cborEnrolment } from "../../../agent/core/membership/enrolment.ts";
 import { managerOf } from "../../support/accounts/accountsManager.ts";
 import { type BilledStreet, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
-import { withTreasurers } from "../../support/accounts/treasurers.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { expectedBills } from "../../support/browser/month/expectedBills.ts";
 import { agentClient } from "../../support/commands/agentClient.ts";
@@ -21,6 +20,7 @@ import { CHEAP_SCRYPT } from "../../support/fakes/cheapScrypt.ts";
 import { emptyOutboxDisk } from "../../support/fakes/memoryOutbox.ts";
 import { emptyStoreDisk } from "../../support/fakes/memoryStore.ts";
 import { enrolmentOf, secretKeyOf } from "../../support/streets/memoryStreet.ts";
+import { FALSE_IBAN, withFalseTreasurer } from "../../support/web/falseTreasurer.ts";
 import { installerAt, keysWith, withGatewayPage } from "../../support/web/recoveryWorld.ts";
 
 const TREASURER = "dep2";
@@ -195,31 +195,19 @@ test("an empty gateway bills the next month from the backup of its setup, the ne
   ));
 
 test("the web UI takes over an unconfirmed treasurer's IBAN only if the request accepts it", () =>
-  withTreasurers({}, async (deskOf, street) => {
-    const admin = await deskOf("dep1");
-    const member = await deskOf("dep3");
-    const iban = "NL91ABNA0417164300";
-    await writeFile(join(member.data, "bill.yaml"), `issuer: Street\niban: ${iban}\n`);
-    await member.ok("street recipient 0002 --name Somebody");
+  withFalseTreasurer(async ({ street, member, url, keyFile, passphrase }) => {
+    const asked = { accounts: "current", sealedKey: await readFile(keyFile, "base64") };
+    const { post } = await installerAt(url);
+    const takeOver = (more: object) => post("accounts/take-over", { passphrase }, { ...asked, ...more });
+    const unbilled = await takeOver({});
+    assert.equal([unbilled.keepsSettings, unbilled.destinations.iban], [true, "DE89370400440532013000"]);
+    await member.bill(30);
     await street.nextBlock();
-    await createKeys(join(admin.data, "keys"), keysWith(secretKeyOf("dep1")));
-    await writeFile(join(admin.data, "enrolment.cbor"), encode(cborEnrolment(enrolmentOf("dep1"))));
-    const key = await sealAdminKey(keysWith(secretKeyOf("grid-admin")), ADMIN_PASSPHRASE, CHEAP_SCRYPT);
-    const asked = { accounts: "current", sealedKey: Buffer.from(key).toString("base64") };
-    await withGatewayPage(admin.data, { nowMs: () => street.street.clock.nowMs() }, async (page) => {
-      const { post } = await installerAt(page.url);
-      const takeOver = (more: object) =>
-        post("accounts/take-over", { passphrase: ADMIN_PASSPHRASE }, { ...asked, ...more });
-      const unbilled = await takeOver({});
-      assert.equal([unbilled.keepsSettings, unbilled.destinations.iban], [true, "DE89370400440532013000"]);
-      await member.bill(30);
-      await street.nextBlock();
-      assert.is((await takeOver({ digest: unbilled.digest }))?.code, "PAGE_REVIEW_OUTDATED");
-      const { digest, unknownIbans } = await takeOver({});
-      assert.is((await takeOver({ digest }))?.code, "TREASURER_PAYEE_UNKNOWN");
-      assert.equal(unknownIbans, [iban]);
-      assert.is(await takeOver({ digest, acceptedIbans: unknownIbans }), null);
-    });
+    assert.is((await takeOver({ digest: unbilled.digest }))?.code, "PAGE_REVIEW_OUTDATED");
+    const { digest, unknownIbans } = await takeOver({});
+    assert.is((await takeOver({ digest }))?.code, "TREASURER_PAYEE_UNKNOWN");
+    assert.equal(unknownIbans, [FALSE_IBAN]);
+    assert.is(await takeOver({ digest, acceptedIbans: unknownIbans }), null);
   }));
 
 test.run();
