@@ -1,6 +1,7 @@
 /** Alpha ESS SMILE hybrid inverters. */
 import { HYBRID_YIELD } from "../definition/cautions.ts";
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
+import { LISTED_AS_UNSIGNED } from "../definition/unsignedPower.ts";
 
 const MAP = "evcc alpha-ess-smile.yaml, Tinkerforge/esp32-firmware alpha_ess.py";
 
@@ -28,6 +29,7 @@ export const alphaEssInverter: MeterDefinition = builtInMeter({
     {
       quantity: "activePower",
       address: 1055,
+      ...LISTED_AS_UNSIGNED,
       plus: [1059, 1063, 1067, 1071, 1075],
       positiveIs: "export",
       source: "1055",

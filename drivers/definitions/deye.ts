@@ -5,6 +5,7 @@
 import { HYBRID_YIELD, OFF_AT_NIGHT, SEPARATE_BATTERY } from "../definition/cautions.ts";
 import { connectedMeter } from "../definition/connectedMeter.ts";
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
+import { LISTED_AS_UNSIGNED } from "../definition/unsignedPower.ts";
 
 const MAP = "evcc deye-storage.yaml and deye-hybrid-3p.yaml, kellerza/sunsynk, davidrapan/ha-solarman";
 const WHOLE_KWH_MAP = "evcc-io/evcc#23428, kellerza/sunsynk#516, davidrapan/ha-solarman deye_p3.yaml";
@@ -104,7 +105,12 @@ export const deye3pMeter: MeterDefinition = builtInMeter({
   id: "deye-3p-meter",
   model: "three-phase hybrid, grid",
   behind: "deye-3p-inverter",
-  cautions: [wholeKwhCaution("deye-3p-meter-kwh")],
+  // Early versions of the protocol do not list the upper word of the power in register 690.
+  // @source https://github.com/githubDante/deye-controller/issues/25
+  cautions: [
+    wholeKwhCaution("deye-3p-meter-kwh"),
+    "The power is wrong above 32.7 kW. If the home can import or export that much, install a separate grid meter.",
+  ],
   registers: [
     { quantity: "activeEnergyImport", address: 522, toUnit: 100, source: "522" },
     { quantity: "activeEnergyExport", address: 524, toUnit: 100, source: "524" },
@@ -155,11 +161,14 @@ export const deye3pMeterKwh: MeterDefinition = builtInMeter({
   model: "high-voltage hybrid, grid, firmware 1098 or later",
   behind: "deye-3p-inverter-kwh",
   cautions: [WHOLE_KWH],
+  // One read must cover both words of the power. davidrapan/ha-solarman also reads the registers between them.
+  maxRegistersPerRead: 66,
+  maxGapRegisters: 64,
   registers: [
     { quantity: "activeEnergyImport", address: 522, toUnit: 1000, source: "522" },
     { quantity: "activeEnergyExport", address: 524, toUnit: 1000, source: "524" },
     { quantity: "frequency", address: 609, type: "u16", toUnit: 0.01, source: "609" },
-    { quantity: "activePower", address: 625, type: "i16", source: "625" },
+    { quantity: "activePower", address: 625, secondWordAt: 690, type: "i32", source: "625" },
   ],
 });
 
@@ -179,7 +188,14 @@ export const deyeStringInverter: MeterDefinition = builtInMeter({
   registers: [
     { quantity: "activeEnergyExport", address: 63, toUnit: 100, source: "63" },
     { quantity: "frequency", address: 79, type: "u16", toUnit: 0.01, source: "79" },
-    { quantity: "activePower", address: 86, toUnit: 0.1, positiveIs: "export", source: "86" },
+    {
+      quantity: "activePower",
+      address: 86,
+      ...LISTED_AS_UNSIGNED,
+      toUnit: 0.1,
+      positiveIs: "export",
+      source: "86",
+    },
   ],
 });
 

@@ -1,4 +1,4 @@
-/** The DZG DVH4013 three-phase meter. Values are unsigned integers, and energy is in Wh. */
+/** The DZG DVH4013 three-phase meter. Values are integers, and energy is in Wh. */
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
 
 const MAP = "volkszaehler/mbmd dzg.go";
@@ -17,8 +17,8 @@ export const dzgDvh4013: MeterDefinition = builtInMeter({
   serial: { baudRate: 9600, parity: "even", source: "volkszaehler/mbmd README.md" },
   defaults: { table: "holding", type: "u32", source: MAP },
   registers: [
-    // Import and export power are in separate unsigned registers.
-    { quantity: "activePower", address: 0x0000, toUnit: 0.1, minus: [0x0002], source: "0x0000" },
+    // Import and export power are in separate registers, which are read as signed like every 32-bit power.
+    { quantity: "activePower", address: 0x0000, type: "i32", toUnit: 0.1, minus: [0x0002], source: "0x0000" },
     { quantity: "voltageL1", address: 0x0004, toUnit: 0.01, source: "0x0004" },
     { quantity: "voltageL2", address: 0x0006, toUnit: 0.01, source: "0x0006" },
     { quantity: "voltageL3", address: 0x0008, toUnit: 0.01, source: "0x0008" },

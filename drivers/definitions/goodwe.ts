@@ -1,6 +1,7 @@
 /** GoodWe ET, EH and BT hybrid inverters, and the string inverters of the DT family. Power is positive for export. */
 import { HYBRID_YIELD, SEPARATE_BATTERY } from "../definition/cautions.ts";
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
+import { LISTED_AS_UNSIGNED } from "../definition/unsignedPower.ts";
 
 const MAP = "evcc goodwe-hybrid.yaml, marcelblijleven/goodwe et.py, Tinkerforge/esp32-firmware goodwe.py";
 
@@ -28,6 +29,7 @@ export const goodweInverter: MeterDefinition = builtInMeter({
     {
       quantity: "activePower",
       address: 35105,
+      ...LISTED_AS_UNSIGNED,
       plus: [35109, 35113, 35117],
       positiveIs: "export",
       source: "35105",
@@ -91,7 +93,7 @@ export const goodweDtInverter: MeterDefinition = builtInMeter({
   defaults: { ...FAMILY.defaults, source: "marcelblijleven/goodwe dt.py, evcc goodwe-wifi-dt.yaml" },
   registers: [
     { quantity: "frequency", address: 30124, type: "u16", toUnit: 0.01, source: "30124" },
-    { quantity: "activePower", address: 30127, positiveIs: "export", source: "30127" },
+    { quantity: "activePower", address: 30127, ...LISTED_AS_UNSIGNED, positiveIs: "export", source: "30127" },
     { quantity: "activeEnergyExport", address: 30145, toUnit: 100, source: "30145" },
   ],
 });

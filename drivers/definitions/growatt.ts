@@ -1,10 +1,11 @@
 /**
- * Growatt TL-X, TL-XH and SPH inverters. Values are unsigned integers, with a separate register for each direction
+ * Growatt TL-X, TL-XH and SPH inverters. Values are integers, with a separate register for each direction
  * of power.
  */
 import { HYBRID_YIELD } from "../definition/cautions.ts";
 import { connectedMeter } from "../definition/connectedMeter.ts";
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
+import { LISTED_AS_UNSIGNED } from "../definition/unsignedPower.ts";
 
 const MAP = "evcc growatt-hybrid-tlxh.yaml, openWB/core growatt, Tinkerforge/esp32-firmware growatt.py";
 const SPH_MAP =
@@ -40,7 +41,14 @@ export const growattInverter: MeterDefinition = builtInMeter({
   model: "TL-X/TL-XH",
   cautions: [HYBRID_YIELD],
   registers: [
-    { quantity: "activePower", address: 3001, toUnit: 0.1, positiveIs: "export", source: "3001" },
+    {
+      quantity: "activePower",
+      address: 3001,
+      ...LISTED_AS_UNSIGNED,
+      toUnit: 0.1,
+      positiveIs: "export",
+      source: "3001",
+    },
     { quantity: "activeEnergyExport", address: 3053, toUnit: 100, source: "3053" },
   ],
 });
@@ -53,7 +61,14 @@ export const growattMeter: MeterDefinition = builtInMeter({
   behind: "growatt-inverter",
   registers: [
     { quantity: "frequency", address: 3025, type: "u16", toUnit: 0.01, source: "3025" },
-    { quantity: "activePower", address: 3041, minus: [3043], toUnit: 0.1, source: "3041" },
+    {
+      quantity: "activePower",
+      address: 3041,
+      ...LISTED_AS_UNSIGNED,
+      minus: [3043],
+      toUnit: 0.1,
+      source: "3041",
+    },
     { quantity: "activeEnergyImport", address: 3069, toUnit: 100, source: "3069" },
     { quantity: "activeEnergyExport", address: 3073, toUnit: 100, source: "3073" },
   ],
@@ -69,7 +84,14 @@ export const growattSphInverter: MeterDefinition = builtInMeter({
   cautions: [HYBRID_YIELD],
   settings: [IS_NOT_TL_X],
   registers: [
-    { quantity: "activePower", address: 1, toUnit: 0.1, positiveIs: "export", source: "1" },
+    {
+      quantity: "activePower",
+      address: 1,
+      ...LISTED_AS_UNSIGNED,
+      toUnit: 0.1,
+      positiveIs: "export",
+      source: "1",
+    },
     { quantity: "frequency", address: 37, type: "u16", toUnit: 0.01, source: "37" },
     { quantity: "voltageL1", address: 38, type: "u16", toUnit: 0.1, source: "38" },
     { quantity: "activeEnergyExport", address: 91, toUnit: 100, source: "91" },
@@ -86,7 +108,14 @@ export const growattSphMeter: MeterDefinition = builtInMeter({
   registers: [
     { quantity: "frequency", address: 37, type: "u16", toUnit: 0.01, source: "37" },
     { quantity: "voltageL1", address: 38, type: "u16", toUnit: 0.1, source: "38" },
-    { quantity: "activePower", address: 1021, minus: [1029], toUnit: 0.1, source: "1021" },
+    {
+      quantity: "activePower",
+      address: 1021,
+      ...LISTED_AS_UNSIGNED,
+      minus: [1029],
+      toUnit: 0.1,
+      source: "1021",
+    },
     { quantity: "activeEnergyImport", address: 1046, toUnit: 100, source: "1046" },
     { quantity: "activeEnergyExport", address: 1050, toUnit: 100, source: "1050" },
   ],

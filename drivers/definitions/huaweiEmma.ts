@@ -2,6 +2,7 @@
 import { HYBRID_YIELD } from "../definition/cautions.ts";
 import { connectedMeter } from "../definition/connectedMeter.ts";
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
+import { LISTED_AS_UNSIGNED } from "../definition/unsignedPower.ts";
 
 const MAP = "wlcrs/huawei-solar-lib registers.py, Tinkerforge/esp32-firmware huawei.py";
 
@@ -36,7 +37,7 @@ export const huaweiEmmaInverter: MeterDefinition = builtInMeter({
   },
   registers: [
     { quantity: "activeEnergyExport", address: 30348, type: "u64", toUnit: 10, source: "30348" },
-    { quantity: "activePower", address: 30354, type: "u32", positiveIs: "export", source: "30354" },
+    { quantity: "activePower", address: 30354, ...LISTED_AS_UNSIGNED, positiveIs: "export", source: "30354" },
   ],
 });
 

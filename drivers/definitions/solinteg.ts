@@ -1,6 +1,7 @@
 /** Solinteg hybrid inverters, which are also sold as M-TEC Energy Butler and Wattsonic. Power is positive for export. */
 import { HYBRID_YIELD } from "../definition/cautions.ts";
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
+import { LISTED_AS_UNSIGNED } from "../definition/unsignedPower.ts";
 
 const MAP = "wills106/homeassistant-solax-modbus plugin_solinteg.py, croedel/MTECmqtt registers.yaml";
 
@@ -23,7 +24,7 @@ export const solintegInverter: MeterDefinition = builtInMeter({
   model: "hybrid",
   cautions: [HYBRID_YIELD],
   registers: [
-    { quantity: "activePower", address: 11028, positiveIs: "export", source: "11028" },
+    { quantity: "activePower", address: 11028, ...LISTED_AS_UNSIGNED, positiveIs: "export", source: "11028" },
     { quantity: "activeEnergyExport", address: 31112, toUnit: 100, source: "31112" },
   ],
 });

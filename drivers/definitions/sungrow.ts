@@ -5,6 +5,7 @@
 import { HYBRID_YIELD, OFF_AT_NIGHT, SEPARATE_BATTERY } from "../definition/cautions.ts";
 import { connectedMeter } from "../definition/connectedMeter.ts";
 import { builtInMeter, type MeterDefinition } from "../definition/definition.ts";
+import { LISTED_AS_UNSIGNED } from "../definition/unsignedPower.ts";
 
 const MAP =
   "evcc sungrow-hybrid.yaml, Tinkerforge/esp32-firmware sungrow.py, mkaiser/Sungrow-SHx-Inverter-Modbus-Home-Assistant";
@@ -45,7 +46,7 @@ export const sungrowInverter: MeterDefinition = builtInMeter({
   status: "confirmed",
   cautions: [HYBRID_YIELD],
   registers: [
-    { quantity: "activePower", address: 5016, positiveIs: "export", source: "5016" },
+    { quantity: "activePower", address: 5016, ...LISTED_AS_UNSIGNED, positiveIs: "export", source: "5016" },
     { quantity: "activeEnergyExport", address: 13002, toUnit: 100, source: "13002" },
   ],
 });
@@ -82,7 +83,7 @@ export const sungrowSgInverter: MeterDefinition = builtInMeter({
   settings: [IS_SG],
   registers: [
     { quantity: "voltageL1", address: 5018, type: "u16", toUnit: 0.1, source: "5018" },
-    { quantity: "activePower", address: 5030, positiveIs: "export", source: "5030" },
+    { quantity: "activePower", address: 5030, ...LISTED_AS_UNSIGNED, positiveIs: "export", source: "5030" },
     { quantity: "activeEnergyExport", address: 5143, toUnit: 100, source: "5143" },
   ],
 });

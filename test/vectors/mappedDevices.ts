@@ -42,8 +42,8 @@ export const MAPPED_DEVICES: readonly MappedDevice[] = [
       522: "080e000014cf0000",
       534: "19540000",
       609: "1386",
-      625: "fa24",
-      672: "0069006900690069",
+      625: `fa24${"0101".repeat(46)}`,
+      672: `0069006900690069${"0101".repeat(14)}`,
       690: "ffff",
     },
     samples: {
@@ -63,8 +63,8 @@ export const MAPPED_DEVICES: readonly MappedDevice[] = [
       522: "1171000138820001",
       534: "5f930001",
       609: "1386",
-      625: "fa24",
-      672: "0069006900690069",
+      625: `fa24${"0101".repeat(46)}`,
+      672: `0069006900690069${"0101".repeat(14)}`,
       690: "ffff",
     },
     samples: {
@@ -84,8 +84,8 @@ export const MAPPED_DEVICES: readonly MappedDevice[] = [
       522: "2aff000181cd0001",
       534: "e2400001",
       609: "1386",
-      625: "fa24",
-      672: "041a041a041a041a",
+      625: `fa24${"0101".repeat(46)}`,
+      672: `041a041a041a041a${"0101".repeat(14)}`,
       690: "ffff",
     },
     samples: {
