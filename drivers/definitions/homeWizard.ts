@@ -73,6 +73,8 @@ export const homeWizardMeters: readonly HttpDefinition[] = [
     model: "kWh Meter, one or three phases",
     name: "HomeWizard kWh Meter",
     cautions: [ENABLE_API],
+    // @source https://github.com/homewizard/api-documentation/issues/91
+    netsPhases: false,
     serialAt: [{ at: "device.serial" }],
     values: valuesWith(["t1"]),
   },
