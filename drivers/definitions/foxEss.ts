@@ -4,6 +4,11 @@ import { builtInMeter, type MeterDefinition } from "../definition/definition.ts"
 
 const MAP = "nathanmarlor/foxess_modbus, Tinkerforge/esp32-firmware fox_ess.py";
 
+/**
+ * Over RS-485, a first-generation H1 has its counters in these holding registers as well as in input registers.
+ *
+ * @source https://github.com/TonyM1958/HA-FoxESS-Modbus/issues/2 and nathanmarlor/foxess_modbus#205
+ */
 const H1_BY_RS485 =
   "Connect an H1 through RS-485, because its own network port does not provide the counters.";
 const PRO_FIRMWARE =
