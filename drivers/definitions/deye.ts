@@ -29,6 +29,15 @@ const IS_STRING_INVERTER = {
   means: "The device is not a Deye string inverter or microinverter. Use a definition for hybrid inverters.",
 } as const;
 
+/**
+ * The power's upper word is in register 690. It is not read, because early versions of the protocol do not list it, and
+ * a refused read would lose the counters too.
+ *
+ * @source https://github.com/githubDante/deye-controller/issues/25
+ */
+const POWER_OVERFLOWS =
+  "The power is wrong above 32.7 kW. If the home can import or export that much, install a separate grid meter.";
+
 const FAMILY = {
   maker: "Deye/Sunsynk",
   wordOrder: "least-significant-first",
@@ -105,12 +114,7 @@ export const deye3pMeter: MeterDefinition = builtInMeter({
   id: "deye-3p-meter",
   model: "three-phase hybrid, grid",
   behind: "deye-3p-inverter",
-  // Early versions of the protocol do not list the upper word of the power in register 690.
-  // @source https://github.com/githubDante/deye-controller/issues/25
-  cautions: [
-    wholeKwhCaution("deye-3p-meter-kwh"),
-    "The power is wrong above 32.7 kW. If the home can import or export that much, install a separate grid meter.",
-  ],
+  cautions: [wholeKwhCaution("deye-3p-meter-kwh"), POWER_OVERFLOWS],
   registers: [
     { quantity: "activeEnergyImport", address: 522, toUnit: 100, source: "522" },
     { quantity: "activeEnergyExport", address: 524, toUnit: 100, source: "524" },
@@ -160,15 +164,12 @@ export const deye3pMeterKwh: MeterDefinition = builtInMeter({
   id: "deye-3p-meter-kwh",
   model: "high-voltage hybrid, grid, firmware 1098 or later",
   behind: "deye-3p-inverter-kwh",
-  cautions: [WHOLE_KWH],
-  // One read must cover both words of the power. davidrapan/ha-solarman also reads the registers between them.
-  maxRegistersPerRead: 66,
-  maxGapRegisters: 64,
+  cautions: [WHOLE_KWH, POWER_OVERFLOWS],
   registers: [
     { quantity: "activeEnergyImport", address: 522, toUnit: 1000, source: "522" },
     { quantity: "activeEnergyExport", address: 524, toUnit: 1000, source: "524" },
     { quantity: "frequency", address: 609, type: "u16", toUnit: 0.01, source: "609" },
-    { quantity: "activePower", address: 625, secondWordAt: 690, type: "i32", source: "625" },
+    { quantity: "activePower", address: 625, type: "i16", source: "625" },
   ],
 });
 

@@ -1,4 +1,4 @@
-/** The sign and the range of the active power in the shipped definitions. */
+/** The sign of the active power in the shipped definitions. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { registerCount } from "../../../drivers/definition/register.ts";
@@ -38,13 +38,6 @@ test("a negative power of one string reduces the sum of the strings", () => {
 test("all ones mean unknown in a GoodWe's yield, and 1 W of import in its grid meter", () => {
   assert.is(importW("goodwe-dt-inverter", { 30127: 0xffff, 30128: 0xffff }), null);
   assert.is(importW("goodwe-meter", { 36025: 0xffff, 36026: 0xffff }), 1);
-});
-
-// @source https://github.com/githubDante/deye-controller/issues/25
-test("the grid power of a high-voltage Deye keeps its sign above 32,767 W", () => {
-  assert.is(importW("deye-3p-meter-kwh", { 625: 0x9c40 }), 40_000);
-  assert.is(importW("deye-3p-meter-kwh", { 625: 0x3cb0, 690: 0xffff }), -50_000);
-  assert.is(importW("deye-3p-meter-kwh", { 625: 0x1170, 690: 1 }), 70_000);
 });
 
 test.run();
