@@ -93,7 +93,7 @@ export type FoundMeter = {
   readonly problem: string | null;
   /** Present only for a meter that encrypts its telegrams. */
   readonly key?: KeyState;
-  /** For a port that carries a format which edso does not read: its name and what to do, in English. */
+  /** For a format that edso does not read, or for a noisy bus: the cause and what to do, in English. */
   readonly hint?: string | undefined;
 };
 

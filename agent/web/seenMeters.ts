@@ -52,7 +52,7 @@ export function foundMeterOf(
     ...(samples.length > 0 && { counters: countersOf(seen) }),
     problem,
     ...(key === undefined ? {} : { key }),
-    ...(device.by === "telegram" && definitions.length === 0 && { hint: device.hint }),
+    ...(device.hint && device.mbus === undefined && definitions.length === 0 && { hint: device.hint }),
   };
 }
 

@@ -1,11 +1,11 @@
 /**
  * Identifies an unknown meter with few reads. It tries the model code first and then the common block of a
  * SunSpec chain. For a meter that has neither, it looks for plausible values at the addresses that each
- * definition expects.
+ * definition expects, and at last for counters that can be read.
  */
 
 import type { MeterDefinition, ModelPlace } from "../definition/definition.ts";
-import type { Quantity } from "../definition/quantity.ts";
+import { type Quantity, SETTLED_QUANTITIES } from "../definition/quantity.ts";
 import type { IdentityPlace } from "../definition/register.ts";
 import type { SunspecDefinition } from "../definition/sunspecDefinition.ts";
 import { decodeIdentity, decodeRegister, unlessZero } from "../reading/decode.ts";
@@ -15,8 +15,8 @@ import { wrongSettings } from "../reading/settings.ts";
 import { walkSunspec } from "../reading/sunspec.ts";
 import { devicesOf } from "../reading/sunspecMeter.ts";
 
-/** Maximum number of reads for one unit id, which takes about eight seconds at 9600 baud. */
-export const MAX_IDENTIFY_READS = 80;
+/** Maximum number of reads for one unit id, which takes about twelve seconds at 9600 baud. */
+export const MAX_IDENTIFY_READS = 120;
 
 /** Any meter definition that identification can look for. */
 export type KnownMeter = MeterDefinition | SunspecDefinition;
@@ -59,7 +59,8 @@ export type Identification =
 type Plausible = readonly [quantity: Quantity, least: number, most: number];
 const PLAUSIBLE: readonly Plausible[] = [
   ["frequency", 45, 65],
-  ["voltageL1", 80, 300],
+  // Some three-phase inverters report the voltage between two phases.
+  ["voltageL1", 80, 440],
 ];
 /**
  * The additional voltages of a three-phase connection. They are optional, because a three-phase meter may be
@@ -111,14 +112,8 @@ export async function identifyMeter(
       known.filter((meter) => meter.kind === "sunspec"),
     );
     if (meters.length > 0) return { kind: "named", by: "sunspec", meters, reads };
-    const likely = await byValues(registerMaps, counted);
-    if (likely.length === 0) return { kind: "unknown", reads };
-    const meterSerial = await commonSerial(likely, counted);
-    const inverter = await nameInverter(
-      registerMaps.find(({ id }) => id === likely[0]?.behind),
-      counted,
-    );
-    return { kind: "likely", definitionIds: likely.map(({ id }) => id), meterSerial, inverter, reads };
+    const likely = await byLikeness(registerMaps, counted);
+    return likely === null ? { kind: "unknown", reads } : { ...likely, reads };
   } catch (error) {
     if (error instanceof Exhausted) return { kind: "unknown", reads };
     throw error;
@@ -144,11 +139,27 @@ async function byModelRegister(
   return null;
 }
 
-async function nameInverter(
-  inverter: MeterDefinition | undefined,
+async function byLikeness(
+  known: readonly MeterDefinition[],
   read: ReadRegisters,
-): Promise<NamedMeter | null> {
-  if (inverter === undefined) return null;
+): Promise<Omit<Extract<Identification, { kind: "likely" }>, "reads"> | null> {
+  const plausible = await byValues(known, read);
+  const likely = plausible.length > 0 ? plausible : await byCounters(known, read);
+  if (likely.length === 0) return null;
+  const inverter = known.find(({ id }) => id === likely[0]?.behind);
+  // An energy manager has the grid meter's registers of its maker's inverters, but no yield.
+  const hasInverter =
+    inverter !== undefined &&
+    (plausible.length > 0 || (await readValue(inverter, "activeEnergyExport", read)) !== null);
+  return {
+    kind: "likely",
+    definitionIds: likely.map(({ id }) => id),
+    meterSerial: await commonSerial(likely, read),
+    inverter: hasInverter ? await nameInverter(inverter, read) : null,
+  };
+}
+
+async function nameInverter(inverter: MeterDefinition, read: ReadRegisters): Promise<NamedMeter> {
   return {
     definitionId: inverter.id,
     model: inverter.name,
@@ -174,6 +185,30 @@ async function byValues(
   const ranked = likely.sort((left, right) => right.weight - left.weight).map(({ definition }) => definition);
   // An inverter is reported beside its meter, and is not an alternative to it.
   return ranked.filter(({ id }) => !ranked.some(({ behind }) => behind === id));
+}
+
+/** Finds a meter that settlement can read, but whose model or firmware lacks the registers that identify it. */
+async function byCounters(
+  known: readonly MeterDefinition[],
+  read: ReadRegisters,
+): Promise<readonly MeterDefinition[]> {
+  const readable: MeterDefinition[] = [];
+  for (const definition of known) if (await isReadable(definition, read)) readable.push(definition);
+  return readable;
+}
+
+/** Many devices respond with 0 at any address, so the import counter must have counted, and no value may contradict. */
+async function isReadable(definition: MeterDefinition, read: ReadRegisters): Promise<boolean> {
+  if (!(await readValue(definition, "activeEnergyImport", read))) return false;
+  for (const { quantity, optional } of definition.registers) {
+    const isNeeded = SETTLED_QUANTITIES.includes(quantity) && optional === undefined;
+    if (isNeeded && (await readValue(definition, quantity, read)) === null) return false;
+  }
+  for (const [quantity, least, most] of PLAUSIBLE) {
+    const value = await readValue(definition, quantity, read);
+    if (value !== null && (value < least || value > most)) return false;
+  }
+  return !(await wrongSettings(definition, read)).some(({ identifies }) => identifies);
 }
 
 /**
@@ -221,11 +256,22 @@ async function weigh(
   [quantity, least, most]: Plausible,
   read: ReadRegisters,
 ): Promise<number> {
+  if (!definition.registers.some((register) => register.quantity === quantity)) return 0;
+  const value = await readValue(definition, quantity, read);
+  return value !== null && value >= least && value <= most ? 1 : -1;
+}
+
+/** Returns null if the definition or the device has no value for a quantity. */
+async function readValue(
+  definition: MeterDefinition,
+  quantity: Quantity,
+  read: ReadRegisters,
+): Promise<number | null> {
   const register = definition.registers.find((candidate) => candidate.quantity === quantity);
-  if (register === undefined) return 0;
+  if (register === undefined) return null;
   const words = await readPlace(definition, register, read);
   const decoded = words === null ? null : decodeRegister(register, words, definition.wordOrder);
-  return decoded?.kind === "number" && decoded.value >= least && decoded.value <= most ? 1 : -1;
+  return decoded === null || decoded.kind === "absent" ? null : Number(decoded.value);
 }
 
 async function commonSerial(likely: readonly MeterDefinition[], read: ReadRegisters): Promise<string | null> {

@@ -20,6 +20,12 @@ import { openProbe, type WireProbe } from "./wireProbe.ts";
 export const ANY_REGISTER: RegisterRead = { table: "holding", address: 0, count: 2 };
 /** Response timeout for a meter that is known to be present. */
 const PATIENT_TIMEOUT_MS = 1_000;
+/** A read whose response is damaged is sent this often, as the agent would send it. */
+const ATTEMPTS = 3;
+/** Identification ends once this many reads have failed in every attempt. */
+const MAX_LOST_READS = 3;
+const NOISE_HINT =
+  "noise has damaged this device's responses, so its model is uncertain: check the wiring and the terminators, and scan again";
 /** Unit ids up to this one are tried first, because factories and installers usually count from 1. */
 const LIKELY_UNIT_IDS = 8;
 /** Below this baud rate, looking for M-Bus devices takes several seconds. */
@@ -173,37 +179,72 @@ async function detectTelegrams(progress: Progress, effort: "brief" | "patient"):
 async function scanStep({ settings, unitIds }: Step, progress: Progress): Promise<void> {
   const { options } = progress;
   const probe = await openProbe(options, settings);
+  // Over Modbus TCP, a late response counts as one from another unit.
+  const foreignUnits = new Set<number | null>();
   try {
     for (const unitId of unitIds) {
       if (options.signal.aborted) return;
-      const tried = await probe.ask(unitId, ANY_REGISTER, options.answerTimeoutMs);
+      // A late response is noticed during a later request, so the last request waits for all of them.
+      const timeoutMs = unitId === unitIds.at(-1) ? patientMs(options) : options.answerTimeoutMs;
+      foreignUnits.add((await scanUnit(probe, unitId, timeoutMs, progress)).foreignUnitId);
       progress.asked++;
-      await note(probe, tried, progress);
       const { asked, toAsk } = progress;
       options.onProgress({ settings, unitId, asked, toAsk, elapsedMs: elapsedMs(progress) });
     }
-    // A slow meter responded while the next unit id was being queried. Query it again with a longer timeout.
-    for (const unitId of probe.lateUnits())
-      if (!isFound(progress, settings, unitId))
-        await note(probe, await probe.ask(unitId, ANY_REGISTER, PATIENT_TIMEOUT_MS), progress);
+    const lateUnits = probe.lateUnits();
+    for (const unitId of unitIds.filter((one) => lateUnits.includes(one) || foreignUnits.has(one)))
+      if (!isListed(progress.devices, { settings, unitId }))
+        await scanUnit(probe, unitId, patientMs(options), progress);
   } finally {
     await probe.close();
   }
 }
 
-async function note(probe: WireProbe, tried: WireTry, progress: Progress): Promise<void> {
-  const { settings, unitId, outcome } = tried;
+/** Queries one unit id, and identifies the device that responds. */
+async function scanUnit(
+  probe: WireProbe,
+  unitId: number,
+  timeoutMs: number,
+  progress: Progress,
+): Promise<WireTry> {
+  let tried = await probe.ask(unitId, ANY_REGISTER, timeoutMs);
+  const address = { settings: tried.settings, unitId };
+  if (tried.outcome === "garbled") {
+    noteGarbled(address, progress);
+    tried = await probe.ask(unitId, ANY_REGISTER, timeoutMs);
+  }
   progress.hasEcho ||= tried.hasEcho;
-  if (outcome === "garbled") progress.garbled.push({ settings, unitId });
-  if (outcome !== "answered" && outcome !== "refused") return;
-  const identification = await identifyMeter(KNOWN_METERS, (read) =>
-    probe.words(unitId, read, PATIENT_TIMEOUT_MS),
-  );
+  if (tried.outcome === "answered" || tried.outcome === "refused") await identify(probe, address, progress);
+  return tried;
+}
+
+async function identify(probe: WireProbe, address: GarbledAddress, progress: Progress): Promise<void> {
+  let lostReads = 0;
+  const identification = await identifyMeter(KNOWN_METERS, async (read) => {
+    // Further reads would take minutes, and could only suggest a wrong model.
+    if (lostReads >= MAX_LOST_READS) return null;
+    for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
+      const words = await probe.words(address.unitId, read, patientMs(progress.options));
+      if (words !== "damaged") return words;
+      noteGarbled(address, progress);
+    }
+    lostReads++;
+    return null;
+  });
+  const isUncertain = lostReads > 0 && identification.kind !== "named";
   for (const names of namesOf(identification)) {
-    const found = { settings, unitId, ...names };
+    const found = { ...address, ...names, ...(isUncertain && { hint: NOISE_HINT }) };
     progress.devices.push(found);
     progress.options.onFound(found);
   }
+}
+
+function noteGarbled(address: GarbledAddress, { garbled }: Progress): void {
+  if (!isListed(garbled, address)) garbled.push(address);
+}
+
+function patientMs({ answerTimeoutMs }: ScanOptions): number {
+  return Math.max(answerTimeoutMs, PATIENT_TIMEOUT_MS);
 }
 
 /**
@@ -238,8 +279,8 @@ function nameOf(id: string | undefined): string | null {
   return KNOWN_METERS.find((definition) => definition.id === id)?.name ?? null;
 }
 
-function isFound({ devices }: Progress, settings: CharacterSettings, unitId: number): boolean {
-  return devices.some((device) => device.unitId === unitId && hasSameSettings(device.settings, settings));
+function isListed(list: readonly GarbledAddress[], { settings, unitId }: GarbledAddress): boolean {
+  return list.some((one) => one.unitId === unitId && hasSameSettings(one.settings, settings));
 }
 
 function elapsedMs({ startedAtMs }: Progress): number {

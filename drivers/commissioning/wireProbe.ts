@@ -41,8 +41,12 @@ export interface WireProbe {
    * @throws DriverError if the port fails
    */
   ask(unitId: number, read: RegisterRead, answerTimeoutMs: number): Promise<WireTry>;
-  /** Sends one read request and returns the register values, or null if there is no valid response. */
-  words(unitId: number, read: RegisterRead, answerTimeoutMs: number): Promise<readonly number[] | null>;
+  /** Sends one read request and returns the register values, or null if the device gives none. */
+  words(
+    unitId: number,
+    read: RegisterRead,
+    answerTimeoutMs: number,
+  ): Promise<readonly number[] | "damaged" | null>;
   /** Returns and clears the traffic recorded since the last call. */
   seen(): readonly WireBytes[];
   /** Returns the unit ids that responded after their request had timed out. */
@@ -94,7 +98,7 @@ export async function openProbe(line: BareLine, settings: CharacterSettings): Pr
     },
     words: (unitId, wanted, answerTimeoutMs) =>
       read(unitId, wanted, answerTimeoutMs).catch((error: unknown) => {
-        if (isAboutDevice(error)) return null;
+        if (isAboutDevice(error)) return error.code === "DRIVER_CRC" ? "damaged" : null;
         throw error;
       }),
     seen: recorder.take,

@@ -42,8 +42,8 @@ export const MAPPED_DEVICES: readonly MappedDevice[] = [
       522: "080e000014cf0000",
       534: "19540000",
       609: "1386",
-      625: `fa24${"0101".repeat(46)}`,
-      672: `0069006900690069${"0101".repeat(14)}`,
+      625: "fa24",
+      672: "0069006900690069",
       690: "ffff",
     },
     samples: {
@@ -63,8 +63,8 @@ export const MAPPED_DEVICES: readonly MappedDevice[] = [
       522: "1171000138820001",
       534: "5f930001",
       609: "1386",
-      625: `fa24${"0101".repeat(46)}`,
-      672: `0069006900690069${"0101".repeat(14)}`,
+      625: "fa24",
+      672: "0069006900690069",
       690: "ffff",
     },
     samples: {
@@ -84,8 +84,8 @@ export const MAPPED_DEVICES: readonly MappedDevice[] = [
       522: "2aff000181cd0001",
       534: "e2400001",
       609: "1386",
-      625: `fa24${"0101".repeat(46)}`,
-      672: `041a041a041a041a${"0101".repeat(14)}`,
+      625: "fa24",
+      672: "041a041a041a041a",
       690: "ffff",
     },
     samples: {
@@ -295,11 +295,11 @@ export const MAPPED_DEVICES: readonly MappedDevice[] = [
     scanned: [["sigenergy-inverter"], ["sigenergy-meter"]],
   },
   {
-    name: "SMA Home Manager, which has no frequency for a scan to recognise",
+    name: "SMA Home Manager, which has no frequency",
     source: "evcc-io/evcc@b29b49e30, sma-homemanager-modbus.yaml",
     holding: { 30581: "0074cb9c0096b414", 30865: "00000000000005dc" },
     samples: { "sma-modbus-meter": [7_654_300n, 9_876_500n, -1_500] },
-    scanned: [[]],
+    scanned: [["sma-modbus-meter"]],
   },
   {
     name: "SMA inverter with an Energy Meter",

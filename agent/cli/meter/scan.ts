@@ -257,8 +257,8 @@ function hintsOf(
   port: string,
   isMbus: boolean,
 ): readonly string[] {
-  const hints = devices.flatMap(({ unitId, hint, mbus }) =>
-    hint === undefined ? [] : `${mbus === undefined ? "" : `unit ${unitId}: `}${hint}`,
+  const hints = devices.flatMap(({ unitId, hint, by }) =>
+    hint === undefined ? [] : `${by === "telegram" ? "" : `unit ${unitId}: `}${hint}`,
   );
   if (devices.some(({ mbus }) => mbus !== undefined && mbus.medium !== "electricity"))
     hints.push("edso reads only electricity meters; the other M-Bus devices can stay on the bus");

@@ -1,6 +1,7 @@
 /**
  * Scans and tests a bus. Meters of unknown speed and unit id are found and identified, and a silent bus is diagnosed.
  */
+import type { Socket } from "node:net";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type {
@@ -12,12 +13,15 @@ import type {
 } from "../../../agent/ports/commissioning.ts";
 import { testLine } from "../../../drivers/commissioning/lineTest.ts";
 import { scanLine, scanSteps } from "../../../drivers/commissioning/scan.ts";
+import { meterDefinition } from "../../../drivers/registry.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
+import { answerRead } from "../../../drivers/simulator/registerBank.ts";
 import { type SimulatedLine, startSimulatedLine } from "../../../drivers/simulator/simulatedLine.ts";
 import { THREE_MAKES } from "../../bench/threeMakes.ts";
 import { failsWith } from "../../support/base/failure.ts";
+import { modbusServer, withServer } from "../../support/base/loopbackServer.ts";
 import { SETTINGS, startThreeMeters, systemNowMs } from "../../support/devices/simulatedLine.ts";
-import { simulateTimers } from "../../support/fakes/simulatedTimers.ts";
+import { elapse, simulateTimers } from "../../support/fakes/simulatedTimers.ts";
 
 type Context = { device: SimulatedLine };
 
@@ -88,6 +92,53 @@ scanning("gives more time to a meter that answered while the next unit was asked
     [5],
   );
 });
+
+for (const [byMs, unitIds] of [
+  [250, [4, 5]],
+  [800, [5]],
+  [600, [5, 6]],
+] as const)
+  scanning(`finds a meter that takes ${byMs} ms among the units ${unitIds}`, async ({ device }) => {
+    device.setFault(5, { kind: "late", byMs }, 1);
+    const { devices } = await scan(device, { settings: [AT_9600], unitIds, answerTimeoutMs: 120 });
+    assert.equal(
+      devices.map(({ meterSerial }) => meterSerial),
+      ["11111111"],
+    );
+  });
+
+scanning("finds a slow unit over Modbus TCP", () =>
+  withServer(
+    modbusServer(async (_read, unitId, before) => {
+      if (before === 0) await elapse(250);
+      return unitId === 1 ? null : "silence";
+    }),
+    async (address) => {
+      const wanted = { settings: [AT_9600], unitIds: [1, 2], answerTimeoutMs: 120 };
+      const { devices } = await scan({ path: `tcp://${address}` }, wanted);
+      assert.equal(
+        devices.map(({ unitId }) => unitId),
+        [1],
+      );
+    },
+  ),
+);
+
+for (const [name, isDamaged, expected] of [
+  ["the first response", (count: number) => count === 1, "identified"],
+  ["every fourth response", (count: number) => count % 4 === 2, "identified"],
+  ["the second and third responses", (count: number) => count === 2 || count === 3, "identified"],
+  ["all later responses", (count: number) => count > 1, "uncertain"],
+] as const)
+  scanning(`names the noise that damages ${name}`, () =>
+    withServer(noisyMeter(isDamaged), async (address) => {
+      const report = await scan({ path: `rtu+tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
+      const [{ definitions, hint }] = report.devices as [FoundDevice];
+      assert.equal(report.garbled, [{ settings: AT_9600, unitId: 1 }]);
+      if (expected === "identified") assert.equal([definitions, hint], [["eastron-sdm630"], undefined]);
+      else assert.match(String(hint), "noise");
+    }),
+  );
 
 scanning("stops on request and reports how far it got", async ({ device }) => {
   const stop = new AbortController();
@@ -247,6 +298,21 @@ type MixedMeter = Pick<
   Parameters<typeof startSimulatedLine>[0]["meters"][number],
   "definition" | "unitId" | "serial"
 > & { readonly requiredBaudRate?: number };
+
+/** Serves an SDM630 in RTU frames, and changes one bit of some of them. */
+function noisyMeter(isDamaged: (count: number) => boolean) {
+  const state = { virtualMinute: 0, powerW: 500, importMilliWh: 1_000_000n, exportMilliWh: 0n };
+  const serve = modbusServer((read) => {
+    const answer = answerRead(meterDefinition("eastron-sdm630"), 1, state, read);
+    return answer.kind === "registers" ? answer.words : null;
+  }, "rtu+tcp");
+  return (socket: Socket) => {
+    const write = socket.write.bind(socket);
+    let count = 0;
+    socket.write = (frame: Uint8Array) => write(isDamaged(++count) ? frame.with(3, frame[3]! ^ 16) : frame);
+    serve(socket);
+  };
+}
 
 function startMixedLine(meters: readonly MixedMeter[]): Promise<SimulatedLine> {
   return startSimulatedLine({

@@ -8,8 +8,9 @@ import { KNOWN_METERS, METER_DEFINITIONS, meterDefinition } from "../../../../dr
 import type { CounterState } from "../../../../drivers/simulator/energyCounter.ts";
 import { answerRead } from "../../../../drivers/simulator/registerBank.ts";
 import { failsWith } from "../../../support/base/failure.ts";
-import { registerSpace, textWords } from "../../../support/devices/registerSpace.ts";
+import { registerSpace, spaceOf, textWords } from "../../../support/devices/registerSpace.ts";
 import { solarEdge } from "../../../support/devices/sunspecDevice.ts";
+import { MAPPED_DEVICES } from "../../../vectors/mappedDevices.ts";
 
 const STATE: CounterState = { virtualMinute: 0, powerW: 500, importMilliWh: 1_000_000n, exportMilliWh: 0n };
 
@@ -36,9 +37,9 @@ for (const definition of METER_DEFINITIONS.filter(({ identification }) => identi
   test(`${definition.id} is among the likely ones, within ${MAX_IDENTIFY_READS} reads`, async () => {
     const found = await identifyMeter(KNOWN_METERS, simulated(definition, 4711));
     assert.ok(found.reads <= MAX_IDENTIFY_READS);
-    const isShown =
-      definition.id === "sigenergy-meter" ||
-      definition.registers.some(({ quantity }) => ["frequency", "voltageL1"].includes(quantity));
+    const isShown = definition.registers.some(({ quantity }) =>
+      ["frequency", "voltageL1", "activeEnergyImport"].includes(quantity),
+    );
     assert.is(found.kind, isShown ? "likely" : "unknown");
     if (found.kind === "likely")
       assert.ok(found.definitionIds.includes(definition.id), String(found.definitionIds));
@@ -105,6 +106,32 @@ test("a model code is ignored when the meter shows no mains voltage", async () =
   assert.is((await identifyMeter(KNOWN_METERS, space.read)).kind, "unknown");
 });
 
+test("a three-phase Growatt SPH may show the voltage between two phases", async () => {
+  // The first value is from 0xAHA/Growatt_ModbusTCP, issue 447.
+  for (const decivolts of [4044, 3620, 4380]) {
+    const space = mapped("Growatt SPH");
+    space.put(38, [decivolts], "input");
+    assert.equal(await offered(space.read), ["growatt-sph-meter"]);
+  }
+});
+
+for (const [name, lacked, id] of [
+  ["Sigenergy plant", 30_276, "sigenergy-meter"],
+  ["Growatt SPH", 37, "growatt-sph-meter"],
+  ["Alpha ESS SMILE", 26, "alpha-ess-meter"],
+] as const)
+  test(`a ${name} that refuses register ${lacked} is found by its counters`, async () => {
+    const { read } = mapped(name);
+    const lacking: ReadRegisters = async (asked) =>
+      asked.address <= lacked && lacked < asked.address + asked.count ? null : read(asked);
+    assert.equal(await offered(lacking), [id]);
+  });
+
+test("a device that responds with the same word at every address is unknown", async () => {
+  for (const word of [0, 1, 0xffff])
+    assert.equal(await offered(async ({ count }) => new Array(count).fill(word)), [], `${word}`);
+});
+
 test("a SunSpec chain is named device by device", async () => {
   const found = await identifyMeter(KNOWN_METERS, solarEdge().read);
   assert.is(found.kind, "named");
@@ -120,7 +147,7 @@ test("a device that refuses everything is unknown, and no register is asked for 
   const found = await identifyMeter(KNOWN_METERS, space.read);
   assert.equal(found, { kind: "unknown", reads: space.asked.length });
   assert.is(new Set(space.asked.map((read) => JSON.stringify(read))).size, space.asked.length);
-  assert.ok(space.asked.length <= MAX_IDENTIFY_READS, String(space.asked.length));
+  assert.ok(space.asked.length < MAX_IDENTIFY_READS, String(space.asked.length));
 });
 
 test("the bound on reads is kept", async () => {
@@ -146,6 +173,15 @@ test("a meter behind an inverter brings the inverter along, with its serial numb
 });
 
 test.run();
+
+function mapped(name: string) {
+  return spaceOf(MAPPED_DEVICES.find((device) => device.name === name)!);
+}
+
+async function offered(read: ReadRegisters) {
+  const found = await identifyMeter(KNOWN_METERS, read);
+  return found.kind === "likely" ? found.definitionIds : [];
+}
 
 function simulated(definition: MeterDefinition, serial: number): ReadRegisters {
   return async (read) => {
