@@ -6,20 +6,30 @@
 import { AppError, usageError } from "../../app/failures/appError.ts";
 import { meterFailure } from "../../app/meters/failure.ts";
 import { openLines, sampleOf } from "../../app/meters/lines.ts";
-import type { TestSample } from "../../core/metering/counterTest.ts";
+import { canCompare, type TestSample } from "../../core/metering/counterTest.ts";
+import {
+  compareUnderLoad,
+  LOAD_TOLERANCE,
+  type LoadComparison,
+  netWh,
+} from "../../core/metering/loadCounters.ts";
 import type { MeterDependencies } from "../shared/dependencies.ts";
 import { pause } from "../shared/terminal/terminal.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import type { SelectedMeter } from "./target.ts";
 
-/**
- * A load's nameplate is accurate to 10 %, and the mains voltage adds another 20 %. A wrong ratio gives half
- * the value or less.
- */
-const TOLERANCE = 0.35;
-/** The counter may be off by one step at each end of the measurement. */
-const UNCERTAIN_STEPS = 2;
-const MS_PER_HOUR = 3_600_000;
+const SAMPLE_EVERY_MS = 1_000;
+/** A counter that advances once a minute changes twice within this time, and a full kettle has not boiled yet. */
+const EXTENDED_MS = 130_000;
+const VERDICTS: Readonly<Record<LoadComparison["kind"], Finding>> = {
+  agrees: { kind: "right", says: ", as expected" },
+  disagrees: { kind: "wrong", says: "" },
+  late: {
+    kind: "unknown",
+    says: ": its counters are late or stand still; test again with a heater and --sign-seconds 660",
+  },
+  "too-little": { kind: "unknown", says: ": too little energy to be sure; watch longer with --sign-seconds" },
+};
 
 /** The load's power, how long it stays on, and the output format. */
 export type KnownLoad = { readonly loadW: number; readonly watchMs: number; readonly isJson: boolean };
@@ -71,12 +81,12 @@ async function watchLoad(
     );
     const off = await look();
     await terminal.ask(
-      `Switch the ${loadW} W load on, wait ten seconds and press Enter. Then leave it on for ${watchMs / 1000} s. `,
+      `Switch the ${loadW} W load on, wait ten seconds and press Enter. Then leave it on until the result appears. `,
       "shown",
     );
     const on = await look();
-    await pause(watchMs, signal);
-    return { power: evaluatePower(off, on, loadW), counters: evaluateCounters(on, await look()) };
+    const samples = await watchCounters(on, look, watchMs, signal);
+    return { power: evaluatePower(off, on, loadW), counters: evaluateCounters(samples) };
   } catch (error) {
     throw meterFailure(error, target, dependencies.meterDefinitions());
   } finally {
@@ -84,12 +94,35 @@ async function watchLoad(
   }
 }
 
+/** Samples for `watchMs`, and longer if that may still decide the comparison. */
+async function watchCounters(
+  first: TestSample,
+  look: () => Promise<TestSample>,
+  watchMs: number,
+  signal: AbortSignal,
+): Promise<readonly TestSample[]> {
+  const samples = [first];
+  const beganMs = performance.now();
+  const mayExtend = watchMs > 0 && !first.hasRareCounters && canCompare(first, EXTENDED_MS);
+  while (!signal.aborted) {
+    await pause(Math.min(watchMs, SAMPLE_EVERY_MS), signal);
+    samples.push(await look());
+    const watchedMs = performance.now() - beganMs;
+    if (watchedMs < watchMs) continue;
+    if (!mayExtend || watchedMs >= EXTENDED_MS) break;
+    const { kind, isCurrent } = compareUnderLoad(samples.filter(isComplete));
+    if (isCurrent && kind !== "too-little") break;
+  }
+  return samples;
+}
+
 function evaluatePower(off: TestSample, on: TestSample, loadW: number): Finding {
   if (off.activePowerW === null || on.activePowerW === null)
     return { kind: "unknown", says: "it does not report power" };
   const roseW = Math.round(on.activePowerW - off.activePowerW);
   const says = `its power rose by ${roseW} W for a load of ${loadW} W`;
-  if (Math.abs(roseW - loadW) <= TOLERANCE * loadW) return { kind: "right", says: `${says}, as expected` };
+  if (Math.abs(roseW - loadW) <= LOAD_TOLERANCE * loadW)
+    return { kind: "right", says: `${says}, as expected` };
   if (roseW <= 0)
     return {
       kind: "wrong",
@@ -102,19 +135,25 @@ function evaluatePower(off: TestSample, on: TestSample, loadW: number): Finding 
   };
 }
 
-function evaluateCounters(first: TestSample, last: TestSample): Finding {
-  if ([first, last].some(({ importWh, exportWh }) => importWh === null && exportWh === null))
+function evaluateCounters(samples: readonly TestSample[]): Finding {
+  const [first, ...later] = samples.filter(hasCounter);
+  const last = later.at(-1);
+  if (first === undefined || last === undefined)
     return { kind: "unknown", says: "it sent no counters during the test" };
-  const netWh = ({ importWh, exportWh }: TestSample) => (importWh ?? 0) - (exportWh ?? 0);
-  const countedWh = netWh(last) - netWh(first);
-  if (first.activePowerW === null || last.activePowerW === null)
-    return { kind: "unknown", says: `it counted ${countedWh} Wh` };
-  const dueWh = Math.round(
-    (((first.activePowerW + last.activePowerW) / 2) * (last.atMs - first.atMs)) / MS_PER_HOUR,
-  );
-  const says = `it counted ${countedWh} Wh, and its power corresponds to ${dueWh} Wh`;
-  const slackWh = TOLERANCE * Math.abs(dueWh) + UNCERTAIN_STEPS * last.stepWh;
-  if (Math.abs(countedWh - dueWh) > slackWh) return { kind: "wrong", says };
-  if (slackWh < Math.abs(dueWh)) return { kind: "right", says: `${says}, as expected` };
-  return { kind: "unknown", says: `${says}: too little energy to be sure; watch longer with --sign-seconds` };
+  const complete = samples.filter(isComplete);
+  if (complete.length < 2) return { kind: "unknown", says: `it counted ${netWh(last) - netWh(first)} Wh` };
+  const compared = compareUnderLoad(complete);
+  const { kind, says } = VERDICTS[compared.kind];
+  return {
+    kind,
+    says: `it counted ${compared.countedWh} Wh, and its power corresponds to ${compared.impliedWh} Wh${says}`,
+  };
+}
+
+function hasCounter({ importWh, exportWh }: TestSample): boolean {
+  return importWh !== null || exportWh !== null;
+}
+
+function isComplete(sample: TestSample): boolean {
+  return hasCounter(sample) && sample.activePowerW !== null;
 }

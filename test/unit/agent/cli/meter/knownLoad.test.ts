@@ -60,6 +60,30 @@ for (const [name, offW, onW, countedWh, stepWh, exit, told] of [
     assert.match(run.out, told);
   });
 
+test("watches beyond --sign-seconds until a late counter has changed twice", async () => {
+  const shownWh = [0, 10, 10, 46];
+  let questions = 0;
+  let looks = 0;
+  const run = await edso([...ARGS, "--sign-seconds", "1"], {
+    testLine: async () => ({ verdict: { kind: "works" }, tries: [], unasked: [], hasEcho: false }),
+    onQuestion: () => questions++,
+    openLine: linesThatRead(async () => {
+      const isOn = questions === 2;
+      const look = isOn ? looks++ : 0;
+      const shown = { activePower: isOn ? 2_150 : 150, activeEnergyImport: shownWh[look] ?? 0 };
+      const values = Object.entries(shown).map(([quantity, value]) => ({
+        quantity,
+        value,
+        unit: "",
+        obis: null,
+      }));
+      return { takenAtMs: unixMs(look * 30_000), values, meterSerial: null, frames: [] };
+    }),
+  });
+  assert.equal([run.exit, looks], [0, 4]);
+  assert.match(run.out, "it counted 36 Wh, and its power corresponds to 36 Wh, as expected");
+});
+
 test("prints its findings as JSON", async () => {
   const values = ["activePower", "activeEnergyImport"].map((quantity) => ({
     quantity,
