@@ -32,6 +32,8 @@ export type HttpIdentity = { readonly port: string; readonly certificate: string
   | {
       readonly kind: "found";
       readonly model: string;
+      /** The day on which the token expires, once it is time to replace it. */
+      readonly tokenExpiresOn?: string;
       /** One entry for each definition and channel that can be read, the most likely first. */
       readonly meters: readonly {
         readonly definition: string;

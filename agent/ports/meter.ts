@@ -37,6 +37,10 @@ export type MeterSample = {
    * null in between, which is no fault.
    */
   readonly counterPeriodMs?: number;
+  /** A warning of the device itself: the cause, and after a colon what to do. */
+  readonly warning?: string;
+  /** The day on which the device's token expires, once it is time to replace the token. */
+  readonly tokenExpiresOn?: string;
   readonly frames: readonly RawFrame[];
 };
 

@@ -77,10 +77,15 @@ export class NetworkDevices {
   async identify(address: string): Promise<HttpIdentity> {
     const announced = this.#announced().find((one) => one.port === address || one.address === address);
     const port = announced ? await stablePortOf(announced, await this.#tools.search()) : address;
-    let login = this.#logins.get(port) ?? this.#tools.storedLogin?.(port);
+    const stored = this.#tools.storedLogin?.(port);
+    let login = this.#logins.get(port) ?? stored;
     let identity = await this.#tools.identify(port, login);
     // A device with a new certificate gets its secret only if the user enters it again.
-    if (identity.kind === "unknown" && login?.certificate) {
+    const hasNewCertificate = identity.kind === "unknown" && Boolean(login?.certificate);
+    // The user can enter a new token only while the device asks for one.
+    const needsNewToken =
+      identity.kind === "found" && identity.tokenExpiresOn !== undefined && login?.secret === stored?.secret;
+    if (hasNewCertificate || needsNewToken) {
       login = undefined;
       identity = await this.#tools.identify(port, login);
     }

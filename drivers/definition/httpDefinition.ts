@@ -44,7 +44,7 @@ export type HttpValue = {
 /** How a device asks for its password or token. */
 export type HttpLogin = {
   readonly scheme: "basic" | "digest" | "bearer";
-  /** A pattern for the text of the refusal, for a device that cannot be recognised without its password. */
+  /** A pattern for the refusal in any language, for a device that cannot be recognised without its password. */
   readonly refusal?: RegExp;
 };
 
@@ -74,6 +74,8 @@ export type HttpDefinition = Omit<MeterKind, "maxRegistersPerRead" | "timing"> &
   readonly variables?: Readonly<Record<string, string>>;
   /** What must hold for the counters to be valid, each with the cause and, after a colon, the remedy. */
   readonly requires: readonly (HttpCondition & { readonly otherwise: string })[];
+  /** The device's own warnings that leave its counters readable, each in the same form. */
+  readonly warnings?: readonly (HttpCondition & { readonly says: string })[];
   /** The step of the counters. */
   readonly stepWh: number;
   /** True if the owner can choose a coarser step, which then has to be inferred from the values. */

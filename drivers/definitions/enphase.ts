@@ -42,6 +42,19 @@ function transformer(type: string, id: string, measures: string) {
         otherwise: `the gateway has no enabled transformer for ${measures}: ask the installer to fit or enable one`,
       },
     ],
+    // The states are those of CtMeterStatus in pyenphase.
+    warnings: [
+      {
+        at: `${meter}.meteringStatus`,
+        is: /^check-wiring$/,
+        says: `the device doubts the wiring of its transformer for ${measures}: ask the installer to check its direction and phases`,
+      },
+      {
+        at: `${meter}.meteringStatus`,
+        is: /^not-metering$/,
+        says: `the device reports that its transformer for ${measures} is not measuring: ask the installer to check its connection`,
+      },
+    ],
     stepWh: 0.001,
   } as const;
 }

@@ -11,7 +11,8 @@ const TASMOTA = {
   announcements: [{ service: "_http._tcp", name: /^tasmota/i, scheme: "http" }],
   documents: [{ name: "status", path: "/cm?cmnd=Status%200" }],
   recognisedBy: { at: "status.StatusFWR.Version", is: /./ },
-  login: { scheme: "basic", refusal: /Need user=/ },
+  // Each build translates the text of the warning, but not its key.
+  login: { scheme: "basic", refusal: /^\s*\{\s*"WARNING"\s*:/ },
   serialAt: [{ at: "status.StatusNET.Mac" }],
   channels: 1,
   stepWh: 1,
@@ -61,9 +62,17 @@ export const tasmotaMeters: readonly HttpDefinition[] = [
     cautions: [
       HTTP_API,
       "The script must name 1.8.0 Total_in and 2.8.0 Total_out, both in kWh with at least three decimals, and 16.7.0 Power_curr in W.",
+      // The scripts for the AS1440, MT174 and TD-3511 in Tasmota's manual do this.
+      "Some published scripts put only the first tariff, 1.8.1, into Total_in. Without Power_curr, edso cannot notice that the second tariff is missing.",
       "The serial number is that of the reading head, so report it when the utility replaces its meter.",
     ],
     requires: [
+      {
+        at: `${SCRIPT}.Total_in`,
+        is: /./,
+        otherwise:
+          "the device has no single counter named Total_in: in a reading head's script, name 1.8.0 Total_in, 2.8.0 Total_out and 16.7.0 Power_curr",
+      },
       {
         at: `${SCRIPT}.Total_in`,
         is: /^(?!0$)/,

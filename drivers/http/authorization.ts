@@ -4,6 +4,7 @@
  * @source RFC 7617 (Basic), RFC 7616 (Digest), RFC 6750 (Bearer), RFC 7519, section 4.1.4 (a token's expiry)
  */
 import { createHash, randomBytes } from "node:crypto";
+import { DAY_MS } from "../../agent/core/units.ts";
 import type { DeviceLogin } from "../../agent/ports/commissioning.ts";
 import type { HttpLogin } from "../definition/httpDefinition.ts";
 import type { DriverError } from "../driverError.ts";
@@ -11,6 +12,8 @@ import { failure, otherDevice } from "./failure.ts";
 import { type Endpoint, type HttpResponse, request } from "./request.ts";
 
 const UNAUTHORIZED = 401;
+/** A household that is on holiday still has time to get a new token. */
+const EXPIRING_MS = 30 * DAY_MS;
 const DEFAULT_USER = "admin";
 const ENTER =
   "enter it under Meters in the web UI, or put it into the file that keyFile names and restart the agent";
@@ -36,6 +39,12 @@ export class Authorization {
     } catch {
       return null;
     }
+  }
+
+  /** Has the token's last day once it is time to replace the token. */
+  get expiring(): { readonly tokenExpiresOn?: string } {
+    const atMs = this.expiresAtMs;
+    return atMs !== null && atMs - this.#nowMs() <= EXPIRING_MS ? { tokenExpiresOn: dayOf(atMs) } : {};
   }
 
   /**

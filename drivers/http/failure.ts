@@ -2,7 +2,7 @@
 import { DriverError, type DriverErrorCode } from "../driverError.ts";
 
 /** The causes that callers treat differently although they share an error code. */
-export type FailureKind = "api-disabled" | "other-device" | "unreachable";
+export type FailureKind = "api-disabled" | "no-counter" | "other-device" | "unreachable";
 
 /**
  * Returns an error whose hint gives the cause and, after a colon, the remedy. A hint never quotes a response,

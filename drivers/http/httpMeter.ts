@@ -1,5 +1,5 @@
 /** Implements the `Meter` port for one meter of an HTTP device. */
-import type { Meter } from "../../agent/ports/meter.ts";
+import type { Meter, MeterReadOut } from "../../agent/ports/meter.ts";
 import { DriverError } from "../driverError.ts";
 import { sampleOf } from "../mbus/readOut.ts";
 import { type Counters, counterOfError, countersOf, countFor } from "../modbus/counters.ts";
@@ -37,25 +37,30 @@ export function httpMeter(line: HttpLine, options: HttpMeterOptions): Meter {
     sample: async (purpose = "settlement", onceWithinMs) => {
       const isSettled = purpose === "settlement";
       const readOut = await reader.read(isSettled ? onceWithinMs : (onceWithinMs ?? options.timeoutMs));
-      const { meterSerial } = readOut;
+      const { meterSerial, warning } = readOut;
       if (isSettled) settledSerial = meterSerial;
-      if (meterSerial === settledSerial || options.isExpected(meterSerial)) return sampleOf(readOut);
+      if (meterSerial === settledSerial || options.isExpected(meterSerial))
+        return {
+          ...sampleOf(readOut),
+          ...(warning && { warning }),
+          ...line.authorization.expiring,
+        };
       throw failure(
         "DRIVER_WRONG_UNIT",
         `the device at its address has the serial number ${meterSerial}: use the meter's .local name, or an IP address that the router reserves for it`,
       );
     },
-    readOut: async () => {
-      const readOut = await reader.read();
-      const { expiresAtMs } = line.authorization;
-      const notes =
-        expiresAtMs === null ? [] : [`The token expires on ${dayOf(expiresAtMs)}. Replace it before then.`];
-      return { ...readOut, notes };
-    },
+    readOut: async () => withNotes(await reader.read(), line.authorization.expiresAtMs),
     // Every response carries the number, so it is that of the device that gave the last sample.
     meterSerial: async () => reader.serial ?? (await reader.read()).meterSerial,
     counters: () => countersOf(reader.counters, options.unitId),
   };
+}
+
+function withNotes({ warning, ...readOut }: ReadOut, expiresAtMs: number | null): MeterReadOut {
+  const notes = warning === undefined ? [] : [`${warning.charAt(0).toUpperCase()}${warning.slice(1)}.`];
+  if (expiresAtMs !== null) notes.push(`The token expires on ${dayOf(expiresAtMs)}. Replace it before then.`);
+  return { ...readOut, notes };
 }
 
 /** Reads one meter, and follows it to a new address. */

@@ -86,7 +86,7 @@ async function identifyAt(url: URL, { login = null, timeoutMs }: IdentifyOptions
     outcomes.push(outcome);
     if ("error" in outcome && (outcome.error.detail.kind === "unreachable" || signal.aborted)) break;
   }
-  return { port: url.origin, certificate, ...resultOf(outcomes, login) };
+  return { port: url.origin, certificate, ...authorization.expiring, ...resultOf(outcomes, login) };
 }
 
 /** Returns whether the device has shown itself to be of the definition's kind. */
@@ -108,7 +108,10 @@ function resultOf(outcomes: readonly Outcome[], login: DeviceLogin | null) {
     }));
     return { kind: "found", model: modelOf(best.definition, best.documents), meters } as const;
   }
-  const [first] = tried;
+  // Every definition that does not fit lacks its counter, so any other cause says more.
+  const first =
+    tried.find(({ result }) => result instanceof DriverError && result.detail.kind !== "no-counter") ??
+    tried[0];
   if (first?.result instanceof DriverError) {
     const hint = String(first.result.detail.hint);
     return { kind: "unusable", maker: first.definition.maker, cause: "no-counter", hint } as const;

@@ -41,13 +41,14 @@ type Found = { readonly entry: HttpValue; readonly numbers: readonly number[]; r
 export function readOutOf(
   { documents, atMs }: Taken,
   { definition, unitId, invert }: HttpChannel,
-): FullReadOut & { readonly meterSerial: string } {
+): FullReadOut & { readonly meterSerial: string; readonly warning: string | undefined } {
   const named = Object.entries(definition.variables ?? {}).map(([name, at]) => [
     name,
     valueAt(documents, at),
   ]);
   const variables = { n: unitId - 1, ...Object.fromEntries(named) };
-  const found = valuesOf(definition, unitId, (place) => valueAt(documents, place, variables));
+  const at = (place: string) => valueAt(documents, place, variables);
+  const found = valuesOf(definition, unitId, at);
   const meterSerial = serialOf(definition, documents);
   if (meterSerial === null)
     throw failure("DRIVER_BAD_VALUE", "the response has no serial number: update the device's firmware");
@@ -62,6 +63,7 @@ export function readOutOf(
     values,
     meterSerial,
     resolutionMilliWh,
+    warning: definition.warnings?.find((one) => one.is.test(textOf(at(one.at))))?.says,
     frames: framesOf(found, meterSerial, atMs),
   };
 }
@@ -101,6 +103,7 @@ function valuesOf(
   throw failure(
     "DRIVER_BAD_VALUE",
     `the response has no valid counter at ${place?.replaceAll(":", " ")}: compare the definition and the unit id with the device's model, profile and channels`,
+    "no-counter",
   );
 }
 

@@ -8,6 +8,13 @@ import { failure, otherDevice } from "./failure.ts";
 
 /** The longest known response, that of an Enphase gateway with eight transformers, has about 20 kB. */
 const MAX_RESPONSE_BYTES = 128 * 1024;
+const TOO_MANY_REQUESTS = 429;
+/**
+ * A Shelly whose table of nonces is full refuses requests for two seconds.
+ *
+ * @source https://github.com/evcc-io/evcc/issues/32836
+ */
+const THROTTLE_MS = 2_100;
 const CHECK_NETWORK = "check the device's power, its Wi-Fi signal and its address";
 
 /** Where a request goes. */
@@ -31,7 +38,7 @@ export type HttpResponse = {
 };
 
 /**
- * Requests a path.
+ * Requests a path. If the device throttles the request, it is repeated once after a pause.
  *
  * @throws DriverError `DRIVER_TIMEOUT`, `DRIVER_BAD_ANSWER`, `DRIVER_CERTIFICATE`
  */
@@ -40,6 +47,26 @@ export async function request(
   path: string,
   authorization?: string,
 ): Promise<HttpResponse> {
+  const first = await requestOnce(endpoint, path, authorization);
+  if (first.status !== TOO_MANY_REQUESTS) return first;
+  await throttleEnded(endpoint.signal);
+  return endpoint.signal.aborted ? first : requestOnce(endpoint, path, authorization);
+}
+
+/** Waits until a device accepts requests again, or the signal is aborted. */
+function throttleEnded(signal: AbortSignal): Promise<void> {
+  return new Promise((resolve) => {
+    const end = (): void => {
+      clearTimeout(timer);
+      signal.removeEventListener("abort", end);
+      resolve();
+    };
+    const timer = setTimeout(end, THROTTLE_MS);
+    signal.addEventListener("abort", end);
+  });
+}
+
+async function requestOnce(endpoint: Endpoint, path: string, authorization?: string): Promise<HttpResponse> {
   const { url, address: host, signal } = endpoint;
   const isSecure = url.protocol === "https:";
   const port = Number(url.port || (isSecure ? 443 : 80));

@@ -117,6 +117,7 @@ export const deviceView = z.object({
   certificate: z.string().nullable(),
   kind: z.enum(["found", "needs-login", "unusable", "unknown", "unreachable"]),
   model: z.string().optional(),
+  tokenExpiresOn: z.string().optional(),
   meters: z.array(z.object({ definition: z.string(), unitId: z.int(), meterSerial: z.string() })).optional(),
   maker: z.string().optional(),
   secret: z.enum(["password", "token"]).optional(),

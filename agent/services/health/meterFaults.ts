@@ -1,4 +1,4 @@
-/** Finds the meters that are not being read, and tells a sleeping inverter from a fault. */
+/** Finds the meters that are not being read or that warn, and tells a sleeping inverter from a fault. */
 import { CODES, codeText } from "../../codes/codes.ts";
 import { connectionAdvice, connectionKind } from "../../codes/connectionAdvice.ts";
 import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
@@ -33,8 +33,11 @@ const CHECK_CONVERTER = "check the power and the network connection of the meter
 const NO_COUNTERS = "sends its power, but its counters have failed to arrive twice in a row.";
 const ASK_UTILITY = "ask the utility to check the meter's clock and its list of counters";
 const TEST_LINE = "check the connection and the settings with `edso meter test`";
+/** A warning that passes sooner than this needs no installer. */
+const LASTING_WARNING_MS = 15 * 60_000;
+const CAUSE_AND_REMEDY = /^(.+?): (.+)$/;
 
-/** Returns one fault for each missing port, and one for each other meter that is not read. */
+/** Returns one fault for each missing port, one for each other meter that is not read, and the devices' warnings. */
 export function meterFaults(meters: readonly ShownMeter[], times: MeterTimes): readonly FoundFault[] {
   // A home's meter with implausible values responds, and has a notice of its own.
   const missing = meters.flatMap(({ live, ...rest }): readonly Missing[] =>
@@ -47,7 +50,34 @@ export function meterFaults(meters: readonly ShownMeter[], times: MeterTimes): r
   return [
     ...ports.map((port) => portFault(portless.filter(({ meter }) => meter.port === port))),
     ...missing.filter((one) => !portless.includes(one)).map(meterFault),
+    ...meters.flatMap((one) => deviceWarning(one) ?? []),
+    ...expiringTokens(meters),
   ];
+}
+
+function deviceWarning(one: ShownMeter): FoundFault | null {
+  if (one.live.kind !== "measured") return null;
+  const [, what, next] = CAUSE_AND_REMEDY.exec(one.live.sample.warning ?? "") ?? [];
+  if (next === undefined) return null;
+  const says = sentence(`${nameOf(one)} may count wrongly: ${what}`);
+  return fault("METER_WARNING", "warning", {
+    subject: subjectOf(one.meter),
+    says,
+    next,
+    afterMs: LASTING_WARNING_MS,
+  });
+}
+
+/** The meters of one device share its token. */
+function expiringTokens(meters: readonly ShownMeter[]): readonly FoundFault[] {
+  const byPort = new Map<string, FoundFault>();
+  for (const { meter, live } of meters) {
+    const day = live.kind === "measured" ? live.sample.tokenExpiresOn : undefined;
+    if (day === undefined || meter.port === undefined) continue;
+    const says = `The token for ${meter.port} expires on ${day}.`;
+    byPort.set(meter.port, fault("METER_TOKEN_EXPIRING", "warning", { subject: meter.port, says }));
+  }
+  return [...byPort.values()];
 }
 
 function hasLostPort({ meter, live }: Missing): boolean {
@@ -88,7 +118,7 @@ function portFault(meters: readonly Missing[]): FoundFault {
 function meterFault(one: Missing): FoundFault {
   const { meter, live, lastedMs } = one;
   const name = nameOf(one);
-  const about = { subject: meter.point ?? `${meter.role}, ${placeOf(meter)}`, lastedMs };
+  const about = { subject: subjectOf(meter), lastedMs };
   if (live.answeredBy !== null) {
     const says = `A meter with the serial number ${live.answeredBy} responds in place of ${name}.`;
     return fault("METER_OTHER", "error", { ...about, says });
@@ -110,7 +140,7 @@ function meterFault(one: Missing): FoundFault {
 /** The driver's own hint comes first, because the advice for an error code assumes a Modbus meter. */
 function causeOf(one: Missing): { readonly says: string; readonly next: string } {
   const { failure = null, hint = "", sample } = one.meter.responses?.() ?? {};
-  const [, what, next] = /^(.+?): (.+)$/.exec(hint) ?? [];
+  const [, what, next] = CAUSE_AND_REMEDY.exec(hint) ?? [];
   const isHttp = connectionKind(one.meter.port ?? "") === "http";
   const checkPower = isOnNetwork(one.meter) ? CHECK_CONVERTER : CHECK_CABLE;
   if (one.live.reason === "meter-timeout")
@@ -132,7 +162,11 @@ function isSettledBy({ meter }: Missing): boolean {
   return meter.role !== "generation";
 }
 
-function nameOf({ meter }: Missing): string {
+function subjectOf(meter: MeteredMeter): string {
+  return meter.point ?? `${meter.role}, ${placeOf(meter)}`;
+}
+
+function nameOf({ meter }: ShownMeter): string {
   if (meter.point === undefined) return `the ${meter.role} meter at ${placeOf(meter)}`;
   return meter.point === MAIN_NAME ? "the main meter" : `the meter of ${meter.point}`;
 }

@@ -47,7 +47,8 @@ export const deMeters: typeof enMeters = {
         "Das Gerät hat dieses Token abgelehnt. Es ist vielleicht abgelaufen oder gehört zu einem anderen Gerät.",
       "api-disabled":
         "Die lokale API des Geräts ist ausgeschaltet. Öffnen Sie in der App HomeWizard Energy die Einstellungen, dann die Zähler, und wählen Sie diesen Zähler. Schalten Sie die lokale API ein und versuchen Sie es erneut.",
-      "no-counter": "Dieses Gerät hat keinen Energiezähler, den edso verwenden kann.",
+      "no-counter":
+        "Dieses Gerät hat keinen Energiezähler, den edso verwenden kann. Ein Tasmota-Skript muss seine Zähler Total_in und Total_out nennen.",
       unknown: "Unter dieser Adresse antwortet ein Gerät, aber kein unterstützter Zähler.",
       unreachable:
         "Das Gerät antwortet nicht. Prüfen Sie, ob es eingeschaltet und mit diesem Netzwerk verbunden ist.",

@@ -44,7 +44,8 @@ export const enMeters = {
       "wrong-token": "The device has refused this token. It may have expired, or belong to another device.",
       "api-disabled":
         "The device’s local API is switched off. In the HomeWizard Energy app, open Settings, then Meters, and select this meter. Switch on Local API, and try again.",
-      "no-counter": "This device has no energy counter that edso can use.",
+      "no-counter":
+        "This device has no energy counter that edso can use. A Tasmota script must name its counters Total_in and Total_out.",
       unknown: "Something responds at this address, but it is not a supported meter.",
       unreachable: "The device does not respond. Check that it is switched on and on this network.",
     },

@@ -23,6 +23,10 @@ export type MockOptions = {
   readonly channels?: () => readonly MockChannel[];
   /** Fixed responses by path, in place of the model's. */
   readonly documents?: Documents;
+  /** The body of a refused login. */
+  readonly refusal?: string;
+  /** For how long after its first challenge is due the device responds with status 429. */
+  readonly throttleMs?: number;
   /** A loopback address, and a TCP port on it. */
   readonly host?: string;
   readonly tcpPort?: number;
@@ -50,6 +54,7 @@ type Model = {
 
 const MS_PER_HOUR = 3_600_000;
 const OPEN_PATHS = ["/shelly", "/info"];
+const TASMOTA_REFUSAL = '{"WARNING":"Need user=<username>&password=<password>"}';
 const REALM = "shelly-mock";
 const round = (value: number, digits: number) => Number(value.toFixed(digits));
 const kwh = (wh: number) => Math.floor(wh) / 1000;
@@ -196,6 +201,7 @@ export async function startHttpMeter(name: MockModel, options: MockOptions = {})
   const { host = "127.0.0.1" } = options;
   const pem = name === "enphase" ? selfSigned("envoy") : null;
   const digest = { nonce: randomBytes(8).toString("hex"), uses: 0 };
+  let throttledUntilMs: number | undefined;
   const respond = (request: IncomingMessage, response: ServerResponse) => {
     const path = request.url ?? "";
     const { authorization } = request.headers;
@@ -206,10 +212,12 @@ export async function startHttpMeter(name: MockModel, options: MockOptions = {})
     if (document === undefined) return void response.writeHead(404).end("Not Found");
     if (OPEN_PATHS.includes(path) || isAllowed(request, model, mock.secret, digest))
       return void response.end(typeof document === "string" ? document : JSON.stringify(document));
+    throttledUntilMs ??= performance.now() + (options.throttleMs ?? 0);
+    if (performance.now() < throttledUntilMs) return void response.writeHead(429).end();
     Object.assign(digest, { nonce: randomBytes(8).toString("hex"), uses: 0 });
     const challenge = `Digest qop="auth", realm="${REALM}", nonce="${digest.nonce}", algorithm=SHA-256`;
     response.writeHead(401, model.login === "digest" ? { "www-authenticate": challenge } : {});
-    response.end(name.startsWith("tasmota") ? '{"WARNING":"Need user=<username>&password=<password>"}' : "");
+    response.end(options.refusal ?? (name.startsWith("tasmota") ? TASMOTA_REFUSAL : ""));
   };
   const server = pem === null ? createServer(respond) : createSecureServer({ key: pem, cert: pem }, respond);
   await once(server.listen(options.tcpPort ?? 0, host), "listening");

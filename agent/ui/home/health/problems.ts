@@ -41,6 +41,8 @@ const KINDS = {
   meterExchanged: { codes: "METER_COUNTERS_EXCHANGED", screen: "meters" },
   meterExport: { codes: "METER_EXPORT_GONE METER_NO_EXPORT" },
   meterArrangement: { codes: "METER_BATTERY_UNMETERED METER_GENERATION_BEHIND" },
+  meterWarning: { codes: "METER_WARNING" },
+  meterToken: { codes: "METER_TOKEN_EXPIRING", screen: "meters" },
   keyCloned: { codes: "KEY_CLONED" },
   keyStopped: { codes: "KEY_STOPPED", screen: "neighbours/votes" },
   notAdmitted: { codes: "NOT_ADMITTED" },
