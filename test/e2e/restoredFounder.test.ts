@@ -1,6 +1,6 @@
 /** A founder is restored from a full backup that knows no neighbour, and from a later small one. */
 
-import { copyFile, rm, writeFile } from "node:fs/promises";
+import { copyFile, readdir, rm, writeFile } from "node:fs/promises";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { recoveryFacts } from "../../agent/app/backup/recoveryFacts.ts";
@@ -65,6 +65,14 @@ test("it waits for a confirmation while it is alone, and finds the neighbours th
     assert.match(await street.run(ALONE, 69), "RESTORE_NOT_ALONE");
     await street.stepUntil("oak-1", async () => (await status()).participation === "voter");
     assert.is((await status()).ledger.head, (await agentAt(street.path("oak-2")).status()).ledger.head);
+
+    // A damaged ledger is moved aside, and the new one names no neighbour either.
+    const reached = await street.nextBlock();
+    await street.end("oak-1", "SIGTERM");
+    await writeFile(street.path("oak-1", "ledger", "CURRENT"), "damaged");
+    await street.start("oak-1");
+    await street.until("oak-1", async () => (await status()).ledger.height >= reached);
+    assert.match(String(await readdir(street.path("oak-1"))), /ledger\.damaged/);
   }));
 
 async function replaceCard(street: SteppedStreet, backup: string): Promise<void> {

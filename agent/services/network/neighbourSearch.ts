@@ -1,5 +1,5 @@
 /**
- * Finds the neighbours that have joined since a restored gateway's backup. They know this gateway and keep calling it,
+ * Finds the neighbours that a restored or lost ledger does not name. They know this gateway and keep calling it,
  * so it asks each unknown caller for the membership history, which proves who they are.
  *
  * A gateway that was once alone also keeps a note of its neighbours, because its genesis does not name them.
@@ -31,7 +31,7 @@ export type NeighbourSearchModules = {
   readonly self: MemberId;
   readonly context: LedgerContext;
   readonly ledger: Pick<LedgerService, "state" | "onHeight">;
-  readonly votingRight: Pick<VotingRight, "isAmnesiac" | "isVoter" | "regain">;
+  readonly votingRight: Pick<VotingRight, "isAmnesiac" | "isVoter" | "regain" | "blockers">;
   readonly links: Pick<RosterLinks, "admitProven">;
   readonly unknownCallers?: UnknownCallers;
   readonly neighboursNote?: NeighboursNote;
@@ -71,7 +71,8 @@ export class NeighbourSearch {
     this.#follow();
     this.#stopListening = ledger.onHeight(() => this.#follow());
     unknownCallers?.serveUnknown({
-      isWanted: () => votingRight.isAmnesiac,
+      isWanted: () =>
+        votingRight.isAmnesiac || votingRight.blockers().some(({ code }) => code === "LEDGER_BEHIND_VOTES"),
       meet: (caller) => this.#meet(caller),
     });
   }

@@ -11,8 +11,8 @@ export type FollowFacts = {
   readonly height: Height;
   /** The height that the ledger must reach before this gateway votes. */
   readonly until: Height;
-  /** The number of gateways in the street, including this one. */
-  readonly members: number;
+  /** True if nothing shows that the street has another gateway. */
+  readonly seemsAlone: boolean;
   /** The number of connected gateways. */
   readonly connected: number;
   /** How many blocks ahead the peers claim to be. */
@@ -33,10 +33,9 @@ export function ledgerBehind(facts: () => FollowFacts): Blocker {
   return {
     code: "LEDGER_BEHIND_VOTES",
     because: () => behindText(facts()),
-    next:
-      facts().members === 1
-        ? "restart the agent, which restores a ledger that was moved aside if it is valid; otherwise restore a full backup (docs/guides/backup.md)"
-        : CODES.LEDGER_BEHIND_VOTES.next,
+    next: facts().seemsAlone
+      ? "restart the agent, which restores a ledger that was moved aside if it is valid; otherwise restore a full backup (docs/guides/backup.md)"
+      : CODES.LEDGER_BEHIND_VOTES.next,
   };
 }
 
@@ -61,9 +60,9 @@ export function unsupportedProtocolVersion({ edition, from }: ProtocolVersionAt,
       };
 }
 
-function behindText({ height, until, members, connected, behindBy }: FollowFacts): string {
+function behindText({ height, until, seemsAlone, connected, behindBy }: FollowFacts): string {
   const lost = `the ledger ends at height ${height}, but this gateway knows of blocks up to ${until}`;
-  if (members === 1) return `${lost}; the street has no other gateway to fetch them from`;
+  if (seemsAlone && connected === 0) return `${lost}; the street has no other gateway to fetch them from`;
   if (connected === 0) return `${lost}; no other gateway is connected to fetch them from`;
   return behindBy === 0
     ? `${lost}; no connected gateway has reported more blocks`

@@ -10,6 +10,7 @@ import type { Height } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
 import type { Logger } from "../../ports/logger.ts";
+import type { NeighboursNote } from "../../ports/neighboursNote.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { Transport } from "../../ports/transport.ts";
 import type { Abstention, FirstVote, VoteJournal } from "../../ports/voteJournal.ts";
@@ -33,6 +34,7 @@ export type VotingRightModules = {
   readonly ledger: LedgerService;
   readonly releases: Releases;
   readonly transport: Pick<Transport, "peers">;
+  readonly neighboursNote?: Pick<NeighboursNote, "read">;
   readonly disk: DiskSpace;
   readonly spare: DiskGuardModules["spare"];
   readonly ledgersMovedAside: number;
@@ -176,14 +178,16 @@ export class VotingRight {
 
   /** Blocks voting until a ledger that was lost or rolled back has caught up with this gateway's votes. */
   #followFirst(): void {
-    const { voteJournal, outbox, logger, context, transport, ledger, behindBy } = this.#modules;
+    const { voteJournal, outbox, logger, context, transport, ledger, behindBy, neighboursNote } =
+      this.#modules;
     const until = heightBeforeVoting(voteJournal, outbox);
     const { height } = ledger.state;
     if (height >= until) return;
+    const seemsAlone = gatewaysOf(context.roster).length === 1 && neighboursNote?.read() == null;
     const facts = () => ({
       height: ledger.state.height,
       until,
-      members: gatewaysOf(context.roster).length,
+      seemsAlone,
       connected: transport.peers().filter((peer) => peer.connected).length,
       behindBy: behindBy(),
     });

@@ -87,6 +87,24 @@ test("the proof of a neighbour outlasts a restart before the first block has arr
   await street.stop();
 });
 
+test("a founder that has lost only its ledger admits callers, and does not say that it is alone", async () => {
+  const { street, dep1 } = await streetOf(1);
+  assert.is(dep1.handler?.isWanted(), false);
+  street.cutPower("dep1");
+  Object.assign(street.gateway("dep1").storeDisk, emptyStoreDisk());
+  dep1.noted = height(2);
+  await street.restart("dep1");
+  const { health } = await street.gateway("dep1").agent.status();
+  const blockers = health?.faults.filter(({ says }) => /not voting/.test(says)) ?? [];
+  assert.equal(
+    blockers.map(({ code }) => code),
+    ["LEDGER_BEHIND_VOTES"],
+  );
+  assert.match(blockers[0]!.says, "no other gateway is connected");
+  assert.equal([dep1.handler?.isWanted(), await continueAlone(street)], [true, "reject"]);
+  await street.stop();
+});
+
 test("a caller that the membership history does not name proves no neighbour", async () => {
   const { street, dep1 } = await streetOf(1);
   await restore(street, "small");
