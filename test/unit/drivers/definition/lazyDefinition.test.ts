@@ -7,6 +7,11 @@ import { builtInMeter } from "../../../../drivers/definition/definition.ts";
 import { lazyDefinition } from "../../../../drivers/definition/lazyDefinition.ts";
 import { type MeterDefinitionInput, meterSchema } from "../../../../drivers/definition/schema.ts";
 
+// An optimising compiler's thread holds the objects of the function that it compiles. The global gives this file a
+// process of its own, in which no other test has used the schema.
+for (const flag of ["--no-turbofan", "--no-maglev", "--expose-gc"]) setFlagsFromString(flag);
+globalThis.gc = runInNewContext("gc");
+
 const RECORD = { id: "one", maker: "Maker" };
 
 test("the identifier is known without the record, which is made once and then behaves like itself", () => {
@@ -34,8 +39,7 @@ test("the schema of a definition is built once while it is in use, and is then f
   const schema = new WeakRef(meterSchema());
   assert.ok(schema.deref() === meterSchema());
   await nextTurn();
-  setFlagsFromString("--expose-gc");
-  runInNewContext("gc")();
+  globalThis.gc?.();
   assert.ok(schema.deref() === undefined);
 });
 
