@@ -167,8 +167,10 @@ function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[
     plan.isFromUnconfirmed &&
       `WARNING: The former treasurer was not confirmed. Households will be asked to pay its bills to the IBAN below. It has also entered ${plan.destinations.adjustments ?? UNKNOWN_COUNT} adjustments and the IBANs of ${plan.destinations.accountIbans ?? UNKNOWN_COUNT} accounts, which decide the payouts. If it claimed the accounts by mistake, use --keep-own instead.`,
     plan.keepsSettings &&
-      `The former treasurer's bill.yaml is invalid or has another IBAN, so it is only kept as ${FORMER_SETTINGS_FILE}.`,
+      `The former treasurer's bill.yaml is missing, invalid or has another IBAN, so it is not adopted. If it exists, it is kept as ${FORMER_SETTINGS_FILE}.`,
     ...destinationLines(plan),
+    plan.destinations.lostBills > 0 &&
+      `The newest bills of ${plan.destinations.lostBills} homes cannot be read, so their IBAN is unknown. Check it before you put their files back.`,
     ...unprotectedLines(plan.unprotected),
   ].flatMap((line) => line || []);
 }

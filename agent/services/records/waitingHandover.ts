@@ -23,8 +23,6 @@ import type { HandoverStore } from "../../ports/treasury.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { TransactionPool } from "../pools/transactionPool.ts";
 
-const NOTHING = new Uint8Array();
-
 export type WaitingHandoverModules = {
   readonly self: MemberId;
   readonly context: LedgerContext;
@@ -46,7 +44,8 @@ export function keepWaitingHandover(
   const follow = () => {
     const waiting = upToHandover(modules);
     const bytes = waiting.length === 0 ? null : encode(waiting.map(cborTransaction));
-    if (!hasFailed && equalBytes(bytes ?? NOTHING, stored ?? NOTHING)) return;
+    const isStored = bytes === null || stored === null ? bytes === stored : equalBytes(bytes, stored);
+    if (isStored && !hasFailed) return;
     stored = bytes;
     hasFailed = false;
     writes

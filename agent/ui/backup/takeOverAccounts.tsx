@@ -134,6 +134,7 @@ function Destinations({ home, destinations, replaced }: TakeOverReview): VNode {
     <>
       <SummaryList rows={[[texts.restore.home, [home]], ...rows]} />
       {former.length > 0 && <p class="warning">{t.changed(former.join(", "))}</p>}
+      {destinations.lostBills > 0 && <p class="warning">{t.unreadBills(destinations.lostBills)}</p>}
       {destinations.billedIbans.length > 0 && (
         <p class="warning">{t.billedIbans(destinations.billedIbans.join(", "))}</p>
       )}

@@ -361,8 +361,10 @@ test("a member's adjustments and IBANs are named in the review, and its own SEPA
     assert.match(await payouts(admin), "the IBAN of account 0003 is new");
 
     await admin.ok("sepa cancel 2 --yes");
-    await writeFile(join(admin.data, "accounts/unchecked-ibans"), "");
-    assert.match(await payouts(admin), "the IBAN of account 0003 is new");
+    for (const damaged of ["", "x".repeat(40)]) {
+      await writeFile(join(admin.data, "accounts/unchecked-ibans"), damaged);
+      assert.match((await admin.ok("sepa payouts")).out, "the IBAN of account 0003 is new");
+    }
   }));
 
 test("a member's invalid settings are not installed, and its IBAN with an adjustment is refused", () =>
@@ -380,6 +382,26 @@ test("a member's invalid settings are not installed, and its IBAN with an adjust
     await admin.ok(`${TAKE_OVER} as grid-admin`);
     assert.is(await readFile(join(admin.data, "bill.yaml"), "utf8"), settings);
     assert.match(await readFile(join(admin.data, "accounts/former-bill.yaml"), "utf8"), "unknown: 1");
+  }));
+
+test("a claim without settings leaves this gateway's, and the review counts the bills that it cannot check", () =>
+  withDelivery({}, async (deskOf, street) => {
+    const admin = await deskOf("dep1");
+    const member = await deskOf("dep3");
+    const settings = await readFile(join(admin.data, "bill.yaml"), "utf8");
+    await writeFile(join(member.data, "bill.yaml"), `issuer: Street\niban: ${FALSE_IBAN}\n`);
+    await member.bill(30);
+    await rm(join(member.data, "bill.yaml"));
+    const folder = join(member.data, "accounts/bills");
+    for (const name of await readdir(folder))
+      if (!name.startsWith("issued-")) await writeFile(join(folder, name), "");
+    await deliver(street);
+    await deliver(street);
+    assert.match(
+      (await admin.ok(`${TAKE_OVER} as grid-admin`)).out,
+      "newest bills of 6 homes cannot be read",
+    );
+    assert.is(await readFile(join(admin.data, "bill.yaml"), "utf8"), settings);
   }));
 
 test("a damaged file of the mail server does not prevent a handover", () =>

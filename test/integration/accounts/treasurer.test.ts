@@ -296,6 +296,12 @@ test("a treasurer that restarts before the block of a handover accepts no write 
     street.street.hub.heal();
     for (const _ of [1, 2]) await street.nextBlock();
     assert.is(street.treasuries.of("dep2").handover.read(), null);
+
+    street.street.cutPower("dep3");
+    await street.treasuries.of("dep3").handover.keep(new Uint8Array());
+    await street.street.restart("dep3");
+    await street.street.clock.advance(1_000);
+    assert.is(street.treasuries.of("dep3").handover.read(), null, "an empty file is removed");
   }));
 
 test("before protocol version 6, a second gateway is warned and not refused", () =>

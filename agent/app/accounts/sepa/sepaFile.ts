@@ -11,7 +11,7 @@ import {
 import { readBankChanges } from "../../../config/stored/bankChangesFile.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { DAY_MS } from "../../../core/units.ts";
-import { readInputFile } from "../../../files/inputFile.ts";
+import { readSmallFile } from "../../../files/smallFile.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
 import type { LocalPlan } from "../../plan.ts";
@@ -57,7 +57,7 @@ export async function planSepaFile(
     one.bills.slice(-1).map((bill) => ({ ...one, bill: documentOf(bill) })),
   );
   const planned = planSepa({ ...order, claims, settings, bankDetails, batches, nowMs: accounting.nowMs() });
-  const mayRepeat = planned.batch !== null && (await mayRepeatLostOrders(accounting, planned.batch, batches));
+  const mayRepeat = planned.batch !== null && mayRepeatLostOrders(accounting, planned.batch, batches);
   const preview = {
     ...planned,
     warnings: [
@@ -117,7 +117,7 @@ async function changedIbans(
   earlier: readonly SepaBatch[],
 ): Promise<SepaFilePlan["changedIbans"]> {
   const changes = (await readBankChanges(dataDirectory)).filter((one) => one.isNewIban);
-  const unchecked = await storedCount(join(dataDirectory, UNCHECKED_IBANS_FILE));
+  const unchecked = storedCount(join(dataDirectory, UNCHECKED_IBANS_FILE));
   const lastUsed = new Map(
     earlier
       .filter(({ number }) => number > (unchecked ?? 0))
@@ -138,13 +138,13 @@ async function changedIbans(
  * Returns true for the first file of its kind since an unchecked handover in a street, or since a restore elsewhere.
  * A street's ledger shows whether restored accounts are current, but a site's ledger is as old as the backup.
  */
-async function mayRepeatLostOrders(
+function mayRepeatLostOrders(
   { kind, dataDirectory }: Accounting,
   batch: SepaBatch,
   batches: readonly SepaBatch[],
-): Promise<boolean> {
+): boolean {
   const path = join(dataDirectory, kind === "street" ? UNCHECKED_HANDOVER_FILE : RESTORED_FILE);
-  const restored = await storedCount(path);
+  const restored = storedCount(path);
   return restored !== null && !batches.some((one) => one.kind === batch.kind && one.number > restored);
 }
 
@@ -152,8 +152,8 @@ async function mayRepeatLostOrders(
  * Reads a file that holds a number of SEPA files, or returns null if it is missing. A damaged file counts as more than
  * any number, so that it cannot end a warning.
  */
-async function storedCount(path: string): Promise<number | null> {
+function storedCount(path: string): number | null {
   if (!existsSync(path)) return null;
-  const text = Buffer.from(await readInputFile(path, MAX_COUNT_BYTES)).toString();
+  const text = Buffer.from(readSmallFile(path, MAX_COUNT_BYTES) ?? []).toString();
   return /^\d+\s*$/.test(text) ? Number(text) : Infinity;
 }

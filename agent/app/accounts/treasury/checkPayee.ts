@@ -20,8 +20,8 @@ export type PayeeCheck = {
 };
 
 /**
- * Checks an unpacked copy from an unconfirmed treasurer. Its `bill.yaml` gives way to this gateway's if it is invalid,
- * or if its IBAN is all that could misdirect money.
+ * Checks an unpacked copy from an unconfirmed treasurer. Its `bill.yaml` gives way to this gateway's if it is missing
+ * or invalid, or if its IBAN is all that could misdirect money.
  *
  * @param ownIban empty if this gateway has none
  */
@@ -36,8 +36,9 @@ export async function checkPayee(
   const hasOnlySettings = [(await copy.numbers()).lastBill, found.accountIbans, found.adjustments].every(
     (count) => count === 0,
   );
-  const keepsSettings =
-    found.areSettingsInvalid || (hasOnlySettings && ownIban !== "" && !known.includes(found.iban));
+  const isMissing = !existsSync(join(copy.directory, BILL_FILE_NAME));
+  const isOnlyRisk = hasOnlySettings && !known.includes(found.iban);
+  const keepsSettings = found.areSettingsInvalid || (ownIban !== "" && (isMissing || isOnlyRisk));
   if (keepsSettings) await replaceSettings(street.modules.dataDirectory, copy.directory);
   const destinations = keepsSettings ? await destinationsOf(copy, street) : found;
   const ibans = [destinations.iban, ...destinations.billedIbans];

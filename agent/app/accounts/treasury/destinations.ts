@@ -17,6 +17,8 @@ import type { StoredAccounts } from "./storedAccounts.ts";
 export type Destinations = Readonly<Record<"payee" | "iban" | "mailServer", string>> & {
   /** Any other IBANs on the households' newest bills, to which they are asked to pay. */
   readonly billedIbans: readonly string[];
+  /** The number of those bills that cannot be read, so that their IBAN is unknown. */
+  readonly lostBills: number;
   /** The number of accounts with an IBAN of their own, which payouts and debits use. */
   readonly accountIbans: number | null;
   readonly adjustments: number | null;
@@ -33,9 +35,13 @@ export async function destinationsOf(
   const payee = payeeIn(directory, street);
   const issued = issuedSeries(directory, await readIssuedBills(directory, chainId), genesis.intervalMs);
   const billedIbans = new Set<string>();
+  let lostBills = 0;
   for (const { account } of households) {
     const newest = newestBill(issued.current(account));
-    const iban = newest && (await issued.load(newest))?.terms?.iban;
+    if (!newest) continue;
+    const bill = await issued.load(newest);
+    if (bill === null) lostBills += 1;
+    const iban = bill?.terms?.iban;
     if (iban && iban !== payee.iban) billedIbans.add(iban);
   }
   return {
@@ -43,6 +49,7 @@ export async function destinationsOf(
     // A damaged file sends neither mail nor money, and must not keep a deputy from taking it over to replace it.
     mailServer: (await readMailServer(directory).catch(() => null))?.host ?? "",
     billedIbans: [...billedIbans],
+    lostBills,
     accountIbans: await readBankDetails(directory).then(
       (all) => Object.values(all).filter((one) => one?.iban).length,
       () => null,

@@ -170,8 +170,10 @@ export const de: typeof en = {
     isTrustedMissing:
       "Bestätigen Sie, dass dies die Konten der Gemeinschaft sind, oder behalten Sie die dieses Gateways.",
     keepsSettings:
-      "Die Rechnungsangaben der bisherigen Kasse sind ungültig oder nennen eine andere IBAN und werden nicht übernommen. Das Gateway bewahrt sie in accounts/former-bill.yaml auf.",
+      "Die Rechnungsangaben der bisherigen Kasse fehlen, sind ungültig oder nennen eine andere IBAN und werden nicht übernommen. Vorhandene Angaben bewahrt das Gateway in accounts/former-bill.yaml auf.",
     isChecked: (ibans) => `Ich habe geprüft, dass die Haushalte an ${ibans} zahlen sollen`,
+    unreadBills: (count) =>
+      `Die neuesten Rechnungen von ${count} Haushalten sind nicht lesbar, daher ist ihre IBAN unbekannt. Prüfen Sie diese, bevor Sie die Dateien zurücklegen.`,
     billedIbans: (ibans) => `Ausgestellte Rechnungen nennen eine andere IBAN: ${ibans}.`,
     mayLackChanges:
       "Die letzten Änderungen der bisherigen Kasse können fehlen: Rechnungen, SEPA-Dateien, Bankverbindungen und Korrekturen.",

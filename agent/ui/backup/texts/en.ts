@@ -160,8 +160,10 @@ export const en = {
     isTrusted: "The former treasurer kept these accounts on the street’s behalf",
     isTrustedMissing: "Confirm that these are the street’s accounts, or keep this gateway’s.",
     keepsSettings:
-      "The former treasurer’s billing details are invalid or have another IBAN, so they are not adopted. The gateway keeps them in accounts/former-bill.yaml.",
+      "The former treasurer’s billing details are missing, invalid or have another IBAN, so they are not adopted. The gateway keeps any that exist in accounts/former-bill.yaml.",
     isChecked: (ibans: string) => `I have checked that households should pay to ${ibans}`,
+    unreadBills: (count: number) =>
+      `The newest bills of ${count} homes cannot be read, so their IBAN is unknown. Check it before you put their files back.`,
     billedIbans: (ibans: string) => `Issued bills ask for payment to another IBAN: ${ibans}.`,
     mayLackChanges:
       "The former treasurer’s last changes may be missing: bills, SEPA files, bank details and adjustments.",
