@@ -25,6 +25,7 @@ import type { LedgerService } from "../ledger/ledger.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
 import { fetchRosterHistory } from "./rosterHistoryFetch.ts";
 
+const MAY_LACK_BLOCKS: readonly string[] = ["AMNESIA", "LEDGER_BEHIND_VOTES"];
 const LIMITS = { timeoutMs: 10_000, maxAnswerBytes: 1_048_576 };
 
 export type NeighbourSearchModules = {
@@ -71,8 +72,7 @@ export class NeighbourSearch {
     this.#follow();
     this.#stopListening = ledger.onHeight(() => this.#follow());
     unknownCallers?.serveUnknown({
-      isWanted: () =>
-        votingRight.isAmnesiac || votingRight.blockers().some(({ code }) => code === "LEDGER_BEHIND_VOTES"),
+      isWanted: () => votingRight.blockers().some(({ code }) => MAY_LACK_BLOCKS.includes(code)),
       meet: (caller) => this.#meet(caller),
     });
   }

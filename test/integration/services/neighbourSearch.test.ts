@@ -18,7 +18,7 @@ const SILENT_INTERVALS = 14;
 
 /** Starts a street in which dep1 keeps a note of its neighbours, and can be called by an unknown peer. */
 async function streetOf(gateways: number) {
-  const dep1 = { noted: null as Height | null, handler: null as UnknownCallerHandler | null };
+  const dep1 = { movedAside: 0, noted: null as Height | null, handler: null as UnknownCallerHandler | null };
   const modules = {
     neighboursNote: {
       read: () => dep1.noted,
@@ -32,7 +32,11 @@ async function streetOf(gateways: number) {
       },
     },
   };
-  const street = new MemoryStreet({ gateways, moreModules: (name) => (name === "dep1" ? modules : {}) });
+  const street = new MemoryStreet({
+    gateways,
+    ledgersSetAside: (name) => (name === "dep1" ? dep1.movedAside : 0),
+    moreModules: (name) => (name === "dep1" ? modules : {}),
+  });
   await street.start();
   await street.pass(3, {});
   return { street, dep1 };
@@ -92,6 +96,7 @@ test("a founder that has lost only its ledger admits callers, and does not say t
   assert.is(dep1.handler?.isWanted(), false);
   street.cutPower("dep1");
   Object.assign(street.gateway("dep1").storeDisk, emptyStoreDisk());
+  dep1.movedAside = 1;
   dep1.noted = height(2);
   await street.restart("dep1");
   const { health } = await street.gateway("dep1").agent.status();
