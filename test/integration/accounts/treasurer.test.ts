@@ -304,6 +304,15 @@ test("a treasurer that restarts before the block of a handover accepts no write 
     assert.is(street.treasuries.of("dep3").handover.read(), null, "an empty file is removed");
   }));
 
+test("a stopped gateway accepts no write while the street's first handover waits", () =>
+  withTreasurers({}, async (deskOf, street) => {
+    const other = await deskOf("dep2");
+    await (await deskOf("dep3")).ok(`${TAKE_OVER} as grid-admin`);
+    await waitingHandoverFile(other.data).keep(street.treasuries.of("dep2").handover.read());
+    const { code } = await other.run("street recipient 0002 --name After", whileStopped(street, "dep2"));
+    assert.is(code, "TREASURER_WAITING");
+  }));
+
 test("before protocol version 6, a second gateway is warned and not refused", () =>
   withTreasurers({ protocolVersion: 5 }, async (deskOf) => {
     for (const desk of [await deskOf("dep1"), await deskOf("dep2")]) {

@@ -135,7 +135,9 @@ async function refusalOf(
   street: StreetAccounts,
   { self, treasurer, isHandoverWaiting }: Standing,
 ): Promise<TreasuryError | null> {
-  if (treasurer === null) return null;
+  // A stopped gateway's ledger names no treasurer while the first handover waits.
+  if (treasurer === null)
+    return self === null && isHandoverWaiting ? new TreasuryError("TREASURER_WAITING") : null;
   const gateway = gatewayText(street, treasurer.gateway);
   const [newest] = treasurer.revisions;
   const other = new TreasuryError("TREASURER_OTHER", {
