@@ -15,8 +15,8 @@ import { wrongSettings } from "../reading/settings.ts";
 import { walkSunspec } from "../reading/sunspec.ts";
 import { devicesOf } from "../reading/sunspecMeter.ts";
 
-/** Maximum number of reads for one unit id, which takes about twelve seconds at 9600 baud. */
-export const MAX_IDENTIFY_READS = 120;
+/** Maximum number of reads for one unit id, which takes about eight seconds at 9600 baud. */
+export const MAX_IDENTIFY_READS = 80;
 
 /** Any meter definition that identification can look for. */
 export type KnownMeter = MeterDefinition | SunspecDefinition;
@@ -70,6 +70,9 @@ const OTHER_PHASES: readonly Plausible[] = [
   ["voltageL2", 80, 300],
   ["voltageL3", 80, 300],
 ];
+
+/** A larger counter is more likely another device's register than a building's energy. */
+const MAX_LIKELY_WH = 1e9;
 
 /** One mismatching setting outweighs all plausible phases together. */
 const WRONG_SETTING_WEIGHT = OTHER_PHASES.length + 1;
@@ -187,19 +190,28 @@ async function byValues(
   return ranked.filter(({ id }) => !ranked.some(({ behind }) => behind === id));
 }
 
-/** Finds a meter that settlement can read, but whose model or firmware lacks the registers that identify it. */
+/**
+ * Finds a meter that need not report a frequency or a voltage. For any other, their absence shows that the counters'
+ * addresses mean something else on this device.
+ */
 async function byCounters(
   known: readonly MeterDefinition[],
   read: ReadRegisters,
 ): Promise<readonly MeterDefinition[]> {
   const readable: MeterDefinition[] = [];
-  for (const definition of known) if (await isReadable(definition, read)) readable.push(definition);
+  for (const definition of known) {
+    const needsMains = definition.registers.some(
+      ({ quantity, optional }) => optional === undefined && PLAUSIBLE.some(([one]) => one === quantity),
+    );
+    if (!needsMains && (await isReadable(definition, read))) readable.push(definition);
+  }
   return readable;
 }
 
 /** Many devices respond with 0 at any address, so the import counter must have counted, and no value may contradict. */
 async function isReadable(definition: MeterDefinition, read: ReadRegisters): Promise<boolean> {
-  if (!(await readValue(definition, "activeEnergyImport", read))) return false;
+  const importWh = await readValue(definition, "activeEnergyImport", read);
+  if (!importWh || importWh > MAX_LIKELY_WH) return false;
   for (const { quantity, optional } of definition.registers) {
     const isNeeded = SETTLED_QUANTITIES.includes(quantity) && optional === undefined;
     if (isNeeded && (await readValue(definition, quantity, read)) === null) return false;

@@ -117,8 +117,7 @@ test("a three-phase Growatt SPH may show the voltage between two phases", async 
 
 for (const [name, lacked, id] of [
   ["Sigenergy plant", 30_276, "sigenergy-meter"],
-  ["Growatt SPH", 37, "growatt-sph-meter"],
-  ["Alpha ESS SMILE", 26, "alpha-ess-meter"],
+  ["SMA inverter with an Energy Meter", 30_803, "sma-modbus-meter"],
 ] as const)
   test(`a ${name} that refuses register ${lacked} is found by its counters`, async () => {
     const { read } = mapped(name);
@@ -126,6 +125,14 @@ for (const [name, lacked, id] of [
       asked.address <= lacked && lacked < asked.address + asked.count ? null : read(asked);
     assert.equal(await offered(lacking), [id]);
   });
+
+test("an unsupported meter is not taken for another maker's by its counters", async () => {
+  for (const id of ["eastron-sdm630", "eastron-sdm120", "carlo-gavazzi-em24"]) {
+    const definition = meterDefinition(id);
+    const others = KNOWN_METERS.filter(({ maker }) => maker !== definition.maker);
+    assert.is((await identifyMeter(others, simulated(definition, 1))).kind, "unknown", id);
+  }
+});
 
 test("a device that responds with the same word at every address is unknown", async () => {
   for (const word of [0, 1, 0xffff])
