@@ -77,14 +77,15 @@ export class NetworkDevices {
   async identify(address: string): Promise<HttpIdentity> {
     const announced = this.#announced().find((one) => one.port === address || one.address === address);
     const port = announced ? await stablePortOf(announced, await this.#tools.search()) : address;
-    const stored = this.#tools.storedLogin?.(port);
-    let login = this.#logins.get(port) ?? stored;
+    let login = this.#logins.get(port) ?? this.#tools.storedLogin?.(port);
     let identity = await this.#tools.identify(port, login);
     // A device with a new certificate gets its secret only if the user enters it again.
     const hasNewCertificate = identity.kind === "unknown" && Boolean(login?.certificate);
-    // The user can enter a new token only while the device asks for one.
-    const needsNewToken =
-      identity.kind === "found" && identity.tokenExpiresOn !== undefined && login?.secret === stored?.secret;
+    // The user can enter a new token only while the device asks for one, so it asks once.
+    const hasAsked = [...this.#contacts.values()].some(
+      (one) => one.identity.port === identity.port && one.identity.kind === "needs-login",
+    );
+    const needsNewToken = identity.kind === "found" && identity.tokenExpiresOn !== undefined && !hasAsked;
     if (hasNewCertificate || needsNewToken) {
       login = undefined;
       identity = await this.#tools.identify(port, login);

@@ -131,6 +131,8 @@ test("the web UI asks for a new token while the stored one still works", async (
   };
   const devices = new NetworkDevices(tools, eventLog());
   assert.is((await devices.identify(mock.port)).kind, "needs-login");
+  assert.is((await devices.identify(devices.logIn(mock.port, stored.secret))).kind, "found");
+  assert.is((await devices.identify(mock.port)).kind, "needs-login");
   mock.secret = tokenUntil(Date.now() + 3 * DAY_MS);
   assert.is((await devices.identify(devices.logIn(mock.port, mock.secret))).kind, "found");
   assert.is(devices.loginOf(mock.port)?.secret, mock.secret);
