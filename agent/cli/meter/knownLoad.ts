@@ -26,7 +26,7 @@ const VERDICTS: Readonly<Record<LoadComparison["kind"], Finding>> = {
   disagrees: { kind: "wrong", says: "" },
   late: {
     kind: "unknown",
-    says: ": its counters are late or stand still; test again with a heater and --sign-seconds 660",
+    says: ": its counters are late, count too little or stand still; test again with a heater and --sign-seconds 660",
   },
   "too-little": { kind: "unknown", says: ": too little energy to be sure; watch longer with --sign-seconds" },
 };
@@ -86,7 +86,7 @@ async function watchLoad(
     );
     const on = await look();
     const samples = await watchCounters(on, look, watchMs, signal);
-    return { power: evaluatePower(off, on, loadW), counters: evaluateCounters(samples) };
+    return { power: evaluatePower(off, on, loadW), counters: evaluateCounters(off, samples) };
   } catch (error) {
     throw meterFailure(error, target, dependencies.meterDefinitions());
   } finally {
@@ -106,7 +106,8 @@ async function watchCounters(
   const mayExtend = watchMs > 0 && !first.hasRareCounters && canCompare(first, EXTENDED_MS);
   while (!signal.aborted) {
     await pause(Math.min(watchMs, SAMPLE_EVERY_MS), signal);
-    samples.push(await look());
+    // One failure among a hundred reads must not end the test.
+    samples.push(await look().catch(look));
     const watchedMs = performance.now() - beganMs;
     if (watchedMs < watchMs) continue;
     if (!mayExtend || watchedMs >= EXTENDED_MS) break;
@@ -135,14 +136,14 @@ function evaluatePower(off: TestSample, on: TestSample, loadW: number): Finding 
   };
 }
 
-function evaluateCounters(samples: readonly TestSample[]): Finding {
+function evaluateCounters(off: TestSample, samples: readonly TestSample[]): Finding {
   const [first, ...later] = samples.filter(hasCounter);
   const last = later.at(-1);
   if (first === undefined || last === undefined)
     return { kind: "unknown", says: "it sent no counters during the test" };
   const complete = samples.filter(isComplete);
   if (complete.length < 2) return { kind: "unknown", says: `it counted ${netWh(last) - netWh(first)} Wh` };
-  const compared = compareUnderLoad(complete);
+  const compared = compareUnderLoad(complete, off.activePowerW ?? 0);
   const { kind, says } = VERDICTS[compared.kind];
   return {
     kind,

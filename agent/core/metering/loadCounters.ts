@@ -31,8 +31,9 @@ export type LoadComparison = {
  * two changes, it compares all samples, and allows for a late counter.
  *
  * @param samples oldest first, each with a power and a counter
+ * @param earlierW the power before the load, whose energy a late counter may still add
  */
-export function compareUnderLoad(samples: readonly TestSample[]): LoadComparison {
+export function compareUnderLoad(samples: readonly TestSample[], earlierW = 0): LoadComparison {
   const hasChanged = (sample: TestSample, at: number) => netWh(sample) !== netWh(samples[at - 1] ?? sample);
   const firstChange = samples.findIndex(hasChanged);
   const lastChange = samples.findLastIndex(hasChanged);
@@ -43,7 +44,7 @@ export function compareUnderLoad(samples: readonly TestSample[]): LoadComparison
   const offWh = Math.abs(countedWh - impliedWh);
   const slackWh = LOAD_TOLERANCE * Math.abs(impliedWh) + UNCERTAIN_STEPS * stepWh;
   if (offWh <= slackWh) return { ...found, kind: slackWh < Math.abs(impliedWh) ? "agrees" : "too-little" };
-  const mayBeLate = !isCurrent && offWh <= slackWh + LATE_HOURS * highestW;
+  const mayBeLate = !isCurrent && offWh <= slackWh + LATE_HOURS * (highestW + Math.abs(earlierW));
   return { ...found, kind: mayBeLate ? "late" : "disagrees" };
 }
 

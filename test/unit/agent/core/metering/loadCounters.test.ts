@@ -4,18 +4,18 @@ import { compareUnderLoad } from "../../../../../agent/core/metering/loadCounter
 
 const test = suite("counters under a known load");
 
-/** A home draws 150 W, and a kettle adds 2,000 W from ten seconds before the first sample. */
-function kindsOf({ everyS = 1, forS = 130, scale = 1, stepWh = 1, boilsAtS = Infinity }) {
-  const trueWh = (s: number) => (150 * s + 2_000 * Math.max(0, Math.min(s, boilsAtS) + 10)) / 3_600;
+/** A home draws `baseW`, and a kettle adds 2,000 W from ten seconds before the first sample. */
+function kindsOf({ everyS = 1, forS = 130, scale = 1, stepWh = 1, boilsAtS = Infinity, baseW = 150 }) {
+  const trueWh = (s: number) => (baseW * s + 2_000 * Math.max(0, Math.min(s, boilsAtS) + 10)) / 3_600;
   const kinds = Array.from({ length: everyS }, (_, phaseS) => {
     const samples = Array.from({ length: forS + 1 }, (_, s) => ({
       atMs: s * 1_000,
-      activePowerW: s < boilsAtS ? 2_150 : 150,
+      activePowerW: baseW + (s < boilsAtS ? 2_000 : 0),
       importWh: stepWh * Math.floor((5_000 + scale * trueWh(s - ((s + phaseS) % everyS))) / stepWh),
       exportWh: 0,
       stepWh,
     }));
-    return compareUnderLoad(samples).kind;
+    return compareUnderLoad(samples, baseW).kind;
   });
   return [...new Set(kinds)].sort();
 }
@@ -33,6 +33,14 @@ for (const everyS of [1, 30, 60]) {
 test("a counter that advances every five minutes is not blamed, and agrees in a longer test", () => {
   assert.equal(kindsOf({ everyS: 300 }), ["agrees", "late"]);
   assert.equal(kindsOf({ everyS: 300, forS: 600 }), ["agrees"]);
+});
+
+test("a late counter may still add the export from before the kettle", () => {
+  for (const plan of [
+    { everyS: 300, baseW: -1_500 },
+    { everyS: 60, forS: 60, baseW: -1_980 },
+  ])
+    assert.not.ok(kindsOf(plan).includes("disagrees"));
 });
 
 test("a standing counter disagrees once it cannot be late", () =>
