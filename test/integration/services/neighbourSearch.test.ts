@@ -93,6 +93,7 @@ test("the proof of a neighbour outlasts a restart before the first block has arr
 
 test("a founder that has lost only its ledger admits callers, and does not say that it is alone", async () => {
   const { street, dep1 } = await streetOf(1);
+  await street.pass(3, {});
   assert.is(dep1.handler?.isWanted(), false);
   street.cutPower("dep1");
   Object.assign(street.gateway("dep1").storeDisk, emptyStoreDisk());
