@@ -20,6 +20,7 @@ process.on("SIGUSR2", () => { by = 120000 - by; });`;
 /** A child that inherited a simulated adapter's pseudo-terminal would keep it from being unplugged. */
 const WITHOUT_INHERITED_FILES = [
   "bash",
+  "--norc",
   "-c",
   'for fd in $(ls /proc/$$/fd); do [ $fd -gt 3 ] && eval "exec $fd>&-"; done; exec "$@"',
   "bash",

@@ -46,7 +46,7 @@ export async function statusFileCommand(root: string, dataDirectory: string): Pr
   writeFileSync(join(root, "passwd"), "root:x:0:0::/:/bin/sh\nedso:x:0:0::/:/bin/false\n");
   copyFileSync(join(REPOSITORY, "systemd/edso-status.path"), join(root, "units/edso-status.path"));
   writeFileSync(join(root, "units/edso-status.service"), SERVICE);
-  return ["unshare", "--mount", "bash", "-c", MANAGER, "bash", root, dataDirectory];
+  return ["unshare", "--mount", "bash", "--norc", "-c", MANAGER, "bash", root, dataDirectory];
 }
 
 /** Returns the text of status.txt. */

@@ -60,7 +60,11 @@ export class Installer {
 
   async #bash(script: string, argument = ""): Promise<string> {
     const options = { cwd: this.#directory, timeout: COMMAND_LIMIT_MS };
-    const running = promisify(execFile)("bash", ["-c", `${TOOLS}\n${script}`, "bash", argument], options);
+    const running = promisify(execFile)(
+      "bash",
+      ["--norc", "-c", `${TOOLS}\n${script}`, "bash", argument],
+      options,
+    );
     running.child.stdout?.on("data", (text: string) => {
       if (text.includes("[sudo] password")) running.child.stdin?.write(`${PASSWORD}\n`);
     });

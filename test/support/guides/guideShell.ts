@@ -205,6 +205,8 @@ export class GuideShell {
     const [program, ...args] = this.#network.inside([
       ...mounts,
       "bash",
+      // Bash reads the user's .bashrc if its input is a socket, as Node's pipes are.
+      "--norc",
       "-e",
       "-o",
       "pipefail",
