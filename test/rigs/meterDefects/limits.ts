@@ -1,0 +1,55 @@
+/**
+ * The energy that a defect may cost without a fault that names it.
+ *
+ * @source docs/reference/meter-faults.md, "What a gateway cannot notice"
+ */
+import { MINUTES_PER_DAY } from "../../../drivers/simulator/curve.ts";
+import { DEFECTS } from "./defects.ts";
+import type { Plan, PlannedDefect, PlannedMeter } from "./plan.ts";
+
+const BATTERY_WH = 30_000;
+
+/** Returns the error of a sound meter: two steps, and the delay of its counters at both ends of the run. */
+export function roundingWh(meter: PlannedMeter, first: number, now: number): number {
+  const lateWh = (minute: number) => flowWh(meter, minute - meter.updateMinutes + 1, minute);
+  return 2 * meter.stepWh + lateWh(first) + lateWh(now) + 25;
+}
+
+export function unnamedLimitWh(plan: Plan, meter: PlannedMeter, defect: PlannedDefect): number {
+  const { from, to, name } = defect;
+  const isYield = meter.connection === "inverter" && meter.role === "generation";
+  const thresholdWh = (isYield ? BATTERY_WH : 0) + 10 * meter.stepWh + flowWh(meter, from, from + 90);
+  switch (DEFECTS[name].costs) {
+    case "nothing":
+      return name === "tiny step back" ? 20 : 0;
+    case "time":
+      return 0;
+    case "a fall":
+      return 3_000;
+    case "a baseline":
+      return (100 + meter.stepWh) * (1 + (to - from) / MINUTES_PER_DAY);
+    case "a standstill":
+      return 2 * thresholdWh + unseenWh(plan, meter, defect);
+    case "a factor": {
+      const days = isYield || meter.connection === "telegrams" ? 6 : 2;
+      const earlyWh = flowWh(meter, from, Math.min(to, from + days * MINUTES_PER_DAY));
+      return 9 * (earlyWh + unseenWh(plan, meter, defect));
+    }
+  }
+}
+
+/** Returns the energy that flowed during a defect while the gateway saw no true power of at least 20 W. */
+function unseenWh({ stops }: Plan, { shown, truePowerW }: PlannedMeter, { from, to }: PlannedDefect): number {
+  let sumWh = 0;
+  for (let minute = from; minute < to; minute++) {
+    const trueW = truePowerW[minute]!;
+    const isOff = stops.some((stop) => stop.from <= minute && minute <= stop.to + 30);
+    const isSeen = !isOff && shown.failing[minute]! < 1 && shown.powerW[minute] === trueW;
+    if (!isSeen || Math.abs(trueW) < 20) sumWh += Math.abs(trueW) / 60;
+  }
+  return sumWh;
+}
+
+function flowWh({ trueWh }: PlannedMeter, from: number, to: number): number {
+  return trueWh.reduce((sum, values) => sum + values[to]! - values[from]!, 0);
+}

@@ -1,0 +1,119 @@
+/** Runs a planned home, and compares its ledger and the texts of its faults with the true energy. */
+import { MINUTES_PER_DAY } from "../../../drivers/simulator/curve.ts";
+import { QUARTER_MS } from "../../support/base/quarterMs.ts";
+import { DEFECTS } from "./defects.ts";
+import { type Alarm, Gateway } from "./gateway.ts";
+import { roundingWh, unnamedLimitWh } from "./limits.ts";
+import { FIRST_MINUTE, type Plan } from "./plan.ts";
+
+export type Outcome = {
+  readonly failures: readonly string[];
+  readonly falseAlarms: number;
+  /** The hours from the first defect to the first alarm, or null if there was none. */
+  readonly noticedHours: number | null;
+  /** The largest error of the ledger before the first alarm, and its error at the end. */
+  readonly earlyErrorWh: number;
+  readonly errorWh: number;
+};
+
+/** An alarm with the minutes at which it says that it began and at which it appeared, and its highest energy. */
+type Seen = Alarm & { readonly since: number; readonly at: number; readonly namedWh: number };
+
+/** The energy that a fault names is an estimate, and may be wrong by this factor. */
+const ESTIMATE = 3;
+
+export async function runHome(plan: Plan): Promise<Outcome> {
+  const gateway = new Gateway(plan);
+  const seen = new Map<string, Seen>();
+  let earlyErrorWh = 0;
+  await gateway.switchOn();
+  await gateway.clock.advance(40_000);
+  while (gateway.minute() < plan.minutes) {
+    const now = gateway.minute() + 15;
+    const stop = plan.stops.find(({ from, to }) => from <= now && now <= to);
+    await (stop ? gateway.switchOff(stop.isPowerCut) : gateway.switchOn());
+    await gateway.clock.advance(QUARTER_MS);
+    gateway.ledger.closeInterval();
+    for (const alarm of gateway.alarms()) note(seen, alarm, now);
+    const isCatchingUp = plan.stops.some(({ from, to }) => from <= now && now <= to + 60);
+    if (seen.size === 0 && !isCatchingUp) earlyErrorWh = Math.max(earlyErrorWh, errorOf(plan, gateway));
+  }
+  await gateway.switchOff(false);
+  const alarms = [...seen.values()];
+  const wrong = alarms.filter((alarm) => !isJustified(alarm, plan, gateway));
+  const firstDefect = Math.min(...plan.meters.flatMap(({ defects }) => defects.map(({ from }) => from)));
+  return {
+    failures: [
+      ...wrong.map(({ at, says }) => `false alarm in hour ${at / 60}: ${says}`),
+      ...energyFailures(plan, gateway, alarms),
+    ],
+    falseAlarms: wrong.length,
+    noticedHours: alarms[0] ? (alarms[0].at - firstDefect) / 60 : null,
+    earlyErrorWh,
+    errorWh: errorOf(plan, gateway),
+  };
+}
+
+function note(seen: Map<string, Seen>, alarm: Alarm, now: number): void {
+  const namedWh = [...alarm.says.matchAll(/([\d.]+) kWh/g)].reduce(
+    (sum, [, kWh]) => sum + 1_000 * Number(kWh),
+    0,
+  );
+  const since = now - Math.floor((alarm.lastedMs ?? 0) / 60_000);
+  const key = `${alarm.code} ${alarm.subject} ${namedWh > 0 ? since : ""}`;
+  const before = seen.get(key);
+  if (before === undefined || namedWh > before.namedWh)
+    seen.set(key, { ...alarm, since, at: before?.at ?? now, namedWh });
+}
+
+/** An alarm must name a meter that has had a defect, and a time near that defect. */
+function isJustified({ subject, since, at }: Seen, { meters }: Plan, { ledger }: Gateway): boolean {
+  return meters.some(({ defects }, place) => {
+    const names = [`unit ${place}`, `meter ${ledger.member.meters[place]?.serial}`];
+    const isNamed = !subject || names.some((name) => subject.endsWith(name));
+    const slack = 3 * MINUTES_PER_DAY;
+    return (
+      isNamed && defects.some(({ from, to }) => from <= at && from - slack <= since && since <= to + slack)
+    );
+  });
+}
+
+function energyFailures(plan: Plan, gateway: Gateway, alarms: readonly Seen[]): readonly string[] {
+  const costs = plan.meters.flatMap(({ defects }) => defects.map(({ name }) => DEFECTS[name].costs));
+  const mayLose = costs.some((cost) => cost !== "nothing" && cost !== "time");
+  const errorWh = errorOf(plan, gateway);
+  const namedWh = sum(alarms.map((alarm) => alarm.namedWh));
+  const lostWh = sum(alarms.map((alarm) => (alarm.code === "METER_ENERGY_LOST" ? alarm.namedWh : 0)));
+  const limitWh = sum(
+    plan.meters.flatMap((one) => one.defects.map((each) => unnamedLimitWh(plan, one, each))),
+  );
+  const { rejected } = gateway.ledger;
+  const failures: string[] = [];
+  if (errorWh > limitWh + (mayLose ? ESTIMATE * namedWh : 0))
+    failures.push(`the ledger is wrong by ${errorWh} Wh, and faults name ${Math.round(namedWh)} Wh`);
+  if (!mayLose && lostWh > 0) failures.push(`a fault calls ${lostWh} Wh lost, which the meters have counted`);
+  if (rejected > 0 && costs.every((cost) => cost === "nothing"))
+    failures.push(`${rejected} intervals were not settled on time`);
+  return failures;
+}
+
+/** With a generator behind a grid meter, only the difference of generation and consumption is traded. */
+function errorOf({ meters }: Plan, { ledger, minute }: Gateway): number {
+  const grid = meters.find(({ role }) => role === "grid");
+  const deciding = grid ? [grid] : meters;
+  const trueWh = (counter: number) =>
+    sum(deciding.map((one) => one.trueWh[counter]![minute()]! - one.trueWh[counter]![FIRST_MINUTE]!));
+  const { generated, consumed } = ledger.settled();
+  const importWh = consumed - trueWh(0);
+  const exportWh = generated - trueWh(1);
+  const errorWh =
+    grid && meters.length > 1 ? Math.abs(importWh - exportWh) : Math.abs(importWh) + Math.abs(exportWh);
+  return Math.max(
+    0,
+    Math.round(errorWh - sum(deciding.map((one) => roundingWh(one, FIRST_MINUTE, minute())))),
+  );
+}
+
+function sum(values: readonly number[]): number {
+  return values.reduce((total, value) => total + value, 0);
+}

@@ -1,0 +1,67 @@
+/**
+ * Meters homes with imperfect devices: `npm run rig -- meter-defects`. Every Wh must be settled, or a fault must name
+ * the meter, the time and the energy. A sound meter must raise no alarm.
+ */
+import { drawnSeed, parseFlags, runRig, type Totals, valueFlag, whole } from "../rig.ts";
+import { DEFECTS } from "./defects.ts";
+import { type Outcome, runHome } from "./oracle.ts";
+import { drawPlan, planText } from "./plan.ts";
+
+type Options = { readonly seed: number; readonly homes: number; readonly days: number };
+
+process.exitCode = await runRig({
+  name: "meter-defects",
+  usage: `npm run rig -- meter-defects [--seed N] [--homes 100] [--days 30]
+Each home has the next seed. To repeat one, give its seed, --homes 1 and the same --days.`,
+  read,
+  run,
+});
+
+function read(args: readonly string[]): Options {
+  const options = { seed: valueFlag(drawnSeed()), homes: valueFlag(100), days: valueFlag(30) };
+  const { values } = parseFlags({ args: [...args], options });
+  return {
+    seed: whole("seed", values.seed),
+    homes: whole("homes", values.homes, 1),
+    days: whole("days", values.days, 5, 400),
+  };
+}
+
+async function run({ seed, homes, days }: Options): Promise<Totals> {
+  console.log(`seeds ${seed} to ${seed + homes - 1}, ${days} days each`);
+  const byKind = new Map([...Object.keys(DEFECTS), "several", "none"].map((kind) => [kind, [] as Outcome[]]));
+  for (let home = 0; home < homes; home++) {
+    const plan = drawPlan(seed + home, days);
+    const outcome = await runHome(plan);
+    const [first, second] = plan.meters.flatMap(({ defects }) => defects);
+    byKind.get(second ? "several" : (first?.name ?? "none"))?.push(outcome);
+    if (outcome.failures.length > 0)
+      console.log([`FAIL ${planText(plan)}`, ...outcome.failures].join("\n  "));
+  }
+  console.log(line("Defect", "Homes", "Noticed", "Median h", "Most h", "kWh before", "kWh silent"));
+  for (const [kind, outcomes] of byKind) if (outcomes.length > 0) console.log(summary(kind, outcomes));
+  const all = [...byKind.values()].flat();
+  console.log(`${all.reduce((sum, one) => sum + one.falseAlarms, 0)} false alarms`);
+  const failed = all.filter(({ failures }) => failures.length > 0).length;
+  return { passed: homes - failed, failed, what: "homes" };
+}
+
+/** The energies are the largest error before an alarm, and the largest that remained in a home without one. */
+function summary(kind: string, outcomes: readonly Outcome[]): string {
+  const hours = outcomes.flatMap(({ noticedHours }) => noticedHours ?? []).sort((one, other) => one - other);
+  const silent = outcomes.filter(({ noticedHours }) => noticedHours === null);
+  const mostKwh = (energiesWh: readonly number[]) => (Math.max(0, ...energiesWh) / 1_000).toFixed(1);
+  return line(
+    kind,
+    String(outcomes.length),
+    String(hours.length),
+    hours[hours.length >> 1]?.toFixed(1) ?? "-",
+    hours.at(-1)?.toFixed(1) ?? "-",
+    mostKwh(outcomes.map(({ earlyErrorWh }) => earlyErrorWh)),
+    mostKwh(silent.map(({ errorWh }) => errorWh)),
+  );
+}
+
+function line(name: string, ...cells: readonly string[]): string {
+  return name.padEnd(33) + cells.map((cell) => cell.padStart(11)).join("");
+}
