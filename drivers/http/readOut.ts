@@ -17,6 +17,8 @@ import { type Documents, textOf, valueAt } from "./places.ts";
 const MAX_VALUE = 9e12;
 /** A stored frame can be no longer than a Modbus frame. */
 const FRAME_BYTES = 256;
+/** At this power, a counter with steps of 1 Wh advances within a minute. */
+const COUNTED_POWER_W = 60;
 
 /** The documents of one device, and when the last of them arrived. */
 export type Taken = { readonly documents: Documents; readonly atMs: UnixMs };
@@ -49,6 +51,7 @@ export function readOutOf(
   const variables = { n: unitId - 1, ...Object.fromEntries(named) };
   const at = (place: string) => valueAt(documents, place, variables);
   const found = valuesOf(definition, unitId, at);
+  checkCounting(found);
   const meterSerial = serialOf(definition, documents);
   if (meterSerial === null)
     throw failure("DRIVER_BAD_VALUE", "the response has no serial number: update the device's firmware");
@@ -105,6 +108,24 @@ function valuesOf(
     `the response has no valid counter at ${place?.replaceAll(":", " ")}: compare the definition and the unit id with the device's model, profile and channels`,
     "no-counter",
   );
+}
+
+/**
+ * Refuses counters that all read 0 while power flows, because some emulators send 0 for the counters that they
+ * lack. A new meter without a load is accepted.
+ *
+ * @source https://github.com/sdeigm/uni-meter/issues/352
+ */
+function checkCounting(found: readonly Found[]): void {
+  const counters = found.filter(({ entry }) => isCounter(entry.quantity));
+  if (counters.some(({ numbers }) => numbers.some((one) => one > 0))) return;
+  const powerW = found.find(({ entry }) => entry.quantity === "activePower")?.value ?? 0;
+  const advancing = powerW > 0 ? "activeEnergyImport" : "activeEnergyExport";
+  if (Math.abs(powerW) >= COUNTED_POWER_W && counters.some(({ entry }) => entry.quantity === advancing))
+    throw failure(
+      "DRIVER_BAD_VALUE",
+      "all counters read 0 although power flows: wait two minutes if the device is new or was reset, or use another meter if it supplies only power",
+    );
 }
 
 /** Rounds to thousandths first, because 1.001 kWh times 1000 is slightly less than 1001 as a float. */
