@@ -97,6 +97,7 @@ export async function openDisk(
     clockNotes: clockNoteFiles(dataDirectory),
     statements: statementsIn(dataDirectory),
     counterSeriesStore: addressFile(join(dataDirectory, "meter-series.json")),
+    meterRecordStore: durableFile(join(dataDirectory, "meter-records.json")),
     counterCheckStore: durableFile(join(dataDirectory, "counter-checks.json")),
     mismatchReportStore: mismatchReportsFile(dataDirectory),
     neighboursNote: neighboursNoteFile(dataDirectory),

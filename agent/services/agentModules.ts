@@ -72,6 +72,8 @@ export type AgentModules = OpenRecords &
     readonly baselineStore?: CounterSeriesStore;
     /** Stores the comparison of each meter's counters with its power. If absent, they are not compared. */
     readonly counterCheckStore?: CounterSeriesStore;
+    /** Stores the energy that the meters did not count. Absent if nothing is persisted. */
+    readonly meterRecordStore?: CounterSeriesStore;
     /** How the load profile is recorded between interval boundaries. Absent if it is switched off. */
     readonly profile?: ProfilePlan;
     /** The outbox for this gateway's transactions. It has its own sequence numbers. */

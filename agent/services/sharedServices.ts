@@ -16,6 +16,7 @@ import { Releases } from "./ledger/releases.ts";
 import { type BaselineOf, openBaselines } from "./metering/baselines.ts";
 import { CounterSeries } from "./metering/counterSeries.ts";
 import { type LostReadings, lostReadingsOf } from "./metering/lostReadings.ts";
+import { MeterRecords, type MeterRecordsModules } from "./metering/meterRecords.ts";
 import { type Profile, profileOf } from "./metering/profile.ts";
 import { AddressBook } from "./network/addressBook.ts";
 import { type CatchUpReport, catchUpReport } from "./network/catchUpReport.ts";
@@ -60,6 +61,7 @@ export type SharedServices = Omit<AgentModules, "self" | "profile" | "clock"> & 
   /** The load profile recorder, not started yet. Null if it is switched off. */
   readonly profile: Profile | null;
   readonly counterSeries: CounterSeries;
+  readonly meterRecords: MeterRecords;
   readonly baselineOf?: BaselineOf | undefined;
   readonly publisher: Publisher;
   readonly transactionPool: TransactionPool;
@@ -120,14 +122,19 @@ export async function startSharedServices(modules: AgentModules, closers: Closer
 }
 
 async function meterRecordsOf(
-  modules: Parameters<typeof profileOf>[0] & Pick<AgentModules, "counterSeriesStore" | "baselineStore">,
+  modules: Parameters<typeof profileOf>[0] &
+    Pick<AgentModules, "counterSeriesStore" | "baselineStore"> &
+    MeterRecordsModules,
   closers: Closers,
-): Promise<Pick<SharedServices, "profile" | "counterSeries" | "baselineOf">> {
+): Promise<Pick<SharedServices, "profile" | "counterSeries" | "meterRecords" | "baselineOf">> {
   const counterSeries = new CounterSeries(modules.counterSeriesStore, modules.logger);
   closers.push(() => counterSeries.stop());
   await counterSeries.start();
+  const meterRecords = new MeterRecords(modules);
+  closers.push(() => meterRecords.stop());
+  await meterRecords.start();
   const baselineOf = modules.baselineStore && (await openBaselines(modules.baselineStore, modules.logger));
-  return { profile: profileOf(modules), counterSeries, baselineOf };
+  return { profile: profileOf(modules), counterSeries, meterRecords, baselineOf };
 }
 
 function presenceOf(

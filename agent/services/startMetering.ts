@@ -90,13 +90,21 @@ export function startMetering(modules: SharedServices, parts: MeteringParts, clo
   return { metering, points };
 }
 
-/** Starts comparing the counters of all meters with their power. */
+/** Starts comparing the counters of all meters with their power. The result also lists uncounted energy. */
 export async function startCounterChecks(
   modules: SharedServices & Metering,
   closers: Closers,
 ): Promise<Pick<CounterChecks, "mismatches">> {
-  const { meters, pointMeters = [], counterCheckStore: store, context, metering, points } = modules;
-  if (store === undefined) return { mismatches: () => [] };
+  const {
+    meters,
+    pointMeters = [],
+    counterCheckStore: store,
+    context,
+    metering,
+    points,
+    meterRecords,
+  } = modules;
+  if (store === undefined) return meterRecords;
   const checks = new CounterChecks({
     ...modules,
     meters: [...meters, ...pointMeters],
@@ -109,5 +117,10 @@ export async function startCounterChecks(
   });
   closers.push(() => checks.stop());
   await checks.start();
-  return checks;
+  return {
+    mismatches: () =>
+      [...checks.mismatches(), ...meterRecords.mismatches()].sort(
+        (one, other) => one.sinceMs - other.sinceMs,
+      ),
+  };
 }

@@ -52,7 +52,7 @@ export class Household {
     const end = this.#sample(intervalEndMs(interval, INTERVAL_MS));
     const { id, name, connectionRatingW } = this.#member;
     const boundWh = plausibleWh(connectionRatingW, INTERVAL_MS, 1);
-    const limits = { intervalMs: INTERVAL_MS, timeLapse: 1, boundWh };
+    const limits = { intervalMs: INTERVAL_MS, boundWh };
     const { content, carry } = intervalContent(interval, limits, start, end, this.#carry);
     this.#carry = carry;
     this.#sequence += 1;

@@ -91,6 +91,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--interval-seconds 4 --no-kill"),
   },
   {
+    name: "meter-defects",
+    description: "compares the ledgers and the faults of homes with imperfect meters with the true energy",
+    module: "rigs/meterDefects/run.ts",
+    needs: [],
+    short: run("--homes 2 --days 5 --seed 1"),
+  },
+  {
     name: "counter-check",
     description:
       "counts false alarms of the check of counters against power, and times how soon it notices a defect",

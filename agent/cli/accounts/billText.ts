@@ -54,7 +54,10 @@ export function sharingWarningTexts({ sharingWarnings = [] }: BillsPreview): rea
 export function counterWarningTexts(warnings: readonly CounterWarning[]): readonly string[] {
   return warnings.map(({ name, accounts, role, cause, factor, days, isOngoing, adjusted, toAdjust }) => {
     const causes = {
-      scale: `its counters have the wrong scale, and count about ${factor} times the true energy`,
+      scale:
+        factor === 0
+          ? "it missed some energy, unless its counter has caught up since"
+          : `its counters have the wrong scale, and count about ${factor} times the true energy`,
       direction: "its counters or its power have the wrong direction",
       exchanged: "its import and export counters have changed places",
     };

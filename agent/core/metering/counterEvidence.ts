@@ -2,7 +2,7 @@
  * Decides from successive comparisons whether a meter's counters disagree with its power. A wrong scale or
  * direction gives the same factor in every comparison, whereas a battery, a late counter or a missed pulse does not.
  *
- * @source docs/reference/counter-check.md, "From comparisons to a fault"
+ * @source docs/reference/meter-faults.md, "Counters and power"
  */
 import type { MeterRole } from "../membership/enrolment.ts";
 import type { CounterMismatch, EnergyFlows, MismatchCause } from "./counterMismatch.ts";
@@ -101,7 +101,7 @@ const SAME_FACTOR = 0.15;
 /** An inverter's own consumption, which its panels supply. */
 const INVERTER_LOSS_W = 100;
 /** More than a home's battery stores. */
-const BATTERY_WH = 30_000;
+export const BATTERY_WH = 30_000;
 /** More than an idle plant draws. */
 const STANDBY_W = 100;
 /** A meter counts against its role if less than this share of its energy has the right direction. */

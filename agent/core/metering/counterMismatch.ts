@@ -1,12 +1,11 @@
 /**
  * A period in which a meter's counters disagreed with its power. It never changes a signed reading or a block.
  *
- * The running agent lists the current and the past mismatches of its own meters, oldest first. Services get the
- * list from `CounterChecks.mismatches()` in `agent/services/metering/counterChecks.ts`, and other processes from
- * the field `counterMismatches` of `GET /api/v1/status`. The list survives a restart. While a mismatch is open,
+ * The running agent lists the current and the past mismatches of its own meters, oldest first. The list survives a restart.
+ * While a mismatch is open,
  * its factor and its energies are updated, and its cause may change. Its meter and `sinceMs` identify it.
  *
- * @source docs/reference/counter-check.md
+ * @source docs/reference/meter-faults.md, "Counters and power"
  */
 import type { MeterRole } from "../membership/enrolment.ts";
 
@@ -17,7 +16,9 @@ export type MismatchCause =
   /** The counters and the power show opposite directions. Either of them may be the wrong one. */
   | { readonly kind: "direction" }
   /** The import counter continued from the value of the export counter, and the other way round. */
-  | { readonly kind: "exchanged" };
+  | { readonly kind: "exchanged" }
+  /** A counter stands still. Or, once the period has ended, energy was lost to a standstill, a fall or a reset. */
+  | { readonly kind: "uncounted" };
 
 /** The energy in each direction, in whole Wh. Neither value is negative. */
 export type EnergyFlows = { readonly importWh: number; readonly exportWh: number };

@@ -2,7 +2,7 @@
  * Compares what a meter's counters advanced by with the energy that its sampled power implies. A span begins and
  * ends at a sample in which a counter has changed, because a coarse or late counter is current only then.
  *
- * @source docs/reference/counter-check.md, "One comparison"
+ * @source docs/reference/meter-faults.md, "Counters and power"
  */
 import type { EnergyFlows } from "./counterMismatch.ts";
 
@@ -159,9 +159,6 @@ function impliedFor({ counted, implied }: Span, { importWh, exportWh }: PowerSam
 
 function spanBetween(from: PowerSample, to: PowerSample, timeLapse: number): Span {
   const hours = ((to.atMs - from.atMs) * timeLapse) / MS_PER_HOUR;
-  const advance = (was: number | null, now: number | null) => (was === null || now === null ? 0 : now - was);
-  const flow = (sign: number) =>
-    ((Math.max(0, sign * from.powerW) + Math.max(0, sign * to.powerW)) * hours) / 2;
   const changeWh = (to.powerW - from.powerW) * hours;
   return {
     fromMs: from.atMs,
@@ -170,11 +167,22 @@ function spanBetween(from: PowerSample, to: PowerSample, timeLapse: number): Spa
     samples: 1,
     runs: 0,
     counted: { importWh: advance(from.importWh, to.importWh), exportWh: advance(from.exportWh, to.exportWh) },
-    implied: { importWh: flow(1), exportWh: flow(-1) },
+    implied: {
+      importWh: meanFlowW(from.powerW, to.powerW) * hours,
+      exportWh: meanFlowW(-from.powerW, -to.powerW) * hours,
+    },
     lowestW: Math.min(from.powerW, to.powerW),
     highestW: Math.max(from.powerW, to.powerW),
     variance: (changeWh * changeWh) / 2,
   };
+}
+
+function advance(was: number | null, now: number | null): number {
+  return was === null || now === null ? 0 : now - was;
+}
+
+function meanFlowW(firstW: number, lastW: number): number {
+  return (Math.max(0, firstW) + Math.max(0, lastW)) / 2;
 }
 
 function joined(first: Span, second: Span): Span {

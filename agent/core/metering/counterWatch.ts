@@ -1,13 +1,24 @@
 /**
- * Decides whether a meter's counter is plausible at an interval boundary. A counter that has fallen or jumped
+ * Decides whether a meter's sample at an interval boundary is a new measurement. A counter that has fallen or jumped
  * is doubted until it returns to its previous value or keeps counting from its new one. A temporary dip
- * therefore adds no energy, and a reset starts a new baseline.
+ * therefore adds no energy, and a reset starts a new baseline. Counters that stand still while power flows are stale.
  *
  * @source docs/reference/meter-faults.md
  */
 import type { IntervalIndex, Wh } from "../units.ts";
 import { EXPORT, type Registers } from "./energy.ts";
 import type { SampledMeter } from "./intervalContent.ts";
+import {
+  intervalHours,
+  mostOwedWh,
+  type Observations,
+  observe,
+  powerInto,
+  standsStill,
+  TINY_FALL_WH,
+  type WatchTerms,
+  withAccepted,
+} from "./observations.ts";
 
 /** What the gateway knows about one meter. */
 export type Counter = {
@@ -21,79 +32,201 @@ export type Counter = {
   readonly lacksExport?: boolean;
   /** For a generator that cannot be read: the export that has been reported without it since then. */
   readonly exportedWh?: Wh;
-  /**
-   * The doubtful registers that the meter last showed, and the number of boundaries at which it was doubted.
-   */
-  readonly doubt?: { readonly registers: Registers; readonly boundaries: number };
+  /** The registers that the meter last showed, the indices of the doubtful ones, and for how many boundaries. */
+  readonly doubt?: {
+    readonly registers: Registers;
+    readonly places: readonly number[];
+    readonly boundaries: number;
+  };
+  readonly observed?: Observations | undefined;
 };
 
-/** The limits against which a sample is checked. */
-export type WatchTerms = {
-  readonly boundary: IntervalIndex;
-  readonly intervalMs: number;
-  /** The most that a register can plausibly advance in one interval. */
-  readonly believedWh: Wh;
-};
-
-/** The result of checking a sample. */
+/** The result of checking a sample. A sample that is doubted or stale leaves a gap. */
 export type CounterCheck = {
-  readonly verdict: "believed" | "doubted" | "new-base";
+  readonly verdict: "believed" | "doubted" | "stale" | "new-base";
   readonly counter: Counter;
+};
+
+/** A sample, and everything with which it is compared. */
+type Case = {
+  readonly known: Counter;
+  readonly sample: SampledMeter;
+  readonly terms: WatchTerms;
+  /** The counter if the sample is accepted, and how far each of its registers has then moved. */
+  readonly next: Counter;
+  readonly moves: readonly number[];
+  /** The observations, including the sample. */
+  readonly observed: Observations;
 };
 
 /** A counter that has not returned to its previous value within a day is not expected to return. */
 const LONGEST_DOUBT_MS = 86_400_000;
+/** One doubtful register delays the other for this long. */
+const LONGEST_DELAY_HOURS = 1;
+/** A register may catch up on what the connection's rating allows in this time. */
+const LONGEST_BACKLOG_HOURS = 24;
 
 /**
  * Checks a meter's sample at a boundary, and returns the verdict and the updated counter.
  *
  * @param known the previous counter, or null for the first sample
+ * @param storedWh what a battery between the counter and the power may have supplied
  */
-export function checkCounter(known: Counter | null, sample: SampledMeter, terms: WatchTerms): CounterCheck {
-  const { lacksExport = false } = sample;
-  const registers = withoutRoundingFalls(sample, known);
-  const counter = { registers, at: terms.boundary, ...(lacksExport ? { lacksExport } : {}) };
-  if (known === null) return { verdict: "believed", counter: { ...counter, untried: true } };
+export function checkCounter(
+  known: Counter | null,
+  sample: SampledMeter,
+  terms: WatchTerms,
+  storedWh = 0,
+): CounterCheck {
+  const registers = withoutTinyFalls(sample, known);
+  const moves = registers.map((value, place) => Number(value - (known?.registers[place] ?? value)));
+  const isUntried = (known === null || known.untried) && moves.every((move) => move === 0);
+  const next: Counter = {
+    registers,
+    at: terms.boundary,
+    ...(sample.lacksExport && { lacksExport: true }),
+    ...(isUntried && { untried: true }),
+  };
+  const observed = observe(known?.observed, sample, terms);
+  if (known === null) return { verdict: "believed", counter: { ...next, observed } };
+  const { verdict, counter } = judge({ known, sample, terms, next, moves, observed }, storedWh);
+  const unread = Math.max(0, terms.boundary - (known.observed?.at ?? known.at) - 1);
+  const kept = withAccepted(observed, counter.registers, verdict === "new-base", unread);
+  const stale = verdict === "stale" ? observed.stale + 1 : verdict === "doubted" ? observed.stale : 0;
+  return { verdict, counter: { ...counter, observed: { ...kept, stale } } };
+}
+
+function judge(facts: Case, storedWh: number): CounterCheck {
+  const { known, next, moves } = facts;
+  const places = [...moves.keys()];
+  const jumped = places.filter((place) => hasJumped(facts, place));
   // An export register that newly appears shows everything that it has ever counted.
-  if (known.lacksExport && (registers[EXPORT] ?? 0n) > 0n) return { verdict: "new-base", counter };
-  const stepWh = terms.believedWh + BigInt(Math.ceil(sample.resolutionMilliWh / 1_000));
-  const mostWh = stepWh * BigInt(Math.max(1, terms.boundary - known.at));
-  const moves = registers.map((value, place) => value - (known.registers[place] ?? 0n));
-  if (known.untried !== undefined) {
-    if (moves.every((move) => move === 0n)) return checkCounter(null, sample, terms);
-    if (moves.some((move) => move > mostWh)) return { verdict: "new-base", counter };
-  }
-  const astray = moves.flatMap((move, place) => (move < 0n || move > mostWh ? [place] : []));
-  if (astray.length === 0) return { verdict: "believed", counter };
-  const boundaries = (known.doubt?.boundaries ?? 0) + 1;
+  const hasGainedExport = known.lacksExport && (next.registers[EXPORT] ?? 0n) > 0n;
+  if (hasGainedExport || (known.untried && jumped.length > 0)) return { verdict: "new-base", counter: next };
+  const astray = places.filter((place) => jumped.includes(place) || (moves[place] ?? 0) < 0);
+  if (astray.length > 0) return judgeAstray(facts, astray);
+  const { doubt: _ended, ...unchanged } = known;
+  const isStale =
+    isStanding(facts, storedWh) ||
+    places.some((place) => mayStillCatchUp(facts, place, storedWh) || needsLongerGap(facts, place));
+  return isStale ? { verdict: "stale", counter: unchanged } : { verdict: "believed", counter: next };
+}
+
+/** Judges a sample in which the registers at `places` have fallen or jumped. */
+function judgeAstray(facts: Case, places: readonly number[]): CounterCheck {
+  const { known, sample, terms, next, observed } = facts;
+  const doubt = { registers: next.registers, places, boundaries: (known.doubt?.boundaries ?? 0) + 1 };
+  const stepWh = terms.believedWh + BigInt(Math.ceil(observed.stepWh));
   // An export register that is no longer reported keeps counting, and is settled when it is reported again.
   const isNew =
-    (boundaries * terms.intervalMs > LONGEST_DOUBT_MS && !lacksExport) ||
-    astray.some((place) => countsFromNewBase(known, registers, place, stepWh));
-  if (isNew) return { verdict: "new-base", counter };
-  return {
-    verdict: "doubted",
-    counter: {
-      registers: known.registers,
-      at: known.at,
-      doubt: { registers, boundaries },
-      ...(known.exportedWh === undefined ? {} : { exportedWh: known.exportedWh }),
-    },
-  };
+    (doubt.boundaries * terms.intervalMs > LONGEST_DOUBT_MS && !sample.lacksExport) ||
+    places.some((place) => countsFromNewBase(known, next.registers, place, stepWh));
+  if (isNew) return { verdict: "new-base", counter: next };
+  const { untried: _tried, ...kept } = known;
+  if (doubt.boundaries * intervalHours(terms) <= LONGEST_DELAY_HOURS || !onlyOtherCounts(facts, places))
+    return { verdict: "doubted", counter: { ...kept, doubt } };
+  const registers = known.registers.map((was, place) =>
+    places.includes(place) ? was : (next.registers[place] ?? was),
+  );
+  return { verdict: "believed", counter: { registers, at: next.at, doubt } };
+}
+
+/** Returns true if a doubted register rests, while the meter's other register measures all that flows. */
+function onlyOtherCounts(facts: Case, [place = 0, second]: readonly number[]): boolean {
+  const { known, sample, next, moves, observed } = facts;
+  const isResting =
+    next.registers[place] === known.doubt?.registers[place] &&
+    powerInto(sample, place, observed.powerW ?? 0) <= 0;
+  const other = 1 - place;
+  const isCounting = second === undefined && (moves[other] ?? 0) > 0 && !needsLongerGap(facts, other);
+  return isResting && isCounting && !sample.lacksExport;
+}
+
+/** Time in which the gateway saw a register stand, or saw it too high, does not make a jump plausible. */
+function hasJumped(facts: Case, place: number): boolean {
+  const { known, terms, moves, observed } = facts;
+  const moveWh = moves[place] ?? 0;
+  const doubtedWh = Number((known.doubt?.registers[place] ?? 0n) - (known.registers[place] ?? 0n));
+  if (known.doubt?.places.includes(place) && doubtedWh > 0 && moveWh >= doubtedWh) return true;
+  const intervals = Math.max(1, terms.boundary - known.at - observed.stale);
+  return (
+    moveWh > (Number(terms.believedWh) + Math.ceil(observed.stepWh)) * intervals && !isBacklog(facts, place)
+  );
+}
+
+/** Returns true if no register has moved, although the one into which power flows should have. */
+function isStanding({ sample, moves, observed }: Case, storedWh: number): boolean {
+  const { registers, stepWh, powerW, stale } = observed;
+  return (
+    moves.every((move) => move === 0) &&
+    registers.some(
+      ({ uncounted }, place) =>
+        standsStill(uncounted, stepWh, storedWh) && (stale > 0 || powerInto(sample, place, powerW ?? 0) > 0),
+    )
+  );
+}
+
+/** After a standstill, an advance that is far too small may be an old value, and waits for the next sample. */
+function mayStillCatchUp({ known, terms, moves, observed }: Case, place: number, storedWh: number): boolean {
+  const moveWh = moves[place] ?? 0;
+  const before = known.observed?.registers[place];
+  if (before === undefined || moveWh === 0 || before.shownWh !== before.acceptedWh) return false;
+  const { seenWh, assumedWh } = before.uncounted;
+  return (
+    standsStill(before.uncounted, observed.stepWh, storedWh) &&
+    seenWh + assumedWh > 2 * moveWh + Number(terms.ratedWh)
+  );
 }
 
 /**
- * Ignores a drop caused by rounding. A meter that switches to a coarser step loses its last digits, and such
- * a register keeps its reported value until the meter passes it.
+ * The ledger counts a gap's energy up to the rating of each of its intervals. If a register catches up on intervals
+ * that are already signed, the gap therefore lasts until the energy fits into it. That never happens while more
+ * than the rating flows.
  */
-function withoutRoundingFalls(
-  { registers, resolutionMilliWh }: SampledMeter,
+function needsLongerGap(facts: Case, place: number): boolean {
+  const { known, sample, terms, observed } = facts;
+  if (overRatingWh(facts, place) <= 0 || !isBacklog(facts, place)) return false;
+  const { shownWh = 0, acceptedWh = 0 } = known.observed?.registers[place] ?? {};
+  const flowingWh =
+    shownWh > acceptedWh
+      ? (Number(sample.registers[place]) - shownWh) / (terms.boundary - (known.observed?.at ?? 0))
+      : powerInto(sample, place, observed.powerW ?? 0) * intervalHours(terms);
+  return (
+    flowingWh <= Number(terms.ratedWh) + observed.stepWh ||
+    overRatingWh(facts, place) > terms.believedWh - terms.ratedWh
+  );
+}
+
+/** Returns true if the time in which a register did not advance explains its move. */
+function isBacklog(facts: Case, place: number): boolean {
+  const { known, terms, moves } = facts;
+  const uncounted = known.observed?.registers[place]?.uncounted;
+  const intervals = Math.max(1, terms.boundary - (known.observed?.at ?? known.at));
+  return (
+    uncounted !== undefined &&
+    (moves[place] ?? 0) <= mostOwedWh(uncounted, intervals, terms) &&
+    overRatingWh(facts, place) <= (Number(terms.ratedWh) * LONGEST_BACKLOG_HOURS) / intervalHours(terms)
+  );
+}
+
+function overRatingWh({ known, terms, moves }: Case, place: number): number {
+  return (moves[place] ?? 0) - Number(terms.ratedWh) * Math.max(1, terms.boundary - known.at);
+}
+
+/**
+ * A register that falls a little keeps its reported value until the meter passes it. So does one that loses its last
+ * digits because the meter switches to a coarser step. A small counter that loses most of its value was reset.
+ */
+function withoutTinyFalls(
+  { registers, resolutionMilliWh, lacksExport }: SampledMeter,
   known: Counter | null,
 ): Registers {
   const stepWh = BigInt(Math.max(1, Math.floor(resolutionMilliWh / 1_000)));
   return registers.map((value, place) => {
     const was = known?.registers[place] ?? value;
-    return was > value && was - value < stepWh && value % stepWh === 0n ? was : value;
+    const isTiny =
+      (was - value <= TINY_FALL_WH && value >= was / 2n) || (was - value <= stepWh && value % stepWh === 0n);
+    return was > value && isTiny && !(lacksExport && place === EXPORT) ? was : value;
   });
 }
 

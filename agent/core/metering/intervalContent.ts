@@ -8,7 +8,7 @@ import { type Hash, hashBytes, hashOf } from "../hash.ts";
 import type { MeterRole } from "../membership/enrolment.ts";
 import type { IntervalIndex, UnixMs, Wh } from "../units.ts";
 import { wh } from "../units.ts";
-import { canCarry, energyOf, hasFallen, NOT_READ, type Registers } from "./energy.ts";
+import { energyOf, hasFallen, NOT_READ, type Registers } from "./energy.ts";
 import { boundaryToleranceMs, intervalEndMs, intervalStartMs } from "./interval.ts";
 import { areInRange } from "./range.ts";
 import type { Measured, MeterRegisters, Missing, MissingReason } from "./reading.ts";
@@ -49,8 +49,6 @@ export type BoundarySample = readonly BoundaryMeter[];
 /** The limits against which a household's interval is checked. */
 export type IntervalLimits = {
   readonly intervalMs: number;
-  /** Metered seconds per real second. It is 1 for real meters. */
-  readonly timeLapse: number;
   /** The most energy that the household's connection can carry in one interval. */
   readonly boundWh: Wh;
   /** True from protocol version 5 on, where a grid meter alone decides the position. */
@@ -59,14 +57,6 @@ export type IntervalLimits = {
 
 /** A meter that has registers at a boundary. */
 export type SampledMeter = Extract<BoundaryMeter, { kind: "sampled" }>;
-
-/**
- * A counter that has not moved counts as stuck only if the power at both ends implies at least this much
- * energy.
- */
-const STUCK_LEAST_WH = 10n;
-/** The same threshold in register steps, for a coarse register. */
-const STUCK_LEAST_STEPS = 10n;
 
 /**
  * Returns the content of the reading for an interval, and the carry for the next reading.
@@ -107,9 +97,6 @@ export function intervalContent(
   if (!periods.every((period) => areInRange(period.start) && areInRange(period.end)))
     return missing("meter-error");
   if (periods.some(hasFallen)) return missing("register-reset");
-  const decides = ({ role }: SampledMeter) => role === "grid" || !limits.followsGrid || !canCarry(periods);
-  if (starts.some((start, index) => decides(start) && isStuck(start, ends[index], limits)))
-    return missing("counter-stuck");
   const { generated, consumed, carry } = energyOf(periods, carryIn, limits.followsGrid);
   // The skew between two meters is small. A carry this large means that a meter is wired in reverse or has
   // jumped.
@@ -145,42 +132,6 @@ function onBaseOf(end: SampledMeter | undefined, start: SampledMeter): SampledMe
 function registersBetween(start: SampledMeter | undefined, end: SampledMeter, meter: number): MeterRegisters {
   const resolutionMilliWh = start?.resolutionMilliWh === NOT_READ ? NOT_READ : end.resolutionMilliWh;
   return { meter, start: start?.registers ?? [], end: end.registers, resolutionMilliWh };
-}
-
-/**
- * Returns true if a counter has not moved although enough power flowed at both ends to move it. The energy is
- * then unknown, not zero.
- */
-function isStuck(
-  start: SampledMeter,
-  end: SampledMeter | undefined,
-  { intervalMs, timeLapse }: IntervalLimits,
-): boolean {
-  if (end === undefined || start.activePowerW === null || end.activePowerW === null) return false;
-  const isImport = start.activePowerW > 0;
-  if (isImport !== end.activePowerW > 0) return false;
-  const place = registerOf(start.role, isImport);
-  // If a grid meter's other register advanced, the flow reversed in between, and the two samples prove
-  // nothing.
-  if (place === null || start.registers.some((value, at) => value !== end.registers[at])) return false;
-  const leastW = Math.min(Math.abs(start.activePowerW), Math.abs(end.activePowerW));
-  const passedWh = (BigInt(leastW) * BigInt(intervalMs) * BigInt(timeLapse)) / 3_600_000n;
-  const leastWh = (STUCK_LEAST_STEPS * BigInt(end.resolutionMilliWh)) / 1_000n;
-  return passedWh >= (leastWh > STUCK_LEAST_WH ? leastWh : STUCK_LEAST_WH);
-}
-
-/** Returns the index of the register that counts power in this direction for a role, or null if none does. */
-function registerOf(role: MeterRole, isImport: boolean): number | null {
-  switch (role) {
-    case "grid":
-      return isImport ? 0 : 1;
-    case "consumption":
-      return isImport ? 0 : null;
-    case "generation":
-      return isImport ? null : 0;
-    default:
-      return role satisfies never;
-  }
 }
 
 function worstOffset(meters: readonly SampledMeter[], boundaryMs: UnixMs): number {

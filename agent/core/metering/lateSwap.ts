@@ -6,10 +6,11 @@
  * @source docs/reference/protocol/late-energy.md, "Meter swaps"
  */
 import { type IntervalIndex, wh } from "../units.ts";
-import type { Counter, WatchTerms } from "./counterWatch.ts";
+import type { Counter } from "./counterWatch.ts";
 import type { Coverage, Gap } from "./coverage.ts";
 import { hasFallen, NOT_READ, type Registers } from "./energy.ts";
 import { isNeverRead } from "./generatorBase.ts";
+import type { WatchTerms } from "./observations.ts";
 import type { CatchUpToSign } from "./pendingCatchUps.ts";
 import type { MeterSwap } from "./swap.ts";
 

@@ -10,7 +10,7 @@ import type { CounterMismatch, MismatchCause } from "./counterMismatch.ts";
 /** The intervals from `from` up to, but not including, `to`, which is null while the mismatch lasts. */
 export type MismatchPeriod = Pick<CounterMismatch, "point" | "meter"> & {
   readonly role: MeterRole;
-  readonly cause: MismatchCause["kind"];
+  readonly cause: Exclude<MismatchCause["kind"], "uncounted">;
   /** The counted energy in millionths of the true one, to two digits. It is 0 unless the cause is the scale. */
   readonly factorPpm: number;
   readonly from: number;
@@ -24,6 +24,8 @@ export const PPM = 1_000_000;
 
 /** The estimate of an open mismatch's factor drifts. A smaller change than this is not worth a new report. */
 const FACTOR_TOLERANCE = 0.25;
+/** A reported period stays, so uncounted energy is reported only once it has had time to be settled late. */
+const UNCOUNTED = { afterMs: 86_400_000, leastWh: 1_000 } as const;
 
 /**
  * Returns the periods to report, oldest first. A reported period stays when the gateway no longer lists it, as after
@@ -38,7 +40,7 @@ export function periodsToReport(
   const periods = new Map(
     reported.map((one) => [periodKey(one), endedBy(one, Math.ceil(nowMs / intervalMs))]),
   );
-  for (const mismatch of mismatches) {
+  for (const mismatch of mismatches.filter((one) => concernsBills(one, nowMs))) {
     const period = periodOf(mismatch, intervalMs);
     periods.set(periodKey(period), withSteadyFactor(period, before.get(periodKey(period))));
   }
@@ -59,6 +61,11 @@ export function periodKey(period: MismatchPeriod): string {
   return `${meterKey(period)} ${period.from}`;
 }
 
+function concernsBills({ cause, sinceMs, implied }: CounterMismatch, nowMs: number): boolean {
+  if (cause.kind !== "uncounted") return true;
+  return nowMs - sinceMs >= UNCOUNTED.afterMs && implied.importWh + implied.exportWh >= UNCOUNTED.leastWh;
+}
+
 function meterKey({ point, meter }: MismatchPeriod): string {
   return `${point ?? ""} ${meter}`;
 }
@@ -71,7 +78,8 @@ function periodOf(mismatch: CounterMismatch, intervalMs: number): MismatchPeriod
     point,
     meter,
     role,
-    cause: cause.kind,
+    // Release 0.3.0 refuses a report with any further cause.
+    cause: cause.kind === "uncounted" ? "scale" : cause.kind,
     factorPpm: factorPpm > 0 ? Math.min(factorPpm, MAX_FACTOR_PPM) : 0,
     from,
     to: untilMs === null ? null : Math.max(Math.ceil(untilMs / intervalMs), from + 1),

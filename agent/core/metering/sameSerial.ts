@@ -12,7 +12,7 @@ const PART = /#\d{1,3}$/;
 
 /** Returns true if two serial numbers identify the same meter. */
 export function isSameSerial(left: string, right: string): boolean {
-  return plain(left) === plain(right);
+  return left === right || plain(left) === plain(right);
 }
 
 /** Returns true if a device that reports `reported` is the enrolled meter, or contains it as one of several. */

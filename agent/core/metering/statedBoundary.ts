@@ -1,5 +1,5 @@
 /**
- * Turns the meters' responses at a boundary into the values that the gateway reports. A doubted counter
+ * Turns the meters' responses at a boundary into the values that the gateway reports. A doubted or stale counter
  * counts as a failed meter. A generator that is switched off is reported at its last register (a stand-in),
  * so that the rest of the home is settled on time.
  *
@@ -7,12 +7,14 @@
  */
 import { least } from "../integers.ts";
 import { type IntervalIndex, wh } from "../units.ts";
-import { type Counter, checkCounter, type WatchTerms } from "./counterWatch.ts";
+import { BATTERY_WH } from "./counterEvidence.ts";
+import { type Counter, checkCounter } from "./counterWatch.ts";
 import type { Coverage } from "./coverage.ts";
 import { hasFallen, NOT_READ, type Registers, unmeteredExport } from "./energy.ts";
 import { isNeverRead, NEVER_READ } from "./generatorBase.ts";
 import { boundaryToleranceMs, intervalStartMs } from "./interval.ts";
 import type { BoundaryMeter, BoundarySample, SampledMeter } from "./intervalContent.ts";
+import type { WatchTerms } from "./observations.ts";
 import type { Reading } from "./reading.ts";
 
 /** What is known about each meter, in enrolment order. */
@@ -103,15 +105,25 @@ export function recalledCounters(
 
 function statedMeter(
   known: Counter | null,
-  meter: BoundaryMeter,
+  shown: BoundaryMeter,
   read: BoundarySample,
   terms: BoundaryTerms,
 ): StatedMeter {
   const isFirst = terms.followsGrid && isNeverRead(known?.registers);
-  const seen = meter.kind === "sampled" ? checkCounter(isFirst ? null : known, meter, terms) : null;
+  const storedWh = shown.role === "generation" && hasGrid(read) ? BATTERY_WH : 0;
+  const seen = shown.kind === "sampled" ? checkCounter(isFirst ? null : known, shown, terms, storedWh) : null;
+  const meter: BoundaryMeter =
+    seen?.verdict === "stale" ? { kind: "failed", role: shown.role, reason: "counter-stuck" } : shown;
   const isDoubted = seen?.verdict === "doubted";
   const isNewBase = seen?.verdict === "new-base";
-  if (standsIn(meter, isDoubted, read, terms)) {
+  if (
+    standsIn(
+      meter,
+      isDoubted,
+      read.filter((one) => one !== shown),
+      terms,
+    )
+  ) {
     // A stand-in cannot start a baseline. The next sample that is on time starts it.
     const waits = terms.followsGrid && (isFirst || isNewBase);
     // A meter that lacks the register will never report generation. Only a grid meter can compensate for
@@ -162,21 +174,21 @@ function withheldMeter(known: Counter | null, meter: BoundaryMeter, terms: Bound
 function standsIn(
   meter: BoundaryMeter,
   isDoubted: boolean,
-  read: BoundarySample,
+  others: BoundarySample,
   terms: BoundaryTerms,
 ): boolean {
   if (!terms.mayStandIn || meter.role !== "generation") return false;
   // If no meter responds, there is nothing to settle on time, and the fault should be visible.
   if (meter.kind === "failed")
-    return meter.reason !== "meter-other" && read.some(({ kind }) => kind === "sampled");
+    return meter.reason !== "meter-other" && others.some(({ kind }) => kind === "sampled");
   // While the generator is producing, a catch-up reading is better, because it credits the home's
   // self-consumption.
-  if (isDoubted) return (meter.activePowerW ?? 0) >= 0 || hasGrid(read);
+  if (isDoubted) return (meter.activePowerW ?? 0) >= 0 || hasGrid(others);
   const isOnTime = (one: BoundaryMeter) =>
     one.kind === "sampled" &&
     Math.abs(one.takenAtMs - intervalStartMs(terms.boundary, terms.intervalMs)) <=
       boundaryToleranceMs(terms.intervalMs);
-  return !isOnTime(meter) && read.some(isOnTime);
+  return !isOnTime(meter) && others.some(isOnTime);
 }
 
 function hasGrid(read: BoundarySample): boolean {

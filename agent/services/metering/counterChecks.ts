@@ -2,7 +2,7 @@
  * Compares every meter's counters with its power while the agent runs, and keeps the periods in which they
  * disagreed. It has no influence on readings.
  *
- * @source docs/reference/counter-check.md
+ * @source docs/reference/meter-faults.md, "Counters and power"
  */
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import {
@@ -128,7 +128,6 @@ export class CounterChecks {
     if (last?.kind === "missing" && last.answeredBy !== null) return;
     // A meter that sends its counters only at fixed times is waited for at the interval boundary.
     const counted = sample.counterPeriodMs === undefined ? sample : metering.lastCounted(position.meter);
-    const numberOf = (register: bigint | null = null) => (register === null ? null : Number(register));
     const before = this.#meterAt(position, metered, metering.serialOf(position.meter));
     const { evidence, ended } = noteSample(
       before.evidence,
@@ -190,6 +189,10 @@ export class CounterChecks {
         logger.warn("counter-check.not-kept", { reason: String(error) });
       });
   }
+}
+
+function numberOf(register: bigint | null = null): number | null {
+  return register === null ? null : Number(register);
 }
 
 function keyOf({ point, meter }: Position): string {

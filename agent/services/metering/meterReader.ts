@@ -6,6 +6,7 @@
 import { graceMs } from "../../core/consensus/timing.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { MeterRole } from "../../core/membership/enrolment.ts";
+import { KINDS_THAT_OMIT_LOADS } from "../../core/metering/counterEvidence.ts";
 import { hasFallen, type Registers } from "../../core/metering/energy.ts";
 import { boundaryToleranceMs, intervalStartMs } from "../../core/metering/interval.ts";
 import type { MissingReason } from "../../core/metering/reading.ts";
@@ -99,6 +100,8 @@ export function maySleep({ role, isAlwaysOn }: MeteredMeter): boolean {
  * needed to deliver the reading.
  */
 const SLEEPER_SHARE = 1 / 4;
+/** Reading the meters starts at most this fraction of an interval before the boundary. */
+const MAX_LEAD_SHARE = 1 / 4;
 
 /** Returns the reason that a missing reading gives for a driver's error code. */
 export function reasonOfCode(code: string): MissingReason {
@@ -149,6 +152,12 @@ export class MeterReader {
         doubted,
       };
     });
+  }
+
+  /** Returns how early to start reading: as long as the reads take, so that the registers are those at the boundary. */
+  leadMs(intervalMs: number): number {
+    const durationMs = this.#meters.reduce((sum, { meter }) => sum + meter.sampleDurationMs, 0);
+    return Math.floor(Math.min(durationMs, boundaryToleranceMs(intervalMs), intervalMs * MAX_LEAD_SHARE));
   }
 
   /**
@@ -213,7 +222,9 @@ export class MeterReader {
         return { kind: "failed", role, reason, raw: [] };
       }
       this.#noteSuccess(metered, index, sample);
-      return { ...sampled, raw: sample.frames };
+      // A power that leaves out loads can show export while the meter rightly counts import.
+      const isPartial = KINDS_THAT_OMIT_LOADS.includes(metered.definition) && (sample.activePower ?? 0) < 0;
+      return { ...sampled, ...(isPartial && { activePowerW: null }), raw: sample.frames };
     } catch (error) {
       if (!isAgentError(error)) throw error;
       if (this.#isStopped) return { kind: "failed", role, reason: "meter-error", raw: [] };

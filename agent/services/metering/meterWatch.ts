@@ -7,7 +7,7 @@
 import { unreachedUnitHint } from "../../codes/connectionAdvice.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { Clock } from "../../ports/clock.ts";
-import type { Meter } from "../../ports/meter.ts";
+import type { Meter, MeterSample } from "../../ports/meter.ts";
 import {
   type LastSample,
   type MeteredMeter,
@@ -25,6 +25,8 @@ export const FAILED_REQUESTS = 3;
 const SILENT_MS = 24_000;
 /** A meter that sends telegrams is given its timeout, less this time between two samples. */
 const SAMPLE_PERIOD_MS = 10_000;
+/** More than any connection to a low-voltage grid carries. */
+const IMPLAUSIBLE_W = 4_000_000;
 /** With these errors, no request has reached the meter. */
 const NOT_ASKED: readonly string[] = [
   "DRIVER_RESTING",
@@ -34,7 +36,7 @@ const NOT_ASKED: readonly string[] = [
 ];
 
 /**
- * Wraps a meter so that its samples are observed.
+ * Wraps a meter so that its samples are observed, and no service receives an implausible power.
  *
  * @param isPrivate true for a tenant's meter, whose values are shown only as of interval boundaries
  */
@@ -58,7 +60,7 @@ export function watchMeter<Metered extends MeteredMeter>(
     askedAtMs = clock.monotonicMs();
     if (telegramTimeoutMs !== undefined) waiting ??= { sinceMs: askedAtMs, telegrams: meter.counters().ok };
     try {
-      const taken = await meter.sample(purpose, onceWithinMs);
+      const taken = withPlausiblePower(await meter.sample(purpose, onceWithinMs));
       const isBetween = purpose === "profile" || purpose === "power";
       const isKept = isPrivate && isBetween && seen.sample !== null && seen.failure === null;
       newest = { sample: taken, atMs: clock.monotonicMs() };
@@ -108,6 +110,10 @@ export function liveSample({ responses }: MeteredMeter, last: LastSample | undef
     return atBoundary;
   if (sample !== null && failure === null) return { kind: "measured", sample };
   return { ...atBoundary, lastTakenAtMs: respondedAtMs };
+}
+
+function withPlausiblePower(sample: MeterSample): MeterSample {
+  return Math.abs(sample.activePower ?? 0) < IMPLAUSIBLE_W ? sample : { ...sample, activePower: null };
 }
 
 function withSample(meter: Meter, sample: Meter["sample"]): Meter {

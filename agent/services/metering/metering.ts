@@ -4,17 +4,11 @@
  */
 
 import { isAgentError } from "../../core/errors.ts";
-import type { WatchTerms } from "../../core/metering/counterWatch.ts";
 import { plausibleWh, type Registers } from "../../core/metering/energy.ts";
-import {
-  boundaryToleranceMs,
-  intervalAt,
-  intervalEndMs,
-  intervalStartMs,
-  laterInterval,
-} from "../../core/metering/interval.ts";
+import { intervalAt, intervalEndMs, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import { intervalContent } from "../../core/metering/intervalContent.ts";
 import type { CounterHistory } from "../../core/metering/lateSwap.ts";
+import type { WatchTerms } from "../../core/metering/observations.ts";
 import type { CatchUpToSign } from "../../core/metering/pendingCatchUps.ts";
 import {
   type CountedBoundary,
@@ -49,8 +43,6 @@ type Boundary = StatedCounters & {
 
 /** The most intervals that are signed at once after the process was paused: as many as fit into one block. */
 const MAX_GAP_INTERVALS = 96;
-/** Reading the meters starts at most this fraction of an interval before the boundary. */
-const MAX_LEAD_SHARE = 1 / 4;
 
 /** Turns the meter samples at interval boundaries into signed readings. */
 export class MeteringService {
@@ -75,7 +67,8 @@ export class MeteringService {
     this.#keepFrames = frameKeeper(modules.frames, modules.logger);
     this.#serials = new MeterSerials(options.enrolledSerial, modules.logger);
     this.#reader = new MeterReader(modules.meters, this.#serials, modules);
-    this.#counters = new OwnCounters(options.counters, modules.logger);
+    const stored = modules.meterRecords?.observationsOf(modules.meters) ?? [];
+    this.#counters = new OwnCounters(options.counters, modules.logger, stored);
   }
 
   /** Starts at the next boundary, but not before the first interval of the genesis. */
@@ -134,11 +127,13 @@ export class MeteringService {
     return this.#options.counters.isResetWaiting();
   }
 
-  /** Signs and publishes a catch-up reading for a gap that the registers on the ledger cannot close. */
+  /** Signs and publishes a catch-up reading for the gap before a reset, which the ledger's registers cannot close. */
   async signCatchUp(catchUp: CatchUpToSign): Promise<void> {
     const time = this.#modules.clock.trust();
     const signed = time === "unsynchronised" ? null : await this.#sign({ ...catchUp, time });
-    if (signed !== null) this.#modules.onReading(signed);
+    if (signed === null) return;
+    this.#modules.onReading(signed);
+    await this.#modules.meterRecords?.forgetLoss(this.#modules.meters, laterInterval(catchUp.interval, 2));
   }
 
   /**
@@ -171,28 +166,18 @@ export class MeteringService {
 
   #nextBoundary(): IntervalIndex {
     const { firstInterval, intervalMs } = this.#options.genesis;
-    const soonestMs = this.#modules.clock.nowMs() + this.#leadMs();
+    const soonestMs = this.#modules.clock.nowMs() + this.#reader.leadMs(intervalMs);
     const next = laterInterval(intervalAt(unixMs(Math.ceil(soonestMs)), intervalMs), 1);
     // Never read the latest boundary twice. An earlier one may be read again, because the clock may have been
     // wrong until now.
     return intervalIndex(Math.max(next === this.#start?.boundary ? next + 1 : next, firstInterval));
   }
 
-  /**
-   * Returns how early to start reading: as long as the reads take, so that the registers are those at the
-   * boundary.
-   */
-  #leadMs(): number {
-    const { intervalMs } = this.#options.genesis;
-    const durationMs = this.#modules.meters.reduce((sum, { meter }) => sum + meter.sampleDurationMs, 0);
-    return Math.floor(Math.min(durationMs, boundaryToleranceMs(intervalMs), intervalMs * MAX_LEAD_SHARE));
-  }
-
   #scheduleBoundary(boundary: IntervalIndex): void {
     if (this.#isStopped) return;
     const { clock, onFault } = this.#modules;
     const { intervalMs } = this.#options.genesis;
-    const dueMs = intervalStartMs(boundary, intervalMs) - this.#leadMs();
+    const dueMs = intervalStartMs(boundary, intervalMs) - this.#reader.leadMs(intervalMs);
     // Wait one interval at most, so that a change of the clock is noticed by then.
     const delayMs = Math.min(Math.max(0, dueMs - clock.nowMs()), intervalMs);
     this.#cancel = clock.after(delayMs, () => {
@@ -224,8 +209,7 @@ export class MeteringService {
       trust === "unsynchronised"
         ? null
         : { ...read, ...this.#counters.stated(boundary, answers, done), time: trust };
-    for (const place of this.#start?.resets ?? [])
-      this.#modules.counterSeries?.noteReset({ point: meters[place]?.point, place }, this.serialOf(place));
+    if (this.#start !== null) await this.#record(this.#start);
     if (this.#start === null) logger.warn("reading.withheld", { interval: boundary, clock: trust });
     else if (before === null) logger.info("metering.began", { interval: boundary, meters: meters.length });
     else await this.#signSince(before, this.#start);
@@ -234,6 +218,14 @@ export class MeteringService {
       await this.#keepBaseline(this.#start, done.length > 0);
     }
     this.#scheduleBoundary(this.#nextBoundary());
+  }
+
+  /** A loss is stored before the reading that makes it final is signed. */
+  async #record({ resets, findings }: Boundary): Promise<void> {
+    const { meters, counterSeries, meterRecords } = this.#modules;
+    for (const place of resets)
+      counterSeries?.noteReset({ point: meters[place]?.point, place }, this.serialOf(place));
+    await meterRecords?.note(meters, findings, (place) => this.serialOf(place));
   }
 
   /** Stores a boundary's registers if nothing else has registers that they continue. */
@@ -290,7 +282,7 @@ export class MeteringService {
     const { genesis, connectionRatingW } = this.#options;
     const { intervalMs, timeLapse } = genesis;
     const boundWh = plausibleWh(connectionRatingW, intervalMs, timeLapse);
-    const limits = { intervalMs, timeLapse, boundWh, followsGrid };
+    const limits = { intervalMs, boundWh, followsGrid };
     const isSwap = this.#swaps.some((swap) => swap.interval === interval);
     const { content, carry } =
       isSwap || isNewBase

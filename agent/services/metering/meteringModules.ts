@@ -8,6 +8,7 @@ import type { Logger } from "../../ports/logger.ts";
 import type { OwnBaseline } from "./baselines.ts";
 import type { CounterSeries } from "./counterSeries.ts";
 import type { MeteredMeter } from "./meterReader.ts";
+import type { MeterRecords } from "./meterRecords.ts";
 import type { CounterFacts } from "./ownCounters.ts";
 import type { OwnReadings } from "./ownReadings.ts";
 import type { IsSignable } from "./signableIntervals.ts";
@@ -31,6 +32,8 @@ export type MeteringModules = {
   readonly frames: FrameStore;
   /** Is told when a meter counts from a new baseline. Absent if no registers are published. */
   readonly counterSeries?: Pick<CounterSeries, "noteReset">;
+  /** Keeps the observations of the meters, and the energy that they did not count. */
+  readonly meterRecords?: MeterRecords;
   /** Absent if nothing is persisted. */
   readonly baseline?: OwnBaseline | undefined;
   /** Receives each reading once it is stored durably. */

@@ -14,6 +14,7 @@ import { EXPORT } from "../../core/metering/energy.ts";
 import { isNeverRead } from "../../core/metering/generatorBase.ts";
 import type { BoundaryMeter, SampledMeter } from "../../core/metering/intervalContent.ts";
 import type { CounterHistory, NewBase } from "../../core/metering/lateSwap.ts";
+import { type Observations, resumed } from "../../core/metering/observations.ts";
 import type { CatchUpTerms } from "../../core/metering/pendingCatchUps.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import {
@@ -24,6 +25,7 @@ import {
   statedBoundary,
 } from "../../core/metering/statedBoundary.ts";
 import type { MeterSwap } from "../../core/metering/swap.ts";
+import { lossAtReset, type MeterFinding } from "../../core/metering/uncountedEnergy.ts";
 import { expectedRegisters } from "../../core/metering/validate.ts";
 import { type IntervalIndex, wh } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -46,6 +48,8 @@ export type StatedCounters = {
   readonly followsGrid: boolean;
   /** The enrolment indices of the meters whose registers do not continue their earlier values. */
   readonly resets: readonly number[];
+  /** For each meter, its observations, and the energy that a reset at this boundary leaves unsettled. */
+  readonly findings: readonly MeterFinding[];
 };
 
 type BegunSwap = Omit<MeterSwap, "oldEnd">;
@@ -54,6 +58,7 @@ type BegunSwap = Omit<MeterSwap, "oldEnd">;
 export class OwnCounters {
   readonly #facts: CounterFacts;
   readonly #logger: Logger;
+  readonly #stored: readonly (Observations | undefined)[];
   #known: Counters = [];
   /**
    * Until this run has read all meters at one boundary, a ledger that is catching up may have newer values.
@@ -63,7 +68,9 @@ export class OwnCounters {
   /** The counters of the generators whose advance is never reported. They serve only to check what is shown. */
   readonly #withheld = new Map<number, Counter>();
 
-  constructor(facts: CounterFacts, logger: Logger) {
+  /** @param stored each meter's observations from earlier runs */
+  constructor(facts: CounterFacts, logger: Logger, stored: readonly (Observations | undefined)[]) {
+    this.#stored = stored;
     this.#facts = facts;
     this.#logger = logger;
   }
@@ -80,7 +87,8 @@ export class OwnCounters {
    */
   believes(place: number, sample: SampledMeter, terms: BoundaryTerms, swaps: readonly BegunSwap[]): boolean {
     const known = this.#comparedWith(place, this.#knownAfter(swaps, place + 1), terms, swaps);
-    return checkCounter(known, sample, terms).verdict === "believed";
+    const { verdict, counter } = checkCounter(known, sample, terms);
+    return verdict !== "new-base" && counter.doubt === undefined;
   }
 
   /**
@@ -102,7 +110,8 @@ export class OwnCounters {
   stated(boundary: IntervalIndex, read: readonly ReadMeter[], swaps: readonly BegunSwap[]): StatedCounters {
     const known = this.#knownAfter(swaps, read.length);
     const terms = this.#facts.terms(boundary);
-    const { sample, counters, isNewBase } = statedBoundary(known, read, terms);
+    const stated = statedBoundary(known, read, terms);
+    const { sample, counters, isNewBase } = stated;
     for (const [place, counter] of counters.entries()) this.#logDoubt(place, counter);
     const resets = read.flatMap((meter, place) => {
       if (meter.kind !== "sampled") return [];
@@ -112,12 +121,25 @@ export class OwnCounters {
       const isAdopted = verdict === "new-base" && counters[place]?.at === boundary;
       return isAdopted && !hasOnlyGainedExport(before, meter, terms) ? [place] : [];
     });
+    const findings = counters.map((counter, place) => ({
+      observed: counter?.observed,
+      isSwapped: swaps.some(({ meter }) => meter === place),
+      reset: resets.includes(place)
+        ? lossAtReset(place, { known, reported: this.#reported(), read, stated }, terms)
+        : null,
+    }));
     this.#known = counters;
     if (isNewBase) this.#newBase = { boundary, counters };
     if (isNewBase || sample.every(({ kind }) => kind === "sampled")) this.#isRecalling = false;
     const rawOf = (meter: BoundaryMeter, place: number) => (isStandIn(meter) ? [] : (read[place]?.raw ?? []));
     const withRaw = sample.map((meter, place) => ({ ...meter, raw: rawOf(meter, place) }));
-    return { sample: withRaw, isNewBase, followsGrid: terms.followsGrid, resets };
+    return { sample: withRaw, isNewBase, followsGrid: terms.followsGrid, resets, findings };
+  }
+
+  /** Returns the counters up to which energy is settled or signed. */
+  #reported(): Counters {
+    const recalled = this.#facts.recalled();
+    return recalled.length > 0 ? recalled : (this.#newBase?.counters ?? []);
   }
 
   /** Returns the counter with which a meter's sample is compared, or null if the meter was never read. */
@@ -134,7 +156,9 @@ export class OwnCounters {
       if (swap !== undefined) return { registers: swap.newStart, at: swap.interval };
       const own = this.#known[place] ?? null;
       const earlier = recalled[place];
-      return earlier && (own === null || own.doubt || own.at < earlier.at) ? { ...own, ...earlier } : own;
+      if (!earlier || (own !== null && !own.doubt && own.at >= earlier.at)) return own;
+      const observed = own?.observed ?? this.#stored[place];
+      return { ...own, ...earlier, observed: observed && resumed(observed, earlier.registers, earlier.at) };
     });
   }
 
@@ -162,14 +186,7 @@ export function counterFacts(
   // The metering points of a site are behind its main meter, which measures whatever they miss.
   const withheld = member.point === undefined ? withheldGenerators(meters) : [];
   return {
-    terms: (boundary) => ({
-      boundary,
-      intervalMs: genesis.intervalMs,
-      believedWh: connectionBounds(genesis, policyInForce(genesis, state(), boundary), member).believed,
-      mayStandIn: isInForce("countedEnergy", genesis, state()),
-      followsGrid: isInForce("meterArrangements", genesis, state()),
-      withheld,
-    }),
+    terms: (boundary) => ({ ...termsAt(boundary, genesis, state(), member), withheld }),
     isResetWaiting: () =>
       pending().some(
         ({ reading: { interval, content } }) =>
@@ -191,6 +208,24 @@ export function counterFacts(
       const followSerials = isInForce("gapsFollowMeters", genesis, state());
       return followSerials ? counters.map((one, place) => (isWhole(place) ? one : null)) : [];
     },
+  };
+}
+
+function termsAt(
+  boundary: IntervalIndex,
+  genesis: GenesisBody,
+  state: LedgerState,
+  member: RosterMember,
+): Omit<BoundaryTerms, "withheld"> {
+  const { rated, believed } = connectionBounds(genesis, policyInForce(genesis, state, boundary), member);
+  return {
+    boundary,
+    intervalMs: genesis.intervalMs,
+    timeLapse: genesis.timeLapse,
+    ratedWh: rated,
+    believedWh: believed,
+    mayStandIn: isInForce("countedEnergy", genesis, state),
+    followsGrid: isInForce("meterArrangements", genesis, state),
   };
 }
 

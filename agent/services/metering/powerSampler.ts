@@ -2,7 +2,7 @@
  * Samples the meters of one bus at random moments between interval boundaries. Samples at a fixed period, such as
  * those of the load profile, can always miss or always hit a load that pulses.
  *
- * @source docs/reference/counter-check.md, "Samples"
+ * @source docs/reference/meter-faults.md, "Counters and power"
  */
 import { isAgentError } from "../../core/errors.ts";
 import { boundaryToleranceMs } from "../../core/metering/interval.ts";

@@ -11,11 +11,12 @@ import type { MemberId } from "../../core/membership/address.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { LastUpdate } from "../../ports/updateReport.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
-import { counterFaults } from "../health/counterFaults.ts";
+import { counterFaults, unchangedNote } from "../health/counterFaults.ts";
 import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
 import { meterFaults } from "../health/meterFaults.ts";
 import { peerFaults } from "../health/peerFaults.ts";
 import type { CounterChecks } from "../metering/counterChecks.ts";
+import type { MeterRecords } from "../metering/meterRecords.ts";
 import type { DisplayNameSharing } from "../network/displayNameSharing.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import { admissionOf, withoutEffectsOfWaiting } from "./admissionNotices.ts";
@@ -33,6 +34,7 @@ export type FaultFacts = NoticeFacts &
     readonly startedAtMs: number;
     readonly keeper: Pick<LedgerKeeper, "room">;
     readonly counterChecks: Pick<CounterChecks, "mismatches">;
+    readonly meterRecords: Pick<MeterRecords, "unchanged">;
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
     readonly hasNetwork?: () => boolean;
     readonly update: { readonly last: LastUpdate | null };
@@ -78,6 +80,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...(blockers.some(({ code }) => code === "DISK_SPACE_LOW") ? [] : diskFaults(facts)),
     ...meterFaults(shownMeters(facts), times),
     ...counterFaults(facts.counterChecks.mismatches(), times.nowMs),
+    ...facts.meterRecords.unchanged().map((one) => unchangedNote(one, times.nowMs)),
     ...peerFaults({
       ...street,
       hasTakenPart: (peer) => hasTakenPart(ledger.state, peer),

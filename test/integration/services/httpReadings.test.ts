@@ -74,7 +74,7 @@ test("a counter that is reset every midnight adds no energy", async () => {
 
 test("the energy between a counter's last saved value and its highest is not signed twice", async () => {
   const readings = await signed([9000, 9030, 9010, 9020, 9040, 9050]);
-  assert.equal(readings, ["0/30", "meter-error", "meter-error", "meter-error", "0/10"]);
+  assert.equal(readings, ["0/30", "0/0", "0/0", "0/10", "0/10"]);
 });
 
 test("a counter that is zero for a moment after a restart adds no energy", async () => {

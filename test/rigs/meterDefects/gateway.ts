@@ -1,9 +1,10 @@
 /** The product's metering, checks and faults for one planned home, on a fake clock. */
-import { counterFaults } from "../../../agent/services/health/counterFaults.ts";
+import { counterFaults, unchangedNote } from "../../../agent/services/health/counterFaults.ts";
 import type { FoundFault } from "../../../agent/services/health/fault.ts";
 import { meterFaults } from "../../../agent/services/health/meterFaults.ts";
 import { CounterChecks } from "../../../agent/services/metering/counterChecks.ts";
 import { createMetering } from "../../../agent/services/metering/createMetering.ts";
+import { MeterRecords } from "../../../agent/services/metering/meterRecords.ts";
 import { liveSample, watchMeter } from "../../../agent/services/metering/meterWatch.ts";
 import { meterNotices } from "../../../agent/services/views/meterNotices.ts";
 import { seededRandom } from "../../../drivers/simulator/seededRandom.ts";
@@ -16,7 +17,7 @@ import { deviceOf } from "./device.ts";
 import { HomeLedger } from "./ledger.ts";
 import { FIRST_MINUTE, type Plan } from "./plan.ts";
 
-/** A warning or an error as the household sees it. */
+/** A fault as the household sees it. */
 export type Alarm = Pick<FoundFault, "code" | "says" | "lastedMs"> & {
   readonly subject?: string | null | undefined;
 };
@@ -59,7 +60,9 @@ export class Gateway {
     const { clock, ledger } = this;
     const modules = this.#modules();
     const { meters } = modules;
-    const metering = createMetering(modules, ledger.member);
+    const meterRecords = new MeterRecords({ ...modules, meterRecordStore: this.#file("records") });
+    await meterRecords.start();
+    const metering = createMetering({ ...modules, meterRecords }, ledger.member);
     const checks = new CounterChecks({ ...modules, store: this.#file("checks"), meteringOf: () => metering });
     await checks.start();
     metering.start();
@@ -76,11 +79,12 @@ export class Gateway {
         ...meterFaults(shown, { nowMs, runningMs: nowMs - startedAtMs }).filter(
           (one) => one.severity !== "info",
         ),
-        ...counterFaults(checks.mismatches(), nowMs),
+        ...counterFaults([...checks.mismatches(), ...meterRecords.mismatches()], nowMs),
+        ...meterRecords.unchanged().map((one) => unchangedNote(one, nowMs)),
         ...meterNotices({ enrolled: ledger.member, ledger, meters, metering }),
       ];
     };
-    return { alarms, stop: () => Promise.all([metering.stop(), checks.stop()]) };
+    return { alarms, stop: () => Promise.all([metering.stop(), checks.stop(), meterRecords.stop()]) };
   }
 
   #modules() {

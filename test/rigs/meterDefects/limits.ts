@@ -15,6 +15,18 @@ export function roundingWh(meter: PlannedMeter, first: number, now: number): num
   return 2 * meter.stepWh + lateWh(first) + lateWh(now) + 25;
 }
 
+/** A reader that repeats a dip for a day makes it a new baseline. */
+export function mayLoseEnergy({ defects }: PlannedMeter): boolean {
+  const names = defects.map(({ name }) => name);
+  const isDipRepeated = names.includes("dip to zero") && names.includes("stale responses");
+  return isDipRepeated || names.some((name) => !["nothing", "time"].includes(DEFECTS[name].costs));
+}
+
+/** If the power has the wrong sign and the counters fail too, nothing shows which counter should advance. */
+export function hidesDirection({ defects }: PlannedMeter): boolean {
+  return defects.length > 1 && defects.some(({ name }) => name === "wrong sign of the power");
+}
+
 export function unnamedLimitWh(plan: Plan, meter: PlannedMeter, defect: PlannedDefect): number {
   const { from, to, name } = defect;
   const isYield = meter.connection === "inverter" && meter.role === "generation";
@@ -23,7 +35,8 @@ export function unnamedLimitWh(plan: Plan, meter: PlannedMeter, defect: PlannedD
     case "nothing":
       return name === "tiny step back" ? 20 : 0;
     case "time":
-      return 0;
+      // A counter cannot catch up across a new baseline.
+      return /^(standing|stale)/.test(name) && mayLoseEnergy(meter) ? unseenWh(plan, meter, defect) : 0;
     case "a fall":
       return 3_000;
     case "a baseline":

@@ -3,8 +3,8 @@ import { MINUTES_PER_DAY } from "../../../drivers/simulator/curve.ts";
 import { QUARTER_MS } from "../../support/base/quarterMs.ts";
 import { DEFECTS } from "./defects.ts";
 import { type Alarm, Gateway } from "./gateway.ts";
-import { roundingWh, unnamedLimitWh } from "./limits.ts";
-import { FIRST_MINUTE, type Plan } from "./plan.ts";
+import { hidesDirection, mayLoseEnergy, roundingWh, unnamedLimitWh } from "./limits.ts";
+import { FIRST_MINUTE, type Plan, type PlannedMeter } from "./plan.ts";
 
 export type Outcome = {
   readonly failures: readonly string[];
@@ -34,7 +34,7 @@ export async function runHome(plan: Plan): Promise<Outcome> {
     await (stop ? gateway.switchOff(stop.isPowerCut) : gateway.switchOn());
     await gateway.clock.advance(QUARTER_MS);
     gateway.ledger.closeInterval();
-    for (const alarm of gateway.alarms()) note(seen, alarm, now);
+    for (const alarm of gateway.alarms()) if (!isRightNote(alarm, plan, gateway)) note(seen, alarm, now);
     const isCatchingUp = plan.stops.some(({ from, to }) => from <= now && now <= to + 60);
     if (seen.size === 0 && !isCatchingUp) earlyErrorWh = Math.max(earlyErrorWh, errorOf(plan, gateway));
   }
@@ -55,7 +55,7 @@ export async function runHome(plan: Plan): Promise<Outcome> {
 }
 
 function note(seen: Map<string, Seen>, alarm: Alarm, now: number): void {
-  const namedWh = [...alarm.says.matchAll(/([\d.]+) kWh/g)].reduce(
+  const namedWh = [...alarm.says.matchAll(/([\d.]+) kWh of/g)].reduce(
     (sum, [, kWh]) => sum + 1_000 * Number(kWh),
     0,
   );
@@ -66,21 +66,33 @@ function note(seen: Map<string, Seen>, alarm: Alarm, now: number): void {
     seen.set(key, { ...alarm, since, at: before?.at ?? now, namedWh });
 }
 
+/** The note about unchanged values is no alarm if the meter really had nothing to count. */
+function isRightNote(alarm: Alarm, plan: Plan, gateway: Gateway): boolean {
+  const now = gateway.minute();
+  const isIdle = ({ trueWh, stepWh }: PlannedMeter) =>
+    trueWh.every((values) => values[now]! - values[now - MINUTES_PER_DAY]! <= stepWh);
+  return alarm.code === "METER_UNCHANGED" && namedBy(alarm, plan, gateway).every(isIdle);
+}
+
 /** An alarm must name a meter that has had a defect, and a time near that defect. */
-function isJustified({ subject, since, at }: Seen, { meters }: Plan, { ledger }: Gateway): boolean {
-  return meters.some(({ defects }, place) => {
+function isJustified(alarm: Seen, plan: Plan, gateway: Gateway): boolean {
+  const { since, at } = alarm;
+  const slack = 3 * MINUTES_PER_DAY;
+  return namedBy(alarm, plan, gateway).some(({ defects }) =>
+    defects.some(({ from, to }) => from <= at && from - slack <= since && since <= to + slack),
+  );
+}
+
+function namedBy({ subject }: Alarm, { meters }: Plan, { ledger }: Gateway): readonly PlannedMeter[] {
+  return meters.filter((_, place) => {
     const names = [`unit ${place}`, `meter ${ledger.member.meters[place]?.serial}`];
-    const isNamed = !subject || names.some((name) => subject.endsWith(name));
-    const slack = 3 * MINUTES_PER_DAY;
-    return (
-      isNamed && defects.some(({ from, to }) => from <= at && from - slack <= since && since <= to + slack)
-    );
+    return !subject || names.some((name) => subject.endsWith(name));
   });
 }
 
 function energyFailures(plan: Plan, gateway: Gateway, alarms: readonly Seen[]): readonly string[] {
   const costs = plan.meters.flatMap(({ defects }) => defects.map(({ name }) => DEFECTS[name].costs));
-  const mayLose = costs.some((cost) => cost !== "nothing" && cost !== "time");
+  const mayLose = plan.meters.some(mayLoseEnergy);
   const errorWh = errorOf(plan, gateway);
   const namedWh = sum(alarms.map((alarm) => alarm.namedWh));
   const lostWh = sum(alarms.map((alarm) => (alarm.code === "METER_ENERGY_LOST" ? alarm.namedWh : 0)));
@@ -91,7 +103,8 @@ function energyFailures(plan: Plan, gateway: Gateway, alarms: readonly Seen[]): 
   const failures: string[] = [];
   if (errorWh > limitWh + (mayLose ? ESTIMATE * namedWh : 0))
     failures.push(`the ledger is wrong by ${errorWh} Wh, and faults name ${Math.round(namedWh)} Wh`);
-  if (!mayLose && lostWh > 0) failures.push(`a fault calls ${lostWh} Wh lost, which the meters have counted`);
+  if (!mayLose && lostWh > 0 && !plan.meters.some(hidesDirection))
+    failures.push(`a fault calls ${lostWh} Wh lost, which the meters have counted`);
   if (rejected > 0 && costs.every((cost) => cost === "nothing"))
     failures.push(`${rejected} intervals were not settled on time`);
   return failures;

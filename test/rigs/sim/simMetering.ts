@@ -173,7 +173,7 @@ export class SimMetering {
     const { context, member } = this.#modules;
     const { intervalMs, timeLapse } = context.genesis;
     const { connectionRatingW } = member.enrolment.body;
-    const limits = { intervalMs, timeLapse, boundWh: plausibleWh(connectionRatingW, intervalMs, timeLapse) };
+    const limits = { intervalMs, boundWh: plausibleWh(connectionRatingW, intervalMs, timeLapse) };
     const { content, carry } = intervalContent(
       interval,
       { ...limits, followsGrid: end.followsGrid },

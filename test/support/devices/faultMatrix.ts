@@ -139,7 +139,7 @@ function wrongIntervals(outcomes: readonly Outcome[]): number {
 
 /** Returns the interval's consumption, or null if it is missing or the other gateways would refuse it. */
 function consumedBetween(start: Taken, end: Taken): bigint | null {
-  const limits = { intervalMs: INTERVAL_MS, boundWh: BOUND_WH, timeLapse: 1 };
+  const limits = { intervalMs: INTERVAL_MS, boundWh: BOUND_WH };
   const sampleAt = ({ sample }: Taken, atMs: number): BoundarySample => [
     {
       kind: "sampled",

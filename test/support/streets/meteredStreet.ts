@@ -36,6 +36,7 @@ import { CounterSeries } from "../../../agent/services/metering/counterSeries.ts
 import { createMetering } from "../../../agent/services/metering/createMetering.ts";
 import type { MeteringService } from "../../../agent/services/metering/metering.ts";
 import type { MeteredMeter } from "../../../agent/services/metering/meterReader.ts";
+import type { MeterRecords } from "../../../agent/services/metering/meterRecords.ts";
 import { catchUpTerms } from "../../../agent/services/metering/ownCounters.ts";
 import { type OwnReadings, ownReadings } from "../../../agent/services/metering/ownReadings.ts";
 import { chooseLate } from "../../../agent/services/pools/chooseLate.ts";
@@ -65,6 +66,8 @@ export type HandMeter = {
   hasExport: boolean;
   resolutionMilliWh: number;
   isUtility: boolean;
+  isAlwaysOn?: boolean;
+  definition?: string;
   generationBehind?: boolean;
   isSilent: boolean;
   delayMs: number;
@@ -91,6 +94,8 @@ type Home = {
   } | null;
   /** The file of the counter series. */
   seriesFile?: Uint8Array;
+  /** The records that the next start of the gateway uses. */
+  meterRecords?: MeterRecords;
   /** If true, the home keeps metering, but its readings reach nobody. */
   isCutOff: boolean;
 };
@@ -176,7 +181,8 @@ export class MeteredStreet {
     });
     const meters = home.meters.map((hand, unitId) => ({
       role: hand.role,
-      definition: "hand",
+      definition: hand.definition ?? "hand",
+      isAlwaysOn: hand.isAlwaysOn ?? false,
       generationBehind: hand.generationBehind,
       unitId,
       meter: hand.driver ?? meterOf(hand, clock),
@@ -186,6 +192,7 @@ export class MeteredStreet {
     void counterSeries.start();
     const around = {
       counterSeries,
+      ...(home.meterRecords && { meterRecords: home.meterRecords }),
       frames: memoryFrames(),
       logger: home.log,
       onReading: () => {},

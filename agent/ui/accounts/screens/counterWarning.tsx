@@ -16,7 +16,7 @@ export function CounterNotice(warning: CounterWarning): VNode {
         {isOngoing
           ? texts.ongoing(meter, homeText(name), first)
           : texts.ended(meter, homeText(name), first, lastDayText(days.to))}{" "}
-        {cause === "scale" ? texts.scale(factor ?? 0) : texts[cause]}
+        {factor ? texts.scale(factor) : texts[cause === "scale" ? "uncounted" : cause]}
       </p>
       <p>
         {isOngoing && `${texts.repair} `}

@@ -173,6 +173,8 @@ export const dePayments: typeof enPayments = {
       `Der ${meter} von ${name} hat vom ${first} bis zum ${last} wahrscheinlich falsch gezählt. Diese Rechnungen können daher falsch sein.`,
     scale: (factor) =>
       `Vermutlich stimmt die Skalierung nicht: Er zählte etwa das ${factor.toLocaleString("de", { maximumFractionDigits: 6 })}-Fache der Energie, die sich aus seiner Leistung ergibt.`,
+    uncounted:
+      "Er hat einen Teil der Energie nicht erfasst, sofern er sie nicht inzwischen nachgetragen hat.",
     direction: "Vermutlich haben seine Zählwerke oder seine Leistung die falsche Richtung.",
     exchanged: "Vermutlich sind seine Zählwerke für Bezug und Einspeisung vertauscht.",
     repair: "Lassen Sie den Zähler oder seine Einstellungen korrigieren.",

@@ -22,6 +22,7 @@ const MADE = [
   "mqtt-totals.json",
   "meter-series.json",
   "counter-checks.json",
+  "meter-records.json",
   "mismatch-reports.cbor",
   "upload-choices.cbor",
   "upload-notices.cbor",

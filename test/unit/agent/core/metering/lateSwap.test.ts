@@ -15,7 +15,15 @@ const GAP = { from: FROM, to: intervalIndex(FROM + 3), before: BEFORE, after: nu
 function signedEnd(newStartWh: bigint, shownWh: bigint): bigint | undefined {
   const reported = { meter: 0, oldEnd: [wh(5_200n)], newStart: [wh(newStartWh)] };
   const counters = [{ registers: [wh(shownWh)], at: NOW }];
-  const known = { counters, newBase: null, boundary: NOW, intervalMs: 900_000, believedWh: wh(100n) };
+  const known = {
+    counters,
+    newBase: null,
+    boundary: NOW,
+    intervalMs: 900_000,
+    timeLapse: 1,
+    ratedWh: wh(2_750n),
+    believedWh: wh(100n),
+  };
   return placeSwap(reported, { edge: null, gaps: [GAP], swaps: [] }, NOW, known)?.swap.oldEnd[0];
 }
 

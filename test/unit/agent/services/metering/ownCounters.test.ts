@@ -76,9 +76,10 @@ test("without a grid meter, no catch-up reading crosses the leap of a working ge
 test("a counter that does not return for a day becomes a new base", async () => {
   const street = await home(["grid"]);
   await street.pass(1, { a: [[5, 5]] });
-  street.meter("a").registers[1] -= 50;
+  street.meter("a").registers[1] -= 500;
   await street.pass(98, { a: [[5, 0]] });
-  assert.equal(street.traded("a").slice(-3), ["meter-error", "register-reset", "0/5"]);
+  assert.equal(street.traded("a").slice(-3), ["0/5", "register-reset", "0/5"]);
+  assert.is(street.standing("a").consumed, 98 * 5, "the other register loses only that interval");
 });
 
 test("the home of a sleeping inverter buys from its neighbour in time, and what it made at dusk and dawn follows", async () => {

@@ -1,0 +1,151 @@
+/**
+ * Estimates the energy that a meter's defect keeps from being settled, so that a fault can name it.
+ *
+ * @source docs/reference/meter-faults.md, "Faults"
+ */
+import type { MeterRole } from "../membership/enrolment.ts";
+import type { CounterMismatch, EnergyFlows } from "./counterMismatch.ts";
+import { addFlows } from "./counterSpan.ts";
+import type { BoundarySample } from "./intervalContent.ts";
+import {
+  type Observations,
+  type ObservedRegister,
+  observe,
+  standsStill,
+  type WatchTerms,
+} from "./observations.ts";
+import type { Counters, StatedBoundary } from "./statedBoundary.ts";
+
+/** Energy that is missing from the readings, from the interval `since` on. */
+export type MissedEnergy = { readonly since: number; readonly energy: EnergyFlows };
+
+/** What a boundary has shown about one meter. */
+export type MeterFinding = {
+  readonly observed: Observations | undefined;
+  readonly isSwapped: boolean;
+  /** Set if the meter starts a new baseline. */
+  readonly reset: MissedEnergy | null;
+};
+
+/** A meter's role, and what a battery between its counter and its power may supply. */
+export type JudgedMeter = { readonly role: MeterRole; readonly storedWh: number };
+
+/** A loss is a fault for this long, and a further loss of the same meter in that time is added to it. */
+export const RECENT_LOSS_MS = 7 * 86_400_000;
+export const NO_FLOWS: EnergyFlows = { importWh: 0, exportWh: 0 };
+
+/** Some sound devices update their counters only once an hour. */
+const FAULT_AFTER_HOURS = 1;
+/** The power at two samples alone does not prove a loss. */
+const LOSS_AFTER_HOURS = 1 / 2;
+
+/** Returns the energy that a meter has missed so far, or null unless one of its registers stands still. */
+export function standstillOf({ registers, stepWh }: Observations, meter: JudgedMeter): MissedEnergy | null {
+  const standing = registers.map(
+    ({ uncounted }) => uncounted.hours > FAULT_AFTER_HOURS && standsStill(uncounted, stepWh, meter.storedWh),
+  );
+  return missedBy(registers, standing, meter.role);
+}
+
+/**
+ * Returns the energy that is lost because registers count again without having caught up, or null.
+ *
+ * @param hours the duration of an interval
+ */
+export function lossAfterStandstill(
+  before: Observations,
+  after: Observations,
+  { role, storedWh }: JudgedMeter,
+  hours: number,
+): MissedEnergy | null {
+  const advances = before.registers.map(
+    ({ acceptedWh }, place) => (after.registers[place]?.acceptedWh ?? 0) - acceptedWh,
+  );
+  // An accepted advance includes up to two intervals of ordinary counting.
+  const latestWh = 3 * Math.abs(after.powerW ?? 0) * hours + after.stepWh;
+  const isOnlyLatest = advances.reduce((sum, advanceWh) => sum + advanceWh, 0) <= latestWh;
+  const lost = before.registers.map(({ uncounted, shownWh, acceptedWh }, place) => {
+    const advanceWh = advances[place] ?? 0;
+    // A power that the meter only repeated may have been too high.
+    const provenWh = isOnlyLatest ? uncounted.leastWh : Math.min(uncounted.leastWh, uncounted.seenWh);
+    const hasStood = standsStill(uncounted, before.stepWh, shownWh < acceptedWh ? 0 : storedWh);
+    return hasStood && uncounted.hours >= LOSS_AFTER_HOURS && advanceWh > 0 && advanceWh < provenWh / 2;
+  });
+  const registers = before.registers.map((one) =>
+    isOnlyLatest ? one : { ...one, uncounted: { ...one.uncounted, assumedWh: 0 } },
+  );
+  return missedBy(registers, lost, role);
+}
+
+/** A boundary at which a meter starts a new baseline. */
+type Reset = {
+  readonly known: Counters;
+  /** The counters up to which the energy is settled or signed. */
+  readonly reported: Counters;
+  readonly read: BoundarySample;
+  readonly stated: StatedBoundary;
+};
+
+/** Returns what a new baseline of the meter at `place` leaves unsettled, which can include other meters' energy. */
+export function lossAtReset(place: number, reset: Reset, terms: WatchTerms): MissedEnergy | null {
+  const { known, reported, read, stated } = reset;
+  const before = known[place];
+  const sample = read[place];
+  if (!before || sample?.kind !== "sampled") return null;
+  const { registers, stepWh } = observe(before.observed, sample, terms);
+  const own = missedBy(registers, [true, true], sample.role);
+  const standing = registers.filter(({ uncounted }) => standsStill(uncounted, stepWh, 0));
+  const endsAll = stated.isNewBase || stated.sample.some((one) => one.kind === "sampled" && one.hasJumped);
+  const unsettled = read.flatMap(({ role }, at) => {
+    if (at !== place && !(endsAll && decidesPosition(role, read))) return [];
+    const starts = (reported[at] ?? known[at])?.registers ?? [];
+    const ends = (at === place ? before : stated.counters[at])?.registers ?? [];
+    const mostWh = terms.believedWh * BigInt(terms.boundary - (reported[at] ?? before).at);
+    const advances = ends.map((end, index) => end - (starts[index] ?? end));
+    return flowsOf(
+      role,
+      advances.map((advance) => (advance > 0n && advance <= mostWh ? Number(advance) : 0)),
+    );
+  });
+  return {
+    since: Math.min(before.at, ...standing.flatMap(({ uncounted }) => uncounted.since ?? [])),
+    energy: unsettled.reduce(addFlows, own?.energy ?? NO_FLOWS),
+  };
+}
+
+/** Behind a grid meter, a generation meter decides only the fuel of the export. */
+export function decidesPosition(role: MeterRole, meters: readonly { readonly role: MeterRole }[]): boolean {
+  return role !== "generation" || meters.every((one) => one.role !== "grid");
+}
+
+/** Adds up each meter's losses that follow each other closely, such as those of a reset at every midnight. */
+export function joinedLosses(losses: readonly CounterMismatch[]): readonly CounterMismatch[] {
+  const joined: CounterMismatch[] = [];
+  for (const loss of losses) {
+    const at = joined.findLastIndex(
+      ({ point, meter, serial }) => point === loss.point && meter === loss.meter && serial === loss.serial,
+    );
+    const earlier = joined[at];
+    if (earlier === undefined || loss.sinceMs - (earlier.untilMs ?? 0) >= RECENT_LOSS_MS) joined.push(loss);
+    else joined[at] = { ...earlier, untilMs: loss.untilMs, implied: addFlows(earlier.implied, loss.implied) };
+  }
+  return joined;
+}
+
+/** While a meter repeats one response, its other register misses its usual energy too. */
+function missedBy(
+  registers: readonly ObservedRegister[],
+  chosen: readonly boolean[],
+  role: MeterRole,
+): MissedEnergy | null {
+  const times = registers.flatMap(({ uncounted }, place) => (chosen[place] ? (uncounted.since ?? []) : []));
+  if (times.length === 0) return null;
+  const energies = registers.map(({ uncounted }, place) =>
+    Math.round((chosen[place] ? uncounted.seenWh : 0) + uncounted.assumedWh),
+  );
+  return { since: Math.min(...times), energy: flowsOf(role, energies) };
+}
+
+function flowsOf(role: MeterRole, [first = 0, second = 0]: readonly number[]): EnergyFlows {
+  return role === "generation" ? { importWh: 0, exportWh: first } : { importWh: first, exportWh: second };
+}

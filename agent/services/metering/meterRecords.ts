@@ -1,0 +1,210 @@
+/**
+ * Keeps what the interval boundaries have shown about each meter across restarts, and lists the energy that the
+ * meters did not count.
+ *
+ * @source docs/reference/meter-faults.md, "Faults"
+ */
+import { Turns } from "../../base/turns.ts";
+import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { BATTERY_WH } from "../../core/metering/counterEvidence.ts";
+import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
+import { intervalHours, type Observations } from "../../core/metering/observations.ts";
+import {
+  decidesPosition,
+  joinedLosses,
+  lossAfterStandstill,
+  type MeterFinding,
+  type MissedEnergy,
+  NO_FLOWS,
+  standstillOf,
+} from "../../core/metering/uncountedEnergy.ts";
+import type { IntervalIndex } from "../../core/units.ts";
+import type { Clock } from "../../ports/clock.ts";
+import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
+import type { Logger } from "../../ports/logger.ts";
+import { type MeteredMeter, maySleep } from "./meterReader.ts";
+import { decodeRecords, encodeRecords, type MeterRecord } from "./storedMeterRecords.ts";
+
+/** The dependencies of {@link MeterRecords}. */
+export type MeterRecordsModules = {
+  readonly meters: readonly MeteredMeter[];
+  readonly pointMeters?: readonly MeteredMeter[];
+  readonly context: Pick<LedgerContext, "genesis">;
+  /** Without a store, the records last only as long as this run. */
+  readonly meterRecordStore?: CounterSeriesStore;
+  readonly clock: Clock;
+  readonly logger: Logger;
+};
+
+/** A meter that has repeated one response for a day. It may be idle, or its reader may serve old values. */
+export type UnchangedMeter = MeterRecord & { readonly sinceMs: number; readonly dailyWh: number };
+
+const UNCHANGED = { hours: 24, leastDailyWh: 1_000 } as const;
+/** A power cut loses the observations of this time at most. */
+const WRITE_EVERY_MS = 6 * 3_600_000;
+/** The oldest losses beyond this number are dropped, which bounds the file and the status. */
+const MAX_LOSSES = 200;
+/** Losses are listed once they add up to this. */
+const LEAST_LOSS_WH = 100;
+
+/** Owns the records of all meters of a gateway, and their file. */
+export class MeterRecords {
+  readonly #modules: MeterRecordsModules;
+  readonly #records = new Map<string, MeterRecord>();
+  readonly #turns = new Turns();
+  #losses: readonly CounterMismatch[] = [];
+  #writtenAtMs: number;
+  #hasUnwritten = false;
+
+  constructor(modules: MeterRecordsModules) {
+    this.#modules = modules;
+    this.#writtenAtMs = modules.clock.monotonicMs();
+  }
+
+  /** Reads the stored records, and drops those of meters that are no longer configured. */
+  async start(): Promise<void> {
+    const { meterRecordStore, meters, pointMeters = [], logger } = this.#modules;
+    const bytes = (await meterRecordStore?.load()) ?? null;
+    const stored = bytes && decodeRecords(bytes);
+    if (bytes && !stored) logger.warn("meter.records-damaged", { bytes: bytes.length });
+    this.#losses = stored?.losses ?? [];
+    for (const record of stored?.meters ?? []) {
+      const own = record.point === null ? meters : pointMeters.filter(({ point }) => point === record.point);
+      if (own[record.meter]?.role === record.role)
+        this.#records.set(keyOf(record.point, record.meter), record);
+      else this.#addLoss(record, standstillOf(record.observed, record), record.observed.at);
+    }
+  }
+
+  /** Stores the records. */
+  stop(): Promise<void> {
+    return this.#write();
+  }
+
+  /** Returns the observations of a household's or a metering point's meters. */
+  observationsOf(meters: readonly MeteredMeter[]): readonly (Observations | undefined)[] {
+    return meters.map(({ point = null }, place) => this.#records.get(keyOf(point, place))?.observed);
+  }
+
+  /** Records what a boundary has shown about a household's or a metering point's meters. */
+  async note(
+    meters: readonly MeteredMeter[],
+    findings: readonly MeterFinding[],
+    serialOf: (place: number) => string,
+  ): Promise<void> {
+    const lossesBefore = this.#losses;
+    let isDue = this.#modules.clock.monotonicMs() - this.#writtenAtMs >= WRITE_EVERY_MS;
+    for (const [meter, metered] of meters.entries()) {
+      const { point = null, role } = metered;
+      const finding = findings[meter];
+      if (finding?.observed === undefined) continue;
+      const storedWh = maySleep(metered) ? BATTERY_WH : 0;
+      const record = { point, meter, role, serial: serialOf(meter), storedWh, observed: finding.observed };
+      const before = this.#records.get(keyOf(point, meter)) ?? record;
+      this.#records.set(keyOf(point, meter), record);
+      this.#hasUnwritten = true;
+      if (decidesPosition(role, meters))
+        this.#addLoss(before, this.#lossOf(before, record, finding), record.observed.at);
+      isDue ||= isStanding(before) !== isStanding(record);
+    }
+    if (isDue || this.#losses !== lossesBefore) await this.#write();
+  }
+
+  /** Removes the loss of the reset at a boundary, because a reported swap has settled its energy. */
+  forgetLoss([first]: readonly MeteredMeter[], boundary: IntervalIndex): Promise<void> {
+    const resetAtMs = boundary * this.#modules.context.genesis.intervalMs;
+    this.#losses = this.#losses.filter(
+      ({ point, untilMs }) => point !== (first?.point ?? null) || untilMs !== resetAtMs,
+    );
+    this.#hasUnwritten = true;
+    return this.#write();
+  }
+
+  /** Returns the losses, followed by the counters that stand still. */
+  mismatches(): readonly CounterMismatch[] {
+    const standing = [...this.#records.values()].flatMap((record) => {
+      const missed = standstillOf(record.observed, record);
+      return missed === null ? [] : this.#mismatchOf(record, missed, null);
+    });
+    const losses = joinedLosses(this.#losses);
+    return [
+      ...losses.filter(({ implied }) => implied.importWh + implied.exportWh >= LEAST_LOSS_WH),
+      ...standing,
+    ];
+  }
+
+  /** Returns the meters that used to count and now show no change, although no power proves a standstill. */
+  unchanged(): readonly UnchangedMeter[] {
+    const { genesis } = this.#modules.context;
+    return [...this.#records.values()].flatMap((record) => {
+      const { at, repeated } = record.observed;
+      if (repeated === null || repeated.dailyWh < UNCHANGED.leastDailyWh || isStanding(record)) return [];
+      if ((at - repeated.since) * intervalHours(genesis) < UNCHANGED.hours) return [];
+      return { ...record, sinceMs: repeated.since * genesis.intervalMs, dailyWh: repeated.dailyWh };
+    });
+  }
+
+  #lossOf(
+    before: MeterRecord,
+    { observed }: MeterRecord,
+    { reset, isSwapped }: MeterFinding,
+  ): MissedEnergy | null {
+    if (isSwapped) return standstillOf(before.observed, before);
+    return (
+      reset ??
+      lossAfterStandstill(before.observed, observed, before, intervalHours(this.#modules.context.genesis))
+    );
+  }
+
+  /** A meter's newest loss stays apart from its earlier ones, so that a reported swap can remove it. */
+  #addLoss(record: MeterRecord, missed: MissedEnergy | null, until: number): void {
+    if (missed === null) return;
+    const others = this.#losses.filter(({ point }) => point !== record.point);
+    const own = joinedLosses(this.#losses.filter(({ point }) => point === record.point));
+    this.#losses = [...others, ...own, this.#mismatchOf(record, missed, until)]
+      .sort((one, other) => (one.untilMs ?? 0) - (other.untilMs ?? 0))
+      .slice(-MAX_LOSSES);
+  }
+
+  #mismatchOf(
+    { point, meter, role, serial }: MeterRecord,
+    missed: MissedEnergy,
+    until: number | null,
+  ): CounterMismatch {
+    const { intervalMs } = this.#modules.context.genesis;
+    const times = { sinceMs: missed.since * intervalMs, untilMs: until === null ? null : until * intervalMs };
+    return {
+      point,
+      meter,
+      role,
+      serial,
+      cause: { kind: "uncounted" },
+      ...times,
+      counted: NO_FLOWS,
+      implied: missed.energy,
+    };
+  }
+
+  /** The metering points of a site share one write. */
+  #write(): Promise<void> {
+    const { meterRecordStore, clock, logger } = this.#modules;
+    this.#writtenAtMs = clock.monotonicMs();
+    return this.#turns.take(async () => {
+      if (!this.#hasUnwritten) return;
+      this.#hasUnwritten = false;
+      const bytes = encodeRecords({ meters: [...this.#records.values()], losses: this.#losses });
+      await meterRecordStore?.keep(bytes).catch((error: unknown) => {
+        this.#hasUnwritten = true;
+        logger.warn("meter.records-not-kept", { reason: String(error) });
+      });
+    });
+  }
+}
+
+function isStanding(record: MeterRecord): boolean {
+  return standstillOf(record.observed, record) !== null;
+}
+
+function keyOf(point: string | null, meter: number): string {
+  return `${point ?? ""}/${meter}`;
+}

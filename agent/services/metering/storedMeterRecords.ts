@@ -1,0 +1,39 @@
+/** Encodes and decodes `meter-records.json`, which holds each meter's observations and the losses of energy. */
+import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
+import type { Observations } from "../../core/metering/observations.ts";
+import { ENERGIES, isNumber, listOf, METER, object, oneOf, orNull, parsed } from "./storedShapes.ts";
+
+/** A meter and its observations. */
+export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
+  /** What a battery between its counter and its power may supply. */
+  readonly storedWh: number;
+  readonly observed: Observations;
+};
+
+/** The contents of the file. */
+export type StoredRecords = {
+  readonly meters: readonly MeterRecord[];
+  readonly losses: readonly CounterMismatch[];
+};
+
+const isUncounted = object({ since: orNull(isNumber) }, "leastWh hours seenWh assumedWh unknown");
+const isRegister = object({ uncounted: isUncounted, usualW: listOf(orNull(isNumber)) }, "acceptedWh shownWh");
+const isObserved = object(
+  { powerW: orNull(isNumber), repeated: orNull(object({}, "since dailyWh")), registers: listOf(isRegister) },
+  "at stepWh stale",
+);
+const isStored = object({
+  meters: listOf(object({ ...METER, observed: isObserved }, "storedWh")),
+  losses: listOf(
+    object({ ...METER, ...ENERGIES, cause: object({ kind: oneOf("uncounted") }) }, "sinceMs untilMs"),
+  ),
+});
+
+export function encodeRecords(records: StoredRecords): Uint8Array {
+  return new TextEncoder().encode(`${JSON.stringify(records)}\n`);
+}
+
+/** Decodes the records, or returns null if the bytes are damaged. */
+export function decodeRecords(bytes: Uint8Array): StoredRecords | null {
+  return parsed(bytes, isStored);
+}

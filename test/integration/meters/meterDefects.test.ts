@@ -1,0 +1,15 @@
+/** A short run of the model of imperfect meters, with each defect alone and some in combination. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { runHome } from "../../rigs/meterDefects/oracle.ts";
+import { drawPlan, planText } from "../../rigs/meterDefects/plan.ts";
+
+const test = suite("imperfect meters: every Wh is settled or named");
+
+for (let seed = 1; seed <= 31; seed++)
+  test(`seed ${seed}`, async () => {
+    const plan = drawPlan(seed, 8);
+    assert.equal((await runHome(plan)).failures, [], planText(plan));
+  });
+
+test.run();

@@ -1,0 +1,71 @@
+/** One home of a metered street whose gateway keeps records of its meters. Its connection carries 2,750 Wh an interval. */
+import type { MeterRole } from "../../../agent/core/membership/meterRoles.ts";
+import { counterFaults } from "../../../agent/services/health/counterFaults.ts";
+import type { MeteredMeter } from "../../../agent/services/metering/meterReader.ts";
+import { MeterRecords } from "../../../agent/services/metering/meterRecords.ts";
+import { type Flows, type HandMeter, MeteredStreet } from "./meteredStreet.ts";
+
+export class RecordedHome {
+  readonly street: MeteredStreet;
+  /** The first meter, which the tests give its defect. */
+  readonly meter: HandMeter;
+  file: Uint8Array | null = null;
+
+  private constructor(roles: readonly MeterRole[], first: Partial<HandMeter>) {
+    this.street = new MeteredStreet({ a: roles });
+    this.meter = Object.assign(this.street.meter("a"), first);
+  }
+
+  static async start(roles: readonly MeterRole[], first: Partial<HandMeter> = {}): Promise<RecordedHome> {
+    const home = new RecordedHome(roles, first);
+    await home.#openRecords();
+    await home.street.start();
+    return home;
+  }
+
+  get records(): MeterRecords {
+    return this.street.home("a").meterRecords!;
+  }
+
+  /** Lets the meters count. With `powerW`, the first shows a power that varies by a watt, as a measured one does. */
+  async pass(intervals: number, flows: Flows = [], powerW?: number): Promise<void> {
+    for (let count = 0; count < intervals; count++) {
+      if (powerW !== undefined) this.meter.powerW = this.meter.powerW === powerW ? powerW + 1 : powerW;
+      await this.street.pass(1, { a: flows });
+    }
+  }
+
+  async restart(how: "stop" | "power cut"): Promise<void> {
+    if (how === "stop") await this.records.stop();
+    this.street.switchOff("a");
+    await this.#openRecords();
+    this.street.switchOn("a");
+  }
+
+  /** Returns the code of each fault with the energy that it names. */
+  faults(laterMs = 0): readonly string[] {
+    const faults = counterFaults(this.records.mismatches(), this.street.gatewayClock().nowMs() + laterMs);
+    return faults.map(({ code, says }) => `${code} ${/affects about (.*) (since|between)/.exec(says)?.[1]}`);
+  }
+
+  /** Returns the generation and the consumption that are settled. */
+  settled(): readonly number[] {
+    const { generated, consumed } = this.street.standing("a");
+    return [generated, consumed];
+  }
+
+  async #openRecords(): Promise<void> {
+    const home = this.street.home("a");
+    home.meterRecords = new MeterRecords({
+      meters: home.meters.map(({ role }) => ({ role }) as MeteredMeter),
+      context: this.street.context,
+      meterRecordStore: {
+        load: async () => this.file,
+        keep: async (file) => void Object.assign(this, { file }),
+      },
+      clock: this.street.gatewayClock(),
+      logger: home.log,
+    });
+    await home.meterRecords.start();
+  }
+}

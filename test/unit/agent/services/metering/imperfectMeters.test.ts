@@ -1,0 +1,258 @@
+/** Counters that stand still, repeat or fall, from the meter to the ledger and the fault. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
+import { counterFaults, unchangedNote } from "../../../../../agent/services/health/counterFaults.ts";
+import { watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
+import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
+import { RecordedHome } from "../../../../support/streets/recordedHome.ts";
+
+const test = suite("imperfect meters");
+const COARSE = { resolutionMilliWh: 100_000 };
+const DAY_MS = 96 * QUARTER_MS;
+
+for (const [name, roles, powerW, intervals, energy] of [
+  ["an import counter", ["grid"], 3_000, 8, "6.0 kWh of import"],
+  ["an export counter", ["grid"], -400, 12, "1.2 kWh of export"],
+  ["a small flat's counter", ["consumption"], 100, 48, "1.2 kWh of import"],
+  ["a yield behind a grid meter", ["generation", "grid"], -9_000, 16, "36.0 kWh of export"],
+] as const)
+  test(`${name} that stands still is a fault, whose evidence adds up across a restart`, async () => {
+    const home = await RecordedHome.start(roles, { ...COARSE, powerW });
+    await home.pass(intervals / 2, [], powerW);
+    assert.equal(home.faults(), []);
+    await home.restart("stop");
+    await home.pass(intervals / 2, [], powerW);
+    assert.equal(home.faults(), [`METER_NOT_COUNTING ${energy}`]);
+    await home.restart("power cut");
+    assert.match(home.faults()[0]!, "METER_NOT_COUNTING");
+  });
+
+test("export is traded on time while the import counter stands still, and the fault stays", async () => {
+  const home = await RecordedHome.start(["grid"], { ...COARSE, powerW: 3_000 });
+  await home.pass(8, [], 3_000);
+  await home.pass(8, [[0, 1_000]], -4_000);
+  assert.equal(home.street.traded("a").slice(7, 10), ["counter-stuck", "counter-stuck", "1000/0"]);
+  assert.equal([home.settled(), home.faults()], [[8_000, 0], ["METER_NOT_COUNTING 6.4 kWh of import"]]);
+});
+
+for (const [catchUpWh, faults] of [
+  [8_000, []],
+  [0, ["METER_ENERGY_LOST 8.0 kWh of import"]],
+] as const)
+  for (const powerW of [2_000, undefined])
+    test(`a counter that ${powerW ? "stood" : "hung"} for 8 kWh and adds ${catchUpWh} Wh leaves ${faults.length} faults`, async () => {
+      const home = await RecordedHome.start(["consumption"], { powerW: 2_000 });
+      await home.pass(1, [500]);
+      await home.pass(16, [], powerW);
+      home.meter.registers[0] += catchUpWh;
+      await home.pass(5, [500], 2_000);
+      assert.equal([home.settled(), home.faults()], [[0, 3_000 + catchUpWh], faults]);
+    });
+
+for (const [name, roles, first, flows, powerW] of [
+  ["below its starting current", ["consumption"], {}, [], 15],
+  ["whose battery supplies the night", ["generation", "grid"], {}, [], -2_000],
+  ["without an export register", ["grid"], { hasExport: false }, [], -2_000],
+  ["whose power leaves out loads", ["grid"], { definition: "deye-1p-meter" }, [[10, 0]], -500],
+  ["whose power has no sign", ["grid"], {}, [[0, 500]], 2_000],
+] as const)
+  test(`a meter ${name} does not stand still`, async () => {
+    const home = await RecordedHome.start(roles, first);
+    await home.pass(40, flows, powerW);
+    assert.equal(home.faults(), []);
+    assert.not.ok(home.street.traded("a").includes("counter-stuck"));
+  });
+
+for (const powerW of [25, 0, null])
+  for (const [intervals, restart] of [
+    [8, null],
+    [60, "stop"],
+    [20, "power cut"],
+  ] as const)
+    test(`all export is settled after ${intervals} repeated responses with ${powerW} W, restart: ${restart}`, async () => {
+      const home = await RecordedHome.start(["grid"], { powerW });
+      await home.pass(25, [[4, 0]]);
+      await home.pass(intervals - 2);
+      if (restart) await home.restart(restart);
+      await home.pass(2);
+      home.meter.registers[1] += intervals * 1_500;
+      await home.pass(40, [[100, 0]], powerW === null ? undefined : 400);
+      assert.equal([home.settled(), home.faults()], [[intervals * 1_500, 4_100], []]);
+    });
+
+test("a generator that catches up is paid in full, and its home keeps buying on time", async () => {
+  const home = await RecordedHome.start(["generation", "consumption"], { powerW: 0 });
+  await home.pass(1, [100, 100]);
+  await home.pass(20, [0, 100]);
+  home.meter.registers[1] += 30_000;
+  await home.pass(15, [0, 100]);
+  assert.equal(
+    [home.settled(), [...new Set(home.street.traded("a"))]],
+    [
+      [30_100, 3_600],
+      ["100/100", "0/100"],
+    ],
+  );
+});
+
+test("an old value that a reader serves first after an outage loses nothing", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 4_000 });
+  await home.pass(1, [1_000]);
+  home.meter.isSilent = true;
+  await home.pass(40, [1_000]);
+  Object.assign(home.meter, { isSilent: false, shows: (at: number) => Math.min(at, 1_001_500) });
+  await home.pass(1, [1_000]);
+  home.meter.shows = Number;
+  await home.pass(28, [1_000]);
+  assert.equal([home.settled(), home.faults()], [[0, 70_000], []]);
+});
+
+test("a counter that catches up in two steps loses nothing", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 4_000 });
+  await home.pass(1, [1_000]);
+  await home.pass(40, [], 4_000);
+  await home.pass(1, [500], 4_000);
+  home.meter.registers[0] += 40_500;
+  await home.pass(4, [1_000], 4_000);
+  assert.equal([home.settled(), home.faults()], [[0, 46_000], []]);
+});
+
+test("a meter without power that stops changing has a note from the next day until it counts", async () => {
+  const home = await RecordedHome.start(["consumption"]);
+  const notes = () => home.records.unchanged().map((one) => unchangedNote(one, 0));
+  await home.pass(96, [100]);
+  await home.pass(95);
+  assert.equal(notes(), []);
+  await home.pass(1);
+  assert.equal(
+    notes().map(({ code, severity }) => [code, severity]),
+    [["METER_UNCHANGED", "info"]],
+  );
+  assert.match(notes()[0]!.says, "since 1970-01-12 10:00 UTC. It counted about 9.6 kWh a day before.");
+  await home.pass(1, [1]);
+  assert.equal(notes(), []);
+});
+
+test("a load above the rating after a rest is traded on time", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 0 });
+  await home.pass(10);
+  await home.pass(2, [5_500], 22_000);
+  assert.equal(home.street.traded("a").slice(-2), ["0/5500", "0/5500"]);
+});
+
+test("a counter that stood at 0 and then shows its total of years adds no energy", async () => {
+  const home = await RecordedHome.start(["consumption"], { shows: () => 0, powerW: 400 });
+  await home.pass(60, [100], 400);
+  home.meter.shows = Number;
+  await home.pass(4, [100], 400);
+  assert.equal([home.settled(), home.faults()], [[0, 300], ["METER_ENERGY_LOST 6.1 kWh of import"]]);
+});
+
+test("a resting counter's jump does not become plausible while it is doubted", async () => {
+  const home = await RecordedHome.start(["grid"], { powerW: 400 });
+  await home.pass(1, [[100, 0]]);
+  home.meter.registers[1] += 60_000;
+  await home.pass(10, [[100, 0]], 400);
+  assert.equal([home.settled(), home.street.notices("a")], [[0, 1_100], ["METER_DOUBTED"]]);
+  assert.is((await home.street.shown("a")).exportWh, null);
+});
+
+for (const [fallWh, resolutionMilliWh] of [
+  [1, 100],
+  [100, 1_000],
+  [1_000, 1_000_000],
+] as const)
+  test(`a resting counter that steps back by ${fallWh} Wh keeps its value, and import is traded on time`, async () => {
+    const home = await RecordedHome.start(["grid"], { resolutionMilliWh });
+    await home.pass(1, [[1_000, 0]]);
+    home.meter.registers[1] -= fallWh;
+    await home.pass(2, [[1_000, 0]]);
+    assert.equal(home.street.notices("a"), []);
+    await home.pass(1, [[0, fallWh + 1_000]]);
+    assert.equal(home.street.traded("a"), ["0/1000", "0/1000", "0/1000", "1000/0"]);
+  });
+
+test("a counter that falls back to a saved value is named with what it counted twice", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 800 });
+  await home.pass(1, [200]);
+  home.meter.registers[0] -= 2_000;
+  await home.pass(15, [200], 800);
+  assert.equal([home.settled(), home.faults()], [[0, 1_200], ["METER_ENERGY_LOST 2.0 kWh of import"]]);
+});
+
+for (const powerW of [-429_496_725, -6_553_500, -655_350])
+  test(`a power of ${powerW} W does not discredit the counters`, async () => {
+    const home = await RecordedHome.start(["generation"], { powerW });
+    await home.pass(8);
+    assert.equal([[...new Set(home.street.traded("a"))], home.faults()], [["0/0"], []]);
+  });
+
+test("no service receives a power of megawatts", async () => {
+  const { street, meter: hand } = await RecordedHome.start(["grid"], { powerW: -429_496_725 });
+  const { meter } = watchMeter(street.home("a").run!.meters[0]!, street.clock);
+  assert.is((await meter.sample()).activePower, null);
+  hand.powerW = -630_000;
+  assert.is((await meter.sample()).activePower, -630_000);
+});
+
+async function homeAfterResets(count: number): Promise<RecordedHome> {
+  const home = await RecordedHome.start(["consumption", "generation"], { powerW: 2_000 });
+  for (let reset = 0; reset < count; reset++) {
+    await home.pass(4, [500, 300]);
+    home.meter.registers[0] = 0;
+    await home.pass(4, [500, 300]);
+  }
+  return home;
+}
+
+test("resets add up to one fault with the energy of all meters, which outlasts a power cut and ends after a week", async () => {
+  const home = await homeAfterResets(3);
+  await home.restart("power cut");
+  assert.equal(home.settled(), [24 * 300 - 1_800, 24 * 500 - 3_000]);
+  assert.is(
+    counterFaults(home.records.mismatches(), 0)[0]?.says,
+    "A counter of the consumption meter a-1 stood still, fell or jumped, so energy was not settled. " +
+      "This affects about 3.0 kWh of import and 1.8 kWh of export between 1970-01-11 11:00 and 1970-01-11 15:30 UTC.",
+  );
+  assert.equal([home.faults(6 * DAY_MS).length, home.faults(7 * DAY_MS).length], [1, 0]);
+});
+
+test("a swap that is reported after a reset removes that loss", async () => {
+  const home = await homeAfterResets(1);
+  assert.is(await home.street.tellSwap("a", 0, [1_002_000, 0], [0, 0]), "accept");
+  await home.pass(4, [500, 300]);
+  assert.equal([home.settled(), home.faults()], [[3_600, 6_000], []]);
+});
+
+test("replacing a meter that stands still leaves its loss", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 2_000 });
+  await home.pass(1, [500]);
+  await home.pass(8, [], 2_000);
+  await home.street.swap("a", 0);
+  await home.pass(2, [500], 2_000);
+  assert.equal(home.faults(), ["METER_ENERGY_LOST 4.0 kWh of import"]);
+});
+
+test("the street learns of a loss after a day, as a cause that release 0.3.0 knows", async () => {
+  const { records, street } = await homeAfterResets(1);
+  const reported = (laterMs: number) =>
+    periodsToReport(records.mismatches(), [], {
+      nowMs: street.gatewayClock().nowMs() + laterMs,
+      intervalMs: QUARTER_MS,
+    }).map(({ cause, factorPpm }) => [cause, factorPpm]);
+  assert.equal([reported(0), reported(DAY_MS)], [[], [["scale", 0]]]);
+});
+
+for (const text of ["", "null", '{"meters":[{"point":null}],"losses":[]}'])
+  test(`the gateway logs the damaged records ${JSON.stringify(text)}, and keeps metering`, async () => {
+    const home = await RecordedHome.start(["consumption"]);
+    await home.pass(1, [100]);
+    home.file = new TextEncoder().encode(text);
+    await home.restart("power cut");
+    await home.pass(3, [100]);
+    assert.ok(home.street.home("a").log.events.some(({ event }) => event === "meter.records-damaged"));
+    assert.equal(home.settled(), [0, 400]);
+  });
+
+test.run();
