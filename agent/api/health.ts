@@ -34,6 +34,10 @@ export const faultView = z.object({
     .describe(
       "What is wrong. The sentence has no time in it, so that each reader can add `since` in local time.",
     ),
+  energy: z
+    .string()
+    .optional()
+    .describe("A sentence about the energy that a meter's fault affects. Notifications leave it out."),
   activeAt: z.string().optional().describe("When an accepted home is expected to become active."),
   next: z.string().describe("What to do about it."),
 });

@@ -81,7 +81,12 @@ async function nowFor(visitor: Visitor, { modules: { household } }: PageParts): 
   if (now.home === null || visitor.as !== "anybody" || !(await household.hasFlats().catch(() => true)))
     return now;
   const { surplus: _surplus, boostRelay: _boostRelay, uploads: _uploads, ...home } = now.home;
-  return { ...now, home };
+  // This note would tell that a flat is empty.
+  const health = now.health.map((one) => ({
+    ...one,
+    causes: one.causes.filter(({ code }) => code !== "METER_UNCHANGED"),
+  }));
+  return { ...now, home, health };
 }
 
 function notSignedIn(context: Context): Response {

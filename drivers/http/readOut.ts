@@ -51,7 +51,6 @@ export function readOutOf(
   const variables = { n: unitId - 1, ...Object.fromEntries(named) };
   const at = (place: string) => valueAt(documents, place, variables);
   const found = valuesOf(definition, unitId, at);
-  checkCounting(found);
   const meterSerial = serialOf(definition, documents);
   if (meterSerial === null)
     throw failure("DRIVER_BAD_VALUE", "the response has no serial number: update the device's firmware");
@@ -66,7 +65,8 @@ export function readOutOf(
     values,
     meterSerial,
     resolutionMilliWh,
-    warning: definition.warnings?.find((one) => one.is.test(textOf(at(one.at))))?.says,
+    warning:
+      definition.warnings?.find((one) => one.is.test(textOf(at(one.at))))?.says ?? zeroCountersWarning(found),
     frames: framesOf(found, meterSerial, atMs),
   };
 }
@@ -111,21 +111,21 @@ function valuesOf(
 }
 
 /**
- * Refuses counters that all read 0 while power flows, because some emulators send 0 for the counters that they
- * lack. A new meter without a load is accepted.
+ * Warns of counters that all read 0 while power flows, because some emulators send 0 for the counters that they
+ * lack. A new meter shows the same until its first update, so they are not refused.
  *
  * @source https://github.com/sdeigm/uni-meter/issues/352
  */
-function checkCounting(found: readonly Found[]): void {
+function zeroCountersWarning(found: readonly Found[]): string | undefined {
   const counters = found.filter(({ entry }) => isCounter(entry.quantity));
-  if (counters.some(({ numbers }) => numbers.some((one) => one > 0))) return;
+  if (counters.some(({ numbers }) => numbers.some((one) => one > 0))) return undefined;
   const powerW = found.find(({ entry }) => entry.quantity === "activePower")?.value ?? 0;
   const advancing = powerW > 0 ? "activeEnergyImport" : "activeEnergyExport";
-  if (Math.abs(powerW) >= COUNTED_POWER_W && counters.some(({ entry }) => entry.quantity === advancing))
-    throw failure(
-      "DRIVER_BAD_VALUE",
-      "all counters read 0 although power flows: wait two minutes if the device is new or was reset, or use another meter if it supplies only power",
-    );
+  const isFlowing =
+    Math.abs(powerW) >= COUNTED_POWER_W && counters.some(({ entry }) => entry.quantity === advancing);
+  return isFlowing
+    ? "all counters read 0 although power flows: wait two minutes if the device is new or was reset, or use another meter if it supplies only power"
+    : undefined;
 }
 
 /** Rounds to thousandths first, because 1.001 kWh times 1000 is slightly less than 1001 as a float. */

@@ -56,7 +56,7 @@ export function counterWarningTexts(warnings: readonly CounterWarning[]): readon
     const causes = {
       scale:
         factor === 0
-          ? "it missed some energy, unless its counter has caught up since"
+          ? "it missed some energy, but nothing is owed unless `edso status --json` on its gateway still lists the period"
           : `its counters have the wrong scale, and count about ${factor} times the true energy`,
       direction: "its counters or its power have the wrong direction",
       exchanged: "its import and export counters have changed places",

@@ -49,7 +49,8 @@ export function faultLines(
   const [mark, colour] = MARKS[fault.severity];
   const linesOf = (text: string) =>
     wrapped(escapeControls(text), columns && Math.max(1, columns - INDENT.length)).split("\n");
-  return [...linesOf(faultText(fault, now)), ...linesOf(`next: ${fault.next} [${fault.code}]`)].map(
+  const says = [faultText(fault, now), fault.energy ?? []].flat().join(" ");
+  return [...linesOf(says), ...linesOf(`next: ${fault.next} [${fault.code}]`)].map(
     (line, at) => `${at === 0 ? `  ${paint(mark, colour, hasColour)} ` : INDENT}${line}`,
   );
 }

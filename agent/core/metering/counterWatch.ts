@@ -10,15 +10,17 @@ import { EXPORT, type Registers } from "./energy.ts";
 import type { SampledMeter } from "./intervalContent.ts";
 import {
   intervalHours,
+  isNotCounting,
   mostOwedWh,
   type Observations,
-  observe,
   powerInto,
+  STARTING_W,
   standsStill,
   TINY_FALL_WH,
   type WatchTerms,
   withAccepted,
 } from "./observations.ts";
+import { observe } from "./observe.ts";
 
 /** What the gateway knows about one meter. */
 export type Counter = {
@@ -32,12 +34,8 @@ export type Counter = {
   readonly lacksExport?: boolean;
   /** For a generator that cannot be read: the export that has been reported without it since then. */
   readonly exportedWh?: Wh;
-  /** The registers that the meter last showed, the indices of the doubtful ones, and for how many boundaries. */
-  readonly doubt?: {
-    readonly registers: Registers;
-    readonly places: readonly number[];
-    readonly boundaries: number;
-  };
+  /** The doubtful registers that the meter last showed, and the number of boundaries at which it was doubted. */
+  readonly doubt?: { readonly registers: Registers; readonly boundaries: number };
   readonly observed?: Observations | undefined;
 };
 
@@ -65,19 +63,14 @@ const LONGEST_DOUBT_MS = 86_400_000;
 const LONGEST_DELAY_HOURS = 1;
 /** A register may catch up on what the connection's rating allows in this time. */
 const LONGEST_BACKLOG_HOURS = 24;
+const NEARLY_ALL = 0.95;
 
 /**
  * Checks a meter's sample at a boundary, and returns the verdict and the updated counter.
  *
  * @param known the previous counter, or null for the first sample
- * @param storedWh what a battery between the counter and the power may have supplied
  */
-export function checkCounter(
-  known: Counter | null,
-  sample: SampledMeter,
-  terms: WatchTerms,
-  storedWh = 0,
-): CounterCheck {
+export function checkCounter(known: Counter | null, sample: SampledMeter, terms: WatchTerms): CounterCheck {
   const registers = withoutTinyFalls(sample, known);
   const moves = registers.map((value, place) => Number(value - (known?.registers[place] ?? value)));
   const isUntried = (known === null || known.untried) && moves.every((move) => move === 0);
@@ -89,17 +82,21 @@ export function checkCounter(
   };
   const observed = observe(known?.observed, sample, terms);
   if (known === null) return { verdict: "believed", counter: { ...next, observed } };
-  const { verdict, counter } = judge({ known, sample, terms, next, moves, observed }, storedWh);
+  const facts = { known, sample, terms, next, moves, observed };
+  const jumped = [...moves.keys()].filter((place) => hasJumped(facts, place));
+  const { verdict, counter } = judge(facts, jumped);
   const unread = Math.max(0, terms.boundary - (known.observed?.at ?? known.at) - 1);
   const kept = withAccepted(observed, counter.registers, verdict === "new-base", unread);
   const stale = verdict === "stale" ? observed.stale + 1 : verdict === "doubted" ? observed.stale : 0;
-  return { verdict, counter: { ...counter, observed: { ...kept, stale } } };
+  return {
+    verdict,
+    counter: { ...counter, observed: { ...kept, stale, jumped: counter.doubt ? jumped : [] } },
+  };
 }
 
-function judge(facts: Case, storedWh: number): CounterCheck {
+function judge(facts: Case, jumped: readonly number[]): CounterCheck {
   const { known, next, moves } = facts;
   const places = [...moves.keys()];
-  const jumped = places.filter((place) => hasJumped(facts, place));
   // An export register that newly appears shows everything that it has ever counted.
   const hasGainedExport = known.lacksExport && (next.registers[EXPORT] ?? 0n) > 0n;
   if (hasGainedExport || (known.untried && jumped.length > 0)) return { verdict: "new-base", counter: next };
@@ -107,15 +104,15 @@ function judge(facts: Case, storedWh: number): CounterCheck {
   if (astray.length > 0) return judgeAstray(facts, astray);
   const { doubt: _ended, ...unchanged } = known;
   const isStale =
-    isStanding(facts, storedWh) ||
-    places.some((place) => mayStillCatchUp(facts, place, storedWh) || needsLongerGap(facts, place));
+    isStanding(facts) ||
+    places.some((place) => mayStillCatchUp(facts, place) || needsLongerGap(facts, place));
   return isStale ? { verdict: "stale", counter: unchanged } : { verdict: "believed", counter: next };
 }
 
 /** Judges a sample in which the registers at `places` have fallen or jumped. */
 function judgeAstray(facts: Case, places: readonly number[]): CounterCheck {
   const { known, sample, terms, next, observed } = facts;
-  const doubt = { registers: next.registers, places, boundaries: (known.doubt?.boundaries ?? 0) + 1 };
+  const doubt = { registers: next.registers, boundaries: (known.doubt?.boundaries ?? 0) + 1 };
   const stepWh = terms.believedWh + BigInt(Math.ceil(observed.stepWh));
   // An export register that is no longer reported keeps counting, and is settled when it is reported again.
   const isNew =
@@ -146,42 +143,40 @@ function onlyOtherCounts(facts: Case, [place = 0, second]: readonly number[]): b
 function hasJumped(facts: Case, place: number): boolean {
   const { known, terms, moves, observed } = facts;
   const moveWh = moves[place] ?? 0;
-  const doubtedWh = Number((known.doubt?.registers[place] ?? 0n) - (known.registers[place] ?? 0n));
-  if (known.doubt?.places.includes(place) && doubtedWh > 0 && moveWh >= doubtedWh) return true;
+  const { shownWh = 0, acceptedWh = 0 } = known.observed?.registers[place] ?? {};
+  if (observed.jumped.includes(place) && shownWh > acceptedWh && moveWh >= shownWh - acceptedWh) return true;
   const intervals = Math.max(1, terms.boundary - known.at - observed.stale);
   return (
     moveWh > (Number(terms.believedWh) + Math.ceil(observed.stepWh)) * intervals && !isBacklog(facts, place)
   );
 }
 
-/** Returns true if no register has moved, although the one into which power flows should have. */
-function isStanding({ sample, moves, observed }: Case, storedWh: number): boolean {
-  const { registers, stepWh, powerW, stale } = observed;
+/** Returns true if no register has moved, although one should have. While no power flows, only a fault prolongs the gap. */
+function isStanding({ sample, moves, observed }: Case): boolean {
+  const { registers, powerW, stale } = observed;
   return (
     moves.every((move) => move === 0) &&
-    registers.some(
-      ({ uncounted }, place) =>
-        standsStill(uncounted, stepWh, storedWh) && (stale > 0 || powerInto(sample, place, powerW ?? 0) > 0),
+    registers.some((register, place) =>
+      powerInto(sample, place, powerW ?? 0) >= STARTING_W
+        ? standsStill(register.uncounted, observed)
+        : stale > 0 && isNotCounting(register, observed),
     )
   );
 }
 
 /** After a standstill, an advance that is far too small may be an old value, and waits for the next sample. */
-function mayStillCatchUp({ known, terms, moves, observed }: Case, place: number, storedWh: number): boolean {
+function mayStillCatchUp({ known, terms, moves, observed }: Case, place: number): boolean {
   const moveWh = moves[place] ?? 0;
   const before = known.observed?.registers[place];
   if (before === undefined || moveWh === 0 || before.shownWh !== before.acceptedWh) return false;
   const { seenWh, assumedWh } = before.uncounted;
-  return (
-    standsStill(before.uncounted, observed.stepWh, storedWh) &&
-    seenWh + assumedWh > 2 * moveWh + Number(terms.ratedWh)
-  );
+  return standsStill(before.uncounted, observed) && seenWh + assumedWh > 2 * moveWh + Number(terms.ratedWh);
 }
 
 /**
  * The ledger counts a gap's energy up to the rating of each of its intervals. If a register catches up on intervals
- * that are already signed, the gap therefore lasts until the energy fits into it. That never happens while more
- * than the rating flows.
+ * that are already signed, the gap therefore lasts until the energy fits into it. That never happens while the
+ * rating or more flows.
  */
 function needsLongerGap(facts: Case, place: number): boolean {
   const { known, sample, terms, observed } = facts;
@@ -191,10 +186,11 @@ function needsLongerGap(facts: Case, place: number): boolean {
     shownWh > acceptedWh
       ? (Number(sample.registers[place]) - shownWh) / (terms.boundary - (known.observed?.at ?? 0))
       : powerInto(sample, place, observed.powerW ?? 0) * intervalHours(terms);
-  return (
-    flowingWh <= Number(terms.ratedWh) + observed.stepWh ||
-    overRatingWh(facts, place) > terms.believedWh - terms.ratedWh
-  );
+  const ratedWh = Number(terms.ratedWh);
+  const moveWh = facts.moves[place] ?? 0;
+  const hasWaitedEnough = moveWh > longestBacklogWh(terms) && flowingWh > NEARLY_ALL * ratedWh;
+  const isPlausible = moveWh <= Number(terms.believedWh) * Math.max(1, terms.boundary - known.at);
+  return !isPlausible || (flowingWh <= ratedWh + observed.stepWh && !hasWaitedEnough);
 }
 
 /** Returns true if the time in which a register did not advance explains its move. */
@@ -205,8 +201,12 @@ function isBacklog(facts: Case, place: number): boolean {
   return (
     uncounted !== undefined &&
     (moves[place] ?? 0) <= mostOwedWh(uncounted, intervals, terms) &&
-    overRatingWh(facts, place) <= (Number(terms.ratedWh) * LONGEST_BACKLOG_HOURS) / intervalHours(terms)
+    overRatingWh(facts, place) <= longestBacklogWh(terms)
   );
+}
+
+function longestBacklogWh(terms: WatchTerms): number {
+  return (Number(terms.ratedWh) * LONGEST_BACKLOG_HOURS) / intervalHours(terms);
 }
 
 function overRatingWh({ known, terms, moves }: Case, place: number): number {

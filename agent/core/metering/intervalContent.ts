@@ -30,6 +30,8 @@ export type BoundaryMeter =
       readonly frames: readonly Uint8Array[];
       /** True for a grid meter that reports no export register. Its export is given as 0. */
       readonly lacksExport?: boolean;
+      /** True for an inverter's yield, which may be counted on the other side of a battery than its power. */
+      readonly isYield?: boolean;
       /**
        * For a generator on a new baseline: the start registers of the interval that ends here. They replace
        * those of the previous sample.

@@ -24,8 +24,8 @@ export const PPM = 1_000_000;
 
 /** The estimate of an open mismatch's factor drifts. A smaller change than this is not worth a new report. */
 const FACTOR_TOLERANCE = 0.25;
-/** A reported period stays, so uncounted energy is reported only once it has had time to be settled late. */
-const UNCOUNTED = { afterMs: 86_400_000, leastWh: 1_000 } as const;
+/** A reported period stays, so a counter first gets time to catch up, and an installer to report a swap. */
+const UNCOUNTED = { afterStartMs: 86_400_000, afterEndMs: 3_600_000, leastWh: 1_000 } as const;
 
 /**
  * Returns the periods to report, oldest first. A reported period stays when the gateway no longer lists it, as after
@@ -61,9 +61,11 @@ export function periodKey(period: MismatchPeriod): string {
   return `${meterKey(period)} ${period.from}`;
 }
 
-function concernsBills({ cause, sinceMs, implied }: CounterMismatch, nowMs: number): boolean {
+function concernsBills({ cause, sinceMs, untilMs, implied }: CounterMismatch, nowMs: number): boolean {
   if (cause.kind !== "uncounted") return true;
-  return nowMs - sinceMs >= UNCOUNTED.afterMs && implied.importWh + implied.exportWh >= UNCOUNTED.leastWh;
+  const isDue =
+    nowMs - sinceMs >= UNCOUNTED.afterStartMs || nowMs - (untilMs ?? nowMs) >= UNCOUNTED.afterEndMs;
+  return isDue && implied.importWh + implied.exportWh >= UNCOUNTED.leastWh;
 }
 
 function meterKey({ point, meter }: MismatchPeriod): string {

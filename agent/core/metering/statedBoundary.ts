@@ -7,7 +7,6 @@
  */
 import { least } from "../integers.ts";
 import { type IntervalIndex, wh } from "../units.ts";
-import { BATTERY_WH } from "./counterEvidence.ts";
 import { type Counter, checkCounter } from "./counterWatch.ts";
 import type { Coverage } from "./coverage.ts";
 import { hasFallen, NOT_READ, type Registers, unmeteredExport } from "./energy.ts";
@@ -110,8 +109,7 @@ function statedMeter(
   terms: BoundaryTerms,
 ): StatedMeter {
   const isFirst = terms.followsGrid && isNeverRead(known?.registers);
-  const storedWh = shown.role === "generation" && hasGrid(read) ? BATTERY_WH : 0;
-  const seen = shown.kind === "sampled" ? checkCounter(isFirst ? null : known, shown, terms, storedWh) : null;
+  const seen = shown.kind === "sampled" ? checkCounter(isFirst ? null : known, shown, terms) : null;
   const meter: BoundaryMeter =
     seen?.verdict === "stale" ? { kind: "failed", role: shown.role, reason: "counter-stuck" } : shown;
   const isDoubted = seen?.verdict === "doubted";

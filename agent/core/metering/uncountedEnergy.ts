@@ -8,12 +8,14 @@ import type { CounterMismatch, EnergyFlows } from "./counterMismatch.ts";
 import { addFlows } from "./counterSpan.ts";
 import type { BoundarySample } from "./intervalContent.ts";
 import {
+  hasMissed,
+  isNotCounting,
   type Observations,
   type ObservedRegister,
-  observe,
   standsStill,
   type WatchTerms,
 } from "./observations.ts";
+import { observe } from "./observe.ts";
 import type { Counters, StatedBoundary } from "./statedBoundary.ts";
 
 /** Energy that is missing from the readings, from the interval `since` on. */
@@ -27,24 +29,21 @@ export type MeterFinding = {
   readonly reset: MissedEnergy | null;
 };
 
-/** A meter's role, and what a battery between its counter and its power may supply. */
-export type JudgedMeter = { readonly role: MeterRole; readonly storedWh: number };
-
 /** A loss is a fault for this long, and a further loss of the same meter in that time is added to it. */
 export const RECENT_LOSS_MS = 7 * 86_400_000;
 export const NO_FLOWS: EnergyFlows = { importWh: 0, exportWh: 0 };
 
-/** Some sound devices update their counters only once an hour. */
-const FAULT_AFTER_HOURS = 1;
-/** The power at two samples alone does not prove a loss. */
-const LOSS_AFTER_HOURS = 1 / 2;
+/** A register has lost energy if it adds less than a share of what it missed. More samples allow a higher share. */
+const LOSS_PROOFS = [
+  { hours: 0.5, share: 0.5 },
+  { hours: 4, share: 0.75 },
+] as const;
 
 /** Returns the energy that a meter has missed so far, or null unless one of its registers stands still. */
-export function standstillOf({ registers, stepWh }: Observations, meter: JudgedMeter): MissedEnergy | null {
-  const standing = registers.map(
-    ({ uncounted }) => uncounted.hours > FAULT_AFTER_HOURS && standsStill(uncounted, stepWh, meter.storedWh),
-  );
-  return missedBy(registers, standing, meter.role);
+export function standstillOf(observed: Observations, role: MeterRole): MissedEnergy | null {
+  const { registers } = observed;
+  const standing = registers.map((one) => isNotCounting(one, observed));
+  return missedBy(registers, standing, role);
 }
 
 /**
@@ -55,26 +54,30 @@ export function standstillOf({ registers, stepWh }: Observations, meter: JudgedM
 export function lossAfterStandstill(
   before: Observations,
   after: Observations,
-  { role, storedWh }: JudgedMeter,
+  role: MeterRole,
   hours: number,
 ): MissedEnergy | null {
   const advances = before.registers.map(
     ({ acceptedWh }, place) => (after.registers[place]?.acceptedWh ?? 0) - acceptedWh,
   );
+  const intervalWh = Math.abs(after.powerW ?? 0) * hours;
   // An accepted advance includes up to two intervals of ordinary counting.
-  const latestWh = 3 * Math.abs(after.powerW ?? 0) * hours + after.stepWh;
-  const isOnlyLatest = advances.reduce((sum, advanceWh) => sum + advanceWh, 0) <= latestWh;
-  const lost = before.registers.map(({ uncounted, shownWh, acceptedWh }, place) => {
+  const isOnlyLatest =
+    advances.reduce((sum, advanceWh) => sum + advanceWh, 0) <= 3 * intervalWh + after.stepWh;
+  const lost = before.registers.map((register, place) => {
+    const { leastWh, seenWh, hours: stood } = register.uncounted;
     const advanceWh = advances[place] ?? 0;
     // A power that the meter only repeated may have been too high.
-    const provenWh = isOnlyLatest ? uncounted.leastWh : Math.min(uncounted.leastWh, uncounted.seenWh);
-    const hasStood = standsStill(uncounted, before.stepWh, shownWh < acceptedWh ? 0 : storedWh);
-    return hasStood && uncounted.hours >= LOSS_AFTER_HOURS && advanceWh > 0 && advanceWh < provenWh / 2;
+    const provenWh = isOnlyLatest ? leastWh : Math.min(leastWh, seenWh);
+    const isShort = LOSS_PROOFS.some((proof) => stood >= proof.hours && advanceWh < proof.share * provenWh);
+    return advanceWh > 0 && isShort && hasMissed(register, before);
   });
-  const registers = before.registers.map((one) =>
-    isOnlyLatest ? one : { ...one, uncounted: { ...one.uncounted, assumedWh: 0 } },
-  );
-  return missedBy(registers, lost, role);
+  if (isOnlyLatest) return missedBy(before.registers, lost, role);
+  const remaining = before.registers.map(({ uncounted }, place) => {
+    const caughtUpWh = Math.max(0, (advances[place] ?? 0) - intervalWh * (after.at - before.at));
+    return { uncounted: { ...uncounted, seenWh: uncounted.seenWh - caughtUpWh, assumedWh: 0 } };
+  });
+  return missedBy(remaining, lost, role);
 }
 
 /** A boundary at which a meter starts a new baseline. */
@@ -94,7 +97,7 @@ export function lossAtReset(place: number, reset: Reset, terms: WatchTerms): Mis
   if (!before || sample?.kind !== "sampled") return null;
   const { registers, stepWh } = observe(before.observed, sample, terms);
   const own = missedBy(registers, [true, true], sample.role);
-  const standing = registers.filter(({ uncounted }) => standsStill(uncounted, stepWh, 0));
+  const standing = registers.filter(({ uncounted }) => standsStill(uncounted, { stepWh, isYield: false }));
   const endsAll = stated.isNewBase || stated.sample.some((one) => one.kind === "sampled" && one.hasJumped);
   const unsettled = read.flatMap(({ role }, at) => {
     if (at !== place && !(endsAll && decidesPosition(role, read))) return [];
@@ -134,7 +137,7 @@ export function joinedLosses(losses: readonly CounterMismatch[]): readonly Count
 
 /** While a meter repeats one response, its other register misses its usual energy too. */
 function missedBy(
-  registers: readonly ObservedRegister[],
+  registers: readonly Pick<ObservedRegister, "uncounted">[],
   chosen: readonly boolean[],
   role: MeterRole,
 ): MissedEnergy | null {

@@ -18,11 +18,11 @@ export function counterFaults(mismatches: readonly CounterMismatch[], nowMs: num
 /** Returns a note and no warning, because an empty flat or snow on the panels looks the same. */
 export function unchangedNote(meter: UnchangedMeter, nowMs: number): FoundFault {
   const { point, role, serial, sinceMs, dailyWh } = meter;
-  const usual = `It counted about ${(dailyWh / 1_000).toFixed(1)} kWh a day before`;
   return fault("METER_UNCHANGED", "info", {
     subject: `${point ?? role}, meter ${serial}`,
     lastedMs: nowMs - sinceMs,
-    says: sentence(`${nameOf(meter)} has shown the same values since ${timeOf(sinceMs)} UTC. ${usual}`),
+    says: sentence(`${nameOf(meter)} has shown the same values for more than a day`),
+    energy: `It counted about ${(dailyWh / 1_000).toFixed(1)} kWh a day before.`,
   });
 }
 
@@ -32,7 +32,8 @@ function counterFault(mismatch: CounterMismatch, nowMs: number): FoundFault {
   const about = (says: string) => ({
     subject: `${point ?? role}, meter ${serial}`,
     lastedMs: nowMs - sinceMs,
-    says: `${sentence(says)} ${stakeOf(mismatch)}`,
+    says: sentence(says),
+    energy: energyOf(mismatch),
   });
   switch (cause.kind) {
     case "scale": {
@@ -60,19 +61,13 @@ function counterFault(mismatch: CounterMismatch, nowMs: number): FoundFault {
   }
 }
 
-function stakeOf({ counted, implied, sinceMs, untilMs }: CounterMismatch): string {
+function energyOf({ counted, implied }: CounterMismatch): string {
   const energies = (["import", "export"] as const).flatMap((direction) => {
     const kWh = (Math.abs(implied[`${direction}Wh`] - counted[`${direction}Wh`]) / 1_000).toFixed(1);
     return kWh === "0.0" ? [] : `${kWh} kWh of ${direction}`;
   });
   const energy = energies.length === 0 ? "less than 0.1 kWh" : `about ${energies.join(" and ")}`;
-  const time =
-    untilMs === null ? `since ${timeOf(sinceMs)}` : `between ${timeOf(sinceMs)} and ${timeOf(untilMs)}`;
-  return `This affects ${energy} ${time} UTC.`;
-}
-
-function timeOf(atMs: number): string {
-  return new Date(atMs).toISOString().slice(0, "2027-01-01T00:00".length).replace("T", " ");
+  return `This affects ${energy}.`;
 }
 
 function nameOf({ point, role, serial }: Pick<CounterMismatch, "point" | "role" | "serial">): string {

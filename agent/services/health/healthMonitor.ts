@@ -93,10 +93,11 @@ export class HealthMonitor {
 
   #report(change: HealthChange): void {
     const { logger } = this.#modules;
-    const { code, severity, subject, since, says, next } = change.fault;
+    const { code, severity, subject, since, says, next, energy } = change.fault;
+    const begun = { code, severity, subject, since, says, next, ...(energy && { energy }) };
     if (change.kind === "ended") logger.info("notice.ended", { code, subject, since });
-    else if (severity === "info") logger.info("notice.begun", { code, severity, subject, since, says, next });
-    else logger.warn("notice.begun", { code, severity, subject, since, says, next });
+    else if (severity === "info") logger.info("notice.begun", begun);
+    else logger.warn("notice.begun", begun);
     for (const listener of this.#listeners) listener(change);
   }
 }

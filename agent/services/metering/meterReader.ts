@@ -224,7 +224,12 @@ export class MeterReader {
       this.#noteSuccess(metered, index, sample);
       // A power that leaves out loads can show export while the meter rightly counts import.
       const isPartial = KINDS_THAT_OMIT_LOADS.includes(metered.definition) && (sample.activePower ?? 0) < 0;
-      return { ...sampled, ...(isPartial && { activePowerW: null }), raw: sample.frames };
+      return {
+        ...sampled,
+        isYield: maySleep(metered),
+        ...(isPartial && { activePowerW: null }),
+        raw: sample.frames,
+      };
     } catch (error) {
       if (!isAgentError(error)) throw error;
       if (this.#isStopped) return { kind: "failed", role, reason: "meter-error", raw: [] };

@@ -6,9 +6,9 @@
  */
 import { Turns } from "../../base/turns.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
-import { BATTERY_WH } from "../../core/metering/counterEvidence.ts";
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import { intervalHours, type Observations } from "../../core/metering/observations.ts";
+import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import {
   decidesPosition,
   joinedLosses,
@@ -22,7 +22,7 @@ import type { IntervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { type MeteredMeter, maySleep } from "./meterReader.ts";
+import type { MeteredMeter } from "./meterReader.ts";
 import { decodeRecords, encodeRecords, type MeterRecord } from "./storedMeterRecords.ts";
 
 /** The dependencies of {@link MeterRecords}. */
@@ -53,12 +53,11 @@ export class MeterRecords {
   readonly #records = new Map<string, MeterRecord>();
   readonly #turns = new Turns();
   #losses: readonly CounterMismatch[] = [];
-  #writtenAtMs: number;
+  #writtenAtMs = Number.NEGATIVE_INFINITY;
   #hasUnwritten = false;
 
   constructor(modules: MeterRecordsModules) {
     this.#modules = modules;
-    this.#writtenAtMs = modules.clock.monotonicMs();
   }
 
   /** Reads the stored records, and drops those of meters that are no longer configured. */
@@ -72,7 +71,7 @@ export class MeterRecords {
       const own = record.point === null ? meters : pointMeters.filter(({ point }) => point === record.point);
       if (own[record.meter]?.role === record.role)
         this.#records.set(keyOf(record.point, record.meter), record);
-      else this.#addLoss(record, standstillOf(record.observed, record), record.observed.at);
+      else this.#addLoss(record, standstillOf(record.observed, record.role), record.observed.at);
     }
   }
 
@@ -96,16 +95,18 @@ export class MeterRecords {
     let isDue = this.#modules.clock.monotonicMs() - this.#writtenAtMs >= WRITE_EVERY_MS;
     for (const [meter, metered] of meters.entries()) {
       const { point = null, role } = metered;
-      const finding = findings[meter];
-      if (finding?.observed === undefined) continue;
-      const storedWh = maySleep(metered) ? BATTERY_WH : 0;
-      const record = { point, meter, role, serial: serialOf(meter), storedWh, observed: finding.observed };
-      const before = this.#records.get(keyOf(point, meter)) ?? record;
-      this.#records.set(keyOf(point, meter), record);
+      const { observed, reset = null, isSwapped = false } = findings[meter] ?? {};
+      const before = this.#records.get(keyOf(point, meter));
+      const record = observed && { point, meter, role, serial: serialOf(meter), observed };
+      if (record !== undefined) this.#records.set(keyOf(point, meter), record);
+      else if (isSwapped) this.#records.delete(keyOf(point, meter));
+      else continue;
       this.#hasUnwritten = true;
-      if (decidesPosition(role, meters))
-        this.#addLoss(before, this.#lossOf(before, record, finding), record.observed.at);
-      isDue ||= isStanding(before) !== isStanding(record);
+      isDue ||= stateOf(before) !== stateOf(record);
+      if (!decidesPosition(role, meters)) continue;
+      if (record && reset) this.#addLoss(record, reset, record.observed.at);
+      else if (before)
+        this.#addLoss(before, this.#lossOf(before, record, isSwapped), (record ?? before).observed.at);
     }
     if (isDue || this.#losses !== lossesBefore) await this.#write();
   }
@@ -123,7 +124,7 @@ export class MeterRecords {
   /** Returns the losses, followed by the counters that stand still. */
   mismatches(): readonly CounterMismatch[] {
     const standing = [...this.#records.values()].flatMap((record) => {
-      const missed = standstillOf(record.observed, record);
+      const missed = standstillOf(record.observed, record.role);
       return missed === null ? [] : this.#mismatchOf(record, missed, null);
     });
     const losses = joinedLosses(this.#losses);
@@ -144,15 +145,15 @@ export class MeterRecords {
     });
   }
 
-  #lossOf(
-    before: MeterRecord,
-    { observed }: MeterRecord,
-    { reset, isSwapped }: MeterFinding,
-  ): MissedEnergy | null {
-    if (isSwapped) return standstillOf(before.observed, before);
-    return (
-      reset ??
-      lossAfterStandstill(before.observed, observed, before, intervalHours(this.#modules.context.genesis))
+  /** A meter that is replaced while it stands still never catches up. */
+  #lossOf(before: MeterRecord, after: MeterRecord | undefined, isSwapped: boolean): MissedEnergy | null {
+    if (!after || isSwapped || (!isSameSerial(before.serial, after.serial) && !isStanding(after)))
+      return standstillOf(before.observed, before.role);
+    return lossAfterStandstill(
+      before.observed,
+      after.observed,
+      after.role,
+      intervalHours(this.#modules.context.genesis),
     );
   }
 
@@ -201,8 +202,14 @@ export class MeterRecords {
   }
 }
 
+/** A change of this state is written at once, so that it outlasts a power cut. */
+function stateOf(record: MeterRecord | undefined): "ahead" | "standing" | "counting" {
+  if (record?.observed.registers.some(({ shownWh, acceptedWh }) => shownWh > acceptedWh)) return "ahead";
+  return record && isStanding(record) ? "standing" : "counting";
+}
+
 function isStanding(record: MeterRecord): boolean {
-  return standstillOf(record.observed, record) !== null;
+  return standstillOf(record.observed, record.role) !== null;
 }
 
 function keyOf(point: string | null, meter: number): string {

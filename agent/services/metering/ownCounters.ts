@@ -158,7 +158,9 @@ export class OwnCounters {
       const earlier = recalled[place];
       if (!earlier || (own !== null && !own.doubt && own.at >= earlier.at)) return own;
       const observed = own?.observed ?? this.#stored[place];
-      return { ...own, ...earlier, observed: observed && resumed(observed, earlier.registers, earlier.at) };
+      // A doubt does not outlast the registers against which it arose.
+      const kept = own?.registers.join() === earlier.registers.join() ? own : {};
+      return { ...kept, ...earlier, observed: observed && resumed(observed, earlier.registers, earlier.at) };
     });
   }
 

@@ -1,12 +1,21 @@
 /** Encodes and decodes `meter-records.json`, which holds each meter's observations and the losses of energy. */
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
 import type { Observations } from "../../core/metering/observations.ts";
-import { ENERGIES, isNumber, listOf, METER, object, oneOf, orNull, parsed } from "./storedShapes.ts";
+import {
+  ENERGIES,
+  isFlag,
+  isNumber,
+  listOf,
+  METER,
+  object,
+  oneOf,
+  orNull,
+  parsed,
+  type Test,
+} from "./storedShapes.ts";
 
 /** A meter and its observations. */
 export type MeterRecord = Pick<CounterMismatch, "point" | "meter" | "role" | "serial"> & {
-  /** What a battery between its counter and its power may supply. */
-  readonly storedWh: number;
   readonly observed: Observations;
 };
 
@@ -16,16 +25,30 @@ export type StoredRecords = {
   readonly losses: readonly CounterMismatch[];
 };
 
-const isUncounted = object({ since: orNull(isNumber) }, "leastWh hours seenWh assumedWh unknown");
+const isTime: Test = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
+const isUncounted = object({ since: orNull(isTime) }, "leastWh hours seenWh assumedWh unknown");
 const isRegister = object({ uncounted: isUncounted, usualW: listOf(orNull(isNumber)) }, "acceptedWh shownWh");
 const isObserved = object(
-  { powerW: orNull(isNumber), repeated: orNull(object({}, "since dailyWh")), registers: listOf(isRegister) },
-  "at stepWh stale",
+  {
+    powerW: orNull(isNumber),
+    repeated: orNull(object({ since: isTime }, "dailyWh")),
+    at: isTime,
+    jumped: listOf(isNumber),
+    isYield: isFlag,
+    registers: listOf(isRegister),
+  },
+  "stepWh stale",
 );
 const isStored = object({
-  meters: listOf(object({ ...METER, observed: isObserved }, "storedWh")),
+  meters: listOf(object({ ...METER, observed: isObserved })),
   losses: listOf(
-    object({ ...METER, ...ENERGIES, cause: object({ kind: oneOf("uncounted") }) }, "sinceMs untilMs"),
+    object({
+      ...METER,
+      ...ENERGIES,
+      cause: object({ kind: oneOf("uncounted") }),
+      sinceMs: isTime,
+      untilMs: isTime,
+    }),
   ),
 });
 

@@ -19,13 +19,15 @@ import { oneDevice } from "../../support/devices/sunspecDevice.ts";
 type Device = (act: (meter: Meter) => Promise<void>) => Promise<void>;
 
 /** The values of a sample, or a pattern for the cause of a refusal. */
-type Expected = readonly [importWh: bigint | null, exportWh: bigint | null, powerW: number] | RegExp;
+type Expected =
+  | readonly [importWh: bigint | null, exportWh: bigint | null, powerW: number, warning?: string]
+  | RegExp;
 
 type Case = readonly [name: string, device: Device, expected: Expected];
 
 const TIMING = { thinkTimeMs: 0, answerTimeoutMs: 20_000, gapMs: 0, source: "the test" };
 const MAC = "AABBCCDDEEFF";
-const ALL_ZERO = /all counters read 0/;
+const ALL_ZERO = "all counters read 0 although power flows";
 
 const REPORTS: readonly Case[] = [
   // Built from the logged values, with that project's register map. Register 80 has overflowed to 102.5 W.
@@ -96,7 +98,11 @@ const REPORTS: readonly Case[] = [
     [28_585n, 16_248_067n, -18123.302],
   ],
   // The counters are from the reported response. The report gives no figure for the power, so the rest is built.
-  ["sdeigm/uni-meter#352, an emulated Shelly Pro 3EM that supplies only power", pro3em(0, 0, 850), ALL_ZERO],
+  [
+    "sdeigm/uni-meter#352, an emulated Shelly Pro 3EM that supplies only power",
+    pro3em(0, 0, 850),
+    [0n, 0n, 850, ALL_ZERO],
+  ],
   // A complete telegram.
   [
     "ndokter/dsmr_parser#160, a P1 meter with a hexadecimal time and empty M-Bus channels",
@@ -152,11 +158,11 @@ const REPORTS: readonly Case[] = [
 
 /** Further inputs with counters at 0, all of them built. */
 const ZERO_COUNTERS: readonly Case[] = [
-  ["a Shelly that exports and has counted nothing", pro3em(0, 0, -2400), ALL_ZERO],
+  ["a Shelly that exports and has counted nothing", pro3em(0, 0, -2400), [0n, 0n, -2400, ALL_ZERO]],
   [
     "a HomeWizard that imports and has counted nothing",
     homeWizard({ total_power_import_kwh: 0, active_power_w: 300 }),
-    ALL_ZERO,
+    [0n, null, 300, ALL_ZERO],
   ],
   ["a new Shelly without a load", pro3em(0, 0, 1.2), [0n, 0n, 1.2]],
   ["a new Shelly that has counted less than 1 Wh", pro3em(0.4, 0, 850), [0n, 0n, 850]],
@@ -177,8 +183,11 @@ for (const [name, device, expected] of [...REPORTS, ...ZERO_COUNTERS])
         const { detail } = await failsWith(() => meter.sample(), "DRIVER_BAD_VALUE");
         return assert.match(String(detail.hint), expected);
       }
-      const { activeEnergyImport, activeEnergyExport, activePower } = await meter.sample();
-      assert.equal([activeEnergyImport, activeEnergyExport, activePower], expected);
+      const { activeEnergyImport, activeEnergyExport, activePower, warning } = await meter.sample();
+      assert.equal(
+        [activeEnergyImport, activeEnergyExport, activePower, ...(warning?.split(":", 1) ?? [])],
+        expected,
+      );
     }));
 
 test.run();

@@ -18,7 +18,7 @@ import { HomeLedger } from "./ledger.ts";
 import { FIRST_MINUTE, type Plan } from "./plan.ts";
 
 /** A fault as the household sees it. */
-export type Alarm = Pick<FoundFault, "code" | "says" | "lastedMs"> & {
+export type Alarm = Pick<FoundFault, "code" | "says" | "energy" | "lastedMs"> & {
   readonly subject?: string | null | undefined;
 };
 

@@ -55,7 +55,7 @@ export async function runHome(plan: Plan): Promise<Outcome> {
 }
 
 function note(seen: Map<string, Seen>, alarm: Alarm, now: number): void {
-  const namedWh = [...alarm.says.matchAll(/([\d.]+) kWh of/g)].reduce(
+  const namedWh = [...(alarm.energy ?? "").matchAll(/([\d.]+) kWh of/g)].reduce(
     (sum, [, kWh]) => sum + 1_000 * Number(kWh),
     0,
   );

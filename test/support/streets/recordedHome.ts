@@ -45,7 +45,7 @@ export class RecordedHome {
   /** Returns the code of each fault with the energy that it names. */
   faults(laterMs = 0): readonly string[] {
     const faults = counterFaults(this.records.mismatches(), this.street.gatewayClock().nowMs() + laterMs);
-    return faults.map(({ code, says }) => `${code} ${/affects about (.*) (since|between)/.exec(says)?.[1]}`);
+    return faults.map(({ code, energy = "" }) => `${code} ${/affects about (.*)\./.exec(energy)?.[1]}`);
   }
 
   /** Returns the generation and the consumption that are settled. */

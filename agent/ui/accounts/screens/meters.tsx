@@ -53,12 +53,12 @@ export function currentFaults(): readonly FaultView[] {
   return gatewayStatus.value?.health?.faults.filter(({ severity }) => severity !== "info") ?? [];
 }
 
-function FaultNotice({ code, subject, since, says, next }: FaultView): VNode {
+function FaultNotice({ code, subject, since, says, next, energy }: FaultView): VNode {
   const known = subject === null ? undefined : t.meters.codes[code]?.(homeText(subject));
   return (
     <div class="notice bad">
       {known !== undefined && <b>{known}</b>}
-      <EnglishNotes texts={known === undefined ? [says, next] : [next]} />
+      <EnglishNotes texts={known === undefined ? [says, next] : [energy ?? [], next].flat()} />
       <small>{t.meters.since(instantText(since))}</small>
     </div>
   );

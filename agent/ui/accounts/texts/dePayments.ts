@@ -174,7 +174,7 @@ export const dePayments: typeof enPayments = {
     scale: (factor) =>
       `Vermutlich stimmt die Skalierung nicht: Er zählte etwa das ${factor.toLocaleString("de", { maximumFractionDigits: 6 })}-Fache der Energie, die sich aus seiner Leistung ergibt.`,
     uncounted:
-      "Er hat einen Teil der Energie nicht erfasst, sofern er sie nicht inzwischen nachgetragen hat.",
+      "Er hat einen Teil der Energie nicht erfasst. Fragen Sie zuerst den Installateur, ob der Zähler sie nachgetragen hat. Dann ist nichts zu berichtigen.",
     direction: "Vermutlich haben seine Zählwerke oder seine Leistung die falsche Richtung.",
     exchanged: "Vermutlich sind seine Zählwerke für Bezug und Einspeisung vertauscht.",
     repair: "Lassen Sie den Zähler oder seine Einstellungen korrigieren.",

@@ -174,7 +174,8 @@ export const enPayments = {
       `The ${meter} of ${name} probably counted wrongly from ${first} to ${last}, so these bills may be wrong.`,
     scale: (factor: number) =>
       `The likely cause is a wrong scale: it counted about ${factor.toLocaleString("en", { maximumFractionDigits: 6 })} times the energy that its power implies.`,
-    uncounted: "It missed some energy, unless its counter has caught up since.",
+    uncounted:
+      "It missed some energy. First ask the installer whether its counter has caught up, because nothing is owed then.",
     direction: "The likely cause is that its counters or its power have the wrong direction.",
     exchanged: "The likely cause is that its import and export counters have changed places.",
     repair: "Ask the installer to correct the meter or its settings.",

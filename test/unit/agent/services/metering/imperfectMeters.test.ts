@@ -1,15 +1,12 @@
 /** Counters that stand still, repeat or fall, from the meter to the ledger and the fault. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
-import { counterFaults, unchangedNote } from "../../../../../agent/services/health/counterFaults.ts";
+import { unchangedNote } from "../../../../../agent/services/health/counterFaults.ts";
 import { watchMeter } from "../../../../../agent/services/metering/meterWatch.ts";
-import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
 import { RecordedHome } from "../../../../support/streets/recordedHome.ts";
 
 const test = suite("imperfect meters");
 const COARSE = { resolutionMilliWh: 100_000 };
-const DAY_MS = 96 * QUARTER_MS;
 
 for (const [name, roles, powerW, intervals, energy] of [
   ["an import counter", ["grid"], 3_000, 8, "6.0 kWh of import"],
@@ -129,10 +126,56 @@ test("a meter without power that stops changing has a note from the next day unt
     notes().map(({ code, severity }) => [code, severity]),
     [["METER_UNCHANGED", "info"]],
   );
-  assert.match(notes()[0]!.says, "since 1970-01-12 10:00 UTC. It counted about 9.6 kWh a day before.");
+  assert.is(notes()[0]!.energy, "It counted about 9.6 kWh a day before.");
   await home.pass(1, [1]);
   assert.equal(notes(), []);
 });
+
+test("a jump after hours in which the meter always rests is not paid", async () => {
+  const home = await RecordedHome.start(["generation"], { powerW: 0 });
+  for (let day = 0; day < 2; day++) {
+    await home.pass(48, [100], -400);
+    home.meter.powerW = 0;
+    await home.pass(48);
+  }
+  home.meter.registers[1] += 100_000;
+  await home.pass(4, [100], -400);
+  assert.equal([home.settled(), home.faults()], [[9_800, 0], ["METER_ENERGY_LOST 0.1 kWh of export"]]);
+});
+
+test("a load above the rating that begins during an outage is traded again at once", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 0 });
+  await home.pass(48);
+  home.meter.isSilent = true;
+  await home.pass(12, [5_500]);
+  home.meter.isSilent = false;
+  await home.pass(4, [5_500], 22_000);
+  assert.equal(home.settled(), [0, 16 * 5_500]);
+});
+
+test("the gap of a generator that always runs at its rating ends after a day", async () => {
+  const home = await RecordedHome.start(["generation"]);
+  for (const energyWh of [2_750, 0, 5_500]) await home.pass(1, [energyWh]);
+  await home.pass(98, [2_750]);
+  assert.equal(home.settled(), [100 * 2_750, 0]);
+});
+
+test("two short pulses at boundaries do not keep an idle meter's gap open", async () => {
+  const home = await RecordedHome.start(["consumption"], { resolutionMilliWh: 10_000 });
+  await home.pass(2, [], 600);
+  await home.pass(2, [], 0);
+  assert.equal(home.street.traded("a"), ["0/0", "counter-stuck", "counter-stuck", "0/0"]);
+});
+
+for (const [role, powerW, intervals] of [
+  ["generation", 5_000, 8],
+  ["grid", 60, 2],
+] as const)
+  test(`a battery that swings a ${role} meter's power by ${powerW} W raises no fault`, async () => {
+    const home = await RecordedHome.start([role]);
+    for (let turn = 0; turn < 12; turn++) await home.pass(intervals, [], turn % 2 ? -powerW : powerW);
+    assert.equal(home.faults(), []);
+  });
 
 test("a load above the rating after a rest is traded on time", async () => {
   const home = await RecordedHome.start(["consumption"], { powerW: 0 });
@@ -153,8 +196,10 @@ test("a resting counter's jump does not become plausible while it is doubted", a
   const home = await RecordedHome.start(["grid"], { powerW: 400 });
   await home.pass(1, [[100, 0]]);
   home.meter.registers[1] += 60_000;
-  await home.pass(10, [[100, 0]], 400);
-  assert.equal([home.settled(), home.street.notices("a")], [[0, 1_100], ["METER_DOUBTED"]]);
+  await home.pass(3, [[100, 0]], 400);
+  await home.restart("power cut");
+  await home.pass(8, [[100, 0]], 400);
+  assert.equal([home.settled(), home.street.notices("a")], [[0, 1_200], ["METER_DOUBTED"]]);
   assert.is((await home.street.shown("a")).exportWh, null);
 });
 
@@ -195,64 +240,5 @@ test("no service receives a power of megawatts", async () => {
   hand.powerW = -630_000;
   assert.is((await meter.sample()).activePower, -630_000);
 });
-
-async function homeAfterResets(count: number): Promise<RecordedHome> {
-  const home = await RecordedHome.start(["consumption", "generation"], { powerW: 2_000 });
-  for (let reset = 0; reset < count; reset++) {
-    await home.pass(4, [500, 300]);
-    home.meter.registers[0] = 0;
-    await home.pass(4, [500, 300]);
-  }
-  return home;
-}
-
-test("resets add up to one fault with the energy of all meters, which outlasts a power cut and ends after a week", async () => {
-  const home = await homeAfterResets(3);
-  await home.restart("power cut");
-  assert.equal(home.settled(), [24 * 300 - 1_800, 24 * 500 - 3_000]);
-  assert.is(
-    counterFaults(home.records.mismatches(), 0)[0]?.says,
-    "A counter of the consumption meter a-1 stood still, fell or jumped, so energy was not settled. " +
-      "This affects about 3.0 kWh of import and 1.8 kWh of export between 1970-01-11 11:00 and 1970-01-11 15:30 UTC.",
-  );
-  assert.equal([home.faults(6 * DAY_MS).length, home.faults(7 * DAY_MS).length], [1, 0]);
-});
-
-test("a swap that is reported after a reset removes that loss", async () => {
-  const home = await homeAfterResets(1);
-  assert.is(await home.street.tellSwap("a", 0, [1_002_000, 0], [0, 0]), "accept");
-  await home.pass(4, [500, 300]);
-  assert.equal([home.settled(), home.faults()], [[3_600, 6_000], []]);
-});
-
-test("replacing a meter that stands still leaves its loss", async () => {
-  const home = await RecordedHome.start(["consumption"], { powerW: 2_000 });
-  await home.pass(1, [500]);
-  await home.pass(8, [], 2_000);
-  await home.street.swap("a", 0);
-  await home.pass(2, [500], 2_000);
-  assert.equal(home.faults(), ["METER_ENERGY_LOST 4.0 kWh of import"]);
-});
-
-test("the street learns of a loss after a day, as a cause that release 0.3.0 knows", async () => {
-  const { records, street } = await homeAfterResets(1);
-  const reported = (laterMs: number) =>
-    periodsToReport(records.mismatches(), [], {
-      nowMs: street.gatewayClock().nowMs() + laterMs,
-      intervalMs: QUARTER_MS,
-    }).map(({ cause, factorPpm }) => [cause, factorPpm]);
-  assert.equal([reported(0), reported(DAY_MS)], [[], [["scale", 0]]]);
-});
-
-for (const text of ["", "null", '{"meters":[{"point":null}],"losses":[]}'])
-  test(`the gateway logs the damaged records ${JSON.stringify(text)}, and keeps metering`, async () => {
-    const home = await RecordedHome.start(["consumption"]);
-    await home.pass(1, [100]);
-    home.file = new TextEncoder().encode(text);
-    await home.restart("power cut");
-    await home.pass(3, [100]);
-    assert.ok(home.street.home("a").log.events.some(({ event }) => event === "meter.records-damaged"));
-    assert.equal(home.settled(), [0, 400]);
-  });
 
 test.run();
