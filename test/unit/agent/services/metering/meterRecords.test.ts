@@ -1,0 +1,66 @@
+/** Which losses a gateway records, how it stores them, and which of them it reports to its street. */
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
+import { joinedLosses } from "../../../../../agent/core/metering/uncountedEnergy.ts";
+import { DAY_MS } from "../../../../../agent/core/units.ts";
+import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
+import { RecordedHome } from "../../../../support/streets/recordedHome.ts";
+
+const test = suite("meter records");
+
+async function homeAfterReset(): Promise<RecordedHome> {
+  const home = await RecordedHome.start(["consumption"], { powerW: 2_000 });
+  await home.pass(1, [500]);
+  home.meter.registers[0] = 0;
+  await home.pass(4, [500]);
+  return home;
+}
+
+test("a counter below 100 Wh that loses most of its value counts from a new baseline", async () => {
+  const home = await RecordedHome.start(["consumption"], { registers: [80, 0] });
+  await home.pass(1, [10]);
+  home.meter.registers[0] = 0;
+  await home.pass(4, [10]);
+  assert.equal(home.street.traded("a").slice(-2), ["0/10", "0/10"]);
+});
+
+test("the first yield after a night on the battery is traded on time", async () => {
+  const home = await RecordedHome.start(["generation", "grid"], { powerW: -2_000 });
+  await home.pass(20, [], -2_000);
+  await home.pass(1, [100], -2_000);
+  assert.equal([home.street.traded("a").at(-1), home.faults()], ["100/100", []]);
+});
+
+test("the losses of a new meter are not added to those of the meter that it replaced", async () => {
+  const loss = (await homeAfterReset()).records.mismatches()[0]!;
+  const later = { ...loss, serial: "new", sinceMs: loss.sinceMs + DAY_MS, untilMs: loss.untilMs! + DAY_MS };
+  assert.equal(joinedLosses([loss, later]), [loss, later]);
+  assert.is(joinedLosses([loss, { ...later, serial: loss.serial }]).length, 1);
+});
+
+for (const [powerW, isReported] of [
+  [-400, false],
+  [-600, true],
+  [600, true],
+] as const)
+  test(`two uncounted hours at ${powerW} W are ${isReported ? "" : "not "}reported to the street`, async () => {
+    const home = await RecordedHome.start(["grid"], { powerW });
+    await home.pass(8, [], powerW);
+    const time = { nowMs: home.street.gatewayClock().nowMs() + DAY_MS, intervalMs: QUARTER_MS };
+    assert.is(home.faults().length, 1);
+    assert.is(periodsToReport(home.records.mismatches(), [], time).length, isReported ? 1 : 0);
+  });
+
+test("a write that fails is logged, and is repeated when the gateway stops", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 2_000 });
+  Object.defineProperty(home, "file", { writable: false });
+  // The fifth interval raises the fault, which causes a write.
+  await home.pass(5, [], 2_000);
+  assert.ok(home.street.home("a").log.events.some(({ event }) => event === "meter.records-not-kept"));
+  Object.defineProperty(home, "file", { writable: true });
+  await home.restart("stop");
+  assert.equal(home.faults(), ["METER_NOT_COUNTING 2.5 kWh of import"]);
+});
+
+test.run();
