@@ -73,15 +73,16 @@ test("Tasmota's password is not sent after another device's refusal", async () =
   }
 });
 
-test("a boundary, the load profile and a scan wait for a Shelly's two-second throttle", async () => {
-  const throttled = () => start("shelly-pro-em", { secret: "word", throttleMs: 2_000 });
-  for (const purpose of ["settlement", "profile"] as const) {
-    const { port, requests } = await throttled();
-    const { meter } = httpMeterAt(port, "http-shelly-em", { login, timeoutMs: 3_000 });
-    assert.equal([(await meter.sample(purpose)).activePower, requests.length], [1200, 4]);
-  }
-  assert.is((await identifyHttpDevice((await throttled()).port, UNHURRIED)).kind, "found");
-});
+for (const throttleMs of [2_000, 1_200, 300])
+  test(`a boundary, the load profile and a scan wait for a Shelly's throttle of ${throttleMs} ms`, async () => {
+    const throttled = () => start("shelly-pro-em", { secret: "word", throttleMs });
+    for (const purpose of ["settlement", "profile"] as const) {
+      const { port, requests } = await throttled();
+      const { meter } = httpMeterAt(port, "http-shelly-em", { login, timeoutMs: 3_000 });
+      assert.equal([(await meter.sample(purpose)).activePower, requests.length], [1200, 4]);
+    }
+    assert.is((await identifyHttpDevice((await throttled()).port, UNHURRIED)).kind, "found");
+  });
 
 test("the wait for a throttle ends with the timeout, and the cause is named", async () => {
   const { port, requests } = await start("shelly-pro-em", { secret: "word", throttleMs: 2_000 });

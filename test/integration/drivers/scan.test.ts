@@ -126,6 +126,7 @@ scanning("finds a slow unit over Modbus TCP", () =>
 
 for (const [name, isDamaged, expected] of [
   ["the first response", (count: number) => count === 1, "identified"],
+  ["every second response", (count: number) => count % 2 === 0, "uncertain"],
   ["every fourth response", (count: number) => count % 4 === 2, "identified"],
   ["the second and third responses", (count: number) => count === 2 || count === 3, "identified"],
   ["all later responses", (count: number) => count > 1, "uncertain"],
