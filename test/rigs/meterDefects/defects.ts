@@ -35,10 +35,15 @@ export const DEFECTS = {
     hours: 144,
     apply: ({ counters }, period) => scale([counters[period.counter]!], period, 0),
   },
-  "wrong scale": {
+  "scale of a tenth": {
     costs: "a factor",
     hours: 240,
-    apply: ({ counters }, period, random) => scale(counters, period, random() < 0.5 ? 0.1 : 10),
+    apply: ({ counters }, period) => scale(counters, period, 0.1),
+  },
+  "scale of ten": {
+    costs: "a factor",
+    hours: 240,
+    apply: ({ counters }, period) => scale(counters, period, 10),
   },
   "tiny step back": {
     costs: "nothing",
@@ -54,14 +59,6 @@ export const DEFECTS = {
     costs: "a baseline",
     apply: ({ counters }, { from, counter }) => add(counters[counter]!, from, 30_000_000),
   },
-  "exchanged counters": {
-    costs: "a factor",
-    hours: 240,
-    apply: ({ counters }, { from, to }) => {
-      const parts = counters.map((values) => values.slice(from, to));
-      for (const values of counters) values.set(parts.pop()!, from);
-    },
-  },
   reset: { costs: "a baseline", apply: ({ counters }, { from }) => reset(counters, from) },
   "resets at midnight": {
     costs: "a baseline",
@@ -69,6 +66,14 @@ export const DEFECTS = {
     apply: ({ counters }, { from, to }) => {
       for (let day = Math.ceil(from / MINUTES_PER_DAY); day * MINUTES_PER_DAY < to; day++)
         reset(counters, day * MINUTES_PER_DAY);
+    },
+  },
+  "exchanged counters": {
+    costs: "a factor",
+    hours: 240,
+    apply: ({ counters }, { from, to }) => {
+      const parts = counters.map((values) => values.slice(from, to));
+      for (const values of counters) values.set(parts.pop()!, from);
     },
   },
   "standing counter that catches up": {

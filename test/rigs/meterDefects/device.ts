@@ -14,7 +14,7 @@ type Surroundings = { readonly clock: Clock; readonly minute: () => number; read
 const TIMEOUT = new DriverError("DRIVER_TIMEOUT", { unitId: 1 });
 
 /**
- * Every sample at an interval boundary passes through the product's driver. The 30 samples in between do not, because
+ * Every sample at an interval boundary passes through the product's driver. The samples in between do not, because
  * they would take most of a run's time.
  */
 export function deviceOf(planned: PlannedMeter, unitId: number, around: Surroundings): MeteredMeter {

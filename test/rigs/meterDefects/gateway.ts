@@ -4,6 +4,7 @@ import type { FoundFault } from "../../../agent/services/health/fault.ts";
 import { meterFaults } from "../../../agent/services/health/meterFaults.ts";
 import { CounterChecks } from "../../../agent/services/metering/counterChecks.ts";
 import { createMetering } from "../../../agent/services/metering/createMetering.ts";
+import type { MeteredMeter } from "../../../agent/services/metering/meterReader.ts";
 import { MeterRecords } from "../../../agent/services/metering/meterRecords.ts";
 import { liveSample, watchMeter } from "../../../agent/services/metering/meterWatch.ts";
 import { meterNotices } from "../../../agent/services/views/meterNotices.ts";
@@ -63,7 +64,12 @@ export class Gateway {
     const meterRecords = new MeterRecords({ ...modules, meterRecordStore: this.#file("records") });
     await meterRecords.start();
     const metering = createMetering({ ...modules, meterRecords }, ledger.member);
-    const checks = new CounterChecks({ ...modules, store: this.#file("checks"), meteringOf: () => metering });
+    const checks = new CounterChecks({
+      ...modules,
+      meters: meters.map(onCrowdedBus),
+      store: this.#file("checks"),
+      meteringOf: () => metering,
+    });
     await checks.start();
     metering.start();
     const startedAtMs = clock.nowMs();
@@ -117,4 +123,9 @@ export class Gateway {
       keep: async (bytes: Uint8Array) => void this.#files.set(name, bytes),
     };
   }
+}
+
+/** The check of counters and power then samples only every two minutes, which halves the time of a run. */
+function onCrowdedBus(metered: MeteredMeter): MeteredMeter {
+  return { ...metered, meter: { ...metered.meter, sampleDurationMs: 30_000 } };
 }

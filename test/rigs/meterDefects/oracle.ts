@@ -3,7 +3,7 @@ import { MINUTES_PER_DAY } from "../../../drivers/simulator/curve.ts";
 import { QUARTER_MS } from "../../support/base/quarterMs.ts";
 import { DEFECTS } from "./defects.ts";
 import { type Alarm, Gateway } from "./gateway.ts";
-import { hidesDirection, mayLoseEnergy, roundingWh, unnamedLimitWh } from "./limits.ts";
+import { hidesDirection, mayLoseEnergy, mustBeNamed, roundingWh, unnamedLimitWh } from "./limits.ts";
 import { FIRST_MINUTE, type Plan, type PlannedMeter } from "./plan.ts";
 
 export type Outcome = {
@@ -21,6 +21,8 @@ type Seen = Alarm & { readonly since: number; readonly at: number; readonly name
 
 /** The energy that a fault names is an estimate, and may be wrong by this factor. */
 const ESTIMATE = 3;
+/** A load that is on only at two boundaries adds this much to an estimate. */
+const SLACK_WH = 3_000;
 
 export async function runHome(plan: Plan): Promise<Outcome> {
   const gateway = new Gateway(plan);
@@ -74,12 +76,15 @@ function isRightNote(alarm: Alarm, plan: Plan, gateway: Gateway): boolean {
   return alarm.code === "METER_UNCHANGED" && namedBy(alarm, plan, gateway).every(isIdle);
 }
 
-/** An alarm must name a meter that has had a defect, and a time near that defect. */
+/** An alarm must name a meter that has had a harmful defect, and a time near that defect. */
 function isJustified(alarm: Seen, plan: Plan, gateway: Gateway): boolean {
   const { since, at } = alarm;
   const slack = 3 * MINUTES_PER_DAY;
   return namedBy(alarm, plan, gateway).some(({ defects }) =>
-    defects.some(({ from, to }) => from <= at && from - slack <= since && since <= to + slack),
+    defects.some(
+      ({ from, to, name }) =>
+        DEFECTS[name].costs !== "nothing" && from <= at && from - slack <= since && since <= to + slack,
+    ),
   );
 }
 
@@ -105,6 +110,12 @@ function energyFailures(plan: Plan, gateway: Gateway, alarms: readonly Seen[]): 
     failures.push(`the ledger is wrong by ${errorWh} Wh, and faults name ${Math.round(namedWh)} Wh`);
   if (!mayLose && lostWh > 0 && !plan.meters.some(hidesDirection))
     failures.push(`a fault calls ${lostWh} Wh lost, which the meters have counted`);
+  const isOnlyLoss = costs.length === 1 && plan.meters.length === 1 && costs[0] !== "a factor";
+  if (isOnlyLoss && lostWh > ESTIMATE * (errorWh + limitWh) + SLACK_WH)
+    failures.push(`a fault calls ${lostWh} Wh lost, but the ledger is wrong by only ${errorWh} Wh`);
+  const named = alarms.flatMap((alarm) => (alarm.namedWh > 0 ? namedBy(alarm, plan, gateway) : []));
+  if (plan.meters.some((meter) => mustBeNamed(plan, meter) && !named.includes(meter)))
+    failures.push("no fault names the energy of a standing counter");
   if (rejected > 0 && costs.every((cost) => cost === "nothing"))
     failures.push(`${rejected} intervals were not settled on time`);
   return failures;

@@ -35,7 +35,7 @@ export const FIRST_MINUTE = MINUTES_PER_DAY / 2;
 /** The last two days have no defect, so that all late energy is settled. */
 const QUIET_MINUTES = 2 * MINUTES_PER_DAY;
 
-/** Of every 31 seeds, 16 have one defect each, 11 combine several, and 4 have none. */
+/** Of every 31 seeds, 17 have one defect each, 10 combine several, and 4 have none. */
 export function drawPlan(seed: number, days: number): Plan {
   const random = seededRandom(seed, 22);
   const minutes = FIRST_MINUTE + days * MINUTES_PER_DAY;
