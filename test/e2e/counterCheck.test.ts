@@ -6,9 +6,12 @@ import { unixMs } from "../../agent/core/units.ts";
 import type { WritableSpace } from "../../drivers/simulator/writableSpace.ts";
 import { type ModbusTcpDevice, startModbusTcpDevice } from "../integration/drivers/modbusTcpDevice.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
+import { waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
+import { nextBlock } from "../support/processes/nextBlock.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
+import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 const POWER_W = 14_400;
 const UNAVAILABLE = 0x7fff_ffff;
@@ -79,6 +82,26 @@ test("a running gateway names a tenth, ten times and the wrong direction, also a
       agent = startGateway(data);
       await agent.logged("block.committed");
       assert.equal(await found(), before);
+    } finally {
+      await agent.stop();
+    }
+  }));
+
+test("the status and the log name the energy of a standing counter, also after a restart", () =>
+  withSteppedDirectory(async (clock, directory) => {
+    const data = await setUpSolo({ directory, line: await counting(0), meter: `consumption:${SDM630}:1:1` });
+    await waitLongerForMeters(data);
+    let agent = startGateway(data);
+    try {
+      for (let count = 0; count < 8; count++) await nextBlock(clock, [agent]);
+      await agent.stop();
+      agent = startGateway(data);
+      await nextBlock(clock, [agent]);
+      const energy = /This affects about \d\d\.\d kWh of import\./;
+      assert.match((await edso("status", "--data", data)).stdout.replace(/\s+/g, " "), energy);
+      const begun = agent.named("notice.begun").find(({ code }) => code === "METER_NOT_COUNTING");
+      assert.match(String(begun?.energy), energy);
+      assert.not.match(String(begun?.says), "kWh", "notifications repeat this sentence");
     } finally {
       await agent.stop();
     }

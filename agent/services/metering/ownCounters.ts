@@ -27,7 +27,7 @@ import {
 import type { MeterSwap } from "../../core/metering/swap.ts";
 import { lossAtReset, type MeterFinding } from "../../core/metering/uncountedEnergy.ts";
 import { expectedRegisters } from "../../core/metering/validate.ts";
-import { type IntervalIndex, wh } from "../../core/units.ts";
+import { type IntervalIndex, intervalIndex, wh } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { ReadMeter } from "./frameKeeper.ts";
 import { withoutMisdated } from "./misdated.ts";
@@ -156,7 +156,8 @@ export class OwnCounters {
       if (swap !== undefined) return { registers: swap.newStart, at: swap.interval };
       const own = this.#known[place] ?? null;
       const earlier = recalled[place];
-      if (!earlier || (own !== null && !own.doubt && own.at >= earlier.at)) return own;
+      if (!earlier) return own ?? standingCounter(this.#stored[place]);
+      if (own !== null && !own.doubt && own.at >= earlier.at) return own;
       const observed = own?.observed ?? this.#stored[place];
       // A doubt does not outlast the registers against which it arose.
       const kept = own?.registers.join() === earlier.registers.join() ? own : {};
@@ -239,6 +240,13 @@ export function catchUpTerms(genesis: GenesisBody, state: LedgerState, member: R
   if (!isInForce("meterArrangements", genesis, state)) return null;
   const policy = policyInForce(genesis, state, state.nextInterval);
   return { believedWh: connectionBounds(genesis, policy, member).believed };
+}
+
+/** No reading has the registers of a meter that has stood still since its first sample, but its observations do. */
+function standingCounter(observed: Observations | undefined): Counter | null {
+  if (observed === undefined || observed.stale === 0) return null;
+  const registers = observed.registers.map(({ acceptedWh }) => wh(BigInt(acceptedWh)));
+  return { registers, at: intervalIndex(Math.max(0, observed.at - observed.stale)), untried: true, observed };
 }
 
 /** An export register that appears starts a new baseline, but contradicts no value that was shown before. */

@@ -25,19 +25,23 @@ export type StoredRecords = {
   readonly losses: readonly CounterMismatch[];
 };
 
-const isTime: Test = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
-const isUncounted = object({ since: orNull(isTime) }, "leastWh hours seenWh assumedWh unknown");
-const isRegister = object({ uncounted: isUncounted, usualW: listOf(orNull(isNumber)) }, "acceptedWh shownWh");
+const isWhole: Test = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
+const isUncounted = object({ since: orNull(isWhole) }, "leastWh hours seenWh assumedWh unknown");
+const isRegister = object(
+  { uncounted: isUncounted, usualW: listOf(orNull(isNumber)), acceptedWh: isWhole },
+  "shownWh",
+);
 const isObserved = object(
   {
     powerW: orNull(isNumber),
-    repeated: orNull(object({ since: isTime }, "dailyWh")),
-    at: isTime,
+    repeated: orNull(object({ since: isWhole }, "dailyWh")),
+    at: isWhole,
+    stale: isWhole,
     jumped: listOf(isNumber),
     isYield: isFlag,
     registers: listOf(isRegister),
   },
-  "stepWh stale",
+  "stepWh",
 );
 const isStored = object({
   meters: listOf(object({ ...METER, observed: isObserved })),
@@ -46,8 +50,8 @@ const isStored = object({
       ...METER,
       ...ENERGIES,
       cause: object({ kind: oneOf("uncounted") }),
-      sinceMs: isTime,
-      untilMs: isTime,
+      sinceMs: isWhole,
+      untilMs: isWhole,
     }),
   ),
 });

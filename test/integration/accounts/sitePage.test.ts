@@ -44,6 +44,7 @@ const WARNED = {
 const BUILDING = {
   now: async () => ({
     nowMs: 0,
+    health: [{ part: "meters", causes: [{ code: "METER_UNCHANGED", subject: "flat-2, meter 2" }] }],
     home: {
       name: "site",
       surplus: surplusAdvice({ unclaimedW: 1_873 }, [{ device: "car-of-flat-2" }]),
@@ -155,7 +156,8 @@ test("without a password, a site shows the building's totals and names no flat",
     const { body } = await ask(`${API}/totals?period=2025-03`);
     assert.ok(body.importedWh > 0 && body.parts.length === 1);
     assert.not.match(JSON.stringify(body), /flat-|"000\d"|Jörg/);
-    assert.equal((await ask(HOUSEHOLD_ENDPOINTS.now.path)).body.home, { name: "site" });
+    const { home, health } = (await ask(HOUSEHOLD_ENDPOINTS.now.path)).body;
+    assert.equal([home, health], [{ name: "site" }, [{ part: "meters", causes: [] }]]);
   }));
 
 test("without a password, a ledger with flats opens only the routes that describe none of them", async () => {

@@ -10,6 +10,7 @@ const COARSE = { resolutionMilliWh: 100_000 };
 
 for (const [name, roles, powerW, intervals, energy] of [
   ["an import counter", ["grid"], 3_000, 8, "6.0 kWh of import"],
+  ["a counter that has never advanced and", ["consumption"], 8_000, 8, "16.0 kWh of import"],
   ["an export counter", ["grid"], -400, 12, "1.2 kWh of export"],
   ["a small flat's counter", ["consumption"], 100, 48, "1.2 kWh of import"],
   ["a yield behind a grid meter", ["generation", "grid"], -9_000, 16, "36.0 kWh of export"],
