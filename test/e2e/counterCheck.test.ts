@@ -87,9 +87,14 @@ test("a running gateway names a tenth, ten times and the wrong direction, also a
     }
   }));
 
-test("the status and the log name the energy of a standing counter, also after a restart", () =>
+test("a counter that stands from its first sample is named after a restart, and is settled when it catches up", () =>
   withSteppedDirectory(async (clock, directory) => {
-    const data = await setUpSolo({ directory, line: await counting(0), meter: `consumption:${SDM630}:1:1` });
+    let kWh = 100;
+    const line = await serve((registers) => {
+      registers.setFloat32(2 * 0x34, 8_000);
+      registers.setFloat32(2 * 0x48, kWh);
+    });
+    const data = await setUpSolo({ directory, line, meter: `consumption:${SDM630}:1:1` });
     await waitLongerForMeters(data);
     let agent = startGateway(data);
     try {
@@ -102,6 +107,13 @@ test("the status and the log name the energy of a standing counter, also after a
       const begun = agent.named("notice.begun").find(({ code }) => code === "METER_NOT_COUNTING");
       assert.match(String(begun?.energy), energy);
       assert.not.match(String(begun?.says), "kWh", "notifications repeat this sentence");
+      kWh += 16;
+      for (let count = 0; count < 5; count++) {
+        kWh += 2;
+        await nextBlock(clock, [agent]);
+      }
+      const { energyWh } = JSON.parse((await edso("statement", "--json", "--data", data)).stdout);
+      assert.equal([energyWh.consumed, energyWh.lateConsumed], [8_000, 18_000]);
     } finally {
       await agent.stop();
     }

@@ -88,17 +88,17 @@ export function withAccepted(
   isNewBase: boolean,
   unread: number,
 ): Observations {
-  const isStill = observed.registers.every(({ acceptedWh }, place) => acceptedWh === Number(accepted[place]));
   const isSuspect =
-    isStill && observed.registers.some(({ uncounted }) => uncounted.leastWh > 0 && uncounted.unknown > 0);
+    observed.repeated !== null && observed.registers.some(({ uncounted }) => uncounted.leastWh > 0);
   const registers = observed.registers.map((register, place) => {
     const acceptedWh = Number(accepted[place] ?? 0n);
     if (isNewBase || acceptedWh !== register.acceptedWh)
       return { ...register, acceptedWh, uncounted: { ...NOTHING, unknown: isNewBase ? 0 : unread } };
     const { uncounted, shownWh } = register;
-    // Nothing contradicts such a register, so it shows that the assumed energy did not flow.
-    const isResting = shownWh === acceptedWh && uncounted.leastWh === 0 && !isSuspect;
-    return isResting ? { ...register, uncounted: { ...NOTHING, unknown: uncounted.unknown } } : register;
+    if (shownWh !== acceptedWh || isSuspect || standsStill(uncounted, observed)) return register;
+    // Nothing contradicts this register, so it shows that the assumed energy did not flow.
+    const kept = uncounted.leastWh > 0 ? uncounted : NOTHING;
+    return { ...register, uncounted: { ...kept, assumedWh: 0, unknown: uncounted.unknown } };
   });
   return { ...observed, registers };
 }

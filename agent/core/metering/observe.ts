@@ -102,7 +102,8 @@ function changeOf(
   const ownWh = advances[place] ?? 0;
   const usualW = before.registers.map((one) => one.usualW[hourOf(before.at, terms)] ?? null);
   const isBusy = sample.isRepeated
-    ? [...usualW, ...endsW].some((powerW) => powerW !== 0)
+    ? usualW.some((powerW) => powerW !== 0) ||
+      endsW.some((powerW) => powerW > 0 || (powerW < 0 && sample.role === "grid"))
     : (usualW[place] ?? 0) > 0;
   return {
     from: before.at,
@@ -129,7 +130,9 @@ function uncountedAfter(register: ObservedRegister, change: Change, terms: Watch
     const expectedWh = before.seenWh + before.assumedWh;
     return { ...before, since: before.since ?? from, seenWh, assumedWh: Math.max(0, expectedWh - seenWh) };
   }
-  const energyWh = isSeen ? ownWh || meanW * hours : usualWh(register, change, terms);
+  // If a doubted register turns out to be on a new baseline, it has shown that nothing flowed during this pause.
+  const hasRested = change.isPause && change.shownWh === register.shownWh && change.shownWh !== acceptedWh;
+  const energyWh = isSeen ? ownWh || meanW * hours : hasRested ? 0 : usualWh(register, change, terms);
   const leastWh = leastOf(register, change);
   return {
     since: before.since ?? (energyWh > 0 || leastWh > 0 ? from : null),
@@ -155,12 +158,14 @@ function leastOf({ acceptedWh, shownWh: wasWh }: ObservedRegister, change: Chang
 
 function usualWh(
   { usualW }: ObservedRegister,
-  { from, intervals, hours, meanW }: Change,
+  { from, intervals, hours, meanW, isPause, isYield }: Change,
   terms: WatchTerms,
 ): number {
   const count = Math.min(intervals, Math.ceil(HOURS_PER_DAY / intervalHours(terms)));
+  // An inverter that has never responded in an hour sleeps then.
+  const otherwiseW = isYield && isPause ? 0 : meanW;
   let sumW = 0;
-  for (let passed = 0; passed < count; passed++) sumW += usualW[hourOf(from + passed, terms)] ?? meanW;
+  for (let passed = 0; passed < count; passed++) sumW += usualW[hourOf(from + passed, terms)] ?? otherwiseW;
   return (sumW / count) * hours;
 }
 

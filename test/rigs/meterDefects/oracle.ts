@@ -116,7 +116,9 @@ function energyFailures(plan: Plan, gateway: Gateway, alarms: readonly Seen[]): 
   const named = alarms.flatMap((alarm) => (alarm.namedWh > 0 ? namedBy(alarm, plan, gateway) : []));
   if (plan.meters.some((meter) => mustBeNamed(plan, meter) && !named.includes(meter)))
     failures.push("no fault names the energy of a standing counter");
-  if (rejected > 0 && costs.every((cost) => cost === "nothing"))
+  // A step back that equals its interval's energy shows the same values as a standstill, and delays two intervals.
+  const steps = plan.meters.flatMap(({ defects }) => defects.filter(({ name }) => name === "tiny step back"));
+  if (rejected > 2 * steps.length && costs.every((cost) => cost === "nothing"))
     failures.push(`${rejected} intervals were not settled on time`);
   return failures;
 }

@@ -132,17 +132,18 @@ test("a meter without power that stops changing has a note from the next day unt
   assert.equal(notes(), []);
 });
 
-test("a jump after hours in which the meter always rests is not paid", async () => {
-  const home = await RecordedHome.start(["generation"], { powerW: 0 });
-  for (let day = 0; day < 2; day++) {
-    await home.pass(48, [100], -400);
-    home.meter.powerW = 0;
-    await home.pass(48);
-  }
-  home.meter.registers[1] += 100_000;
-  await home.pass(4, [100], -400);
-  assert.equal([home.settled(), home.faults()], [[9_800, 0], ["METER_ENERGY_LOST 0.1 kWh of export"]]);
-});
+for (const standbyW of [0, 25])
+  test(`a jump after hours in which the meter always rests at ${standbyW} W is not paid`, async () => {
+    const home = await RecordedHome.start(["generation"], { powerW: 0 });
+    for (let day = 0; day < 2; day++) {
+      await home.pass(48, [100], -400);
+      home.meter.powerW = standbyW;
+      await home.pass(48);
+    }
+    home.meter.registers[1] += 100_000;
+    await home.pass(4, [100], -400);
+    assert.equal([home.settled(), home.faults()], [[9_800, 0], ["METER_ENERGY_LOST 0.1 kWh of export"]]);
+  });
 
 test("a load above the rating that begins during an outage is traded again at once", async () => {
   const home = await RecordedHome.start(["consumption"], { powerW: 0 });
