@@ -91,7 +91,7 @@ export class SimMetering {
       () => this.#pending,
     );
     this.#modules = modules;
-    this.#counters = new OwnCounters(facts, SILENT);
+    this.#counters = new OwnCounters(facts, SILENT, []);
     this.#pending = outbox.records;
     this.#sequence = Math.max(0, ...outbox.records.map(({ reading }) => reading.sequence));
   }
