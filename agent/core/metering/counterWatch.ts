@@ -174,9 +174,9 @@ function mayStillCatchUp({ known, terms, moves, observed }: Case, place: number)
 }
 
 /**
- * The ledger counts a gap's energy up to the rating of each of its intervals. If a register catches up on intervals
- * that are already signed, the gap therefore lasts until the energy fits into it. That never happens while the
- * rating or more flows.
+ * For each interval of a gap, the ledger counts export up to the rating, and import up to the plausibility limit. If a
+ * register catches up on intervals that are already signed, the gap therefore lasts until the energy fits into it.
+ * That never happens while the rating or more flows.
  */
 function needsLongerGap(facts: Case, place: number): boolean {
   const { known, sample, terms, observed } = facts;
@@ -190,7 +190,8 @@ function needsLongerGap(facts: Case, place: number): boolean {
   const moveWh = facts.moves[place] ?? 0;
   const hasWaitedEnough = moveWh > longestBacklogWh(terms) && flowingWh > NEARLY_ALL * ratedWh;
   const isPlausible = moveWh <= Number(terms.believedWh) * Math.max(1, terms.boundary - known.at);
-  return !isPlausible || (flowingWh <= ratedWh + observed.stepWh && !hasWaitedEnough);
+  const isExport = sample.role === "generation" || place === EXPORT;
+  return !isPlausible || (isExport && flowingWh <= ratedWh + observed.stepWh && !hasWaitedEnough);
 }
 
 /** Returns true if the time in which a register did not advance explains its move. */

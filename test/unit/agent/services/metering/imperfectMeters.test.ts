@@ -179,12 +179,17 @@ for (const [role, powerW, intervals] of [
     assert.equal(home.faults(), []);
   });
 
-test("a load above the rating after a rest is traded on time", async () => {
-  const home = await RecordedHome.start(["consumption"], { powerW: 0 });
-  await home.pass(10);
-  await home.pass(2, [5_500], 22_000);
-  assert.equal(home.street.traded("a").slice(-2), ["0/5500", "0/5500"]);
-});
+for (const [role, powerW, traded] of [
+  ["consumption", 22_000, "0/5500"],
+  ["consumption", undefined, "0/5500"],
+  ["generation", -22_000, "2750/0"],
+] as const)
+  test(`${role} above the rating after a rest is traded on time, ${powerW ? "with" : "without"} a power`, async () => {
+    const home = await RecordedHome.start([role], { powerW: powerW ? 0 : null });
+    await home.pass(10);
+    await home.pass(2, [5_500], powerW);
+    assert.equal(home.street.traded("a").slice(-2), [traded, traded]);
+  });
 
 test("a counter that stood at 0 and then shows its total of years adds no energy", async () => {
   const home = await RecordedHome.start(["consumption"], { shows: () => 0, powerW: 400 });
