@@ -58,7 +58,7 @@ const TABLE = [
     "delta(period, register)",
     0,
   ],
-  ["a dip is believed", "agent/core/metering/counterWatch.ts", "if (astray.length === 0)", "if (true)", 0],
+  ["a dip is believed", "agent/core/metering/counterWatch.ts", "if (astray.length > 0)", "if (false)", 0],
   ["a span is netted by its first edge alone", COUNTED, ", gap.after?.met ?? 0n)", ")", 0],
   [
     "what passed no grid meter has a price",
