@@ -1,9 +1,9 @@
 /**
  * A period in which a meter's counters disagreed with its power. It never changes a signed reading or a block.
  *
- * The running agent lists the current and the past mismatches of its own meters, oldest first. The list survives a restart.
- * While a mismatch is open,
- * its factor and its energies are updated, and its cause may change. Its meter and `sinceMs` identify it.
+ * The running agent lists the current and the past mismatches of its own meters, oldest first. The list survives a
+ * restart. While a mismatch is open, its factor and its energies are updated, and its cause may change. Its meter and
+ * `sinceMs` identify it.
  *
  * @source docs/reference/meter-faults.md, "Counters and power"
  */

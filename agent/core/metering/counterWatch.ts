@@ -63,7 +63,8 @@ const LONGEST_DOUBT_MS = 86_400_000;
 const LONGEST_DELAY_HOURS = 1;
 /** A register may catch up on what the connection's rating allows in this time. */
 const LONGEST_BACKLOG_HOURS = 24;
-const NEARLY_ALL = 0.95;
+/** Above this share of the rating, a longer gap makes hardly any room for more energy. */
+const FULL_LOAD_SHARE = 0.95;
 
 /**
  * Checks a meter's sample at a boundary, and returns the verdict and the updated counter.
@@ -188,7 +189,7 @@ function needsLongerGap(facts: Case, place: number): boolean {
       : powerInto(sample, place, observed.powerW ?? 0) * intervalHours(terms);
   const ratedWh = Number(terms.ratedWh);
   const moveWh = facts.moves[place] ?? 0;
-  const hasWaitedEnough = moveWh > longestBacklogWh(terms) && flowingWh > NEARLY_ALL * ratedWh;
+  const hasWaitedEnough = moveWh > longestBacklogWh(terms) && flowingWh > FULL_LOAD_SHARE * ratedWh;
   const isPlausible = moveWh <= Number(terms.believedWh) * Math.max(1, terms.boundary - known.at);
   const isExport = sample.role === "generation" || place === EXPORT;
   return !isPlausible || (isExport && flowingWh <= ratedWh + observed.stepWh && !hasWaitedEnough);

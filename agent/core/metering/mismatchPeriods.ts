@@ -5,6 +5,7 @@
  * @source docs/reference/protocol/mismatch-reports.md
  */
 import type { MeterRole } from "../membership/meterRoles.ts";
+import { DAY_MS, HOUR_MS } from "../units.ts";
 import type { CounterMismatch, MismatchCause } from "./counterMismatch.ts";
 
 /** The intervals from `from` up to, but not including, `to`, which is null while the mismatch lasts. */
@@ -25,7 +26,7 @@ export const PPM = 1_000_000;
 /** The estimate of an open mismatch's factor drifts. A smaller change than this is not worth a new report. */
 const FACTOR_TOLERANCE = 0.25;
 /** A reported period stays, so a counter first gets time to catch up, and an installer to report a swap. */
-const UNCOUNTED = { afterStartMs: 86_400_000, afterEndMs: 3_600_000, leastWh: 1_000 } as const;
+const UNCOUNTED = { afterStartMs: DAY_MS, afterEndMs: HOUR_MS, leastWh: 1_000 } as const;
 
 /**
  * Returns the periods to report, oldest first. A reported period stays when the gateway no longer lists it, as after

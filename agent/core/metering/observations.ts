@@ -4,7 +4,7 @@
  *
  * @source docs/reference/meter-faults.md, "Counters that stand still"
  */
-import type { IntervalIndex, Wh } from "../units.ts";
+import { HOUR_MS, type IntervalIndex, type Wh } from "../units.ts";
 import { BATTERY_WH } from "./counterEvidence.ts";
 import { EXPORT, type Registers } from "./energy.ts";
 import type { SampledMeter } from "./intervalContent.ts";
@@ -69,7 +69,6 @@ export const STARTING_W = 20;
 const LEAST_MISSED_WH = 200;
 
 export const NOTHING: Uncounted = { since: null, leastWh: 0, hours: 0, seenWh: 0, assumedWh: 0, unknown: 0 };
-const MS_PER_HOUR = 3_600_000;
 export const HOURS_PER_DAY = 24;
 export const NO_USUAL_POWER = Array.from({ length: HOURS_PER_DAY }, () => null);
 /** A register stands still once it has missed this many Wh, and this many of its steps. */
@@ -156,5 +155,5 @@ export function intervalHours({
   intervalMs,
   timeLapse,
 }: Pick<WatchTerms, "intervalMs" | "timeLapse">): number {
-  return (intervalMs * timeLapse) / MS_PER_HOUR;
+  return (intervalMs * timeLapse) / HOUR_MS;
 }

@@ -4,6 +4,7 @@
  * @source docs/reference/meter-faults.md, "Faults"
  */
 import type { MeterRole } from "../membership/enrolment.ts";
+import { DAY_MS } from "../units.ts";
 import type { CounterMismatch, EnergyFlows } from "./counterMismatch.ts";
 import { addFlows } from "./counterSpan.ts";
 import type { BoundarySample } from "./intervalContent.ts";
@@ -30,7 +31,7 @@ export type MeterFinding = {
 };
 
 /** A loss is a fault for this long, and a further loss of the same meter in that time is added to it. */
-export const RECENT_LOSS_MS = 7 * 86_400_000;
+export const RECENT_LOSS_MS = 7 * DAY_MS;
 export const NO_FLOWS: EnergyFlows = { importWh: 0, exportWh: 0 };
 
 /** A register has lost energy if it adds less than a share of what it missed. More samples allow a higher share. */

@@ -18,12 +18,12 @@ import {
   NO_FLOWS,
   standstillOf,
 } from "../../core/metering/uncountedEnergy.ts";
-import type { IntervalIndex } from "../../core/units.ts";
+import { HOUR_MS, type IntervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { MeteredMeter } from "./meterReader.ts";
-import { decodeRecords, encodeRecords, type MeterRecord } from "./storedMeterRecords.ts";
+import { decodeRecords, encodeRecords, MAX_LOSSES, type MeterRecord } from "./storedMeterRecords.ts";
 
 /** The dependencies of {@link MeterRecords}. */
 export type MeterRecordsModules = {
@@ -41,9 +41,7 @@ export type UnchangedMeter = MeterRecord & { readonly sinceMs: number; readonly 
 
 const UNCHANGED = { hours: 24, leastDailyWh: 1_000 } as const;
 /** A power cut loses the observations of this time at most. */
-const WRITE_EVERY_MS = 6 * 3_600_000;
-/** The oldest losses beyond this number are dropped, which bounds the file and the status. */
-const MAX_LOSSES = 200;
+const WRITE_EVERY_MS = 6 * HOUR_MS;
 /** Losses are listed once they add up to this. */
 const LEAST_LOSS_WH = 100;
 

@@ -1,6 +1,6 @@
 /** Encodes and decodes `meter-records.json`, which holds each meter's observations and the losses of energy. */
 import type { CounterMismatch } from "../../core/metering/counterMismatch.ts";
-import type { Observations } from "../../core/metering/observations.ts";
+import { HOURS_PER_DAY, type Observations } from "../../core/metering/observations.ts";
 import {
   ENERGIES,
   isFlag,
@@ -25,10 +25,14 @@ export type StoredRecords = {
   readonly losses: readonly CounterMismatch[];
 };
 
+/** The oldest losses beyond this number are dropped, which bounds the file and the status. */
+export const MAX_LOSSES = 200;
+const MAX_REGISTERS = 2;
+
 const isWhole: Test = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
 const isUncounted = object({ since: orNull(isWhole) }, "leastWh hours seenWh assumedWh unknown");
 const isRegister = object(
-  { uncounted: isUncounted, usualW: listOf(orNull(isNumber)), acceptedWh: isWhole },
+  { uncounted: isUncounted, usualW: listOf(orNull(isNumber), HOURS_PER_DAY), acceptedWh: isWhole },
   "shownWh",
 );
 const isObserved = object(
@@ -37,9 +41,9 @@ const isObserved = object(
     repeated: orNull(object({ since: isWhole }, "dailyWh")),
     at: isWhole,
     stale: isWhole,
-    jumped: listOf(isNumber),
+    jumped: listOf(isNumber, MAX_REGISTERS),
     isYield: isFlag,
-    registers: listOf(isRegister),
+    registers: listOf(isRegister, MAX_REGISTERS),
   },
   "stepWh",
 );
@@ -53,6 +57,7 @@ const isStored = object({
       sinceMs: isWhole,
       untilMs: isWhole,
     }),
+    MAX_LOSSES,
   ),
 });
 

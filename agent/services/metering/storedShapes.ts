@@ -34,8 +34,8 @@ export function oneOf(words: string): Test {
   return (value) => words.split(" ").some((word) => word === value);
 }
 
-export function listOf(test: Test): Test {
-  return (value) => Array.isArray(value) && value.every(test);
+export function listOf(test: Test, most = Number.POSITIVE_INFINITY): Test {
+  return (value) => Array.isArray(value) && value.length <= most && value.every(test);
 }
 
 /** Parses a file, or returns null if it is damaged. */

@@ -4,6 +4,7 @@ import * as assert from "uvu/assert";
 import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
 import { joinedLosses } from "../../../../../agent/core/metering/uncountedEnergy.ts";
 import { DAY_MS } from "../../../../../agent/core/units.ts";
+import { decodeRecords, encodeRecords } from "../../../../../agent/services/metering/storedMeterRecords.ts";
 import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
 import { RecordedHome } from "../../../../support/streets/recordedHome.ts";
 
@@ -61,6 +62,13 @@ test("a write that fails is logged, and is repeated when the gateway stops", asy
   Object.defineProperty(home, "file", { writable: true });
   await home.restart("stop");
   assert.equal(home.faults(), ["METER_NOT_COUNTING 2.5 kWh of import"]);
+});
+
+test("a file with more losses than a gateway keeps counts as damaged", async () => {
+  const { meters, losses } = decodeRecords((await homeAfterReset()).file!)!;
+  const decoded = (count: number) =>
+    decodeRecords(encodeRecords({ meters, losses: Array(count).fill(losses[0]) }));
+  assert.equal([decoded(200)?.losses.length, decoded(201)], [200, null]);
 });
 
 test.run();
