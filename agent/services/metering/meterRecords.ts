@@ -65,11 +65,14 @@ export class MeterRecords {
     const stored = bytes && decodeRecords(bytes);
     if (bytes && !stored) logger.warn("meter.records-damaged", { bytes: bytes.length });
     this.#losses = stored?.losses ?? [];
-    for (const record of stored?.meters ?? []) {
+    const records = stored?.meters ?? [];
+    for (const record of records) {
+      const former = records.filter(({ point }) => point === record.point);
       const own = record.point === null ? meters : pointMeters.filter(({ point }) => point === record.point);
       if (own[record.meter]?.role === record.role)
         this.#records.set(keyOf(record.point, record.meter), record);
-      else this.#addLoss(record, standstillOf(record.observed, record.role), record.observed.at);
+      else if (decidesPosition(record.role, former))
+        this.#addLoss(record, standstillOf(record.observed, record.role), record.observed.at);
     }
   }
 

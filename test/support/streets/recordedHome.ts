@@ -42,6 +42,12 @@ export class RecordedHome {
     this.street.switchOn("a");
   }
 
+  /** Opens the stored records as a gateway does whose settings now name these meters. */
+  async changeMeters(roles: readonly MeterRole[]): Promise<void> {
+    await this.records.stop();
+    await this.#openRecords(roles);
+  }
+
   /** Returns the code of each fault with the energy that it names. */
   faults(laterMs = 0): readonly string[] {
     const faults = counterFaults(this.records.mismatches(), this.street.gatewayClock().nowMs() + laterMs);
@@ -54,10 +60,10 @@ export class RecordedHome {
     return [generated, consumed];
   }
 
-  async #openRecords(): Promise<void> {
+  async #openRecords(roles = this.street.home("a").meters.map(({ role }) => role)): Promise<void> {
     const home = this.street.home("a");
     home.meterRecords = new MeterRecords({
-      meters: home.meters.map(({ role }) => ({ role }) as MeteredMeter),
+      meters: roles.map((role) => ({ role }) as MeteredMeter),
       context: this.street.context,
       meterRecordStore: {
         load: async () => this.file,

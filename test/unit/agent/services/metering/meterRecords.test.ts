@@ -53,6 +53,18 @@ for (const [powerW, isReported] of [
     assert.is(periodsToReport(home.records.mismatches(), [], time).length, isReported ? 1 : 0);
   });
 
+for (const [other, faults] of [
+  ["consumption", ["METER_ENERGY_LOST 36.0 kWh of export"]],
+  ["grid", []],
+] as const)
+  test(`removing a standing generation meter beside a ${other} meter leaves ${faults.length} losses`, async () => {
+    const home = await RecordedHome.start(["generation", other], { powerW: -9_000 });
+    await home.pass(16, [], -9_000);
+    assert.is(home.faults().length, 1);
+    await home.changeMeters([other]);
+    assert.equal(home.faults(), faults);
+  });
+
 test("a write that fails is logged, and is repeated when the gateway stops", async () => {
   const home = await RecordedHome.start(["consumption"], { powerW: 2_000 });
   Object.defineProperty(home, "file", { writable: false });
