@@ -39,6 +39,9 @@ import type { Closers } from "../services/base/closers.ts";
 import { ledgerHistory } from "../services/ledger/ledgerHistory.ts";
 import { type DiskStart, ledgerAtStart } from "../services/ledgerAtStart.ts";
 
+/** The largest site needs a quarter of this. */
+const MAX_METER_RECORDS_BYTES = 1_048_576;
+
 /** The outbox is small, because only a few of this gateway's transactions wait for a block at a time. */
 const TRANSACTION_OUTBOX = { capacityBytes: 262_144, maxPending: 64 };
 
@@ -97,7 +100,7 @@ export async function openDisk(
     clockNotes: clockNoteFiles(dataDirectory),
     statements: statementsIn(dataDirectory),
     counterSeriesStore: addressFile(join(dataDirectory, "meter-series.json")),
-    meterRecordStore: durableFile(join(dataDirectory, "meter-records.json")),
+    meterRecordStore: durableFile(join(dataDirectory, "meter-records.json"), MAX_METER_RECORDS_BYTES),
     counterCheckStore: durableFile(join(dataDirectory, "counter-checks.json")),
     mismatchReportStore: mismatchReportsFile(dataDirectory),
     neighboursNote: neighboursNoteFile(dataDirectory),
@@ -157,8 +160,8 @@ function openRings(dataDirectory: string, settings: Config["profile"], closers: 
   };
 }
 
-function durableFile(path: string) {
-  return { ...addressFile(path), keep: (bytes: Uint8Array) => replaceDurably(path, bytes) };
+function durableFile(path: string, maxBytes?: number) {
+  return { ...addressFile(path, maxBytes), keep: (bytes: Uint8Array) => replaceDurably(path, bytes) };
 }
 
 function uploadNoticeFiles(dataDirectory: string) {

@@ -175,7 +175,7 @@ function mayStillCatchUp({ known, terms, moves, observed }: Case, place: number)
 }
 
 /**
- * For each interval of a gap, the ledger counts export up to the rating, and import up to the plausibility limit. If a
+ * For each interval of a gap, the ledger counts export up to the rating, and import up to `chargedWh`. If a
  * register catches up on intervals that are already signed, the gap therefore lasts until the energy fits into it.
  * That never happens while the rating or more flows.
  */
@@ -190,9 +190,10 @@ function needsLongerGap(facts: Case, place: number): boolean {
   const ratedWh = Number(terms.ratedWh);
   const moveWh = facts.moves[place] ?? 0;
   const hasWaitedEnough = moveWh > longestBacklogWh(terms) && flowingWh > FULL_LOAD_SHARE * ratedWh;
-  const isPlausible = moveWh <= Number(terms.believedWh) * Math.max(1, terms.boundary - known.at);
-  const isExport = sample.role === "generation" || place === EXPORT;
-  return !isPlausible || (isExport && flowingWh <= ratedWh + observed.stepWh && !hasWaitedEnough);
+  const fits = (limitWh: Wh) => moveWh <= Number(limitWh) * Math.max(1, terms.boundary - known.at);
+  const isImport = sample.role !== "generation" && place !== EXPORT;
+  if (isImport && fits(terms.chargedWh)) return false;
+  return !fits(terms.believedWh) || (flowingWh <= ratedWh + observed.stepWh && !hasWaitedEnough);
 }
 
 /** Returns true if the time in which a register did not advance explains its move. */

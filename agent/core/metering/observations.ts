@@ -19,6 +19,8 @@ export type WatchTerms = {
   readonly ratedWh: Wh;
   /** The most that a register can plausibly advance in one interval. */
   readonly believedWh: Wh;
+  /** The import of one register in one interval that the ledger charges in full. */
+  readonly chargedWh: Wh;
 };
 
 /** What has flowed in a register's direction since its accepted value last changed. */
@@ -87,8 +89,15 @@ export function withAccepted(
   isNewBase: boolean,
   unread: number,
 ): Observations {
-  const isSuspect =
-    observed.repeated !== null && observed.registers.some(({ uncounted }) => uncounted.leastWh > 0);
+  const isUnmoved = observed.registers.every(
+    ({ acceptedWh }, place) => acceptedWh === Number(accepted[place]),
+  );
+  // A repeated response puts both registers in doubt, until the gateway accepts an advance.
+  const isSuspect = observed.registers.some(({ uncounted }) =>
+    observed.repeated === null
+      ? isUnmoved && uncounted.unknown > 0 && standsStill(uncounted, observed)
+      : uncounted.leastWh > 0,
+  );
   const registers = observed.registers.map((register, place) => {
     const acceptedWh = Number(accepted[place] ?? 0n);
     if (isNewBase || acceptedWh !== register.acceptedWh)

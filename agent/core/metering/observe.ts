@@ -131,7 +131,8 @@ function uncountedAfter(register: ObservedRegister, change: Change, terms: Watch
     return { ...before, since: before.since ?? from, seenWh, assumedWh: Math.max(0, expectedWh - seenWh) };
   }
   // If a doubted register turns out to be on a new baseline, it has shown that nothing flowed during this pause.
-  const hasRested = change.isPause && change.shownWh === register.shownWh && change.shownWh !== acceptedWh;
+  const isStillDoubted = change.shownWh === register.shownWh && change.shownWh !== acceptedWh;
+  const hasRested = change.isPause && isStillDoubted && before.leastWh === 0;
   const energyWh = isSeen ? ownWh || meanW * hours : hasRested ? 0 : usualWh(register, change, terms);
   const leastWh = leastOf(register, change);
   return {

@@ -221,13 +221,17 @@ function termsAt(
   member: RosterMember,
 ): Omit<BoundaryTerms, "withheld"> {
   const { rated, believed } = connectionBounds(genesis, policyInForce(genesis, state, boundary), member);
+  const countsEnergy = isInForce("countedEnergy", genesis, state);
+  // The ledger applies its limit to the sum of a home's meters.
+  const importing = BigInt(Math.max(1, member.meters.filter(({ role }) => role !== "generation").length));
   return {
     boundary,
     intervalMs: genesis.intervalMs,
     timeLapse: genesis.timeLapse,
     ratedWh: rated,
     believedWh: believed,
-    mayStandIn: isInForce("countedEnergy", genesis, state),
+    chargedWh: countsEnergy ? wh(believed / importing) : rated,
+    mayStandIn: countsEnergy,
     followsGrid: isInForce("meterArrangements", genesis, state),
   };
 }

@@ -11,13 +11,17 @@ export class RecordedHome {
   readonly meter: HandMeter;
   file: Uint8Array | null = null;
 
-  private constructor(roles: readonly MeterRole[], first: Partial<HandMeter>) {
-    this.street = new MeteredStreet({ a: roles });
+  private constructor(roles: readonly MeterRole[], first: Partial<HandMeter>, genesis: object) {
+    this.street = new MeteredStreet({ a: roles }, genesis);
     this.meter = Object.assign(this.street.meter("a"), first);
   }
 
-  static async start(roles: readonly MeterRole[], first: Partial<HandMeter> = {}): Promise<RecordedHome> {
-    const home = new RecordedHome(roles, first);
+  static async start(
+    roles: readonly MeterRole[],
+    first: Partial<HandMeter> = {},
+    genesis = {},
+  ): Promise<RecordedHome> {
+    const home = new RecordedHome(roles, first, genesis);
     await home.#openRecords();
     await home.street.start();
     return home;

@@ -22,7 +22,13 @@ function verdictOf(
   intervalMs = 900_000,
   timeLapse = 1,
 ) {
-  const terms = { intervalMs, timeLapse, ratedWh: wh(2_750n), believedWh: wh(25_000n) };
+  const terms = {
+    intervalMs,
+    timeLapse,
+    ratedWh: wh(2_750n),
+    believedWh: wh(25_000n),
+    chargedWh: wh(25_000n),
+  };
   const { counter } = checkCounter(null, { ...SAMPLE, ...start }, { ...terms, boundary: intervalIndex(1) });
   return checkCounter(counter, { ...SAMPLE, ...end }, { ...terms, boundary: intervalIndex(2) }).verdict;
 }

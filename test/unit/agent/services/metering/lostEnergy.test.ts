@@ -1,6 +1,7 @@
 /** The energy that a meter has lost for good, in its fault and in the street's reports. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import { periodsToReport } from "../../../../../agent/core/metering/mismatchPeriods.ts";
 import { counterFaults } from "../../../../../agent/services/health/counterFaults.ts";
 import { QUARTER_MS } from "../../../../support/base/quarterMs.ts";
@@ -100,6 +101,50 @@ test("a restart directly after a reported swap loses nothing", async () => {
   await home.restart("stop");
   await home.pass(6, [500], 2_000);
   assert.equal([home.settled(), home.faults()], [[0, 5_000], []]);
+});
+
+for (const [version, catchUps, eachWh] of [
+  [1, [5_000], 100],
+  [2, [5_000], 100],
+  [6, [15_000, 15_000], 100],
+  [6, [40_000, 40_000], 100],
+  [6, [23_000, 0], 1_200],
+] as const)
+  test(`protocol version ${version} settles all import when counters catch up by ${catchUps.join(" and ")} Wh`, async () => {
+    const roles = catchUps.map(() => "consumption" as const);
+    const usual = catchUps.map(() => eachWh);
+    const home = await RecordedHome.start(roles, {}, { contracts: contractsOf(version) });
+    await home.pass(4, usual);
+    await home.pass(90);
+    await home.pass(
+      1,
+      catchUps.map((wh) => wh + eachWh),
+    );
+    await home.pass(20, usual);
+    const trueWh = catchUps.reduce((sum, wh) => sum + wh + 25 * eachWh, 0);
+    assert.equal([home.settled(), home.faults()], [[0, trueWh], []]);
+  });
+
+test("a grid meter that repeats one response for a day loses its export as well as its import", async () => {
+  const home = await RecordedHome.start(["grid"], { powerW: -2_000 });
+  await home.pass(48, [[0, 500]], -2_000);
+  await home.pass(48, [100], 400);
+  await home.pass(96);
+  await home.pass(24, [100], 400);
+  assert.match(home.faults().join(), /^METER_ENERGY_LOST .* of import and 2[0-4]\.\d kWh of export$/);
+});
+
+test("a counter that stands at 0 under load also loses the energy of an outage", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 2_000 });
+  await home.pass(4, [500], 2_000);
+  home.meter.registers[0] = 0;
+  await home.pass(6, [], 2_000);
+  home.meter.isSilent = true;
+  await home.pass(32);
+  home.meter.isSilent = false;
+  await home.pass(4, [], 2_000);
+  await home.pass(6, [500], 2_000);
+  assert.equal(home.faults(), ["METER_ENERGY_LOST 21.5 kWh of import"]);
 });
 
 test.run();
