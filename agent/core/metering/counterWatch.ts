@@ -177,7 +177,7 @@ function mayStillCatchUp({ known, terms, moves, observed }: Case, place: number)
 /**
  * For each interval of a gap, the ledger counts export up to the rating, and import up to `chargedWh`. If a
  * register catches up on intervals that are already signed, the gap therefore lasts until the energy fits into it.
- * That never happens while the rating or more flows.
+ * That never happens while that much or more flows.
  */
 function needsLongerGap(facts: Case, place: number): boolean {
   const { known, sample, terms, observed } = facts;
@@ -193,7 +193,8 @@ function needsLongerGap(facts: Case, place: number): boolean {
   const fits = (limitWh: Wh) => moveWh <= Number(limitWh) * Math.max(1, terms.boundary - known.at);
   const isImport = sample.role !== "generation" && place !== EXPORT;
   if (isImport && fits(terms.chargedWh)) return false;
-  return !fits(terms.believedWh) || (flowingWh <= ratedWh + observed.stepWh && !hasWaitedEnough);
+  const countedWh = isImport ? Number(terms.chargedWh) : ratedWh;
+  return !fits(terms.believedWh) || (flowingWh <= countedWh + observed.stepWh && !hasWaitedEnough);
 }
 
 /** Returns true if the time in which a register did not advance explains its move. */

@@ -108,9 +108,10 @@ for (const [version, catchUps, eachWh] of [
   [2, [5_000], 100],
   [6, [15_000, 15_000], 100],
   [6, [40_000, 40_000], 100],
+  [6, [40_000, 40_000], 2_900],
   [6, [23_000, 0], 1_200],
 ] as const)
-  test(`protocol version ${version} settles all import when counters catch up by ${catchUps.join(" and ")} Wh`, async () => {
+  test(`protocol version ${version} settles all import when counters catch up by ${catchUps.join(" and ")} Wh beside ${eachWh}`, async () => {
     const roles = catchUps.map(() => "consumption" as const);
     const usual = catchUps.map(() => eachWh);
     const home = await RecordedHome.start(roles, {}, { contracts: contractsOf(version) });
