@@ -15,6 +15,7 @@ import {
   type ObservedRegister,
   powerInto,
   STARTING_W,
+  standsStill,
   TINY_FALL_WH,
   type Uncounted,
   type WatchTerms,
@@ -39,6 +40,7 @@ type Change = {
   /** False if the meter is known to rest at this time of day, as a solar plant does at night. */
   readonly mayHaveFlowed: boolean;
   readonly isYield: boolean;
+  readonly stepWh: number;
 };
 
 const LONGEST_PAUSE_HOURS = 1;
@@ -117,6 +119,7 @@ function changeOf(
     isPause,
     mayHaveFlowed: isPause || isBusy,
     isYield: before.isYield,
+    stepWh: before.stepWh,
     isSeen: ownWh > 0 || (!isPause && !sample.isRepeated && endsW.length > 0),
   };
 }
@@ -132,7 +135,7 @@ function uncountedAfter(register: ObservedRegister, change: Change, terms: Watch
   }
   // If a doubted register turns out to be on a new baseline, it has shown that nothing flowed during this pause.
   const isStillDoubted = change.shownWh === register.shownWh && change.shownWh !== acceptedWh;
-  const hasRested = change.isPause && isStillDoubted && before.leastWh === 0;
+  const hasRested = change.isPause && isStillDoubted && !standsStill(before, change);
   const energyWh = isSeen ? ownWh || meanW * hours : hasRested ? 0 : usualWh(register, change, terms);
   const leastWh = leastOf(register, change);
   return {

@@ -148,4 +148,17 @@ test("a counter that stands at 0 under load also loses the energy of an outage",
   assert.equal(home.faults(), ["METER_ENERGY_LOST 21.5 kWh of import"]);
 });
 
+test("a coarse counter that has not reached its first step after a reset has rested during an outage", async () => {
+  const home = await RecordedHome.start(["consumption"], { powerW: 4_000, resolutionMilliWh: 1_000_000 });
+  await home.pass(100, [1_000], 4_000);
+  home.meter.registers[0] = 0;
+  await home.pass(2, [], 100);
+  home.meter.isSilent = true;
+  await home.pass(32);
+  home.meter.isSilent = false;
+  await home.pass(1, [], 100);
+  await home.pass(4, [1_000], 4_000);
+  assert.match(home.faults().join(), /^METER_ENERGY_LOST 1\.\d kWh of import$/);
+});
+
 test.run();
