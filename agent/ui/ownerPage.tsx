@@ -1,8 +1,11 @@
-/** The frame of a page that needs the owner's password or the setup code. It signs in and polls the page's data. */
+/** A page that needs the owner's password or the setup code. It signs in and polls the page's data. */
 
 import type { VNode } from "preact";
-import { useMemo, useRef, useState } from "preact/hooks";
+import { useMemo, useRef } from "preact/hooks";
 import type { OwnerState } from "../web/owner/ownerState.ts";
+import { Frame } from "./frame/frame.tsx";
+import { ownerPlace } from "./frame/ownerTabs.ts";
+import { refreshOwner, owner as session } from "./frame/session.ts";
 import { type Answer, act, askOwnerState, encryptForGateway, Secret } from "./gateway.ts";
 import { t } from "./messages.ts";
 import { CODE_FIELD, LinkButton, Title } from "./pageParts.tsx";
@@ -23,13 +26,9 @@ export type PageData<Value> = {
   send(action: string, body: object): Promise<{ fault: GatewayFault | null; value: Value | null }>;
 };
 
-export type OwnerProps = { readonly owner: OwnerState };
-
-type Props<Value> = OwnerProps & {
+type Props<Value> = {
   readonly texts: { readonly title: string; readonly signInLead?: string; readonly unavailable?: string };
   readonly pauseMs: number;
-  /** The links to the other pages of an area. */
-  readonly nav?: VNode;
   /** Names the screen of a page that has several. The data is read anew when it changes. */
   readonly screen?: string;
   /** True if the setup code does not open the page. */
@@ -38,23 +37,17 @@ type Props<Value> = OwnerProps & {
   children(page: PageData<Value>): VNode;
 };
 
-type Session = { refreshOwner(): Promise<void> };
+type Session = { readonly owner: OwnerState };
 
 /** The content is removed when the session ends, and with it any secret that was typed into it. */
 export function OwnerPage<Value>(props: Props<Value>): VNode {
-  const [owner, setOwner] = useState(props.owner);
-  const refreshOwner = async () => {
-    const answer = await askOwnerState();
-    if (answer.kind === "done") setOwner(answer.value);
-  };
+  const owner = session.value;
   const Screen = (owner.isInstaller && !props.needsPassword) || owner.right === "change" ? Content : SignIn;
   useTitle(props.texts.title);
   return (
-    <>
-      <LinkButton kind="link" href="/" text={t.change.leave} />
-      {props.nav}
-      <Screen key={props.screen} {...props} owner={owner} refreshOwner={refreshOwner} />
-    </>
+    <Frame {...ownerPlace()} class="setup">
+      <Screen key={props.screen} {...props} owner={owner} />
+    </Frame>
   );
 }
 
@@ -65,14 +58,7 @@ export async function encryptForCurrentKey(secret: string): Promise<string> {
   return encryptForGateway(secret, answer.value.wordKey).catch(throwUnreachable);
 }
 
-function Content<Value>({
-  owner,
-  texts,
-  pauseMs,
-  read,
-  refreshOwner,
-  children,
-}: Props<Value> & Session): VNode {
+function Content<Value>({ owner, texts, pauseMs, read, children }: Props<Value> & Session): VNode {
   const query = useMemo(createQuery<Answer<Value>>, []);
   const sending = useRef(0);
   const reload = async () => {
@@ -101,7 +87,7 @@ function Content<Value>({
   );
 }
 
-function SignIn<Value>({ owner, texts, needsPassword, refreshOwner }: Props<Value> & Session): VNode {
+function SignIn<Value>({ owner, texts, needsPassword }: Props<Value> & Session): VNode {
   const signIn = async (action: string, body: object) => {
     const fault = faultOf(await act(action, body));
     if (fault === null) await refreshOwner();

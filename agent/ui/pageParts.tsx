@@ -1,31 +1,21 @@
 /** Components that the setup wizard and the owner's pages share. */
 
 import type { VNode } from "preact";
-import { useLayoutEffect } from "preact/hooks";
 import type { ClockState } from "../web/pageState.ts";
+import { Title as Heading } from "./home/components.tsx";
 import { t } from "./messages.ts";
 import { SummaryList } from "./prices/priceSummary.tsx";
 import type { Children } from "./shared/form.tsx";
 import { dateText } from "./shared/format.ts";
+import { useHeadingFocus } from "./shared/route.ts";
 
 /** The props of a field for a setup code. */
 export const CODE_FIELD = { type: "text", class: "code", maxlength: 32, autocomplete: "off" } as const;
 
-let shownTitle = "";
-
 /** A screen's heading. Each screen after the first moves the focus to it, so that screen readers announce it. */
 export function Title({ text }: { readonly text: string }): VNode {
-  useLayoutEffect(() => {
-    if (text === shownTitle) return;
-    if (shownTitle !== "") document.querySelector("h1")?.focus();
-    scrollTo(0, 0);
-    shownTitle = text;
-  }, [text]);
-  return (
-    <h1 tabindex={-1} key={text}>
-      {text}
-    </h1>
-  );
+  useHeadingFocus(text);
+  return <Heading key={text}>{text}</Heading>;
 }
 
 /** Reports that something has worked. */

@@ -31,9 +31,8 @@ export async function pageFiles(): Promise<Packed> {
     ...FOR_BROWSER,
     splitting: true,
     entryPoints: {
-      page: join(folder, "main.ts"),
-      style: join(folder, "shared/styles/style.css"),
-      home: join(folder, "home/home.css"),
+      page: join(folder, "main.tsx"),
+      style: join(folder, "frame/app.css"),
       setup: join(folder, "setup.css"),
       accounts: join(folder, "accounts/accounts.css"),
     },

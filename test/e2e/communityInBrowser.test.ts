@@ -120,7 +120,7 @@ async function sendBill(tab: Tab, { port, received }: MailServer): Promise<void>
   await tab.does("Members", "Ben Example", ["E-mail", "ben@example.org"], "Save");
   await tab.sees("The details are saved.");
   await tab.does(
-    "Settings",
+    "Details",
     "Mail server",
     ["Sender’s address", "bills@example.org"],
     ["Server", "127.0.0.1"],

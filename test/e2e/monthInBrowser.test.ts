@@ -56,8 +56,6 @@ test("a treasurer bills what the meters counted, and settles it by SEPA, transfe
     const tab = await browser.open(`${street.url}/#/accounts`, DESK);
     await setPassword(tab, street);
     await tab.sees("Check your meter readings");
-    // A change of the fragment alone would make the page reload itself while the test is reading it.
-    await tab.go("about:blank");
     await tab.go(`${street.url}/#/accounts`);
     await enterIssuer(tab);
     for (const recipient of [SELLER, BUYER]) await enterRecipient(tab, recipient);
@@ -114,28 +112,27 @@ test("a manager of 24 flats records a past move, and bills and settles what the 
 if (hasPrograms(WHAT, "chromium", "pdftotext")) test.run();
 
 async function enterIssuer(tab: Tab): Promise<void> {
-  await does(tab, "Settings", ["Issuer", "Example Management\n1 Example Street, 12345 Exampletown"]);
+  await does(tab, "Details", ["Issuer", "Example Management\n1 Example Street, 12345 Exampletown"]);
   await does(tab, ["IBAN", OWN_IBAN], ["Creditor identifier", "DE98ZZZ09999999999"], "Save");
   await does(tab, ["Your password", PASSWORD], "Confirm and save");
   await shows(tab, "The details are saved.");
 }
 
 async function enterRecipient(tab: Tab, { account, name, iban }: typeof BUYER): Promise<void> {
-  await tab.does("Households", account);
+  await tab.does("Addresses", account);
   await does(tab, ["Name", name], ["Address", "2 Elm Street, 12345 Exampletown"], ["IBAN", iban]);
   await does(tab, ["Mandate reference", `M-${account}`], ["Mandate signed on", "2026-02-01"], "Save");
-  await does(tab, ["Your password", PASSWORD], "Confirm and save");
   await tab.sees("The details are saved.");
 }
 
 async function moveOut(tab: Tab, file: string): Promise<void> {
-  await tab.does("Households", "0006");
+  await tab.does("Addresses", "0006");
   await does(tab, "Review the move-out", ["Admin key file", { file }], ["Passphrase", "a wrong passphrase"]);
   await overtake(tab, "End the membership", "commit", () =>
     tab.page.getByRole("link", { name: "Balances" }).click(),
   );
   await tab.sees("Your change on the previous page ended with an error.");
-  await tab.does("Households", "0006");
+  await tab.does("Addresses", "0006");
   await does(tab, "Review the move-out", ["Admin key file", { file }], ["Passphrase", PASSPHRASE]);
   await shows(tab, "You cannot undo this.");
   await does(tab, "End the membership");
@@ -305,9 +302,9 @@ async function checkSettled(tab: Tab, gateway: MonthGateway): Promise<void> {
   await shows(tab, "The check found no wrong amount.");
   const journal = Buffer.from(await download(tab, gateway, "Journal for an accountant"));
   assert.match(hledger(journal.toString(), "balance"), "Assets:Bank");
-  await does(tab, "Meters");
-  await tab.page.getByRole("heading", { name: "Meters" }).waitFor();
-  await shows(tab, "Meters");
+  await tab.go(`${url}/#/accounts/meters`);
+  await tab.page.getByRole("heading", { name: "Readings" }).waitFor();
+  await shows(tab, "Readings");
   // Chromium logs the requests that fail while a site's agent restarts.
   assert.equal(
     tab.faults.filter((fault) => !fault.includes("status of 503")),

@@ -75,7 +75,7 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await shows("Save the admin key now");
     await withTemporaryDirectory((phone) => saveAdminKey(tab, phone));
     await tab.press("Add a home on this network");
-    await shows("Admin key file");
+    await shows("This tab has the admin key.");
     await tab.evaluate(
       "document.querySelector('summary').style.minHeight = 0, document.querySelector('label').remove()",
     );
@@ -107,7 +107,8 @@ test("a home allows a port, founds a street alone and invites another, and the c
     await tab.sees("Mühlweg");
     assert.is(readStreetName(directory, "muehlweg"), "Mühlweg");
     await tab.fill("Name of the new home", "Haus 7");
-    await chooseFile(tab, "invite-key", "the key");
+    await tab.press("Forget it now");
+    await chooseFile(tab, "invite-passphrase-file", "the key");
     await tab.fill("Passphrase", PASSPHRASE);
     await tab.fill("Public address of this home", "haus5.example.org");
     assert.equal(await flawsOf(tab), []);

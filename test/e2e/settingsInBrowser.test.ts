@@ -59,7 +59,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
           await agent.logged("notification.sent");
           assert.is(await tab.evaluate("document.getElementById('address').value"), "");
 
-          await does(tab, "All settings", "Home Assistant", [
+          await does(tab, "Connections", "Home Assistant", [
             "Address of the broker",
             `mqtts://127.0.0.1:${port}`,
           ]);
@@ -82,7 +82,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
 
           await does(
             tab,
-            "All settings",
+            "Connections",
             "Other devices",
             ["Power of the device", "2.000"],
             "Create automations",
@@ -101,7 +101,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
 
           await does(
             tab,
-            "All settings",
+            "Connections",
             "Water heater or heat pump",
             ["Power of the device", "2000"],
             ["Modbus unit id", "6"],
@@ -111,13 +111,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
           await does(tab, "Turn off");
           await tab.sees("It is turned off.");
 
-          await does(
-            tab,
-            "All settings",
-            "Relay server",
-            ["Address of relay 1", "relay.example.org"],
-            "Save",
-          );
+          await does(tab, "Connections", "Relay server", ["Address of relay 1", "relay.example.org"], "Save");
           await tab.sees("Paste the relay’s whole address");
           const relay = `/ip4/127.0.0.1/tcp/${closed}/p2p/12D3KooWD3eckifWpRn9wQpMG9R9hX3sD158z7EqHWmweQAJU5SA`;
           await does(tab, ["Address of relay 1", `  - ${relay}`]);
@@ -125,7 +119,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
 
           await edso("config", "set", "listen", `/ip4/127.0.0.1/tcp/${port}`, "--data", data);
           await tab.sees("could not open its network port");
-          await does(tab, "All settings", "Support report", "Create report", "Download");
+          await does(tab, "Connections", "Support report", "Create report", "Download");
           assert.match(readFileSync(await tab.saveDownload(directory), "utf8"), '"voters.total": 1');
           assert.match((await edso("owner", "log", "--data", data)).stdout, /settings.changed.*mqtt/i);
           assert.not.match(agent.output, new RegExp(`topic7|${LOGIN.password}`));

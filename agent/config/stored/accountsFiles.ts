@@ -82,6 +82,10 @@ export function hasKnownRevisions(dataDirectory: string): boolean {
   return existsSync(join(dataDirectory, REVISIONS_FILE));
 }
 
+export function hasAccounts(dataDirectory: string): boolean {
+  return [BILL_FILE_NAME, ACCOUNTS_DIRECTORY].some((name) => existsSync(join(dataDirectory, name)));
+}
+
 /** @throws FileError `CLI_FILE_UNREADABLE` */
 export async function readKnownRevisions(dataDirectory: string): Promise<KnownRevisions | null> {
   if (!hasKnownRevisions(dataDirectory)) return null;

@@ -5,9 +5,9 @@ import { createContext } from "preact";
 import { boundPassphrase } from "../../api/boundPassphrase.ts";
 import type { ChangeRequest, DownloadRequest } from "../../web/accounts/accountsRequests.ts";
 import type { Download, JobRefusal, Previews, Review } from "../../web/accounts/accountsViews.ts";
-import { keyFileText } from "../keyFile.ts";
+import type { AdminKey, KeyFields } from "../adminKey/useAdminKey.tsx";
+import type { GatewayFault } from "../refusals.ts";
 import { startDownload } from "../shared/downloads.ts";
-import { type Credentials, forget, remember, remembered } from "./credentials.ts";
 import {
   ACCOUNTS_API,
   type Finished,
@@ -19,7 +19,7 @@ import {
   withUpload,
 } from "./jobs.ts";
 import { t } from "./messages.ts";
-import { encrypted, isSignedIn, latestAccounts, refresh } from "./session.ts";
+import { encrypted, latestAccounts, refresh } from "./session.ts";
 
 type Kind = ChangeRequest["kind"];
 
@@ -94,18 +94,17 @@ export class ScreenActions {
   }
 
   /** Makes the change that is under review. If the accounts have changed meanwhile, it opens a new review. */
-  commit(open: OpenReview, credentials: Credentials, success: Success): void {
-    if (progress.value === null) this.run(() => this.#make(open, credentials, success));
+  commit(open: OpenReview, key: AdminKey, success: Success): void {
+    if (progress.value === null) this.run(() => this.#make(open, key, success));
   }
 
   /** Stores details at once, or opens their review if they need the password and this tab does not have it. */
-  saveDetails(asked: ChangeRequest, success: Success): void {
+  saveDetails(asked: ChangeRequest, success: Success, password: AdminKey | null = null): void {
     const edits = this.#edits;
     this.run(async () => {
       const open = await planned(asked);
-      const password = latestAccounts.value?.signer === "password" ? remembered.value : null;
-      if (open.needsPassword && password === null) this.open.value = edits === this.#edits ? open : null;
-      else await this.#make(open, password ?? { secret: "", keyFile: null }, success);
+      if (open.needsPassword && !password?.isHeld) this.open.value = edits === this.#edits ? open : null;
+      else await this.#make(open, password, success);
     });
   }
 
@@ -114,7 +113,7 @@ export class ScreenActions {
     if (progress.value !== null) return;
     this.run(async () => {
       try {
-        await this.#make(open, { secret: "", keyFile: null }, { done });
+        await this.#make(open, null, { done });
       } finally {
         this.open.value = await planned({ ...open.change, again: [] }).catch(() => null);
       }
@@ -139,24 +138,16 @@ export class ScreenActions {
     });
   }
 
-  async #make(open: OpenReview, credentials: Credentials, { done, onDone }: Success): Promise<void> {
-    const { digest, signs, needsPassword, file } = open;
+  async #make(open: OpenReview, key: AdminKey | null, { done, onDone }: Success): Promise<void> {
     lateRefusal.value = null;
-    try {
-      // The gateway remembers the outcome of an attempt, so a commit with a new upload needs a new one.
-      await withFile(open.change, file, async (change) => {
-        const attempt = randomHex();
-        const proof = signs || needsPassword ? await proofOf(credentials, `${digest} ${attempt}`, signs) : {};
-        return job("commit", { change, digest, attempt, ...proof }, attempt);
-      });
-    } catch (error) {
-      if (this.#isStopped) lateRefusal.value = refusalOf(error);
-      if (refusalOf(error).code !== "PAGE_REVIEW_OUTDATED") forget();
-      else this.open.value = await planned(open.change, file);
-      throw error;
+    const needsKey = key !== null && (open.signs || open.needsPassword);
+    const fault = await (needsKey ? key.sign((fields) => send(open, fields)) : send(open, null));
+    if (fault !== null) {
+      const { code, detail } = fault.refusal ?? { code: "secretMissing", detail: {} };
+      if (this.#isStopped) lateRefusal.value = { code, detail };
+      if (code === "PAGE_REVIEW_OUTDATED") this.open.value = await planned(open.change, open.file);
+      throw new Refused(code, detail);
     }
-    const canSign = signs || (needsPassword && latestAccounts.value?.signer === "password");
-    if (canSign && isSignedIn()) remember(credentials);
     await refresh();
     await onDone?.();
     if (this.open.value === open) this.open.value = null;
@@ -191,12 +182,22 @@ function withFile<Asked extends ChangeRequest | DownloadRequest, Result>(
   return withUpload(file, latestAccounts.value?.maxUploadBytes ?? 0, (upload) => run({ ...asked, upload }));
 }
 
-async function proofOf({ secret, keyFile }: Credentials, purpose: string, signs: boolean): Promise<object> {
-  const needsFile = signs && latestAccounts.value?.signer === "key-file";
-  if (secret === "" || (needsFile && keyFile === null)) throw new Refused("secretMissing");
-  const sealedKey = needsFile && keyFile !== null ? await keyFileText(keyFile) : undefined;
-  if (sealedKey === null) throw new Refused("ADMIN_KEY_FOREIGN");
-  return { sealedKey, secret: await encrypted(boundPassphrase(purpose, secret)) };
+/** Commits a reviewed change, with a secret that is bound to this review and this attempt. */
+function send(
+  { change: asked, digest, file }: OpenReview,
+  key: KeyFields | null,
+): Promise<GatewayFault | null> {
+  // The gateway remembers the outcome of an attempt, so a commit with a new upload needs a new one.
+  const commit = async (change: ChangeRequest) => {
+    const attempt = randomHex();
+    const proof = key && {
+      sealedKey: key.sealedKey,
+      secret: await encrypted(boundPassphrase(`${digest} ${attempt}`, key.passphrase.text)),
+    };
+    await job("commit", { change, digest, attempt, ...proof }, attempt);
+    return null;
+  };
+  return withFile(asked, file, commit).catch((error) => ({ text: String(error), refusal: refusalOf(error) }));
 }
 
 function randomHex(): string {

@@ -1,14 +1,13 @@
 /** The forms that describe a change of the accounts, and those that confirm it. */
 
 import type { VNode } from "preact";
-import { useContext, useLayoutEffect, useState } from "preact/hooks";
+import { useContext } from "preact/hooks";
 import type { ChangeRequest } from "../../web/accounts/accountsRequests.ts";
-import { PlainHttpWarning } from "../plainHttpWarning.tsx";
+import { useAdminKey } from "../adminKey/useAdminKey.tsx";
 import type { Action } from "../shared/action.ts";
-import { Field, type Fields, FileField, useFields } from "../shared/fields.tsx";
+import { type Fields, useFields } from "../shared/fields.tsx";
 import { type Children, Form, Submit } from "../shared/form.tsx";
 import { Actions, type OpenReview, type Success } from "./actions.ts";
-import { remembered } from "./credentials.ts";
 import { progress } from "./jobs.ts";
 import { t } from "./messages.ts";
 import { latestAccounts } from "./session.ts";
@@ -59,34 +58,11 @@ export function ChangeForm({ submitText, onSubmit, children }: FormProps): VNode
 /** Renders the button that makes a reviewed change, and asks for the password or the key if it must sign. */
 export function Confirmation(props: Success & { readonly open: OpenReview; readonly text: string }): VNode {
   const actions = useContext(Actions);
-  const { values, bind, reset } = useFields({ secret: "" });
-  const [keyFile, setKeyFile] = useState<File | null>(null);
-  const signer = latestAccounts.value?.signer;
-  const asks = props.open.signs && remembered.value === null;
-  useLayoutEffect(() => {
-    reset();
-    setKeyFile(null);
-  }, [asks]);
-  const commit = () => actions.commit(props.open, remembered.value ?? { ...values, keyFile }, props);
-  const secret =
-    signer === "password"
-      ? { label: t.sign.password, autocomplete: "current-password" }
-      : { label: t.sign.passphrase };
+  const key = useAdminKey("secret", latestAccounts.value?.signer);
   return (
     <div class="confirmation">
-      <ChangeForm submitText={props.text} onSubmit={commit}>
-        <div>
-          {asks && signer === "key-file" && <PlainHttpWarning />}
-          {asks && (
-            <div class="fields">
-              {signer === "key-file" && (
-                <FileField id="keyFile" label={t.sign.keyFile} onChange={setKeyFile} />
-              )}
-              <Field {...bind("secret")} type="password" {...secret} />
-            </div>
-          )}
-          {asks && <p class="quiet">{t.sign.kept}</p>}
-        </div>
+      <ChangeForm submitText={props.text} onSubmit={() => actions.commit(props.open, key, props)}>
+        <div>{props.open.signs && key.fields}</div>
       </ChangeForm>
     </div>
   );
@@ -98,23 +74,18 @@ export function DetailsForm(
 ): VNode {
   const actions = useContext(Actions);
   const open = actions.reviewOf(props.asked.kind);
-  const { values, bind, reset } = useFields({ password: "" });
-  useLayoutEffect(reset, [open === null]);
+  const password = useAdminKey("password", "password");
   const success = { done: t.saved, onDone: props.onDone };
   const save = () =>
     open === null
-      ? actions.saveDetails(props.asked, success)
-      : actions.commit(open, { secret: values.password, keyFile: null }, success);
-  const texts = { label: t.sign.password, hint: props.hint ?? t.sign.bankDetails };
+      ? actions.saveDetails(props.asked, success, password)
+      : actions.commit(open, password, success);
   return (
     <ChangeForm submitText={open === null ? t.save : t.sign.confirm} onSubmit={save}>
       {props.children}
       <div>
-        {open && (
-          <div class="fields">
-            <Field {...bind("password")} {...texts} type="password" autocomplete="current-password" />
-          </div>
-        )}
+        {open && <p class="quiet">{props.hint ?? t.sign.bankDetails}</p>}
+        {open && password.fields}
       </div>
     </ChangeForm>
   );

@@ -1,19 +1,19 @@
-/** Signs the user in and out, and holds what the gateway has last reported to that user. */
+/** Signs the user in, and holds what the gateway has last reported to that user. */
 
 import { signal } from "@preact/signals";
 import type { StatusView } from "../../api/status.ts";
 import type { Progress } from "../../app/accounts/accounting.ts";
 import type { AccountsState, JobRefusal } from "../../web/accounts/accountsViews.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
+import { secretsHolder } from "../adminKey/heldKey.ts";
+import { owner, refreshOwner, right } from "../frame/session.ts";
 import { act, askHousehold, askOwnerState, encryptForGateway, Secret } from "../gateway.ts";
 import { poll } from "../shared/polling.ts";
-import { forget, remember } from "./credentials.ts";
 import { refusalOf, resultOf, runJob } from "./jobs.ts";
 
 /** The accounts are read again more often while a change waits for its block. */
 const REFRESH_MS = { waiting: 3_000, idle: 30_000 } as const;
 
-export const rights = signal<OwnerState | null>(null);
 export const latestAccounts = signal<AccountsState | null>(null);
 export const gatewayStatus = signal<StatusView | null>(null);
 /** Why the accounts could not be refreshed. */
@@ -24,9 +24,14 @@ export const loading = signal<Progress | null>(null);
 /** Counts refreshes, so that a slow answer cannot replace a newer one. */
 let refreshes = 0;
 
+// The user's data ends with the session, also if that has expired.
+right.subscribe(() => {
+  for (const known of [latestAccounts, gatewayStatus, problem]) known.value = null;
+});
+
 /** Keeps the accounts current while the page is visible, and reads them whenever another screen opens. */
-export function startSession(first: OwnerState): void {
-  let refreshedMs = 0;
+export function followAccounts(): () => void {
+  let refreshedMs = Number.NEGATIVE_INFINITY;
   const refreshIfDue = async () => {
     const known = latestAccounts.value;
     const isWaiting = known === null || known.waiting > 0 || known.changing !== null;
@@ -34,13 +39,16 @@ export function startSession(first: OwnerState): void {
     await refresh();
     refreshedMs = performance.now();
   };
-  setRights(first);
-  poll(refreshIfDue, () => REFRESH_MS.waiting);
+  const stop = poll(refreshIfDue, () => REFRESH_MS.waiting);
   addEventListener("hashchange", refresh);
+  return () => {
+    stop();
+    removeEventListener("hashchange", refresh);
+  };
 }
 
 export function isSignedIn(): boolean {
-  return rights.value?.right === "change";
+  return owner.value.right === "change";
 }
 
 /** Reads the accounts and the gateway's status. */
@@ -50,7 +58,7 @@ export async function refresh(): Promise<void> {
   const onProgress = (reached: Progress) => (loading.value = latestAccounts.value ? null : reached);
   const [read, status] = await Promise.all([
     runJob<AccountsState>("state", {}, onProgress).catch(refusalOf),
-    rights.value?.isCommunity ? null : askHousehold<StatusView>("/api/v1/status"),
+    owner.value.isCommunity ? null : askHousehold<StatusView>("/api/v1/status"),
   ]);
   loading.value = null;
   // The first answer counts even if another refresh has begun, because signing in waits for the accounts.
@@ -58,18 +66,18 @@ export async function refresh(): Promise<void> {
   if ("result" in read) latestAccounts.value = read.result;
   problem.value = "result" in read ? null : read;
   gatewayStatus.value = status?.kind === "done" ? status.value : null;
-  if (problem.value?.code === "PAGE_NOT_SIGNED_IN") await refreshRights().catch(() => {});
+  if (problem.value?.code === "PAGE_NOT_SIGNED_IN") await refreshOwner();
 }
 
 export async function signIn(password: string): Promise<void> {
-  setRights(resultOf(await act<OwnerState>("owner/sign-in", { password: new Secret(password) })));
+  owner.value = resultOf(await act<OwnerState>("owner/sign-in", { password: new Secret(password) }));
   await refresh();
-  if (latestAccounts.value?.signer === "password") remember({ secret: password, keyFile: null });
+  if (latestAccounts.value?.signer === "password") secretsHolder()({ password });
 }
 
 /** Signs in to a community's server. */
 export async function signInByCode(code: string): Promise<void> {
-  setRights(resultOf(await act<OwnerState>("owner/sign-in", { code })));
+  owner.value = resultOf(await act<OwnerState>("owner/sign-in", { code }));
   await refresh();
 }
 
@@ -86,25 +94,7 @@ export async function signInByLink(): Promise<void> {
   await useCode();
 }
 
-export async function signOut(): Promise<void> {
-  setRights(resultOf(await act<OwnerState>("owner/sign-out")));
-}
-
 /** Encrypts a secret for the web server's current key, which changes at every restart. */
 export async function encrypted(secret: string): Promise<string> {
-  return encryptForGateway(secret, (await refreshRights()).wordKey);
-}
-
-async function refreshRights(): Promise<OwnerState> {
-  const next = resultOf(await askOwnerState());
-  setRights(next);
-  return next;
-}
-
-/** The user's data and credentials end with the session, also if it has expired. */
-function setRights(next: OwnerState): void {
-  rights.value = next;
-  if (isSignedIn()) return;
-  forget();
-  for (const held of [latestAccounts, gatewayStatus, problem]) held.value = null;
+  return encryptForGateway(secret, resultOf(await askOwnerState()).wordKey);
 }

@@ -5,9 +5,8 @@ import { useState } from "preact/hooks";
 import type { ResetPreview } from "../../app/reset/planReset.ts";
 import type { GapsView, HomesView, MoveView, RegionPageView } from "../../web/admin/adminViews.ts";
 import { askHousehold } from "../gateway.ts";
-import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
+import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { hash, routeParts } from "../shared/route.ts";
-import { AdminNav } from "./adminNav.tsx";
 import { Gaps } from "./gaps.tsx";
 import { Homes } from "./homes.tsx";
 import { InviteScreen } from "./inviteScreen.tsx";
@@ -18,18 +17,21 @@ import { Reset, ResetRequested } from "./reset.tsx";
 
 const POLL_MS = 3_000;
 
-export function AdminPage({ owner }: OwnerProps): VNode {
+export function AdminPage(): VNode {
   const [, screen, item = "", account = ""] = routeParts();
   const [setupCode, setSetupCode] = useState<string | null>(null);
   const back = account ? `#/admin/move/${account}` : "#/admin";
   // The reset ends the owner's session, so the new code is shown outside the frame that needs one.
-  if (setupCode !== null) return <ResetRequested setupCode={setupCode} />;
+  if (setupCode !== null)
+    return (
+      <main class="setup">
+        <ResetRequested setupCode={setupCode} />
+      </main>
+    );
   const page = <Value,>(title: string, route: string, content: (page: PageData<Value>) => VNode) => (
     <OwnerPage
       screen={hash.value}
-      owner={owner}
       texts={{ title, signInLead: texts.signIn, unavailable: texts.unavailable }}
-      nav={<AdminNav current="homes" />}
       needsPassword={route !== "homes"}
       read={() => askHousehold<Value>(`/page/v1/admin/${route}`)}
       pauseMs={POLL_MS}

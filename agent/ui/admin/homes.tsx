@@ -1,22 +1,27 @@
-/** The list of a street's homes, each with its state and its actions. */
+/** The list of a street's homes, each with its state, its balance and its actions. */
 
 import type { VNode } from "preact";
 import type { Home } from "../../app/admin/homes.ts";
 import { shownName } from "../../core/membership/displayName.ts";
+import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import type { HomesView } from "../../web/admin/adminViews.ts";
+import type { OwnerState } from "../../web/owner/ownerState.ts";
 import { t } from "../messages.ts";
 import type { PageData } from "../ownerPage.tsx";
 import { LinkButton, Title } from "../pageParts.tsx";
 import { useAction } from "../shared/action.ts";
 import { Button, FormFault, Notice } from "../shared/form.tsx";
+import { money } from "../shared/format.ts";
 import { explained, stateText, texts } from "./messages.ts";
+import { useBalances } from "./useBalances.ts";
 
-type Props = PageData<HomesView>;
+type Props = PageData<HomesView> & { readonly balances: AccountsState | null };
 
 /** A household stays in the main list for as long as its last bill and payment usually take. */
 const RECENT_MS = 90 * 86_400_000;
 
-export function Homes(props: Props): VNode {
+export function Homes(page: PageData<HomesView>): VNode {
+  const props = { ...page, balances: useBalances(page.owner) };
   const { homes, nowMs, changes, isSettling } = props.value;
   const earlier = homes.filter(
     ({ state, at }) => state === "moved-out" && (at === null || nowMs - Date.parse(at) > RECENT_MS),
@@ -37,14 +42,7 @@ export function Homes(props: Props): VNode {
         )}
         <LinkButton href="#/meters/approve" text={texts.homes.approve} />
       </p>
-      <p>
-        <LinkButton kind="link" href="#/admin/region" text={texts.region.open} />
-      </p>
-      {!props.owner.isSite && (
-        <p>
-          <LinkButton kind="link" href="#/admin/reset" text={texts.reset.title} />
-        </p>
-      )}
+      <OtherLinks {...page.owner} />
       {earlier.length > 0 && (
         <details>
           <summary>{texts.homes.earlier(earlier.length)}</summary>
@@ -52,6 +50,17 @@ export function Homes(props: Props): VNode {
         </details>
       )}
     </>
+  );
+}
+
+/** A street's first treasurer gets to the accounts from here, because the navigation does not offer them yet. */
+function OtherLinks({ isSite, keepsAccounts }: OwnerState): VNode {
+  return (
+    <p class="ways-out">
+      {!isSite && !keepsAccounts && <a href="#/accounts">{texts.homes.accounts}</a>}
+      <a href="#/admin/region">{texts.region.open}</a>
+      {!isSite && <a href="#/admin/reset">{texts.reset.title}</a>}
+    </p>
   );
 }
 
@@ -68,6 +77,7 @@ function List({ homes, ...page }: Props & { readonly homes: readonly Home[] }): 
                 {home.name === self && home.state !== "moved-out" && ` · ${texts.homes.self}`}
                 <small class={home.state}>{stateText(home)}</small>
               </span>
+              {page.balances && <Balance {...page.balances} account={home.account} />}
             </summary>
             <Actions {...page} home={home} />
           </details>
@@ -77,7 +87,27 @@ function List({ homes, ...page }: Props & { readonly homes: readonly Home[] }): 
   );
 }
 
-function Actions({ home, send }: Props & { readonly home: Home }): VNode {
+/** Shows what is open of a household's bills. */
+function Balance({
+  account,
+  accounts,
+  digits,
+  currency,
+}: AccountsState & Pick<Home, "account">): VNode | null {
+  const bill = accounts.find((one) => one.account === account)?.bill;
+  if (!bill) return null;
+  const { openCents, overdueCents } = bill;
+  const owed = overdueCents > 0 ? "overdue" : "open";
+  const state = openCents === 0 ? "settled" : openCents < 0 ? "credit" : owed;
+  return (
+    <span class={`balance ${state}`}>
+      {money(Math.abs(openCents) / 10 ** digits, digits, currency)}
+      <small>{texts.homes.balances[state]}</small>
+    </span>
+  );
+}
+
+function Actions({ home, send, balances }: Props & { readonly home: Home }): VNode {
   const { name, state, account, isGateway, hasGaps, change } = home;
   const action = useAction();
   const withdraw = async () => explained((await send("admin/withdraw", { name })).fault);
@@ -85,6 +115,7 @@ function Actions({ home, send }: Props & { readonly home: Home }): VNode {
   const move =
     state === "moved-out" ? texts.homes.moveIn : isStaying ? texts.homes.moveOut : texts.homes.follow;
   const links = [
+    account !== null && balances !== null && [`#/accounts/balances/${account}`, texts.homes.items],
     account !== null && [`#/admin/move/${account}`, move],
     hasGaps && [`#/admin/gaps/${name}`, texts.gaps.title],
     isStaying && isGateway && [`#/meters/replace-gateway/${name}`, texts.homes.replace],

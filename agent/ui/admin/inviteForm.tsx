@@ -4,16 +4,18 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { labelOf } from "../../core/membership/label.ts";
 import type { PageState } from "../../web/pageState.ts";
+import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
 import { t } from "../messages.ts";
 import { type GatewayFault, throwUnreachable } from "../refusals.ts";
+import type { Action } from "../shared/action.ts";
 import { type Binding, Field } from "../shared/fields.tsx";
 import { Button, Form, FormFault, Submit } from "../shared/form.tsx";
 import { language } from "../shared/locale.ts";
-import { type AddingProps, AdminKeyFields, adminKeyOf } from "../wizard/adminKeyFields.tsx";
 import { addressesOf, MAX_ADDRESS } from "../wizard/joinByInvitation.tsx";
 import type { ShownInvitation } from "../wizard/openInvitation.ts";
 
-export type InviteProps = AddingProps & {
+export type InviteProps = {
+  readonly action: Action;
   readonly address: Binding;
   readonly initialName?: string;
   /** Posts the request, and passes the answer to `onDone` if it succeeds. */
@@ -25,29 +27,22 @@ export type InviteProps = AddingProps & {
   onCreated(invitation: ShownInvitation | null): void;
 };
 
-export function InviteForm({
-  adminKey,
-  action,
-  address,
-  initialName = "",
-  send,
-  onCreated,
-}: InviteProps): VNode {
+export function InviteForm({ action, address, initialName = "", send, onCreated }: InviteProps): VNode {
+  const adminKey = useAdminKey("invite-passphrase");
   const [typed, setTyped] = useState(initialName);
   const name = labelOf(typed);
-  const create = async () => {
-    const key = await adminKeyOf(adminKey.value);
-    if (key === null || name === "") return { text: t.invite.missing };
+  const create = async (key: KeyFields) => {
+    if (name === "") return { text: t.invite.missing };
     const { phoneKey, openInvitation } = await import("../wizard/openInvitation.ts").catch(throwUnreachable);
     const body = { name, ...key, phoneKey, addresses: addressesOf(address.value) };
     return send(body, typed, ({ invitation }) => invitation && onCreated(openInvitation(invitation)));
   };
   const hint = name === "" ? t.invite.nameHint : t.invite.nameSeen(name);
   return (
-    <Form action={action} onSubmit={create}>
+    <Form action={action} onSubmit={() => adminKey.sign(create)}>
       <p class="quiet">{t.settled.admitText}</p>
       <Field id="invite-name" label={t.invite.name} hint={hint} value={typed} onChange={setTyped} />
-      <AdminKeyFields adminKey={adminKey} fileId="invite-key" id="invite-passphrase" />
+      {adminKey.fields}
       <Field {...address} label={t.invite.address} hint={t.invite.addressHint} maxlength={MAX_ADDRESS} />
       <FormFault />
       <Submit>{t.invite.make}</Submit>

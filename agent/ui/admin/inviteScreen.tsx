@@ -1,6 +1,5 @@
 /** The screen on which the administrator invites a home. */
 
-import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { displayNameOf, shownName } from "../../core/membership/displayName.ts";
@@ -13,7 +12,6 @@ import { Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
 import { useFields } from "../shared/fields.tsx";
-import type { AdminKey } from "../wizard/adminKeyFields.tsx";
 import type { ShownInvitation } from "../wizard/openInvitation.ts";
 import { InvitationCode, InviteForm, type InviteProps, validityText } from "./inviteForm.tsx";
 import { explained } from "./messages.ts";
@@ -24,7 +22,6 @@ type Props = PageData<HomesView> & Readonly<Record<"name" | "back", string>>;
 export function InviteScreen({ value: { displayNames }, name, back }: Props): VNode {
   const form = {
     action: useAction(),
-    adminKey: useSignal<AdminKey>({ file: null, passphrase: "" }),
     address: useFields({ outside: "" }).bind("outside"),
   };
   const [invitation, show] = useState<ShownInvitation | null>(null);

@@ -2,8 +2,7 @@
 
 import type { VNode } from "preact";
 import type { RecoveryView } from "../../web/recovery/recoveryViews.ts";
-import { AdminNav } from "../admin/adminNav.tsx";
-import { OwnerPage, type OwnerProps } from "../ownerPage.tsx";
+import { OwnerPage } from "../ownerPage.tsx";
 import { LinkButton, Title } from "../pageParts.tsx";
 import { routeParts } from "../shared/route.ts";
 import { AccountsAdvice, BackupGaps, SpareKeyAdvice } from "./backupAdvice.tsx";
@@ -16,29 +15,17 @@ import { TakeOverAccounts } from "./takeOverAccounts.tsx";
 
 const POLL_MS = 5_000;
 
-export function BackupPage({ owner }: OwnerProps): VNode {
+export function BackupPage(): VNode {
   const [, screen] = routeParts();
   const isAccounts = screen === "accounts";
   if (screen === "keys")
     return (
-      <OwnerPage
-        key="keys"
-        owner={owner}
-        texts={texts.keys}
-        nav={<AdminNav current="keys" />}
-        read={askKeys}
-        pauseMs={POLL_MS}
-      >
+      <OwnerPage key="keys" texts={texts.keys} read={askKeys} pauseMs={POLL_MS}>
         {(page) => <Keys {...page} />}
       </OwnerPage>
     );
   return (
-    <OwnerPage
-      owner={owner}
-      texts={isAccounts ? texts.accounts : texts.backup}
-      read={askRecovery}
-      pauseMs={POLL_MS}
-    >
+    <OwnerPage texts={isAccounts ? texts.accounts : texts.backup} read={askRecovery} pauseMs={POLL_MS}>
       {(page) => (isAccounts ? <TakeOverAccounts {...page} /> : <Backup view={page.value} />)}
     </OwnerPage>
   );

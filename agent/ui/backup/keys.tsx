@@ -3,13 +3,14 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { KeysView } from "../../web/recovery/recoveryViews.ts";
+import { forgetSecrets } from "../adminKey/heldKey.ts";
+import { PlainHttpWarning } from "../adminKey/plainHttpWarning.tsx";
+import { typedKey } from "../adminKey/useAdminKey.tsx";
 import type { PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
-import { PlainHttpWarning } from "../plainHttpWarning.tsx";
 import { SummaryList } from "../prices/priceSummary.tsx";
 import { Field, FileField, useFields } from "../shared/fields.tsx";
 import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
-import { adminKeyOf } from "../wizard/adminKeyFields.tsx";
 import { inOwnWords, texts } from "./messages.ts";
 import { CreateSpareKey, numberOf } from "./spareKey.tsx";
 
@@ -41,10 +42,11 @@ function TakeOver({ send }: PageData<KeysView>): VNode {
   const [file, setFile] = useState<File | null>(null);
   const { values, bind } = useFields({ "spare-passphrase": "" });
   const takeOver = async () => {
-    const key = await adminKeyOf({ file, passphrase: values["spare-passphrase"] });
-    return key === null
-      ? { text: t.keyMissing }
-      : inOwnWords((await send("recovery/keys/take-over", key)).fault);
+    const key = await typedKey({ file, secret: values["spare-passphrase"] }, "key-file");
+    if ("text" in key) return key;
+    // The spare key replaces the one that this tab may hold.
+    forgetSecrets();
+    return inOwnWords((await send("recovery/keys/take-over", key)).fault);
   };
   return (
     <details>

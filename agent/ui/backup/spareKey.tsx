@@ -1,18 +1,17 @@
 /** Creates a spare admin key, lets the user save it, and then has the admin key name it. */
 
-import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { passphraseWeakness } from "../../config/stored/passphraseWeakness.ts";
 import { BACKUP_CODE_BYTES, backupCodeOf } from "../../core/membership/backupCode.ts";
 import type { NewSpareKey } from "../../web/recovery/recoveryViews.ts";
+import { keyFileText } from "../adminKey/keyFile.ts";
+import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
 import { act, Secret } from "../gateway.ts";
-import { keyFileText } from "../keyFile.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { ADDED_ENDING } from "../shared/downloads.ts";
 import { FileField } from "../shared/fields.tsx";
 import { Form, FormFault, Submit } from "../shared/form.tsx";
-import { type AdminKey, AdminKeyFields, adminKeyOf } from "../wizard/adminKeyFields.tsx";
 import { ShownCode } from "./makeBackup.tsx";
 import { inOwnWords, recoveryFault, texts } from "./messages.ts";
 
@@ -55,19 +54,18 @@ export function numberOf(publicKey: string): string {
 
 function NameSpareKey(props: Props & { readonly created: Created; onDone(): void }): VNode {
   const { file, publicKey, passphrase } = props.created;
-  const adminKey = useSignal<AdminKey>({ file: null, passphrase: "" });
+  const adminKey = useAdminKey("naming-passphrase");
   const [saved, setSaved] = useState<File | null>(null);
-  const name = async () => {
+  const name = async (key: KeyFields) => {
     // Only this page has the key, and naming it ends the former spare key.
     if (saved === null || (await keyFileText(saved)) !== file) return { text: t.savedMissing };
-    const key = await adminKeyOf(adminKey.value);
-    const fault = key === null ? { text: t.keyMissing } : await props.onName({ spareKey: publicKey, ...key });
+    const fault = await props.onName({ spareKey: publicKey, ...key });
     if (fault === null) props.onDone();
     return inOwnWords(fault);
   };
   const fileName = `${props.street}-spare-key-${numberOf(publicKey)}.edso${ADDED_ENDING}`;
   return (
-    <Form onSubmit={name}>
+    <Form onSubmit={() => adminKey.sign(name)}>
       <ShownCode title={t.passphrase} code={passphrase} text={t.passphraseText} />
       <p class="buttons">
         <a class="button" href={`data:application/octet-stream;base64,${file}`} download={fileName}>
@@ -78,7 +76,7 @@ function NameSpareKey(props: Props & { readonly created: Created; onDone(): void
       <section>
         <p>{t.sign}</p>
       </section>
-      <AdminKeyFields adminKey={adminKey} fileId="naming-file" id="naming-passphrase" />
+      {adminKey.fields}
       <FormFault />
       <p class="buttons">
         <Submit>{t.name}</Submit>

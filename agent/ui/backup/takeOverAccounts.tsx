@@ -1,16 +1,16 @@
 /** The screen on which this gateway fetches the street's accounts and becomes the treasurer's. */
 
-import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { RecoveryView, TakeOverReview, TreasuryView } from "../../web/recovery/recoveryViews.ts";
+import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
+import { refreshOwner } from "../frame/session.ts";
 import { act } from "../gateway.ts";
 import type { PageData } from "../ownerPage.tsx";
 import { LinkButton, Title } from "../pageParts.tsx";
 import { SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
 import { Checkbox, RadioOption } from "../shared/fields.tsx";
 import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
-import { type AdminKey, AdminKeyFields, adminKeyOf } from "../wizard/adminKeyFields.tsx";
 import { inOwnWords, recoveryFault, texts } from "./messages.ts";
 
 type Props = PageData<RecoveryView>;
@@ -49,19 +49,18 @@ function standingText({ standing, name, isConfirmed }: TreasuryView): string {
 }
 
 function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmation: boolean }): VNode {
-  const adminKey = useSignal<AdminKey>({ file: null, passphrase: "" });
+  const adminKey = useAdminKey();
   const [accounts, setAccounts] = useState<Choice>("current");
   const [review, setReview] = useState<TakeOverReview | null>(null);
   const [isChecked, setChecked] = useState(false);
-  const submit = async () => {
-    const key = await adminKeyOf(adminKey.value);
-    if (key === null) return { text: texts.keys.keyMissing };
+  const submit = async (key: KeyFields) => {
     if (review?.isFromUnconfirmed && !isChecked) return { text: t.isTrustedMissing };
     const acceptedIbans = review?.unknownIbans;
     setChecked(false);
     if (review !== null) {
       const { fault } = await send(ROUTE, { accounts, digest: review.digest, acceptedIbans, ...key });
       setReview(null);
+      await refreshOwner();
       return inOwnWords(fault);
     }
     const answer = await act<TakeOverReview | null>(ROUTE, { accounts, ...key });
@@ -73,8 +72,8 @@ function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmatio
     setReview(null);
   };
   return (
-    <Form onSubmit={submit}>
-      <AdminKeyFields adminKey={adminKey} fileId="key-file" id="key-passphrase" />
+    <Form onSubmit={() => adminKey.sign(submit)}>
+      {adminKey.fields}
       {review && <Review {...review} />}
       {review?.isFromUnconfirmed && (
         <Checkbox label={consentText(review)} isChecked={isChecked} onChange={setChecked} />

@@ -3,12 +3,11 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { ChangeList, ListedChange, SigningReview } from "../../web/changes/changeViews.ts";
-import { AdminNav } from "../admin/adminNav.tsx";
+import { SigningForm } from "../adminKey/signingForm.tsx";
 import { act, askHousehold } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
+import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
-import { SigningForm } from "../prices/signingForm.tsx";
 import { faultOf } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
 import { Button, FormFault } from "../shared/form.tsx";
@@ -28,16 +27,10 @@ const SECTIONS = ["refused", "doubled", "waiting", "applied", "closed"] as const
 const POLL_MS = 3_000;
 const PAGE_TEXTS = { title: t.change.list, signInLead: texts.signIn, unavailable: texts.unavailable };
 
-export function ChangesPage({ owner }: OwnerProps): VNode {
+export function ChangesPage(): VNode {
   const read = () => askHousehold<ChangeList>("/page/v1/changes");
   return (
-    <OwnerPage
-      owner={owner}
-      texts={PAGE_TEXTS}
-      read={read}
-      pauseMs={POLL_MS}
-      nav={<AdminNav current="changes" />}
-    >
+    <OwnerPage texts={PAGE_TEXTS} read={read} pauseMs={POLL_MS}>
       {(page) => <Changes {...page} />}
     </OwnerPage>
   );

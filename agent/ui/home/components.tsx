@@ -12,15 +12,13 @@ import { age, t, unitWord } from "./messages.ts";
 import { isAnswering, type QueryState } from "./queries.ts";
 import { type Share, supplyShares } from "./sums.ts";
 
-const ICONS = {
+export const ICONS = {
   now: "M3 8h7.5A4.5 4.5 0 0 1 15 12.5V21M21 8h-2a4 4 0 0 0-4 4",
   history: "M4 20v-7M9.3 20V6M14.7 20v-9M20 20V4",
   neighbours: "M2.5 19v-8L7 7l4.5 4v8zM12.5 19v-8L17 7l4.5 4v8z",
   money: "M6 3.5h12v17l-3-2-3 2-3-2-3 2zM9.5 8.5h5M9.5 12.5h5",
   data: "M5.5 10.5h13V20h-13zM8.5 10.5v-3a3.5 3.5 0 0 1 7 0v3",
   health: "M2.5 12.5H7l2.5-7 5 13 2.5-6h4.5",
-  settings: "M3.5 7.5H13m4 0h3.5M3.5 16.5H7m4 0h9.5M15 5v5M9 14v5",
-  admin: "M3.5 9.5 12 4l8.5 5.5zM6.5 12.5v4M12 12.5v4M17.5 12.5v4M3.5 19.5h17",
   well: "M5 13l4.5 4.5 10-10.5",
   warn: "M12 5v9M12 18v.5",
   none: "M7 12h10",

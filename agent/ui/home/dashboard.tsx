@@ -1,17 +1,16 @@
-/** The dashboard's layout and routing. */
+/** The dashboard's tabs and routing. */
 
-import { render, type VNode } from "preact";
-import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { isolateName, number } from "../shared/format.ts";
-import { loadStyle } from "../shared/loadStyle.ts";
+import type { VNode } from "preact";
+import { Frame } from "../frame/frame.tsx";
+import { onDemand } from "../frame/onDemand.tsx";
+import { owner, right } from "../frame/session.ts";
 import { HelpLink } from "../shared/manualLinks.tsx";
 import { hash, routeParts, useHeadingFocus, useTitle } from "../shared/route.ts";
-import { Head, Icon, Link, Title } from "./components.tsx";
-import { homeName, isLost, type LastEvent, liveOf, useLastEvent } from "./live.ts";
-import { loadTexts, t } from "./messages.ts";
+import { Head, ICONS, Title } from "./components.tsx";
+import { type LastEvent, liveOf, useLastEvent } from "./live.ts";
+import { t } from "./messages.ts";
 import { TopNotice } from "./notices.tsx";
-import { onDemand } from "./onDemand.tsx";
-import { newRecoveryCode, owner, right } from "./owner.ts";
+import { newRecoveryCode } from "./owner.ts";
 import { RecoveryCode } from "./screens/recoveryCode.tsx";
 
 const TABS = ["now", "history", "neighbours", "money", "data", "health"] as const;
@@ -35,15 +34,7 @@ const WithNow = onDemand(() => import("./screens/now.tsx"));
 const WithSignIn = onDemand(() => import("./screens/signIn.tsx"));
 const WithHealth = onDemand(async () => (await import("./health/health.tsx")).loadHealth());
 
-/** Loads the dashboard's styles and texts, and starts rendering. */
-export async function openDashboard(first: OwnerState): Promise<void> {
-  await Promise.all([loadTexts(), loadStyle("/home.css")]);
-  owner.value = first;
-  document.body.replaceChildren();
-  render(<Dashboard />, document.body);
-}
-
-function Dashboard(): VNode {
+export function Dashboard(): VNode {
   const status = useLastEvent();
   const [name = "", ...route] = routeParts();
   const tab = PARTS_OF_TABS.get(name) ?? TABS.find((one) => one === name) ?? "now";
@@ -66,23 +57,19 @@ function Dashboard(): VNode {
   const fault = status && (
     <WithHealth fallback={() => null}>{({ FaultNotice }) => <FaultNotice status={status} />}</WithHealth>
   );
+  const tabs = TABS.map((one) => ({
+    href: `#/${one}`,
+    name: t.screens[one],
+    icon: ICONS[one],
+    isCurrent: one === tab,
+  }));
   return (
-    <div class="frame">
-      <Header status={status} />
-      <Tabs current={tab} />
-      <main key={name}>
-        <div role="status">
-          <TopNotice status={status} tab={tab} joining={joining} fault={fault} />
-        </div>
-        <Screen
-          key={hash.value}
-          name={name === "why" || name === "access" ? name : tab}
-          route={route}
-          status={status}
-        />
-      </main>
-      <Footer status={status} />
-    </div>
+    <Frame area="home" tabs={tabs}>
+      <div role="status" key={name}>
+        <TopNotice status={status} tab={tab} joining={joining} fault={fault} />
+      </div>
+      <Screen key={`screen ${hash.value}`} name={name === "why" ? name : tab} route={route} status={status} />
+    </Frame>
   );
 }
 
@@ -100,9 +87,7 @@ function SignInScreen({ status }: StatusProps): VNode {
   );
 }
 
-function Screen(
-  props: StatusProps & Readonly<{ name: Tab | "why" | "access"; route: readonly string[] }>,
-): VNode {
+function Screen(props: StatusProps & Readonly<{ name: Tab | "why"; route: readonly string[] }>): VNode {
   const { name, route, status } = props;
   const live = status && liveOf(status);
   const waiting = (text = status === null ? t.busy : t.notNow) => (
@@ -123,71 +108,13 @@ function Screen(
     );
   return (
     <Later fallback={waiting}>
-      {({ Access, MyData, History, Neighbours, MoneyScreen, LineDetails }) => {
-        if (name === "access" && right.value === "change") return <Access />;
-        if (name === "data" || name === "access") return <MyData status={status} />;
+      {({ MyData, History, Neighbours, MoneyScreen, LineDetails }) => {
+        if (name === "data") return <MyData status={status} />;
         const Chosen = { history: History, neighbours: Neighbours, money: MoneyScreen, why: LineDetails }[
           name
         ];
         return live === null ? waiting() : <Chosen live={live} route={route} />;
       }}
     </Later>
-  );
-}
-
-function Header({ status }: StatusProps): VNode {
-  const state = isLost.value ? "bad" : status?.health[0]?.state;
-  return (
-    <header class="top">
-      <p>
-        <b>{status?.home ? homeName(status.home.name) : t.title}</b>{" "}
-        <span>{isolateName(status?.street?.displayName ?? status?.street?.id ?? "")}</span>
-      </p>
-      {state !== undefined && (
-        <a class={state} href="#/health">
-          <Icon name={state === "well" ? state : "warn"} />
-          {t.states[state]}
-        </a>
-      )}
-      {right.value === "change" && (
-        <nav aria-label={t.manage.title}>
-          {(["settings", "admin"] as const).map((page) => (
-            <a href={`#/${page}`}>
-              <Icon name={page} />
-              {t.manage[page]}
-            </a>
-          ))}
-        </nav>
-      )}
-    </header>
-  );
-}
-
-function Tabs({ current }: { readonly current: Tab }): VNode {
-  return (
-    <nav class="tabs" aria-label={t.pages}>
-      {TABS.map((tab) => (
-        <a href={`#/${tab}`} aria-current={tab === current ? "page" : undefined}>
-          <Icon name={tab} />
-          {t.screens[tab]}
-        </a>
-      ))}
-    </nav>
-  );
-}
-
-function Footer({ status }: StatusProps): VNode {
-  const timeLapse = status?.street?.timeLapse ?? 1;
-  return (
-    <footer>
-      {right.value !== "change" && (
-        <p>
-          <Link kind="button link" to="#/sign-in" text={t.manage.signIn} />
-        </p>
-      )}
-      {timeLapse > 1 && `${t.timeLapse(number(timeLapse))} `}
-      {t.foot}
-      <HelpLink guide="dashboard" />
-    </footer>
   );
 }

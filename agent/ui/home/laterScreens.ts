@@ -1,7 +1,6 @@
 /** The screens that the dashboard loads on first use, so that the first screen appears sooner. */
 export { AdmissionNotice } from "./admissionNotice.tsx";
 export { loadLaterTexts } from "./laterTexts.ts";
-export { Access } from "./screens/access.tsx";
 export { Compare } from "./screens/compare.tsx";
 export { MyData } from "./screens/data.tsx";
 export { History } from "./screens/history.tsx";

@@ -1,14 +1,14 @@
 /** Subscribes to the gateway's event stream and tracks the age of the last event. */
 
-import { signal } from "@preact/signals";
-import { useLayoutEffect, useState } from "preact/hooks";
+import { computed, signal } from "@preact/signals";
+import { useState } from "preact/hooks";
 import type { HomeView, NowView } from "../../api/household/now.ts";
 import { shownName } from "../../core/membership/displayName.ts";
+import { refreshOwner } from "../frame/session.ts";
 import { HOUSEHOLD_API } from "../gateway.ts";
 import { currency, isolateName } from "../shared/format.ts";
 import { usePolling } from "../shared/polling.ts";
 import { type Street, startOf } from "./calendar.ts";
-import { refreshOwner, right } from "./owner.ts";
 
 /** Longer than the time for which the gateway waits for an unresponsive agent. */
 const LOST_AFTER_MS = 8_000;
@@ -29,15 +29,14 @@ export type LiveProps = { readonly live: Live };
 
 export const isLost = signal(false);
 const last = signal<{ readonly now: NowView; readonly atMs: number; readonly atWallMs: number } | null>(null);
+export const lastEvent = computed(() => last.value?.now);
 /** The release that served this page. */
 let version: string | undefined;
 
-/** Follows the events while the user may see them. The component renders every second, so that ages stay current. */
+/** Returns the last event. The component renders every second, so that ages stay current. */
 export function useLastEvent(): LastEvent | null {
   const [, setTickMs] = useState(0);
   usePolling(() => setTickMs(performance.now()), TICK_MS);
-  const mayView = right.value !== null;
-  useLayoutEffect(() => (mayView ? subscribe() : undefined), [mayView]);
   if (last.value === null) return null;
   const { now, atMs, atWallMs } = last.value;
   // Use both clocks: the monotonic one stops while a phone sleeps, and the wall clock can be set back.
@@ -69,7 +68,7 @@ export function liveOf(now: LastEvent): Live | null {
 }
 
 /** Keeps a stream open while the page is visible. The returned function closes it and drops the last event. */
-function subscribe(): () => void {
+export function followEvents(): () => void {
   let events: EventSource | undefined;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const close = () => {

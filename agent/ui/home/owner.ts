@@ -1,31 +1,15 @@
-/** Holds what this browser may do, and sends the owner's actions to the gateway. */
+/** Sends the owner's actions to the gateway. */
 
-import { computed, signal } from "@preact/signals";
+import { signal } from "@preact/signals";
 import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { type Answer, act, askOwnerState, Secret } from "../gateway.ts";
+import { owner, refreshOwner } from "../frame/session.ts";
+import { type Answer, act, Secret } from "../gateway.ts";
 import type { Fault } from "../shared/action.ts";
 import { t } from "./messages.ts";
 
-/** The browser's permissions and the owner's settings. `openDashboard` sets them before the first render. */
-export const owner = signal<OwnerState>({
-  isInStreet: true,
-  isInstaller: false,
-  hasPassword: true,
-  right: null,
-  wordKey: "",
-  choices: null,
-  keys: [],
-  visits: [],
-});
-export const right = computed(() => owner.value.right);
 /** It takes the place of every screen until the owner has kept it, whatever happens to the session meanwhile. */
 export const newRecoveryCode = signal<string | null>(null);
-
-export async function refreshOwner(): Promise<void> {
-  const answer = await askOwnerState();
-  if (answer.kind === "done") owner.value = answer.value;
-}
 
 /** Sends an action. A new API key is returned, but not kept in `owner`. */
 export async function actAsOwner(action: string, facts: object = {}): Promise<Answer<OwnerState>> {

@@ -7,12 +7,12 @@ import { useLayoutEffect } from "preact/hooks";
 import type { PeriodSums, StreetView, SumsView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { LruCache } from "../../base/lruCache.ts";
+import { right } from "../frame/session.ts";
 import { type Answer, askHousehold } from "../gateway.ts";
 import { createQuery, type Query } from "../shared/query.ts";
 import { beginOf, boundariesOf, intervalFrom, type Unit } from "./calendar.ts";
 import { isLost, type Live } from "./live.ts";
 import type { SettledInterval } from "./origin.ts";
-import { right } from "./owner.ts";
 import { mergeSums } from "./sums.ts";
 
 /** More than any screen needs. It limits memory use when a page stays open for days. */

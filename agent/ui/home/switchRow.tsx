@@ -1,7 +1,7 @@
 /** A setting of the owner, as a row with an explanation and a switch. */
 
 import type { VNode } from "preact";
-import { right } from "./owner.ts";
+import { right } from "../frame/session.ts";
 
 type Props = {
   readonly id: string;

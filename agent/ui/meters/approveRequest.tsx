@@ -3,12 +3,12 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { MeterReview } from "../../app/meters/approveMeters.ts";
+import { SigningForm } from "../adminKey/signingForm.tsx";
 import { base64Of } from "../base64.ts";
 import { act } from "../gateway.ts";
 import { t } from "../messages.ts";
 import { LinkButton, Success, Title } from "../pageParts.tsx";
 import { SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
-import { SigningForm } from "../prices/signingForm.tsx";
 import { faultOf, throwUnreachable } from "../refusals.ts";
 import { type Fault, useAction } from "../shared/action.ts";
 import { FileField } from "../shared/fields.tsx";

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import type { MetersView } from "../../web/meters/meterViews.ts";
 import { askHousehold } from "../gateway.ts";
-import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
+import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { routeParts } from "../shared/route.ts";
 import { AddMeter } from "./addMeter.tsx";
 import { ApproveRequest } from "./approveRequest.tsx";
@@ -14,14 +14,9 @@ import { ReplaceMeter } from "./replaceMeter.tsx";
 
 const POLL_MS = 2_000;
 
-export function MetersPage({ owner }: OwnerProps): VNode {
+export function MetersPage(): VNode {
   return (
-    <OwnerPage
-      owner={owner}
-      texts={texts}
-      pauseMs={POLL_MS}
-      read={() => askHousehold<MetersView>(METERS_API)}
-    >
+    <OwnerPage texts={texts} pauseMs={POLL_MS} read={() => askHousehold<MetersView>(METERS_API)}>
       {(page) => <Screen {...page} />}
     </OwnerPage>
   );

@@ -1,12 +1,12 @@
 /** The administrator's screen that invites a new gateway for a home whose gateway is lost and has no backup. */
 
-import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { GatewayReview } from "../../app/meters/replaceGateway.ts";
 import { labelOf } from "../../core/membership/label.ts";
 import type { SealedInvitation } from "../../web/pageState.ts";
 import { InvitationCode } from "../admin/inviteForm.tsx";
+import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
 import { admissionText, momentText } from "../admissionText.ts";
 import { type Answer, act, askHousehold } from "../gateway.ts";
 import { t } from "../messages.ts";
@@ -17,7 +17,6 @@ import type { Fault } from "../shared/action.ts";
 import { Checkbox, Field } from "../shared/fields.tsx";
 import { FaultText, Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { usePolling } from "../shared/polling.ts";
-import { type AdminKey, AdminKeyFields, adminKeyOf } from "../wizard/adminKeyFields.tsx";
 import { addressesOf, MAX_ADDRESS } from "../wizard/joinByInvitation.tsx";
 import type { ShownInvitation } from "../wizard/openInvitation.ts";
 import { METERS_API } from "./meterList.tsx";
@@ -81,15 +80,13 @@ function Invite({
   review,
   onCreated,
 }: Props & { onCreated(invitation: ShownInvitation | null): void }): VNode {
-  const adminKey = useSignal<AdminKey>({ file: null, passphrase: "" });
+  const adminKey = useAdminKey();
   const [isOff, setOff] = useState(false);
   const [isLocal, setLocal] = useState(false);
   const [address, setAddress] = useState("");
   const { name, member, isOnline, unsettledSince, needsVote } = review;
-  const create = async (): Promise<Fault | null> => {
+  const create = async (key: KeyFields): Promise<Fault | null> => {
     if (!isOff) return { text: own.offMissing };
-    const key = await adminKeyOf(adminKey.value);
-    if (key === null) return { text: t.change.keyMissing };
     const { phoneKey, openInvitation } = await import("../wizard/openInvitation.ts").catch(throwUnreachable);
     const body = { name, member, isLocal, phoneKey, addresses: addressesOf(address), ...key };
     const answer = await act<SealedInvitation>("meters/gateway", body);
@@ -97,7 +94,7 @@ function Invite({
     return explained(faultOf(answer));
   };
   return (
-    <Form onSubmit={create}>
+    <Form onSubmit={() => adminKey.sign(create)}>
       {isOnline && <Notice {...own.online} />}
       <section>
         <p>{own.keeps}</p>
@@ -117,7 +114,7 @@ function Invite({
           onChange={setAddress}
         />
       )}
-      <AdminKeyFields adminKey={adminKey} fileId="key-file" id="passphrase" />
+      {adminKey.fields}
       <FormFault />
       <Submit>{t.invite.make}</Submit>
     </Form>

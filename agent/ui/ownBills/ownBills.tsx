@@ -24,17 +24,18 @@ const t = translated({ en, de });
 const days = dateText({ dateStyle: "medium", timeZone: "UTC" });
 const instants = dateText({ dateStyle: "medium", timeStyle: "short" });
 
-/** Renders nothing unless the owner is signed in and the gateway has received a bill. */
-export function OwnBills(): VNode | null {
+/** Renders nothing unless the owner is signed in and has bills whose state matches `isUnpaid`. */
+export function OwnBills({ isUnpaid }: { readonly isUnpaid: boolean }): VNode | null {
   const { value: view, failure } = usePolledQuery(
     () => askHousehold<OwnBillsView | null>(BILLS_API),
     REFRESH_MS,
   );
   const [showsAll, setShowsAll] = useState(false);
   if (!view || (failure?.kind === "refused" && failure.refusal.code === "PAGE_NOT_SIGNED_IN")) return null;
+  if (view.bills.some(({ openCents }) => openCents > 0) !== isUnpaid) return null;
   const bills = view.bills.filter((bill, at) => showsAll || at < SHOWN_AT_FIRST || bill.openCents !== 0);
   return (
-    <>
+    <div class="columns bills">
       {view.transfer && <Transfer {...view} transfer={view.transfer} />}
       <section class="own-bills">
         <h2>{t.title}</h2>
@@ -47,7 +48,7 @@ export function OwnBills(): VNode | null {
           {view.isBehind && !view.isUnconfirmed && t.behind}
         </p>
       </section>
-    </>
+    </div>
   );
 }
 

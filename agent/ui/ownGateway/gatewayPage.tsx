@@ -6,7 +6,7 @@ import { displayNameOf, MAX_DISPLAY_NAME, shownName } from "../../core/membershi
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
 import { askGateway } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
+import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { BothTimes, Title } from "../pageParts.tsx";
 import { useAction } from "../shared/action.ts";
 import { Field, useFields } from "../shared/fields.tsx";
@@ -16,9 +16,9 @@ import { HandoverSheet } from "./handoverSheet.tsx";
 const MAX_CONTACT = 120;
 const POLL_MS = 5_000;
 
-export function GatewayPage({ owner }: OwnerProps): VNode {
+export function GatewayPage(): VNode {
   return (
-    <OwnerPage owner={owner} texts={t.own} read={askGateway} pauseMs={POLL_MS}>
+    <OwnerPage texts={t.own} read={askGateway} pauseMs={POLL_MS}>
       {(page) => <Gateway {...page} />}
     </OwnerPage>
   );

@@ -4,10 +4,10 @@ import type { VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import type { ChangePreview, PricesState } from "../../web/prices/priceViews.ts";
 import type { TypedTariff } from "../../web/requestSchemas.ts";
-import { AdminNav } from "../admin/adminNav.tsx";
+import { SigningForm } from "../adminKey/signingForm.tsx";
 import { act, askPrices } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
+import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { LinkButton, Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import { type Action, type Fault, useAction } from "../shared/action.ts";
@@ -26,7 +26,6 @@ import {
 } from "./priceFields.tsx";
 import { initialTexts, isCommunityForm, type PriceTexts, requestOf } from "./priceInput.ts";
 import { PriceWarnings, priceRows, SummaryList, startText, termRows } from "./priceSummary.tsx";
-import { SigningForm } from "./signingForm.tsx";
 
 /** A change that the gateway has planned, with the request that it was planned from. */
 type Review = ChangePreview & { readonly tariff: TypedTariff; readonly isSigned?: boolean };
@@ -37,16 +36,10 @@ const POLL_MS = 3_000;
 const LIST_LINK = { kind: "link", href: "#/changes", text: t.change.list } as const;
 
 /** The typed prices are kept here, so that they are still there after a new sign-in. */
-export function PricesPage({ owner }: OwnerProps): VNode {
+export function PricesPage(): VNode {
   const [typed, setTyped] = useState<PriceTexts>({});
   return (
-    <OwnerPage
-      owner={owner}
-      texts={t.change}
-      read={() => askPrices(BROWSER.timeZone)}
-      pauseMs={POLL_MS}
-      nav={<AdminNav current="prices" />}
-    >
+    <OwnerPage texts={t.change} read={() => askPrices(BROWSER.timeZone)} pauseMs={POLL_MS}>
       {(page) => <Prices {...page} typed={typed} onChange={setTyped} />}
     </OwnerPage>
   );

@@ -1,11 +1,12 @@
-/** The page at `#/settings`: a list of everything that a household can set, and the screens for its connections. */
+/** The page at `#/settings`: the list of a household's connections, and the screen for each. */
 
 import type { VNode } from "preact";
 import type { Connections } from "../../app/settings/connections.ts";
 import type { SettingsView } from "../../web/settings/settingsView.ts";
+import { owner } from "../frame/session.ts";
 import { askHousehold } from "../gateway.ts";
-import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
-import { LinkButton, Title } from "../pageParts.tsx";
+import { OwnerPage, type PageData } from "../ownerPage.tsx";
+import { Title } from "../pageParts.tsx";
 import { Notice } from "../shared/form.tsx";
 import { routeParts } from "../shared/route.ts";
 import { Details, type ScreenProps } from "./connectionForm.tsx";
@@ -26,20 +27,17 @@ const SCREENS = {
 };
 /** These send the household's figures to a server. */
 const FEED_SCREENS: readonly string[] = ["notifications", "home-assistant", "evcc"];
-/** The links of each group. Those of other pages begin with a slash. */
 const GROUPS = {
-  gateway: ["/meters", "/backup", "/updates", "/access", "/gateway"],
   connections: ["notifications", "home-assistant", "relay"],
   surplus: ["evcc", "heater", "devices"],
-  more: ["/admin", "report"],
+  more: ["report"],
 } as const;
 
-export function SettingsPage({ owner }: OwnerProps): VNode {
+export function SettingsPage(): VNode {
   const read = () => askHousehold<SettingsView>("/page/v1/settings");
-  const needsPassword = owner.hasPassword && FEED_SCREENS.includes(routeParts()[1] ?? "");
+  const needsPassword = owner.value.hasPassword && FEED_SCREENS.includes(routeParts()[1] ?? "");
   return (
     <OwnerPage
-      owner={owner}
       texts={needsPassword ? { title: t.title, signInLead: t.ownerOnly } : t}
       needsPassword={needsPassword}
       read={read}
@@ -64,9 +62,6 @@ function Settings(page: PageData<SettingsView>): VNode {
         <Notice {...t.unregistered} />
       )}
       {Screen && connections && <Screen page={page} connections={connections} />}
-      <p class="buttons">
-        <LinkButton kind="link" href="#/settings" text={t.all} />
-      </p>
     </>
   );
 }
@@ -94,11 +89,7 @@ function Index({ connections }: Pick<SettingsView, "connections">): VNode {
           <h2>{t.groups[group as keyof typeof GROUPS]}</h2>
           <div class="ways">
             {links.map((link) => (
-              <a
-                key={link}
-                class="button way"
-                href={link.startsWith("/") ? `#${link}` : `#/settings/${link}`}
-              >
+              <a key={link} class="button way" href={`#/settings/${link}`}>
                 <b>{t.links[link].title}</b>
                 <span>{stateOf(link) || t.links[link].text}</span>
               </a>

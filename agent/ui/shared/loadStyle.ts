@@ -1,6 +1,13 @@
-/** Adds a style sheet to the page, and resolves once it has loaded or failed to load. */
+const loaded = new Map<string, Promise<unknown>>();
+
+/** Adds a style sheet to the page once, and resolves when it has loaded or failed to load. */
 export function loadStyle(href: string): Promise<unknown> {
-  const stylesheet = Object.assign(document.createElement("link"), { rel: "stylesheet", href });
-  document.head.append(stylesheet);
-  return new Promise((done) => Object.assign(stylesheet, { onload: done, onerror: done }));
+  const loading =
+    loaded.get(href) ??
+    new Promise((done) => {
+      const attributes = { rel: "stylesheet", href, onload: done, onerror: done };
+      document.head.append(Object.assign(document.createElement("link"), attributes));
+    });
+  loaded.set(href, loading);
+  return loading;
 }

@@ -1,12 +1,15 @@
 /** Follows the URL fragment, which names the screen in every application. */
 
 import { type ReadonlySignal, signal } from "@preact/signals";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 
 const current = signal(location.hash);
 addEventListener("hashchange", () => {
   current.value = location.hash;
 });
+
+/** It outlasts a component, because the next screen may belong to another page. */
+let shownScreen: string | undefined;
 
 /** The URL fragment with its `#`, or an empty string. */
 export const hash: ReadonlySignal<string> = current;
@@ -24,10 +27,10 @@ export function replaceHash(next: string): void {
 
 /** Scrolls to the top and focuses the heading when `screen` changes, so that a screen reader announces it. */
 export function useHeadingFocus(screen: string): void {
-  const shown = useRef(screen);
   useLayoutEffect(() => {
-    if (shown.current === screen) return;
-    shown.current = screen;
+    const before = shownScreen ?? screen;
+    shownScreen = screen;
+    if (before === screen) return;
     document.querySelector("h1")?.focus();
     scrollTo(0, 0);
   }, [screen]);

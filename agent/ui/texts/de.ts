@@ -155,7 +155,6 @@ export const de: Texts = {
     admit: "Haushalt in diesem Netzwerk hinzufügen",
     admitText:
       "Sie benötigen die Datei mit dem Admin-Schlüssel und die Passphrase. Wenn in Ihrer Gemeinschaft die Haushalte entscheiden, stimmen sie anschließend über die Aufnahme ab.",
-    keyFile: "Datei mit dem Admin-Schlüssel",
     admitted: (name) => `${name} wurde hinzugefügt.`,
     sheetText:
       "Drucken Sie das Übergabeblatt oder speichern Sie es als PDF. Es nennt die Adresse der Übersicht, die Codes und was bei einer Störung zu tun ist.",
@@ -168,9 +167,7 @@ export const de: Texts = {
     noAgentText:
       "Wenn es länger dauert, führen Sie auf dem Gateway „sudo edso doctor“ aus, ohne den Dienst „edso start“.",
     admitName: "Haushalt",
-    admitMissing:
-      "Geben Sie den Einrichtungscode des Haushalts, die Datei mit dem Admin-Schlüssel und die Passphrase an.",
-    keyChosen: (file) => `Ausgewählt: ${file}`,
+    admitMissing: "Geben Sie den Einrichtungscode des Haushalts ein.",
   },
   roles: { consumption: "Verbrauch", generation: "Erzeugung", grid: "Netzzähler" },
   clock: deGateway.clock,

@@ -10,7 +10,7 @@ export const deInvitations = {
     address: "Öffentliche Adresse dieses Haushalts (optional)",
     addressHint:
       "Geben Sie den DynDNS-Namen des Routers an, falls vorhanden. IP-Adressen ändern sich oft über Nacht.",
-    missing: "Geben Sie den Namen, die Datei mit dem Admin-Schlüssel und die Passphrase an.",
+    missing: "Geben Sie den Namen des Haushalts ein.",
     make: "Einladung erstellen",
     made: (name: string) => `Einladung für ${name}`,
     madeText: (until: string) =>

@@ -163,7 +163,6 @@ export const dePrices: typeof enPrices = {
     toVotes: "Beschlüsse ansehen",
     refused: "Eine signierte Änderung wurde abgelehnt",
     list: "Liste der Änderungen",
-    leave: "← Zur Startseite",
     unavailable: "Die Preise können nicht geladen werden",
     signInLead:
       "Melden Sie sich zuerst an diesem Gateway an. Zum Ändern der Preise benötigen Sie außerdem die Datei mit dem Admin-Schlüssel.",
@@ -198,7 +197,6 @@ export const dePrices: typeof enPrices = {
       "Verwenden Sie die Schlüsseldatei, die bei der Gründung gesichert wurde. Das Gateway behält sie nicht.",
     siteKey:
       "Bei einem Gebäude liegt der Admin-Schlüssel auf dem Gateway. Der Befehl „edso admin seal“ erstellt daraus eine Schlüsseldatei.",
-    keyMissing: "Wählen Sie die Datei mit dem Admin-Schlüssel und geben Sie die Passphrase ein.",
     sign: "Signieren und senden",
     signed: "Die neuen Preise sind signiert",
     waiting:

@@ -151,7 +151,6 @@ export const en = {
     admit: "Add a home on this network",
     admitText:
       "You need the admin key file and its passphrase. If your street uses member voting, the homes then vote on the new home.",
-    keyFile: "Admin key file",
     admitted: (name: string) => `${name} has been added.`,
     sheetText:
       "Print the handover sheet, or save it as a PDF. It has the dashboard’s address, the codes and what to do in a fault.",
@@ -163,8 +162,7 @@ export const en = {
     noAgentText:
       "If it takes longer, run “sudo edso doctor” on the gateway. Without the service, run “edso start”.",
     admitName: "Home",
-    admitMissing: "Enter the home’s setup code, select the admin key file and enter its passphrase.",
-    keyChosen: (file: string) => `Selected: ${file}`,
+    admitMissing: "Enter the home’s setup code.",
   },
   roles: { consumption: "Consumption", generation: "Generation", grid: "Grid meter" },
   clock: enGateway.clock,

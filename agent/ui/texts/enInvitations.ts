@@ -10,7 +10,7 @@ export const enInvitations = {
     address: "Public address of this home (optional)",
     addressHint:
       "Enter the router’s dynamic DNS name if it has one, because IP addresses often change overnight.",
-    missing: "Enter the home’s name, select the admin key file and enter its passphrase.",
+    missing: "Enter the home’s name.",
     make: "Create invitation",
     made: (name: string) => `Invitation for ${name}`,
     madeText: (until: string) => `It can be used once and is valid until ${until}. Leave this gateway on.`,

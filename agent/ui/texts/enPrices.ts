@@ -155,7 +155,6 @@ export const enPrices = {
     toVotes: "See what the homes have decided",
     refused: "A signed change was refused",
     list: "List of changes",
-    leave: "← Back to the start page",
     unavailable: "The prices cannot be loaded",
     signInLead: "Sign in to this gateway first. To change prices, you also need the street’s admin key file.",
     password: "Dashboard password",
@@ -187,7 +186,6 @@ export const enPrices = {
     keyText: "Use the key file that was saved when the street was created. The gateway does not keep it.",
     siteKey:
       "A site has its admin key on the gateway. The command “edso admin seal” creates a key file from it.",
-    keyMissing: "Select the admin key file and enter its passphrase.",
     sign: "Sign and submit",
     signed: "The new prices are signed",
     waiting: "The street confirms them in a block before they start. You can close this page.",

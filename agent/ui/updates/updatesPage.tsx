@@ -5,8 +5,8 @@ import type { VNode } from "preact";
 import type { UpdatesView } from "../../app/update/requestedUpdates.ts";
 import type { UpdateOutcome, UpdateSetup } from "../../ports/updater.ts";
 import { type Answer, act, askHousehold, postFile } from "../gateway.ts";
-import { OwnerPage, type OwnerProps, type PageData } from "../ownerPage.tsx";
-import { LinkButton, Success, Title } from "../pageParts.tsx";
+import { OwnerPage, type PageData } from "../ownerPage.tsx";
+import { Success, Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import type { Fault } from "../shared/action.ts";
 import { Field, FileField, useFields } from "../shared/fields.tsx";
@@ -23,9 +23,9 @@ const POLL_MS = 2_000;
 const PIECE_BYTES = 524_288;
 const timeText = dateText({ dateStyle: "long", timeStyle: "short" });
 
-export function UpdatesPage({ owner }: OwnerProps): VNode {
+export function UpdatesPage(): VNode {
   return (
-    <OwnerPage owner={owner} texts={t} read={() => askHousehold<UpdatesView>(ROUTE)} pauseMs={POLL_MS}>
+    <OwnerPage texts={t} read={() => askHousehold<UpdatesView>(ROUTE)} pauseMs={POLL_MS}>
       {(page) => <Updates {...page} />}
     </OwnerPage>
   );
@@ -52,7 +52,6 @@ function Updates({ value: { version, setup, step, last } }: PageData<UpdatesView
           <Sources setup={setup} onSent={onSent} />
         </div>
       )}
-      <LinkButton kind="link" href="#/settings" text={t.settings} />
     </>
   );
 }

@@ -8,8 +8,9 @@ import { useState } from "preact/hooks";
 import { MIN_PASSPHRASE, passphraseWeakness } from "../../config/stored/passphraseWeakness.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { TermsRequest } from "../../web/requestSchemas.ts";
+import { secretsHolder } from "../adminKey/heldKey.ts";
+import { keyFileText } from "../adminKey/keyFile.ts";
 import { SEALED_KEY_URL, Secret } from "../gateway.ts";
-import { keyFileText } from "../keyFile.ts";
 import { t } from "../messages.ts";
 import { PriceWarnings, SummaryList, type SummaryRow, termRows } from "../prices/priceSummary.tsx";
 import { useAction } from "../shared/action.ts";
@@ -34,7 +35,9 @@ export function CreateStreet({ state, place, terms }: Props): VNode {
     if (weakness !== null) return { text: t.key.missing };
     if (first !== second) return { text: t.key.differ };
     const passphrase = new Secret(first);
-    return perform("street/begin", { passphrase, mayBeAlone: true, shown: { terms, homes } });
+    const hold = secretsHolder();
+    const body = { passphrase, mayBeAlone: true, shown: { terms, homes } };
+    return perform("street/begin", body, () => hold({ passphrase: first }));
   };
   const back = () => updateDraft({ arePricesChosen: false, isEverybodyIn: !terms.records?.inquiry });
   const type = isShown ? "text" : "password";
@@ -62,8 +65,11 @@ export function CreateStreet({ state, place, terms }: Props): VNode {
 /** Every device shows this screen until the installer has selected the saved file, which the gateway compares. */
 export function SaveKey(): VNode {
   const [file, setFile] = useState<File | null>(null);
-  const deleteKey = async () =>
-    perform("street/key/saved", { sealedKey: (file && (await keyFileText(file))) ?? "" });
+  const deleteKey = async () => {
+    const hold = secretsHolder();
+    const sealedKey = (file && (await keyFileText(file))) ?? "";
+    return perform("street/key/saved", { sealedKey }, () => hold({ sealedKey }));
+  };
   return (
     <Form onSubmit={deleteKey}>
       <Heading step={3} title={t.key.saveTitle} lead={t.key.saveText} />

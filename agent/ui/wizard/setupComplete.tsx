@@ -3,7 +3,6 @@
  * dashboard.
  */
 
-import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { shownName } from "../../core/membership/displayName.ts";
@@ -16,7 +15,6 @@ import { useAction } from "../shared/action.ts";
 import { useFields } from "../shared/fields.tsx";
 import { Notice } from "../shared/form.tsx";
 import { powerText } from "../shared/locale.ts";
-import type { AdminKey } from "./adminKeyFields.tsx";
 import { Admission } from "./admission.tsx";
 import { Invitation, Invite } from "./invite.tsx";
 import { JoiningHomes, OwnAdmission } from "./joining.tsx";
@@ -47,7 +45,6 @@ export function SetupComplete({ state, place }: Props): VNode {
 function Member({ state, place }: Props): VNode {
   const inviting = useAction();
   const admitting = useAction();
-  const adminKey = useSignal<AdminKey>({ file: null, passphrase: "" });
   const address = useFields({ outside: "" }).bind("outside");
   const [invitation, show] = useState<ShownInvitation | null>(null);
   if (invitation !== null) return <Invitation {...invitation} onClose={() => show(null)} />;
@@ -78,12 +75,12 @@ function Member({ state, place }: Props): VNode {
       {(agent?.isClockSet === false || needsClock) && <ClockNotice />}
       <Precautions street={place.microgridId} />
       {hasJoining && <JoiningHomes state={state} />}
-      <Invite adminKey={adminKey} action={inviting} address={address} isOpen={isAlone} onCreated={show} />
+      <Invite action={inviting} address={address} isOpen={isAlone} onCreated={show} />
       <Handover state={state} place={place} />
       {agent !== null && <Readings {...agent} />}
       {agent !== null && <Ledger {...agent} />}
       <Homes state={state} place={place} homes={homes} />
-      <Admission adminKey={adminKey} action={admitting} newcomers={newcomers} />
+      <Admission action={admitting} newcomers={newcomers} />
       {agent?.hasPrices !== false && <LinkRow href="#/prices" text={t.change.title} />}
       <MoreLinks />
     </>

@@ -8,6 +8,7 @@ import { t } from "../messages.ts";
 import { CODE_FIELD, Title } from "../pageParts.tsx";
 import { type Fault, useAction } from "../shared/action.ts";
 import { Button, Notice } from "../shared/form.tsx";
+import { HelpLink } from "../shared/manualLinks.tsx";
 import { usePolling } from "../shared/polling.ts";
 import { replaceHash } from "../shared/route.ts";
 import { SignInForm } from "../shared/signInForm.tsx";
@@ -31,10 +32,14 @@ export function SetupWizard(): VNode {
   useLayoutEffect(() => {
     document.title = t.title;
     void action.run(signInByLink);
+    // Another page may open or end the setup session.
+    return () => {
+      setupState.value = undefined;
+    };
   }, []);
   usePolling(refreshState, () => (setupState.value?.place.kind === "member" ? SETTLED_POLL_MS : POLL_MS));
   return (
-    <>
+    <main class="setup">
       {isUnreachable.value && <Notice title={t.lost} text={t.lostText} />}
       {state === null && (
         <SignInForm
@@ -56,7 +61,8 @@ export function SetupWizard(): VNode {
         />
       )}
       {state && <Step state={state} />}
-    </>
+      <HelpLink guide="create-a-street" />
+    </main>
   );
 }
 

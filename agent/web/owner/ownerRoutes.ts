@@ -1,7 +1,9 @@
 /** The routes for the first run, for signing in and out, and for the owner's settings. */
+
 import { type Context, Hono } from "hono";
 import type * as z from "zod";
 import { createKey, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
+import { hasAccounts } from "../../config/stored/accountsFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { accessView, endSessions } from "../access/accessView.ts";
 import { endSession, startSession } from "../access/cookies.ts";
@@ -126,7 +128,10 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
     isSite: keepsSiteAccounts(modules.dataDirectory),
     isInstaller: await isInstaller(context, parts),
     hasPassword: password !== null,
-    ...(isOwn && { hasRecoveryCode: recoveryHash !== null }),
+    ...(isOwn && {
+      hasRecoveryCode: recoveryHash !== null,
+      keepsAccounts: hasAccounts(modules.dataDirectory),
+    }),
     right: visitor?.right ?? null,
     wordKey: secrets.publicKey,
     choices: visitor && { isOpen, keepsProfile },

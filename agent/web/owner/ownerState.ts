@@ -13,6 +13,8 @@ export type OwnerState = {
   readonly hasPassword: boolean;
   /** Present only for the owner. */
   readonly hasRecoveryCode?: boolean;
+  /** True if this gateway has kept accounts. Present only for the owner. */
+  readonly keepsAccounts?: boolean;
   readonly right: Right | null;
   /** The public key for which passwords are encrypted. */
   readonly wordKey: string;

@@ -17,7 +17,7 @@ const LOADED = /(?:href=|src=|from ?|import ?|import\((?="\.\/dashboard))"\.?(\/
 const signedIn = { authorization: `Bearer ${key}` };
 
 createServer((_, response) => response.end()).listen(notifyPort, "127.0.0.1");
-const files = new Set(["/", "/home.css"]);
+const files = new Set(["/"]);
 for (const path of files) for (const [, next] of (await text(path)).matchAll(LOADED)) files.add(next);
 if (![...files].some((path) => path.includes("dashboard"))) throw new Error("the dashboard was not found");
 await text("/page/v1/owner");

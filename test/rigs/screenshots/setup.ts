@@ -61,11 +61,11 @@ async function follow(
   await does(tab, "Handover sheet", ["Installer’s contact details", "0123 456789"], "Save");
   await tab.sees("Your changes are saved.");
   await shots.take(tab, "page-handover", WHOLE_PAGE);
-  await tab.press("Back to the start page");
+  await tab.press("Setup");
   await openDashboard(tab);
   await changePrice(tab, shots, keyFile);
   await settlesAt(buyer, "180000");
-  await tab.press("Back to the start page");
+  await tab.press("Setup");
   await tab.sees("€0.18");
   await showsMoney(tab);
   await shots.take(tab, "page-dashboard");

@@ -16,6 +16,7 @@ import { EdsoProcess, TRUSTED_CLOCK } from "../processes/edsoProcess.ts";
 import { type SteppedStreet, withSteppedStreet } from "../processes/steppedStreet.ts";
 import { Browser, PASSWORD } from "../web/accessWorld.ts";
 import type { Chromium, Tab } from "./chromium.ts";
+import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
 
 const PASSPHRASE = "copper lantern meadow river";
@@ -87,15 +88,11 @@ export async function startPage(data: string, pages: EdsoProcess[]): Promise<num
   return port;
 }
 
-function enterKey({ street, t }: Tour, tab: Tab): Promise<void> {
-  return tab.does([t.settled.keyFile, { file: street.path("key.edso") }], [t.key.first, PASSPHRASE]);
-}
-
 /** Fills in the rest of the form, and returns the invitation. */
 async function invite(tour: Tour, tab: Tab): Promise<string> {
   const { street, t, shows } = tour;
   const port = /^listen: .*tcp\/(\d+)/m.exec(await readFile(street.path(ADMIN, "edso.yaml"), "utf8"))?.[1];
-  await enterKey(tour, tab);
+  await giveAdminKey(tab, { file: street.path("key.edso"), passphrase: PASSPHRASE });
   await tab.fill(t.invite.address, `127.0.0.1:${port}`);
   await shows(tab, "HTTPS", "invite");
   assert.is(
@@ -127,7 +124,6 @@ async function setNightPrice(tour: Tour, tab: Tab): Promise<void> {
   await tab.does(t.prices.windows.add, t.prices.days[6]!, t.change.review);
   await tab.sees(t.prices.faults["not-a-number"]!);
   await tab.does([price, "0,24"], t.change.review);
-  await enterKey(tour, tab);
   await shows(tab, `${t.prices.days[0]}–${t.prices.days[5]} · 22:00–24:00`, "prices-review");
   await tab.press(t.change.sign);
   await street.applyChangesDuring(tab.press(t.change.again));
@@ -155,14 +151,12 @@ async function moveOut(tour: Tour, tab: Tab): Promise<void> {
   await tab.fill("(kWh)", `${(gaps[0].meters[0].lastWh[0] + 100) / 1_000}`.replace(".", ","));
   await shows(tab, texts.gaps.read, "gap");
   await tab.press(texts.gaps.review);
-  await enterKey(tour, tab);
   await shows(tab, texts.gaps.final, "gap-review");
   await tab.press(t.change.sign);
   await street.applyChangesDuring(tab.sees(texts.gaps.again));
   await tab.press(t.back, ".buttons a");
   await street.applyChangesDuring(tab.sees(texts.move.gaps.closed));
   await tab.press(texts.move.review);
-  await enterKey(tour, tab);
   await shows(tab, texts.move.reviewTitle, "move-review");
   await tab.press(t.change.sign);
   await street.stepDuring(tab.sees(texts.move.bill));

@@ -115,7 +115,7 @@ export async function householdTour(street: DemoWithPage, { intervals, step, at 
     await tab.sees("the signature is no longer valid");
     await shows("data", "With your password", "My data");
     await shows("access", "This device", "Password and devices");
-    await tab.press("My data");
+    await tab.does("My home", "My data");
     await tab.press("Let my devices ask for spare power");
     await shows("devices", "None of your devices is asking", "Now");
     await shows("health", "4 of 4 gateways", "Health");
@@ -177,7 +177,7 @@ async function enterCode(tab: Tab, label: string, code: string): Promise<void> {
 }
 
 async function lockOut(tab: Tab): Promise<void> {
-  for (const text of ["My data", "Sign out"]) await tab.press(text);
+  await tab.press("Sign out");
   const tries = ["4 attempts", "3 attempts", "2 attempts", "1 attempt", "Too many"].map(
     (text) => ["wrong", text] as const,
   );

@@ -16,6 +16,7 @@ import {
   withRewiredStreet,
 } from "../processes/rewiredStreet.ts";
 import type { Chromium, Tab } from "./chromium.ts";
+import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
 
 const TEXTS = { en: { t: en, m: enMeters }, de: { t: de, m: deMeters } };
@@ -119,7 +120,8 @@ async function changeMeters(
   await admin.selectFile(m.approve.file, request);
   await admin.sees(m.approve.was(m.roles.consumption));
   await inspect(admin, "meters-approve");
-  await admin.does([t.settled.keyFile, { file: keyFile }], [t.key.first, PASSPHRASE], t.change.sign);
+  await giveAdminKey(admin, { file: keyFile, passphrase: PASSPHRASE });
+  await admin.press(t.change.sign);
   await commands.applyChangesDuring(admin.sees(m.approve.signed));
   await commands.stepDuring(
     phone.waitsFor(`document.querySelectorAll(".power").length === 2 && !document.querySelector(".notice")`),
@@ -149,12 +151,8 @@ async function replaceGateway(
   await admin.sees(m.gateway.online.title);
   await commands.end("cleo", "SIGKILL");
   await commands.stepDuring(admin.sees(m.gateway.gap("").split("  ")[1]!));
-  await admin.does(
-    [t.settled.keyFile, { file: keyFile }],
-    [t.key.first, PASSPHRASE],
-    m.gateway.local,
-    t.invite.make,
-  );
+  await giveAdminKey(admin, { file: keyFile, passphrase: PASSPHRASE });
+  await admin.does(m.gateway.local, t.invite.make);
   await admin.sees(m.gateway.offMissing);
   await admin.press(m.gateway.off, "label");
   await inspect(admin, "meters-gateway");

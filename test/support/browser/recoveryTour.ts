@@ -23,6 +23,7 @@ import { Browser, PASSWORD } from "../web/accessWorld.ts";
 import { OWN_CODE } from "../web/pageWorld.ts";
 import { withGatewayPage } from "../web/recoveryWorld.ts";
 import type { Chromium, Tab } from "./chromium.ts";
+import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
 
 const HOME = "oak-1";
@@ -110,7 +111,7 @@ async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
   await tab.press(t.keys.create);
   const spareKey = await download(t.keys.download);
   const [code = "", sparePassphrase = ""] = await shownCodes();
-  await tab.does([w.settled.keyFile, { file: adminKey }]);
+  await tab.page.setInputFiles("#naming-passphrase-file", adminKey);
   await tab.page.fill("#naming-passphrase", ADMIN_PASSPHRASE);
   await tab.does([t.keys.saved, { file: adminKey }], t.keys.name);
   await tab.sees(t.keys.savedMissing);
@@ -182,16 +183,13 @@ async function restore(visit: Visit, file: string, { code }: Kept, port: string)
 }
 
 /** The accounts are lost as well, and then the admin key. */
-async function takeOver({ tab, t, w, advice, street, take, go }: Visit, kept: Kept): Promise<void> {
+async function takeOver({ tab, t, advice, street, take, go }: Visit, kept: Kept): Promise<void> {
   await street.run(`street recipient 0001 --name Later --data ~/${HOME}`);
   await rm(street.path(HOME, "accounts"), { recursive: true });
   await go("#/backup");
   await tab.press(advice.fetch);
-  await tab.does(
-    [w.settled.keyFile, { file: kept.adminKey }],
-    [w.key.first, ADMIN_PASSPHRASE],
-    t.accounts.review,
-  );
+  await giveAdminKey(tab, { file: kept.adminKey, passphrase: ADMIN_PASSPHRASE });
+  await tab.press(t.accounts.review);
   await tab.sees(t.accounts.has(true, 0, 0));
   await take("accounts");
   await tab.press(t.accounts.takeOver);

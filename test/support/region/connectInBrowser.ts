@@ -5,12 +5,10 @@ import { en } from "../../../agent/ui/admin/texts/en.ts";
 import { de as deSetup } from "../../../agent/ui/texts/de.ts";
 import { en as enSetup } from "../../../agent/ui/texts/en.ts";
 import type { Tab } from "../browser/chromium.ts";
+import { type GivenKey, giveAdminKey } from "../browser/giveAdminKey.ts";
 
 /** A street signs with its key file, and a site that stores its admin key with the owner's password. */
-export type AdminProof =
-  | { readonly file: string; readonly passphrase: string }
-  | { readonly password: string };
-export type Connection = { readonly url: string; readonly caFile: string; readonly key: AdminProof };
+export type Connection = { readonly url: string; readonly caFile: string; readonly key: GivenKey };
 
 /** Returns the texts in the tab's language. */
 export async function regionTexts(tab: Tab) {
@@ -39,9 +37,8 @@ export async function connectInBrowser(
 }
 
 /** Signs the review that the tab shows. */
-export async function signInBrowser(tab: Tab, key: AdminProof): Promise<void> {
+export async function signInBrowser(tab: Tab, key: GivenKey): Promise<void> {
   const { t } = await regionTexts(tab);
-  if ("password" in key) await tab.fill(t.change.password, key.password);
-  else await tab.does([t.settled.keyFile, { file: key.file }], [t.key.first, key.passphrase]);
+  await giveAdminKey(tab, key);
   await tab.press(t.change.sign);
 }

@@ -79,11 +79,12 @@ async function takeBack(tour: Tour, data: string): Promise<void> {
   const step = async (kind: keyof typeof region.steps) => {
     await tab.press(region.steps[kind].title);
     await shows(region.steps[kind].text, kind);
-    await signInBrowser(tab, KEY);
+    await tab.press(t.change.sign);
   };
   await step("disconnect");
   await tab.sees(region.states.none);
   await tab.press(region.review);
+  await tab.press("", "form .quiet button");
   await signInBrowser(tab, { password: "not the password" });
   await tab.sees(t.change.wrongPassword(4).slice(0, 16));
   await signInBrowser(tab, KEY);

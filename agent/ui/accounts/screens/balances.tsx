@@ -15,7 +15,6 @@ import {
   type ScreenProps,
 } from "../components.tsx";
 import { dayText, lastDayText, money, monthText, t } from "../messages.ts";
-import { rights } from "../session.ts";
 import { Audit } from "./audit.tsx";
 import { wholeMonths } from "./billPeriods.ts";
 import { Items } from "./items.tsx";
@@ -46,9 +45,9 @@ function AllBalances({ accounts: state }: AccountsProps): VNode {
   return (
     <>
       <Head title={t.tabs.balances}>
-        {!rights.value?.isCommunity && (
-          <a class="button" href={kind === "site" ? "/site" : "#/now"}>
-            {kind === "site" ? t.balances.energy : t.balances.dashboard}
+        {kind === "site" && (
+          <a class="button" href="/site">
+            {t.balances.energy}
           </a>
         )}
       </Head>
@@ -68,11 +67,6 @@ function AllBalances({ accounts: state }: AccountsProps): VNode {
         <p class="quiet">{kind === "community" ? t.community.balances : t.balances.explanation}</p>
       )}
       {accounts.some(({ bill }) => bill !== null) && <Audit />}
-      {kind !== "community" && (
-        <a class="aside" href="#/changes">
-          {t.changes}
-        </a>
-      )}
     </>
   );
 }

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useContext } from "preact/hooks";
 import type { JobView } from "../../../web/accounts/accountsViews.ts";
+import { owner } from "../../frame/session.ts";
 import { act, Secret } from "../../gateway.ts";
 import { Field, Select } from "../../shared/fields.tsx";
 import { Button } from "../../shared/form.tsx";
@@ -11,7 +12,7 @@ import { type AccountsProps, Head, Link } from "../components.tsx";
 import { ChangeForm, useChangeFields } from "../forms.tsx";
 import { followJob, resultOf } from "../jobs.ts";
 import { t } from "../messages.ts";
-import { refresh, rights } from "../session.ts";
+import { refresh } from "../session.ts";
 
 const SUBMISSION_PORT = 587;
 
@@ -24,7 +25,7 @@ export function MailServer({ accounts: { mailServer: stored } }: AccountsProps):
   const entry = (id: keyof typeof saved) => ({ ...bind(id), label: texts.labels[id], maxlength: 254 });
   const isSaved = Object.entries(saved).every(([id, value]) => values[id as keyof typeof saved] === value);
   // A community's server runs on this computer, and has neither a password nor a key for secrets.
-  const isLocal = rights.value?.isCommunity === true;
+  const isLocal = owner.value.isCommunity === true;
   const save = () =>
     actions.run(async () => {
       const { mailPassword, password, ...server } = values;

@@ -49,7 +49,7 @@ export function Meters({ accounts }: ScreenProps): VNode {
 }
 
 /** Returns the gateway's faults that need attention. */
-export function currentFaults(): readonly FaultView[] {
+function currentFaults(): readonly FaultView[] {
   return gatewayStatus.value?.health?.faults.filter(({ severity }) => severity !== "info") ?? [];
 }
 

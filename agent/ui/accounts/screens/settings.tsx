@@ -6,7 +6,6 @@ import { Field, type FieldProps, Select, TextArea } from "../../shared/fields.ts
 import { Head, Link, type ScreenProps } from "../components.tsx";
 import { DetailsForm, useChangeFields } from "../forms.tsx";
 import { dayText, t } from "../messages.ts";
-import { rights } from "../session.ts";
 import { MailServer } from "./mailServer.tsx";
 
 type Entry = { entry(id: keyof BillingDetails): FieldProps };
@@ -29,16 +28,6 @@ function BillSettings({ accounts }: Pick<ScreenProps, "accounts">): VNode {
     <>
       <Head title={t.tabs.settings}>
         <Link to="settings/mail" text={t.mail.server.title} class="button" />
-        {!rights.value?.isCommunity && (
-          <>
-            <a class="button" href="#/prices">
-              {t.settings.prices}
-            </a>
-            <a class="button" href="#/data">
-              {t.settings.access}
-            </a>
-          </>
-        )}
       </Head>
       <DetailsForm asked={{ kind: "details", details: values }} onDone={reset}>
         <section>

@@ -2,19 +2,20 @@
 
 import type { VNode } from "preact";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
+import { owner } from "../../frame/session.ts";
 import type { Fault } from "../../shared/action.ts";
 import { useTitle } from "../../shared/route.ts";
 import { SignInForm } from "../../shared/signInForm.tsx";
 import { inTurn, LOST, refusalOf } from "../jobs.ts";
 import { t } from "../messages.ts";
 import { refusalText } from "../refusalNotice.tsx";
-import { rights, signIn, signInByCode } from "../session.ts";
+import { signIn, signInByCode } from "../session.ts";
 
 export function SignIn({ kind }: Pick<AccountsState, "kind">): VNode {
   const Heading = kind === "site" ? "h2" : "h1";
   useTitle(t.signIn.title[kind]);
   return (
-    <main class="sign-in">
+    <main class="sign-in accounts">
       {kind === "site" && <ForTenants />}
       <Heading>{t.signIn.title[kind]}</Heading>
       {kind === "community" ? (
@@ -26,7 +27,7 @@ export function SignIn({ kind }: Pick<AccountsState, "kind">): VNode {
           submitText={t.signIn.enter}
           onSignIn={enterCode}
         />
-      ) : rights.value?.hasPassword ? (
+      ) : owner.value.hasPassword ? (
         <SignInForm id="password" label={t.signIn.password} submitText={t.signIn.enter} onSignIn={enter}>
           <p class="ways-out">
             <a href="#/start">{t.signIn.forgotten}</a>
@@ -52,7 +53,7 @@ function ForTenants(): VNode {
           {t.signIn.tenant}
         </a>
       </p>
-      {rights.value?.right === "look" && (
+      {owner.value.right === "look" && (
         <p>
           <a class="aside" href="/site#/totals">
             {t.signIn.totals}

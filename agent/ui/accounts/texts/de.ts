@@ -14,13 +14,12 @@ export const de: Texts = {
   ...deSettings,
   community: deCommunity,
   mail: deMail,
-  pages: "Seiten",
   tabs: {
     operator: "Netzbetreiber",
     balances: "Salden",
     bills: "Rechnungen",
     payments: "Zahlungen",
-    meters: "Zähler",
+    meters: "Messwerte",
     settings: "Angaben",
   },
   roles: { site: "Verwaltung", street: "Kasse", community: "Kasse" },
@@ -59,15 +58,11 @@ export const de: Texts = {
     enter: "Anmelden",
     first: "Passwort festlegen",
     forgotten: "Passwort vergessen?",
-    signOut: "Abmelden",
   },
   sign: {
     password: "Ihr Passwort",
-    keyFile: "Admin-Schlüsseldatei",
-    passphrase: "Passphrase",
     bankDetails: "Diese Angaben bestimmen, wohin Geld geht. Bestätigen Sie sie mit Ihrem Passwort.",
     confirm: "Bestätigen und speichern",
-    kept: "Dieser Tab merkt sich Ihre Eingabe 15 Minuten lang, damit Sie weitere Änderungen signieren können.",
   },
   next: {
     details: (needsIssuer, needsCurrency) =>
@@ -102,7 +97,7 @@ export const de: Texts = {
       "„Offen“ ist der Rest der letzten Rechnung. „Saldo heute“ enthält auch den Strom und die Abschläge seitdem. Ein negativer Betrag ist ein Guthaben.",
   },
   people: {
-    title: { site: "Mieter", street: "Haushalte", community: "Mitglieder" },
+    title: { site: "Mieter", street: "Adressen", community: "Mitglieder" },
     move: "Umzug erfassen",
     list: "Liste importieren",
     joining: "Ein Haushalt erscheint hier, sobald sein Gateway der Straße beitritt.",
@@ -276,7 +271,6 @@ export const de: Texts = {
   meters: {
     unknown: "Das Gateway hat den Zustand seiner Zähler nicht gemeldet.",
     well: "Das Gateway meldet keine Störung.",
-    faults: (faults) => count(faults, "Störung", "Störungen"),
     since: (time) => `Seit ${time}`,
     columns: {
       meter: "Zähler",

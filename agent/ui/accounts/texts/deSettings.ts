@@ -2,7 +2,6 @@
 import type { enSettings } from "./enSettings.ts";
 
 export const deSettings: typeof enSettings = {
-  administration: "Verwaltung",
   payee: {
     text: (name, iban) => `Zahlungen gehen an ${name}, ${iban}.`,
     changed: (name, iban) => `Das hat sich geändert. Zuletzt gingen sie an ${name}, ${iban}.`,

@@ -15,14 +15,13 @@ export const en = {
   ...enSettings,
   community: enCommunity,
   mail: enMail,
-  pages: "Pages",
   tabs: {
     operator: "Operator",
     balances: "Balances",
     bills: "Bills",
     payments: "Payments",
-    meters: "Meters",
-    settings: "Settings",
+    meters: "Readings",
+    settings: "Details",
   },
   roles: { site: "Management", street: "Treasury", community: "Treasury" },
   houseAccount: "House account",
@@ -56,15 +55,11 @@ export const en = {
     enter: "Sign in",
     first: "Set a password",
     forgotten: "Forgot your password?",
-    signOut: "Sign out",
   },
   sign: {
     password: "Your password",
-    keyFile: "Admin key file",
-    passphrase: "Passphrase",
     bankDetails: "These details decide where money goes. Confirm them with your password.",
     confirm: "Confirm and save",
-    kept: "This tab remembers your entry for 15 minutes, so that you can sign further changes.",
   },
   next: {
     details: (needsIssuer: boolean, needsCurrency: boolean) =>
@@ -99,7 +94,7 @@ export const en = {
       "“Open” is the rest of the latest bill. “Owed today” also includes the energy and the advances since then. A negative amount is a credit.",
   },
   people: {
-    title: { site: "Tenants", street: "Households", community: "Members" },
+    title: { site: "Tenants", street: "Addresses", community: "Members" },
     move: "Record a move",
     list: "Import a list",
     joining: "A household appears here when its gateway joins the street.",
@@ -244,7 +239,6 @@ export const en = {
   meters: {
     unknown: "The gateway has not reported the state of its meters.",
     well: "The gateway reports no fault.",
-    faults: (faults: number) => count(faults, "fault"),
     since: (time: string) => `Since ${time}`,
     columns: { meter: "Meter", gateway: "Gateway", state: "State", power: "Power", reading: "Reading" },
     states: { measured: "Responding", missing: "Not responding", "never-read": "Not read yet" },

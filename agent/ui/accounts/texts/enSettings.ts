@@ -1,7 +1,6 @@
 /** The English texts of the Settings screen. */
 
 export const enSettings = {
-  administration: "Administration",
   payee: {
     text: (name: string, iban: string) => `Payments go to ${name}, ${iban}.`,
     changed: (name: string, iban: string) => `This has changed. Last time, they went to ${name}, ${iban}.`,

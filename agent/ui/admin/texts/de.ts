@@ -8,6 +8,9 @@ export const de: typeof en = {
   unavailable: "Die Haushalte können nicht geladen werden",
   homes: {
     title: "Haushalte",
+    balances: { settled: "ausgeglichen", open: "offen", overdue: "offen, in Verzug", credit: "auszuzahlen" },
+    items: "Rechnungen und Zahlungen",
+    accounts: "Kasse der Gemeinschaft",
     self: "dieses Gateway",
     standstill: "Dieses Gateway erhält keine Blöcke",
     standstillText: "Die folgenden Angaben können veraltet sein. Die Ursache steht in der Übersicht unter „Status“.",

@@ -10,6 +10,9 @@ export const en = {
   unavailable: "The homes cannot be loaded",
   homes: {
     title: "Homes",
+    balances: { settled: "settled", open: "open", overdue: "open, past due", credit: "to pay out" },
+    items: "Bills and payments",
+    accounts: "The street’s accounts",
     self: "this gateway",
     standstill: "This gateway receives no blocks",
     standstillText: "The states below may be out of date. Health on the dashboard names the cause.",

@@ -119,7 +119,6 @@ export const de: typeof en = {
     sign: "Bestätigen Sie den Ersatzschlüssel mit dem Admin-Schlüssel.",
     name: "Ersatzschlüssel bestätigen",
     confirmed: "Der Ersatzschlüssel ist bestätigt. Er ist nach dem nächsten Block bereit.",
-    keyMissing: "Wählen Sie die Schlüsseldatei aus und geben Sie ihre Passphrase ein.",
     lost: "Der Admin-Schlüssel ist verloren oder gestohlen",
     lostText:
       "Der Ersatzschlüssel wird zum Admin-Schlüssel. Der bisherige Schlüssel und seine offenen Einladungen werden ungültig. Das lässt sich nicht rückgängig machen.",

@@ -115,7 +115,6 @@ export const en = {
     sign: "Confirm the spare key with the admin key.",
     name: "Confirm the spare key",
     confirmed: "The spare key is confirmed. It is ready after the next block.",
-    keyMissing: "Select the key file and enter its passphrase.",
     lost: "The admin key is lost or stolen",
     lostText:
       "The spare key becomes the admin key. The former key stops working, and its open invitations become void. You cannot undo this.",

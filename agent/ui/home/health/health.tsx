@@ -5,6 +5,8 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import type { FindingView } from "../../../api/household/now.ts";
+import { onDemand } from "../../frame/onDemand.tsx";
+import { right } from "../../frame/session.ts";
 import { number } from "../../shared/format.ts";
 import { ManualLink, withManualLinks } from "../../shared/manualLinks.tsx";
 import { translated } from "../../shared/translated.ts";
@@ -12,8 +14,6 @@ import { Head, Icon, Link, settledText } from "../components.tsx";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
 import { age, t } from "../messages.ts";
 import { NoticeBox } from "../notices.tsx";
-import { onDemand } from "../onDemand.tsx";
-import { right } from "../owner.ts";
 import { noPricesText } from "../screens/prices.tsx";
 import type { HealthTexts } from "../texts/enHealth.ts";
 import { type Page, type Problem, problemsOf } from "./problems.ts";

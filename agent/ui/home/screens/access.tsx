@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { AccessView } from "../../../web/access/accessView.ts";
+import { owner, refreshOwner } from "../../frame/session.ts";
 import { askHousehold } from "../../gateway.ts";
 import { useAction } from "../../shared/action.ts";
 import { Field, useFields } from "../../shared/fields.tsx";
@@ -11,7 +12,7 @@ import { dateText, isolateName } from "../../shared/format.ts";
 import { Section, Title } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { t } from "../messages.ts";
-import { actAsOwner, faultOf, owner, refreshOwner, sendWithRecoveryCode } from "../owner.ts";
+import { actAsOwner, faultOf, sendWithRecoveryCode } from "../owner.ts";
 import { Https } from "./https.tsx";
 import { NEW_PASSWORD } from "./signIn.tsx";
 

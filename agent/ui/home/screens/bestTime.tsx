@@ -6,11 +6,11 @@ import type { ForecastView } from "../../../api/household/forecast.ts";
 import type { DayPricesView } from "../../../api/household/now.ts";
 import { outlookOf } from "../../bestTime/outlook.ts";
 import { BestTimeSection } from "../../bestTime/strip.tsx";
+import { onDemand } from "../../frame/onDemand.tsx";
 import { price } from "../../shared/format.ts";
 import { Section, waitingText } from "../components.tsx";
 import { isLost, type LiveProps } from "../live.ts";
 import { t } from "../messages.ts";
-import { onDemand } from "../onDemand.tsx";
 import { useLedger } from "../queries.ts";
 import { situationOf } from "../situation.ts";
 

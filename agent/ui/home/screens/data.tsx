@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
+import { owner, refreshOwner, right } from "../../frame/session.ts";
 import { type Action, useAction } from "../../shared/action.ts";
 import { Field, useFields } from "../../shared/fields.tsx";
 import { Button, Form, FormFault, Submit } from "../../shared/form.tsx";
@@ -10,7 +11,7 @@ import { Head, Item, Link, Section, type ValueRow, Values } from "../components.
 import { laterTexts } from "../laterTexts.ts";
 import type { LastEvent } from "../live.ts";
 import { age, t } from "../messages.ts";
-import { actAsOwner, faultOf, owner, refreshOwner, right } from "../owner.ts";
+import { actAsOwner, faultOf } from "../owner.ts";
 import { SwitchRow } from "../switchRow.tsx";
 import { Records } from "./records.tsx";
 import { SurplusSwitches } from "./surplusConsent.tsx";
@@ -71,7 +72,6 @@ function Choices({ action }: ActionProps): VNode {
       {right.value === "change" ? (
         <p class="buttons">
           <Link to="#/access" text={laterTexts.access.title} />
-          <Button onClick={() => send("sign-out")}>{texts.signOut}</Button>
         </p>
       ) : (
         <Link kind="button main" to="#/sign-in" text={hasPassword ? texts.signIn : t.door.choose} />

@@ -4,6 +4,8 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { LinesView, LineView, PeriodSums } from "../../../api/household/accounts.ts";
 import type { IntervalRange } from "../../../api/household/endpoints.ts";
+import { onDemand } from "../../frame/onDemand.tsx";
+import { right } from "../../frame/session.ts";
 import { useAction } from "../../shared/action.ts";
 import { Button, type Children, FaultText } from "../../shared/form.tsx";
 import { amount, dateText, energy, isolateName, minorUnit, signedAmount } from "../../shared/format.ts";
@@ -24,8 +26,6 @@ import { downloadCsv } from "../downloadCsv.ts";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type LiveProps } from "../live.ts";
 import { shortDay, t } from "../messages.ts";
-import { onDemand } from "../onDemand.tsx";
-import { right } from "../owner.ts";
 import { type Period, periodIn, Stepper } from "../periods.tsx";
 import { type Bucket, rangeOf, useBuckets, useLedger } from "../queries.ts";
 import {
@@ -72,10 +72,12 @@ export function MoneyScreen({ live, route }: ScreenProps): VNode {
   return (
     <>
       <Head screen="money" periods={UNITS} chosen={period.unit} />
+      <Bills isUnpaid />
       <Stepper live={live} screen="money" {...period} />
       <WhenLoaded live={live} query={query}>
         {(buckets, settled) => <Statement live={live} {...period} buckets={buckets} settled={settled} />}
       </WhenLoaded>
+      <Bills isUnpaid={false} />
     </>
   );
 }
@@ -107,7 +109,6 @@ function Statement(props: PeriodProps): VNode {
         <div class="columns">
           <div class="stack">
             <Balance live={live} />
-            <Bills />
             {isEmpty && <AmountDue live={live} />}
           </div>
         </div>
@@ -124,7 +125,6 @@ function Statement(props: PeriodProps): VNode {
           {unit !== "year" && <CsvButton live={live} {...range} />}
         </Breakdown>
         <Balance live={live} />
-        <Bills />
         <AmountDue live={live} />
       </div>
       <div class="stack">{unit === "day" ? <Lines live={live} {...range} /> : <Subtotals {...props} />}</div>
@@ -132,10 +132,10 @@ function Statement(props: PeriodProps): VNode {
   );
 }
 
-/** Only the owner may see the household's bills. */
-function Bills(): VNode | null {
+/** Only the owner may see the household's bills. They come first while one is unpaid. */
+function Bills(props: { readonly isUnpaid: boolean }): VNode | null {
   if (right.value !== "change") return null;
-  return <WithBills fallback={() => null}>{({ OwnBills }) => <OwnBills />}</WithBills>;
+  return <WithBills fallback={() => null}>{({ OwnBills }) => <OwnBills {...props} />}</WithBills>;
 }
 
 function CsvButton({ live, ...range }: LiveProps & IntervalRange): VNode {

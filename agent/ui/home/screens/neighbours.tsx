@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { StreetView } from "../../../api/household/accounts.ts";
 import type { StreetInfoView } from "../../../api/streetInfo.ts";
+import { onDemand } from "../../frame/onDemand.tsx";
 import { Field, useFields } from "../../shared/fields.tsx";
 import { Button } from "../../shared/form.tsx";
 import { energy } from "../../shared/format.ts";
@@ -13,7 +14,6 @@ import { Head, intervalText, Link, type ScreenProps, Section, WhenLoaded } from 
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type LiveProps } from "../live.ts";
 import { t } from "../messages.ts";
-import { onDemand } from "../onDemand.tsx";
 import { useLedger, useTrades } from "../queries.ts";
 import { total } from "../sums.ts";
 

@@ -1,9 +1,10 @@
 /** The screen that shows a new recovery code. It is not loaded on demand, because the gateway cannot show the code again. */
 
 import type { VNode } from "preact";
+import { refreshOwner } from "../../frame/session.ts";
 import { Title } from "../components.tsx";
 import { t } from "../messages.ts";
-import { newRecoveryCode, refreshOwner } from "../owner.ts";
+import { newRecoveryCode } from "../owner.ts";
 
 /** The screen that follows the recovery code. Going there at once could reload the page. */
 let nextScreen: string | null = null;

@@ -2,13 +2,14 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { owner, right } from "../../frame/session.ts";
 import { Secret } from "../../gateway.ts";
 import { Checkbox, Field, useFields } from "../../shared/fields.tsx";
 import { type Children, Form, FormFault, Submit } from "../../shared/form.tsx";
 import { SignInForm } from "../../shared/signInForm.tsx";
 import { Title } from "../components.tsx";
 import { t } from "../messages.ts";
-import { actAsOwner, faultOf, owner, right, sendWithRecoveryCode } from "../owner.ts";
+import { actAsOwner, faultOf, sendWithRecoveryCode } from "../owner.ts";
 import { continueAt } from "./recoveryCode.tsx";
 
 export const NEW_PASSWORD = { type: "password", autocomplete: "new-password" } as const;

@@ -8,6 +8,7 @@ import { type FunctionComponent, toChildArray, type VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { BylawsView, MotionView, ProposalView, VotesView } from "../../../api/votes.ts";
 import { readBareAmount } from "../../../input/writtenAmount.ts";
+import { right } from "../../frame/session.ts";
 import { post } from "../../gateway.ts";
 import { type Action, type Fault, useAction } from "../../shared/action.ts";
 import { Field, type Option, Select, useFields } from "../../shared/fields.tsx";
@@ -19,7 +20,7 @@ import { Item, Link, Section, Title } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type Live, type LiveProps } from "../live.ts";
 import { shortDay, t } from "../messages.ts";
-import { faultOf, right } from "../owner.ts";
+import { faultOf } from "../owner.ts";
 import { useLedger } from "../queries.ts";
 import type { VoteTexts } from "../texts/enVotes.ts";
 

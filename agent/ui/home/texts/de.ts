@@ -12,7 +12,9 @@ const attempts = (count: number) => (count === 1 ? "Noch 1 Versuch" : `Noch ${co
 export const de: Texts = {
   title: "Ihr Gateway",
   pages: "Seiten",
-  manage: { title: "Verwalten", settings: "Einstellungen", admin: "Verwaltung", signIn: "Für Einstellungen und Verwaltung anmelden" },
+  areas: { setup: "Einrichtung", home: "Zuhause", settings: "Einstellungen", admin: "Verwaltung", accounts: "Kasse" },
+  signIn: "Für Einstellungen und Verwaltung anmelden",
+  signOut: "Abmelden",
   screens: { now: "Aktuell", history: "Verlauf", neighbours: "Nachbarn", money: "Konto", data: "Daten", health: "Status" },
   states: { well: "Alles OK", unusual: "Warnung", bad: "Störung" },
   period: "Zeitraum",
@@ -32,7 +34,6 @@ export const de: Texts = {
   firstAt: (time) => `Verfügbar nach der Abrechnung des ersten Intervalls, etwa um ${time}.`,
   settled: (time, age) => `Abgerechnet bis ${time} (${age}).`,
   timeLapse: (factor) => `Die Zähler sind simuliert und laufen mit ${factor}-facher Geschwindigkeit.`,
-  foot: "Diese Seite wird von Ihrem Gateway bereitgestellt und funktioniert ohne Internetverbindung.",
   refused: (code) => `Die Anfrage ist fehlgeschlagen (${code}). Versuchen Sie es erneut oder wenden Sie sich an Ihren Installateur.`,
   refusals: {
     PAGE_PASSWORD_WEAK: "Dieses Passwort ist zu leicht zu erraten. Verwenden Sie mindestens 12 Zeichen, zum Beispiel drei Wörter.",

@@ -72,7 +72,6 @@ export const deLater: LaterTexts = {
       text: "Ihre Leistung wird alle paar Sekunden aufgezeichnet. Daraus lässt sich erkennen, wann jemand zu Hause ist. Beim Ausschalten wird das Profil gelöscht, auch die Kopien bei Nachbarn.",
     },
     signIn: "Zum Ändern anmelden",
-    signOut: "Abmelden",
     must: "Daten, die immer geteilt werden",
     mustText: "Die Gateways benötigen diese Daten, um ihre Abrechnungen gegenseitig zu prüfen.",
     shared: [

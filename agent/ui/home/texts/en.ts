@@ -8,7 +8,9 @@ const attempts = (count: number) => (count === 1 ? "1 attempt left" : `${count} 
 export const en = {
   title: "Your gateway",
   pages: "Pages",
-  manage: { title: "Manage", settings: "Settings", admin: "Administration", signIn: "Sign in for settings and administration" },
+  areas: { setup: "Setup", home: "My home", settings: "Settings", admin: "Administration", accounts: "Accounts" },
+  signIn: "Sign in for settings and administration",
+  signOut: "Sign out",
   screens: { now: "Now", history: "History", neighbours: "Neighbours", money: "Money", data: "My data", health: "Health" },
   states: { well: "All OK", unusual: "Warning", bad: "Action needed" },
   period: "Period",
@@ -28,7 +30,6 @@ export const en = {
   firstAt: (time: string) => `Available after the first interval is settled, at about ${time}.`,
   settled: (time: string, age: string) => `Settled up to ${time} (${age}).`,
   timeLapse: (factor: string) => `The meters are simulated and run at ${factor} times normal speed.`,
-  foot: "This page is served by the gateway in your home and works without an internet connection.",
   refused: (code: string) => `The request failed (${code}). Try again, and contact your installer if it keeps failing.`,
   refusals: {
     PAGE_PASSWORD_WEAK: "This password is too easy to guess. Use at least 12 characters, for example three words.",

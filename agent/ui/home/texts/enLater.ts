@@ -71,7 +71,6 @@ export const enLater = {
       text: "Your power is recorded every few seconds, which can reveal when someone is at home. Turning this off deletes the profile, including any copies held by neighbours.",
     },
     signIn: "Sign in to make changes",
-    signOut: "Sign out",
     must: "Data that is always shared",
     mustText: "The gateways need this data to verify each other’s statements.",
     shared: [

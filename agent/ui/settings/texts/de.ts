@@ -2,27 +2,19 @@
 import type { en } from "./en.ts";
 
 export const de: typeof en = {
-  title: "Einstellungen",
-  all: "Alle Einstellungen",
+  title: "Verbindungen",
   groups: {
-    gateway: "Ihr Gateway",
-    connections: "Verbindungen",
+    connections: "Server",
     surplus: "Überschuss der Gemeinschaft nutzen",
-    more: "Gemeinschaft und Hilfe",
+    more: "Hilfe",
   },
   links: {
-    "/meters": { title: "Zähler", text: "Zähler ergänzen oder tauschen, Solaranlage hinzufügen" },
-    "/backup": { title: "Sicherung", text: "Eine Kopie für den Fall, dass das Gateway ausfällt" },
-    "/updates": { title: "Updates", text: "Eine neue Version installieren" },
-    "/access": { title: "Passwort und Geräte", text: "Sehen, wer angemeldet ist" },
-    "/gateway": { title: "Dieses Gateway", text: "Name, Uhr und Übergabeblatt" },
     notifications: { title: "Benachrichtigungen", text: "Bei einer Störung eine Nachricht erhalten" },
     "home-assistant": { title: "Home Assistant", text: "Energie und Kosten dort anzeigen" },
     relay: { title: "Relay-Server", text: "Nachbarn mit eigenem Router erreichen" },
     evcc: { title: "Auto laden mit evcc", text: "Mit dem Solarstrom der Nachbarn laden" },
     heater: { title: "Boiler oder Wärmepumpe", text: "Mit einer Relaiskarte schalten" },
     devices: { title: "Weitere Geräte", text: "Mit Home Assistant oder einem anderen Programm schalten" },
-    "/admin": { title: "Verwaltung", text: "Haushalte, Preise und Rechnungen der Gemeinschaft" },
     report: { title: "Diagnosebericht", text: "Eine Datei für die Fehlersuche herunterladen" },
   },
   inUse: (what) => `Eingerichtet: ${what}`,

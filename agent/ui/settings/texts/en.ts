@@ -3,27 +3,19 @@
 type ByName = Readonly<Record<string, string>>;
 
 export const en = {
-  title: "Settings",
-  all: "All settings",
+  title: "Connections",
   groups: {
-    gateway: "Your gateway",
-    connections: "Connections",
+    connections: "Servers",
     surplus: "Use the street’s surplus",
-    more: "Street and support",
+    more: "Support",
   },
   links: {
-    "/meters": { title: "Meters", text: "Add or replace a meter, or add solar panels." },
-    "/backup": { title: "Backup", text: "Keep a copy for the day the gateway fails." },
-    "/updates": { title: "Updates", text: "Install a new version." },
-    "/access": { title: "Password and devices", text: "See who is signed in." },
-    "/gateway": { title: "This gateway", text: "Name, clock and handover sheet" },
     notifications: { title: "Notifications", text: "Get a message when something fails." },
     "home-assistant": { title: "Home Assistant", text: "Show your energy and costs there." },
     relay: { title: "Relay server", text: "Reach neighbours who have their own routers." },
     evcc: { title: "Car charging with evcc", text: "Charge with your neighbours’ solar power." },
     heater: { title: "Water heater or heat pump", text: "Switch it with a relay board." },
     devices: { title: "Other devices", text: "Switch them with Home Assistant or another program." },
-    "/admin": { title: "Administration", text: "The street’s homes, prices and bills" },
     report: { title: "Support report", text: "Download a file for whoever helps you." },
   },
   inUse: (what: string) => `Set up: ${what}`,

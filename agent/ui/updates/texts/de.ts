@@ -27,7 +27,6 @@ export const de: typeof en = {
   states: { refused: "Das Update wurde nicht installiert", returned: "Die bisherige Version wurde wiederhergestellt", failed: "Das Update ist fehlgeschlagen" },
   otherCause: "Bitten Sie Ihren Installateur um Hilfe, und geben Sie die Angaben unten weiter.",
   details: "Angaben für Ihren Installateur",
-  settings: "Alle Einstellungen",
   causes: {
     UPDATE_BUSY: "Ein anderes Update läuft. Warten Sie, bis es beendet ist.",
     UPDATE_CUT_SHORT: "Die Datei ist unvollständig. Laden Sie sie erneut herunter.",

@@ -26,7 +26,6 @@ export const en = {
   states: { refused: "The update was not installed", returned: "The previous version was restored", failed: "The update failed" },
   otherCause: "Ask your installer for help, and pass on the details below.",
   details: "Details for your installer",
-  settings: "All settings",
   causes: {
     UPDATE_BUSY: "Another update is running. Wait until it has finished.",
     UPDATE_CUT_SHORT: "The file is incomplete. Download it again.",

@@ -1,8 +1,8 @@
 /** The warning above a field for the admin key file, on a connection that others on the network can alter. */
 
 import type { VNode } from "preact";
-import { httpsAddress } from "./shared/httpsAddress.ts";
-import { translated } from "./shared/translated.ts";
+import { httpsAddress } from "../shared/httpsAddress.ts";
+import { translated } from "../shared/translated.ts";
 
 const texts = translated({
   en: {

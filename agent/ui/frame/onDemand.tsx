@@ -1,10 +1,10 @@
-/** Loads a part of the dashboard when it is first shown, so that the first screen appears sooner. */
+/** Loads a part of the web UI when it is first shown, so that the first screen appears sooner. */
 
 import { signal } from "@preact/signals";
 import type { ComponentChildren, FunctionComponent } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { isLost } from "./live.ts";
-import { t } from "./messages.ts";
+import { isLost } from "../home/live.ts";
+import { t } from "../home/messages.ts";
 
 type Props<Part> = {
   children(part: Part): ComponentChildren;

@@ -1,5 +1,5 @@
 /** Reads the admin key file that the user has selected. */
-import { base64Of } from "./base64.ts";
+import { base64Of } from "../base64.ts";
 
 /** Larger than any key file, but small enough for the gateway's request limit. */
 const MAX_KEY_BYTES = 12_000;

@@ -1,0 +1,50 @@
+/** The form that shows a change for review, and signs it with the admin key. */
+
+import type { VNode } from "preact";
+import { boundPassphrase } from "../../api/boundPassphrase.ts";
+import { t } from "../messages.ts";
+import { encryptForCurrentKey } from "../ownerPage.tsx";
+import { useFaultFocus } from "../prices/priceFields.tsx";
+import type { GatewayFault } from "../refusals.ts";
+import type { Action } from "../shared/action.ts";
+import { Button, type Children, Form, FormFault, Submit } from "../shared/form.tsx";
+import { useAdminKey } from "./useAdminKey.tsx";
+
+type Props = Children & {
+  readonly action: Action;
+  /** The hash of what is shown. The gateway can use the passphrase for nothing else. */
+  readonly hash: string;
+  readonly isSite: boolean;
+  /** True if the gateway stores the admin key, so that the owner's password replaces the key file. */
+  readonly byPassword?: boolean;
+  onSign(key: { hash: string; sealedKey?: string; passphrase: string }): Promise<GatewayFault | null>;
+  onBack(): void;
+};
+
+export function SigningForm({ action, hash, isSite, byPassword, onSign, onBack, children }: Props): VNode {
+  const key = useAdminKey("passphrase", byPassword ? "password" : "key-file");
+  const sign = () =>
+    key.sign(async ({ passphrase, ...file }) =>
+      onSign({
+        hash,
+        passphrase: await encryptForCurrentKey(boundPassphrase(hash, passphrase.text)),
+        ...file,
+      }),
+    );
+  useFaultFocus(action);
+  return (
+    <Form action={action} onSubmit={sign}>
+      {children}
+      <section>
+        <h2>{t.change.signTitle}</h2>
+        {!byPassword && !key.isHeld && <p class="quiet">{isSite ? t.change.siteKey : t.change.keyText}</p>}
+      </section>
+      {key.fields}
+      <FormFault />
+      <p class="buttons">
+        <Submit>{t.change.sign}</Submit>
+        <Button onClick={() => action.run(onBack)}>{t.back}</Button>
+      </p>
+    </Form>
+  );
+}

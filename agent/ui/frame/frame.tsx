@@ -1,0 +1,108 @@
+/** The frame around every page: the header, the navigation and the footer. */
+
+import type { ComponentChildren, VNode } from "preact";
+import { Icon, Link } from "../home/components.tsx";
+import { homeName, isLost, lastEvent } from "../home/live.ts";
+import { t } from "../home/messages.ts";
+import { actAsOwner, faultOf } from "../home/owner.ts";
+import { useAction } from "../shared/action.ts";
+import { Button, type Children, FormFault } from "../shared/form.tsx";
+import { isolateName, number } from "../shared/format.ts";
+import { HelpLink } from "../shared/manualLinks.tsx";
+import { AREAS, type Area, areasFor } from "./areas.ts";
+import { owner, right } from "./session.ts";
+
+/** A screen of an area. `icon` is the data of an SVG path. */
+export type Tab = Readonly<{ href: string; name: string; icon: string; isCurrent: boolean }>;
+
+/** Where a page is in the navigation. A page that is still loading is nowhere. */
+export type Place = { readonly area?: Area; readonly tabs?: readonly Tab[] };
+
+type Props = Children &
+  Place & {
+    /** The class under which the page's own style sheet applies. */
+    readonly class?: string;
+    /** Replaces the home's name in the header. */
+    readonly name?: ComponentChildren;
+    readonly guide?: string;
+    readonly isBusy?: boolean;
+  };
+
+export function Frame({ name, guide = "dashboard", isBusy, children, ...props }: Props): VNode {
+  return (
+    <div class={`frame ${props.class ?? ""}`}>
+      <Header name={name} />
+      <Navigation {...props} />
+      <main aria-busy={isBusy}>{children}</main>
+      <Footer guide={guide} />
+    </div>
+  );
+}
+
+function Header({ name }: Pick<Props, "name">): VNode {
+  const { home, street, health } = lastEvent.value ?? {};
+  const state = isLost.value ? "bad" : health?.[0]?.state;
+  return (
+    <header class="top">
+      <p>
+        <b>{name || (home ? homeName(home.name) : t.title)}</b>{" "}
+        <span>{isolateName(street?.displayName ?? street?.id ?? "")}</span>
+      </p>
+      {state !== undefined && (
+        <a class={state} href="#/health">
+          <Icon name={state === "well" ? state : "warn"} />
+          {t.states[state]}
+        </a>
+      )}
+    </header>
+  );
+}
+
+/** A phone shows the areas at the top and the tabs at the bottom. A wide screen shows both in one sidebar. */
+function Navigation({ area, tabs = [] }: Place): VNode {
+  const areas = areasFor(owner.value, area);
+  return (
+    <nav class="areas" aria-label={t.pages}>
+      {areas.map((one) => (
+        <>
+          {(areas.length > 1 || one !== area) && (
+            <a href={AREAS[one]} aria-current={one === area || undefined}>
+              {t.areas[one]}
+            </a>
+          )}
+          {one === area && <div class="tabs">{tabs.map(tabLink)}</div>}
+        </>
+      ))}
+    </nav>
+  );
+}
+
+function tabLink({ href, name, icon, isCurrent }: Tab): VNode {
+  return (
+    <a href={href} aria-current={isCurrent ? "page" : undefined}>
+      <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
+        <path d={icon} />
+      </svg>
+      {name}
+    </a>
+  );
+}
+
+function Footer({ guide }: { readonly guide: string }): VNode {
+  const action = useAction();
+  const timeLapse = lastEvent.value?.street?.timeLapse ?? 1;
+  const signOut = () => action.run(async () => faultOf(await actAsOwner("sign-out")));
+  return (
+    <footer>
+      {timeLapse > 1 && <p>{t.timeLapse(number(timeLapse))}</p>}
+      <HelpLink guide={guide} />
+      {right.value === "change" && (
+        <Button kind="link" onClick={signOut}>
+          {t.signOut}
+        </Button>
+      )}
+      {right.value === "look" && <Link kind="button link" to="#/sign-in" text={t.signIn} />}
+      <FormFault action={action} />
+    </footer>
+  );
+}

@@ -1,0 +1,27 @@
+/** Holds what this browser may do. Every page reads and updates this one state. */
+
+import { computed, signal } from "@preact/signals";
+import type { OwnerState } from "../../web/owner/ownerState.ts";
+import { askOwnerState } from "../gateway.ts";
+
+/** The browser's permissions and the owner's settings. The entry point reads them before the first render. */
+export const owner = signal<OwnerState>({
+  isInStreet: true,
+  isInstaller: false,
+  hasPassword: true,
+  right: null,
+  wordKey: "",
+  choices: null,
+  keys: [],
+  visits: [],
+});
+export const right = computed(() => owner.value.right);
+
+/** Returns false if the gateway did not answer. */
+export async function refreshOwner(): Promise<boolean> {
+  const before = right.value;
+  const answer = await askOwnerState();
+  // A slow answer must not undo a sign-in or a sign-out.
+  if (answer.kind === "done" && right.value === before) owner.value = answer.value;
+  return answer.kind === "done";
+}
