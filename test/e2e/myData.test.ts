@@ -14,7 +14,7 @@ const MARKUP = `<img src=x onerror=alert(1)>${"W".repeat(80)}`;
 
 async function answer(tab: Tab, records: RecordsStreet): Promise<void> {
   await tab.evaluate('location.hash = "#/now"');
-  await tab.sees("Someone has requested access to your load profile");
+  await tab.sees("Someone has requested access to your detailed consumption");
   await tab.evaluate('location.hash = "#/neighbours"');
   await tab.sees("served first and curtailed last: dep2");
   await tab.press("My data");

@@ -161,7 +161,7 @@ test("the form for prices asks for a sign-in, shows errors at their fields, and 
     await tab.press("Sign and submit");
     await shows("Nothing was signed, because the start time");
     await tab.press("Sign and submit");
-    await shows("The street confirms them in a block before they start.");
+    await shows("The street confirms them before they start.");
     await street.pass(2, {});
     await shows("The street has confirmed them.");
     await shows("The new prices start on 1 January 2026");

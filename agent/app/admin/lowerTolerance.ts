@@ -1,12 +1,15 @@
-/** Determines how removing a member affects the street's tolerance of faulty or malicious gateways. */
+/** Determines how removing a member affects the street's tolerance of offline or malicious gateways. */
 
-import { maxFaulty } from "../../core/consensus/quorum.ts";
+import { maxFaulty, quorum } from "../../core/consensus/quorum.ts";
 import { scheduledChanges } from "../../core/ledger/state/pendingChange.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { Transaction } from "../../core/ledger/state/transaction.ts";
 
 /** The present number of voters, and how many faulty gateways are tolerated with them and with one fewer. */
-export type LowerTolerance = Readonly<Record<"voters" | "before" | "after", number>>;
+export type LowerTolerance = Readonly<Record<"voters" | "before" | "after", number>> & {
+  /** Set if the numbers are those of gateways that are merely offline. One departure never lowers both. */
+  readonly isOffline?: true;
+};
 
 /** Returns the members whose removal waits for its block, or is in a block and not active yet. */
 export function leavingMembers(
@@ -31,5 +34,7 @@ export function toleranceWithout(
   if (voters < 2 || members.some(({ address, isVoter }) => address === member && !isVoter)) return null;
   const before = maxFaulty(voters);
   const after = maxFaulty(voters - 1);
-  return after < before ? { voters, before, after } : null;
+  if (after < before) return { voters, before, after };
+  const offline = { before: voters - quorum(voters), after: voters - 1 - quorum(voters - 1) };
+  return offline.after < offline.before ? { voters, ...offline, isOffline: true } : null;
 }

@@ -119,7 +119,7 @@ function enrolmentLines({ body }: Enrolment): readonly string[] {
   ];
 }
 
-/** Warns if removing a voter lowers the number of Byzantine gateways that the street tolerates. */
+/** Warns if removing a voter lowers the number of offline or Byzantine gateways that the street tolerates. */
 async function warnOfLowerTolerance(
   { charter, context, gateway, terminal }: AdminSigning,
   member: string,
@@ -130,7 +130,7 @@ async function warnOfLowerTolerance(
   if (lower === null) return;
   terminal.error(
     wrapped(
-      `edso: warning: according to ${charter.source}, the number of faulty or malicious gateways that the street tolerates falls from ${lower.before} (${lower.voters} voters) to ${lower.after} (${lower.voters - 1} voters)\n`,
+      `edso: warning: according to ${charter.source}, the number of ${lower.isOffline ? "offline" : "faulty or malicious"} gateways that the street tolerates falls from ${lower.before} (${lower.voters} voters) to ${lower.after} (${lower.voters - 1} voters)\n`,
       terminal.columns,
     ),
   );

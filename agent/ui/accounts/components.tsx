@@ -2,6 +2,7 @@
 
 import type { ComponentChildren, VNode } from "preact";
 import type { AccountState, AccountsState } from "../../web/accounts/accountsViews.ts";
+import { Title } from "../home/components.tsx";
 import type { Option } from "../shared/fields.tsx";
 import type { Children } from "../shared/form.tsx";
 import type { Column } from "../shared/table.tsx";
@@ -15,7 +16,7 @@ export type ScreenProps = AccountsProps & { readonly item: string };
 export function Head({ title, children }: Children & { readonly title: string }): VNode {
   return (
     <div class="head">
-      <h1 tabindex={-1}>{title}</h1>
+      <Title>{title}</Title>
       {children && <p class="buttons">{children}</p>}
     </div>
   );

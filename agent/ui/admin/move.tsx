@@ -9,6 +9,7 @@ import { Form, FormFault, Submit } from "../shared/form.tsx";
 import { useHomeSigning } from "./homeSigning.tsx";
 import { texts } from "./messages.ts";
 import { moveInSteps, moveOutSteps, type Step } from "./moveSteps.ts";
+import { toleranceText } from "./toleranceText.ts";
 
 const { move } = texts;
 
@@ -22,7 +23,7 @@ export function Move(props: PageData<MoveView>): VNode {
     const warnings = [
       value.gaps === "open" && move.unsettled,
       value.isTreasurer && move.treasurer,
-      tolerance !== null && move.tolerance(tolerance.before, tolerance.after),
+      tolerance !== null && toleranceText(tolerance),
     ].filter((text) => text !== false);
     return form(
       open,

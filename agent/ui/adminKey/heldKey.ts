@@ -2,7 +2,7 @@
  * Holds the secrets that sign changes, so that the administrator gives them once for a sitting. They stay in this tab's
  * memory until it is idle, signed out or closed.
  *
- * @source docs/reference/access.md, "The admin key in a browser"
+ * @source docs/reference/web-ui.md, "The admin key in a browser"
  */
 
 import { type ReadonlySignal, signal } from "@preact/signals";

@@ -55,8 +55,8 @@ export const deChanges: typeof enChanges = {
   accepted: (time) => `Eingereicht am ${time}`,
   expected: (first, last) =>
     first === last
-      ? `Der Block wird am ${first} erwartet.`
-      : `Die Blöcke werden vom ${first} bis zum ${last} erwartet.`,
+      ? `Die Bestätigung wird am ${first} erwartet.`
+      : `Die Bestätigungen werden vom ${first} bis zum ${last} erwartet.`,
   applied: (first, last) =>
     first === last
       ? `Die Änderung steht in Block ${first}.`
@@ -64,7 +64,7 @@ export const deChanges: typeof enChanges = {
   reasons: {
     PUT_TO_VOTE:
       "Aus der Änderung wurde ein Antrag. Die Übersicht zeigt unter Abstimmungen, ob die Haushalte zugestimmt haben.",
-    POLICY_PAST: "Die Preise kamen nicht rechtzeitig vor ihrem Beginn in einen Block.",
+    POLICY_PAST: "Die Preise wurden nicht rechtzeitig vor ihrem Beginn bestätigt.",
     POLICY_VERSION:
       "Diese Preise wurden geplant, bevor eine andere Preisänderung übernommen oder abgelehnt wurde.",
     CHANGE_DISPLACED:
@@ -80,8 +80,8 @@ export const deChanges: typeof enChanges = {
     CHANGE_REWOUND: "Das Gateway wurde auf einen Block vor dieser Änderung zurückgesetzt.",
     CHANGE_OUTCOME_UNKNOWN:
       "Dieses Gateway hat Blöcke übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
-    LEDGER_STANDS: "Die Gemeinschaft erzeugt zurzeit keine Blöcke, weil zu wenige Gateways abstimmen.",
-    PEERS_TOO_FEW: "Für einen Block sind zu wenige Gateways online.",
+    LEDGER_STANDS: "Die Gemeinschaft bestätigt zurzeit nichts, weil zu wenige Gateways abstimmen.",
+    PEERS_TOO_FEW: "Für eine Bestätigung sind zu wenige Gateways online.",
     EPOCH_RENOUNCED: "Dieses Gateway wartet auf die Wiederherstellung der Gemeinschaft.",
     CHANGE_STUCK:
       "Zuerst ist eine frühere Änderung an der Reihe, die diesem Gateway fehlt. Reichen Sie diese ein oder signieren Sie eine andere einzelne Änderung.",

@@ -183,7 +183,7 @@ export const dePrices: typeof enPrices = {
     },
     current: "Aktuelle Preise",
     scheduled: (start) => `Ab ${start}`,
-    unconfirmed: "Diese Preise sind signiert und warten auf ihren Block.",
+    unconfirmed: "Diese Preise sind signiert und warten auf Bestätigung.",
     fresh: "Neue Preise",
     noCurrency:
       "Diese Gemeinschaft hat noch keine Währung. Wählen Sie eine und prüfen Sie, ob die Preise in dieser Währung stimmen.",
@@ -199,12 +199,11 @@ export const dePrices: typeof enPrices = {
       "Bei einem Gebäude liegt der Admin-Schlüssel auf dem Gateway. Der Befehl „edso admin seal“ erstellt daraus eine Schlüsseldatei.",
     sign: "Signieren und senden",
     signed: "Die neuen Preise sind signiert",
-    waiting:
-      "Die Gemeinschaft bestätigt sie vor ihrem Beginn in einem Block. Sie können diese Seite schließen.",
+    waiting: "Die Gemeinschaft bestätigt sie vor ihrem Beginn. Sie können diese Seite schließen.",
     confirmed: "Die Gemeinschaft hat sie bestätigt.",
     failed: "Diese Preise werden nicht gelten",
     failedText:
-      "Sie haben keinen Block rechtzeitig erreicht oder wurden durch andere Preise ersetzt. Die Liste der Änderungen zeigt, was geschehen ist.",
+      "Sie wurden nicht rechtzeitig bestätigt oder durch andere Preise ersetzt. Die Liste der Änderungen zeigt, was geschehen ist.",
     again: "Aktuelle Preise anzeigen",
   },
   refusals: {

@@ -55,14 +55,14 @@ export const enChanges = {
   accepted: (time: string) => `Submitted on ${time}`,
   expected: (first: string, last: string) =>
     first === last
-      ? `The block is expected on ${first}.`
-      : `The blocks are expected from ${first} to ${last}.`,
+      ? `Confirmation is expected on ${first}.`
+      : `Confirmation is expected from ${first} to ${last}.`,
   applied: (first: number, last: number) =>
     `The ledger has this in ${first === last ? `block ${first}` : `blocks ${first} to ${last}`}.`,
   reasons: {
     PUT_TO_VOTE:
       "The change became a proposal. The dashboard shows under Votes whether the homes have approved it.",
-    POLICY_PAST: "The prices did not reach a block in time for their start.",
+    POLICY_PAST: "The prices were not confirmed in time for their start.",
     POLICY_VERSION: "These prices were planned before another change of prices was applied or refused.",
     CHANGE_DISPLACED: "Another change took its place, usually one that was signed on another gateway.",
     CHANGE_OVERTAKEN:
@@ -75,8 +75,8 @@ export const enChanges = {
     CHANGE_REWOUND: "A rewind of the ledger undid this.",
     CHANGE_OUTCOME_UNKNOWN:
       "This gateway skipped blocks that may contain this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
-    LEDGER_STANDS: "The street makes no blocks at present, because too few gateways are voting.",
-    PEERS_TOO_FEW: "Too few gateways are online to make a block.",
+    LEDGER_STANDS: "The street confirms nothing at present, because too few gateways are voting.",
+    PEERS_TOO_FEW: "Too few gateways are online to confirm it.",
     EPOCH_RENOUNCED: "This gateway is waiting for the recovery of the street.",
     CHANGE_STUCK:
       "An earlier change must come first, and this gateway does not have it. Submit that change, or sign any other single change.",

@@ -174,7 +174,7 @@ export const enPrices = {
     },
     current: "Current prices",
     scheduled: (start: string) => `From ${start}`,
-    unconfirmed: "These prices are signed, and are waiting for their block.",
+    unconfirmed: "These prices are signed, and are waiting for confirmation.",
     fresh: "New prices",
     noCurrency: "This street has no currency yet. Select one, and check that the prices are correct in it.",
     more: "Start date and more settings",
@@ -188,11 +188,11 @@ export const enPrices = {
       "A site has its admin key on the gateway. The command “edso admin seal” creates a key file from it.",
     sign: "Sign and submit",
     signed: "The new prices are signed",
-    waiting: "The street confirms them in a block before they start. You can close this page.",
+    waiting: "The street confirms them before they start. You can close this page.",
     confirmed: "The street has confirmed them.",
     failed: "These prices will not apply",
     failedText:
-      "They did not reach a block in time, or other prices have replaced them. The list of changes shows what happened.",
+      "They were not confirmed in time, or other prices have replaced them. The list of changes shows what happened.",
     again: "Show current prices",
   },
   refusals: {

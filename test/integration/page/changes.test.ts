@@ -145,7 +145,7 @@ test("both languages know the same kinds and reasons", () => {
 if (hasPrograms("the list of changes in a browser", "chromium")) {
   test("a phone shows 200 payments as their total, and signs refused prices again", () =>
     onPhone(200, async (tab, office) => {
-      for (const text of ["did not reach a block in time", "is expected on", "all 200 entries", "€20,100.00"])
+      for (const text of ["were not confirmed in time", "is expected on", "all 200 entries", "€20,100.00"])
         await tab.sees(text);
       assert.equal(await pageFlaws(tab), []);
       await openReview(tab, office);

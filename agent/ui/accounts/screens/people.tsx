@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import { useContext } from "preact/hooks";
 import type { Recipient } from "../../../web/accounts/accountsRequests.ts";
 import type { AccountState, AccountsState } from "../../../web/accounts/accountsViews.ts";
+import { toleranceText } from "../../admin/toleranceText.ts";
 import { Field, type FieldProps, Select } from "../../shared/fields.tsx";
 import { Button } from "../../shared/form.tsx";
 import { type Column, Table } from "../../shared/table.tsx";
@@ -177,7 +178,7 @@ function MoveOut({ account }: AccountState): VNode {
         <>
           <p class="notice bad">{t.people.moveOutWarning(accountText(account))}</p>
           {open.preview.hasOpenGaps && <p class="notice bad">{t.people.unsettledEnergy}</p>}
-          {tolerance && <p class="notice">{t.people.lowerTolerance(tolerance.before, tolerance.after)}</p>}
+          {tolerance && <p class="notice">{toleranceText(tolerance)}</p>}
           <Confirmation open={open} text={t.people.endMembership} done={t.people.movedOut} />
         </>
       )}

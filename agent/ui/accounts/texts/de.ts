@@ -148,8 +148,6 @@ export const de: Texts = {
       `${name} kann in wenigen Intervallen nicht mehr handeln und abstimmen. Das lässt sich nicht rückgängig machen.`,
     unsettledEnergy:
       "Von diesem Haushalt fehlen Messwerte, und diese Energie würde nie abgerechnet. Warten Sie, bis sie eintreffen, oder schließen Sie die Lücke zuerst in der Verwaltung unter „Haushalte“.",
-    lowerTolerance: (before, after) =>
-      `Die Zahl fehlerhafter oder manipulierter Gateways, die die Straße verkraftet, sinkt von ${before} auf ${after}.`,
     endMembership: "Mitgliedschaft beenden",
     movedOut: "Das Ende der Mitgliedschaft ist signiert.",
   },

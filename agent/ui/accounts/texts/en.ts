@@ -145,8 +145,6 @@ export const en = {
       `${name} stops trading and voting within a few intervals. You cannot undo this.`,
     unsettledEnergy:
       "Some readings of this household are missing, and that energy would never be settled. Wait until they arrive, or first close the gap under Administration, in the list of homes.",
-    lowerTolerance: (before: number, after: number) =>
-      `The number of faulty or malicious gateways that the street tolerates falls from ${before} to ${after}.`,
     endMembership: "End the membership",
     movedOut: "The end of the membership is signed.",
   },

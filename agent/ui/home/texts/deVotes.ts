@@ -16,7 +16,7 @@ export const deVotes: VoteTexts = {
   count: (yes, no, needed) => `${yes} dafür, ${no} dagegen, ${needed} erforderlich.`,
   share: (majority, period) => `Erforderliche Mehrheit: ${majority} der Haushalte innerhalb von ${period} Intervallen`,
   compare: "Lassen Sie sich von diesem Haushalt bestätigen, dass dies die Adresse seines Gateways ist:",
-  waits: "Eingereicht, wird mit dem nächsten Block verarbeitet.",
+  waits: "Eingereicht, wartet auf die Bestätigung der Gemeinschaft.",
   propose: "Antrag stellen",
   proposeText: "Ihr Antrag zählt als Ihre Zustimmung. Eine Begründung wird nicht gespeichert.",
   what: "Thema",

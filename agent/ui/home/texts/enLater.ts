@@ -67,8 +67,8 @@ export const enLater = {
     isOpen: "This applies to everyone on your network, including Wi-Fi guests. Changes always require the password.",
     isOpenOnSite: "This applies to everyone on your network, including Wi-Fi guests. They never see a flat’s consumption or account.",
     keepsProfile: {
-      name: "Record a detailed load profile",
-      text: "Your power is recorded every few seconds, which can reveal when someone is at home. Turning this off deletes the profile, including any copies held by neighbours.",
+      name: "Record my detailed consumption",
+      text: "Your power is recorded every few seconds, which can reveal when someone is at home. Turning this off deletes the recording, including any copies held by neighbours.",
     },
     signIn: "Sign in to make changes",
     must: "Data that is always shared",

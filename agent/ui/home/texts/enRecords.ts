@@ -1,7 +1,7 @@
 /** The English texts about load profile access on the My data screen. */
 
 export const enRecords = {
-  title: "Access to your load profile",
+  title: "Access to your detailed consumption",
   kept: (records: number, copies: number) =>
     `Stored records: ${records}. Up to ${copies} neighbours keep an encrypted copy of each, which they cannot read.`,
   store: (url: string) => `An encrypted copy is uploaded to ${url}.`,

@@ -14,7 +14,7 @@ export const enVotes = {
   count: (yes: number, no: number, needed: number) => `${yes} in favour, ${no} against, ${needed} needed.`,
   share: (majority: string, period: number) => `Required majority: ${majority} of the homes, within ${period} intervals`,
   compare: "Ask that home to confirm that this is its gateway’s address:",
-  waits: "Submitted and waiting for the next block.",
+  waits: "Submitted and waiting for the street to confirm it.",
   propose: "Submit a proposal",
   proposeText: "Your proposal counts as your vote in favour. No reason is stored with it.",
   what: "Subject",

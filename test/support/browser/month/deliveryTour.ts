@@ -33,7 +33,7 @@ export function deliveryTour(browser: Chromium, onScreen: OnScreen): Promise<voi
 }
 
 async function sendMail(tab: Tab, { url }: Street, server: MailServer, onScreen: OnScreen): Promise<void> {
-  await open(tab, `${url}/#/accounts/bills`);
+  await tab.go(`${url}/#/accounts/bills`);
   for (const text of ["delivered to its gateway", "not on its gateway yet"]) await tab.sees(text);
   await onScreen(tab, "bills-delivered", "an das Gateway zugestellt");
   await tab.does(
@@ -71,15 +71,26 @@ async function sendMail(tab: Tab, { url }: Street, server: MailServer, onScreen:
   await tab.does("Send 3 e-mails");
   await tab.sees("has accepted 3 e-mails");
   assert.match(server.received[0]?.subject ?? "", /^Payment reminder: €\d/);
+
+  await tab.does("Administration");
+  await tab.sees("open, past due");
+  await onScreen(tab, "homes-with-balances", "offen, in Verzug");
+  await tab.does("dep2", "Bills and payments");
+  await tab.sees("Bill 2");
 }
 
 async function readBill(tab: Tab, { url, directory }: MonthGateway, onScreen: OnScreen): Promise<void> {
-  await open(tab, `${url}/#/accounts`);
+  await tab.go(`${url}/#/accounts`);
   await tab.sees("The street’s accounts are kept on the gateway of dep1.");
   await onScreen(tab, "other-treasurer", "Die Konten der Straße");
   await tab.does("Your bills");
   for (const text of ["Bill 2", "Overdue since", "DE89 3704 0044 0532 0130 00"]) await tab.sees(text);
   await tab.page.getByRole("img", { name: "QR code for your banking app" }).waitFor();
+  assert.ok(
+    await tab.evaluate(`document.querySelector("main h2").matches(".own-transfer *")`),
+    "the bill comes first",
+  );
+  assert.not.match(await tab.page.getByRole("navigation", { name: "Pages" }).innerText(), "Accounts");
   await onScreen(tab, "own-bills", "Überfällig seit");
   await tab.page.getByRole("link", { name: "PDF, Bill 2" }).click();
   assert.match(await readFile(await tab.saveDownload(directory), "latin1"), /^%PDF-/);
@@ -92,12 +103,6 @@ async function signedIn(browser: Chromium, gateway: MonthGateway): Promise<Tab> 
   await setPassword(tab, gateway);
   await tab.sees("Check your meter readings");
   return tab;
-}
-
-/** A change of the fragment alone would make the page reload itself while it is being read. */
-async function open(tab: Tab, url: string): Promise<void> {
-  await tab.go("about:blank");
-  await tab.go(url);
 }
 
 /** dep1 has issued bills that were due yesterday, and dep2 has fetched its own. */
