@@ -90,7 +90,7 @@ async function readBill(tab: Tab, { url, directory }: MonthGateway, onScreen: On
     await tab.evaluate(`document.querySelector("main h2").matches(".own-transfer *")`),
     "the bill comes first",
   );
-  assert.not.match(await tab.page.getByRole("navigation", { name: "Pages" }).innerText(), "Accounts");
+  assert.not.match(await tab.page.getByRole("navigation", { name: "Pages" }).ariaSnapshot(), "Accounts");
   await onScreen(tab, "own-bills", "Überfällig seit");
   await tab.page.getByRole("link", { name: "PDF, Bill 2" }).click();
   assert.match(await readFile(await tab.saveDownload(directory), "latin1"), /^%PDF-/);
