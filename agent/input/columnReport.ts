@@ -1,5 +1,7 @@
 /** Tells the user how each column of an imported table was understood, and which columns were ignored. */
 
+import { msg } from "./message.ts";
+
 /** One column of a file. */
 export type ColumnUse = {
   /** The heading as written, or `column 7` if it has none. */
@@ -23,7 +25,7 @@ export function columnUse(heading: string, place: number, readAs: string | null)
   const characters = [...heading.replace(/[\p{Cc}\p{Bidi_Control}\s]+/gu, " ").trim()];
   const shown = characters.slice(0, MAX_HEADING_CHARACTERS).join("");
   const cut = characters.length > MAX_HEADING_CHARACTERS ? "…" : "";
-  return { heading: shown === "" ? `column ${place + 1}` : `${shown}${cut}`, readAs };
+  return { heading: shown === "" ? msg`column ${place + 1}` : `${shown}${cut}`, readAs };
 }
 
 /** Returns the report as lines for a terminal. */

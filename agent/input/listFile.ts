@@ -7,6 +7,7 @@
 import { withPauses } from "../base/pausable.ts";
 import { readInputFile } from "../files/inputFile.ts";
 import { ConfigError } from "./configError.ts";
+import { msg } from "./message.ts";
 import { type Headings, parseTable, type Table, tableFault } from "./tableFile.ts";
 import { isZip } from "./zipArchive.ts";
 
@@ -47,6 +48,6 @@ export async function listAsCsv(name: string, bytes: Uint8Array): Promise<Uint8A
     ? await withPauses((await import("./workbook.ts")).workbookAsCsv(name, bytes, MAX_UNPACKED_BYTES))
     : bytes;
   if (csv.length <= MAX_LIST_BYTES) return csv;
-  const fault = tableFault(1, "", `has more than ${MAX_LIST_BYTES} bytes of cells`, "divide the list");
+  const fault = tableFault(1, "", msg`has more than ${MAX_LIST_BYTES} bytes of cells`, msg`divide the list`);
   throw new ConfigError("TABLE_INVALID", name, [fault]);
 }

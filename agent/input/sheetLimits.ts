@@ -1,5 +1,6 @@
 /** Bounds the work and the memory that a small workbook can claim with many rows, far-off cells or a repeated text. */
 
+import { msg } from "./message.ts";
 import type { XmlElement, XmlHandlers } from "./xmlElements.ts";
 import type { Refusal } from "./zipArchive.ts";
 
@@ -18,9 +19,9 @@ export function rowCounter(limits: SheetLimits, refuse: Refusal): RowCounter {
     rows += 1;
     cells += width;
     for (const value of values) characters += value.length;
-    if (width > limits.columns) throw refuse(`has more than ${limits.columns} columns`, "size");
-    if (rows > limits.rows) throw refuse(`has more than ${limits.rows} rows`, "size");
-    if (cells > limits.cells || characters > limits.characters) throw refuse("has too many cells", "size");
+    if (width > limits.columns) throw refuse(msg`has more than ${limits.columns} columns`, "size");
+    if (rows > limits.rows) throw refuse(msg`has more than ${limits.rows} rows`, "size");
+    if (cells > limits.cells || characters > limits.characters) throw refuse(msg`has too many cells`, "size");
   };
 }
 
@@ -30,7 +31,7 @@ export function withElementLimit(handlers: XmlHandlers, max: number, refuse: Ref
     let count = 0;
     const counted = (element: XmlElement) => {
       count += 1;
-      if (count > max) throw refuse(`has more than ${max} elements "${element.name}"`, "size");
+      if (count > max) throw refuse(msg`has more than ${max} elements "${element.name}"`, "size");
       handle(element);
     };
     return [name, counted];

@@ -10,6 +10,7 @@ import { encodingOf } from "../files/textEncoding.ts";
 import { type CodePage, codePageOf, decodeCodePage } from "./codePage.ts";
 import { type ColumnReport, columnUse } from "./columnReport.ts";
 import { ConfigError, type ConfigFault } from "./configError.ts";
+import { msg } from "./message.ts";
 
 /** Maximum number of rows to search for the header. Banks write about a dozen title rows above it. */
 export const MAX_TITLE_ROWS = 32;
@@ -71,8 +72,8 @@ export function parseTable<Column extends string>(
   const found = columnsOf(titles);
   const twice = found.findIndex((one, place) => one !== null && found.indexOf(one) !== place);
   if (twice >= 0) {
-    const fix = `rename column ${found.indexOf(found[twice] ?? null) + 1} or column ${twice + 1}`;
-    throw refused(path, header.line, `has two columns for ${found[twice]}`, fix);
+    const fix = msg`rename column ${found.indexOf(found[twice] ?? null) + 1} or column ${twice + 1}`;
+    throw refused(path, header.line, msg`has two columns for ${found[twice]}`, fix);
   }
   const body = below.filter((row) => lacking(row).length > 0);
   const rows = body.map((row) => tableRowOf(path, row, Object.keys(headings) as Column[], found));
@@ -121,7 +122,7 @@ export function cellsOf(
  */
 export function tableText(path: string, bytes: Uint8Array): string {
   if (WORKBOOKS.includes(toHex(bytes.subarray(0, 4))))
-    throw refused(path, 1, "is a spreadsheet workbook", "save it as CSV");
+    throw refused(path, 1, msg`is a spreadsheet workbook`, msg`save it as CSV`);
   const codePage = guessedEncoding(bytes);
   const text =
     codePage === null
@@ -176,8 +177,8 @@ function headerOf(
     }),
   ).reduce((one, other) => (other.missing.length < one.missing.length ? other : one));
   if (best.missing.length === 0) return best;
-  const fix = `add a header row with the columns ${lacking({ line: 1, values: [] }).join(", ")}`;
-  throw refused(path, best.line, `has no column ${best.missing.join(", ")}`, fix);
+  const fix = msg`add a header row with the columns ${lacking({ line: 1, values: [] }).join(", ")}`;
+  throw refused(path, best.line, msg`has no column ${best.missing.join(", ")}`, fix);
 }
 
 function tableRowOf<Column extends string>(
@@ -190,8 +191,8 @@ function tableRowOf<Column extends string>(
     throw refused(
       path,
       line,
-      "has a row with more cells than the header",
-      "put quotes around any cell that contains the separator",
+      msg`has a row with more cells than the header`,
+      msg`put quotes around any cell that contains the separator`,
     );
   const cellsAs = (form: (written: string) => string) =>
     Object.fromEntries(columns.map((one) => [one, form(values[found.indexOf(one)] ?? "")])) as Record<
@@ -226,7 +227,12 @@ export function* readRows(
       [from, count] = [from + count, ROWS_PER_PAUSE];
     } catch {
       if (isLast)
-        throw refused(path, (rows.at(-1)?.line ?? 0) + 1, "has an unclosed quote", "close or remove it");
+        throw refused(
+          path,
+          (rows.at(-1)?.line ?? 0) + 1,
+          msg`has an unclosed quote`,
+          msg`close or remove it`,
+        );
       // The quote may be closed in a later line.
       [rows.length, count] = [before, 2 * count];
     }

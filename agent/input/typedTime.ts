@@ -2,6 +2,7 @@
 
 import { dateAt, laterDate } from "./calendar.ts";
 import type { LocalTime } from "./localTime.ts";
+import { msg } from "./message.ts";
 import { dateReader, type Parsed } from "./valueParsers.ts";
 
 /** How much a text states: a month, a day, a day with a local time, or a day with a time and a UTC offset. */
@@ -73,7 +74,7 @@ function readFullDate(text: string): Parsed<string> {
 
 function invalidTime(text: string): Parsed<never> {
   return {
-    message: `${text.slice(0, MAX_CHARACTERS)} is not a valid time`,
-    fix: "use a format such as 2027-07-01 or 2027-07-01 14:15",
+    message: msg`${text.slice(0, MAX_CHARACTERS)} is not a valid time`,
+    fix: msg`use a format such as 2027-07-01 or 2027-07-01 14:15`,
   };
 }

@@ -6,6 +6,7 @@
 import { microCoinsOf } from "../core/market/coins.ts";
 import { isDate } from "./calendar.ts";
 import type { FaultAdvice } from "./configError.ts";
+import { msg } from "./message.ts";
 
 /** A parsed value, or an error message with a suggested fix. */
 export type Parsed<Value> = { readonly value: Value } | FaultAdvice;
@@ -66,12 +67,12 @@ export function amountReader(
   };
   return readerOf(column, interpretations, {
     none: {
-      message: `is not a valid amount${currency === null ? "" : ` in ${currency}`}`,
-      fix: "use a format such as 1234.50 or 1234,50",
+      message: msg`is not a valid amount${currency === null ? "" : msg` in ${currency}`}`,
+      fix: msg`use a format such as 1234.50 or 1234,50`,
     },
     both: {
-      message: "is ambiguous: the separator could mark decimals or thousands",
-      fix: "write it with two or four decimal places",
+      message: msg`is ambiguous: the separator could mark decimals or thousands`,
+      fix: msg`write it with two or four decimal places`,
     },
   });
 }
@@ -97,10 +98,10 @@ export function dateReader(column: readonly string[], order?: DateOrder): (text:
     return order === "mdy" ? [mdy] : order === "dmy" || day.includes(".") ? [dmy] : [dmy, mdy];
   };
   return readerOf(column, interpretations, {
-    none: { message: "is not a valid date", fix: "use a format such as 2027-01-31 or 31.01.2027" },
+    none: { message: msg`is not a valid date`, fix: msg`use a format such as 2027-01-31 or 31.01.2027` },
     both: {
-      message: "is ambiguous: the day or the month could come first",
-      fix: "add --dates dmy or --dates mdy",
+      message: msg`is ambiguous: the day or the month could come first`,
+      fix: msg`add --dates dmy or --dates mdy`,
     },
   });
 }

@@ -8,6 +8,7 @@
 import type { Pausable } from "../base/pausable.ts";
 import { DAY_MS } from "../core/units.ts";
 import { ConfigError } from "./configError.ts";
+import { msg } from "./message.ts";
 import { type RowCounter, rowCounter, withElementLimit } from "./sheetLimits.ts";
 import { tableFault } from "./tableFile.ts";
 import { elementsAt, readXml, textAt, type XmlElement, type XmlHandlers, xmlParser } from "./xmlElements.ts";
@@ -95,7 +96,7 @@ export function* readWorkbook(
   maxBytes = MAX_UNPACKED_BYTES,
 ): Pausable<readonly Sheet[]> {
   const refuse: Refusal = (message) =>
-    new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, "save it again as xlsx or CSV")]);
+    new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, msg`save it again as xlsx or CSV`)]);
   const { sheets, formats, read } = yield* openWorkbook(bytes, maxBytes, refuse);
   const countRow = rowCounter({ ...MAX, rows: Math.ceil(maxBytes / MIN_ROW_BYTES) }, refuse);
   const filled: Sheet[] = [];
@@ -163,14 +164,14 @@ export function* workbookAsCsv(path: string, bytes: Uint8Array, maxBytes: number
 export function onlySheet(path: string, sheets: readonly Sheet[]): Sheet {
   if (sheets.length <= 1) return sheets[0] ?? { name: "", rows: [] };
   const names = sheets.slice(0, 5).map(({ name }) => JSON.stringify(name.slice(0, 40)));
-  throw new ConfigError("TABLE_INVALID", path, [
-    tableFault(1, "", `has several sheets: ${names.join(", ")}`, "save the sheet to import as its own file"),
-  ]);
+  const message = msg`has several sheets: ${names.join(", ")}`;
+  const fix = msg`save the sheet to import as its own file`;
+  throw new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, fix)]);
 }
 
 function* openWorkbook(bytes: Uint8Array, maxBytes: number, refuse: Refusal) {
   const files = openZip(bytes, maxBytes, refuse);
-  if (!files.has(WORKBOOK_PART)) throw refuse("is not an xlsx workbook");
+  if (!files.has(WORKBOOK_PART)) throw refuse(msg`is not an xlsx workbook`);
   const read: ReadPart = (name, handlers) =>
     readXml(files.get(name)?.() ?? new Uint8Array(), handlers, refuse);
   const readList: ReadPart = (name, handlers) => read(name, withElementLimit(handlers, MAX_LISTED, refuse));
@@ -211,7 +212,7 @@ async function* streamedRows(
       isBetweenRows = false;
       if (work.parsedCharacters > MAX_UNPACKED_BYTES)
         throw refuse(
-          `has more than ${MAX_UNPACKED_BYTES} bytes of rows with formulas or unusual cells`,
+          msg`has more than ${MAX_UNPACKED_BYTES} bytes of rows with formulas or unusual cells`,
           "size",
         );
       parser.write(text);

@@ -2,6 +2,7 @@
 
 import { MAX_PRICE } from "../core/codec.ts";
 import { shortCoins } from "../core/market/coins.ts";
+import { msg } from "./message.ts";
 import { amountReader, type Parsed } from "./valueParsers.ts";
 
 /** Why a typed amount was refused. */
@@ -83,7 +84,7 @@ export function readAmount(typed: string, currency: string | null): ReadAmount {
 export function parseAmount(typed: string, currency: string | null): Parsed<bigint> {
   const read = readAmount(typed, currency);
   if (read.kind === "read") return { value: read.micro };
-  return { message: read.says, fix: "use a format such as 1234.50 or 1234,50" };
+  return { message: read.says, fix: msg`use a format such as 1234.50 or 1234,50` };
 }
 
 /**
@@ -118,7 +119,7 @@ function readWritten(typed: string, currency: string | null, isPrice: boolean): 
     found ?? [];
   const notANumber = refused(
     "not-a-number",
-    `"${typed}" is not a number such as ${isPrice ? "0.32" : "250"}`,
+    msg`"${typed}" is not a number such as ${isPrice ? "0.32" : "250"}`,
   );
   if (whole + part === "" || (sign !== "" && innerSign !== "") || (per !== undefined && !isPrice))
     return notANumber;
@@ -128,17 +129,17 @@ function readWritten(typed: string, currency: string | null, isPrice: boolean): 
   if (mayBeGrouped && part.length === 3 && /^[1-9]\d{0,2}$/.test(whole))
     return refused(
       "ambiguous",
-      `"${typed}" is ambiguous: it can mean ${whole}${part} or ${whole}.${part}0; write one of these`,
+      msg`"${typed}" is ambiguous: it can mean ${whole}${part} or ${whole}.${part}0; write one of these`,
     );
   const other = [before, isCents ? "" : after].find((unit) => unit !== "" && !namesCurrency(unit, currency));
   if (other !== undefined)
     return currency !== null && isMoneyUnit(other)
-      ? refused("other-currency", `"${typed}" names "${other}", but the currency is ${currency}`)
+      ? refused("other-currency", msg`"${typed}" names "${other}", but the currency is ${currency}`)
       : notANumber;
   const divisor = 10n ** BigInt(part.length) * (isCents ? 100n : 1n) * (per === "mwh" ? 1_000n : 1n);
   const scaled = BigInt(whole + part) * MICRO;
   if (scaled % divisor !== 0n)
-    return refused("too-precise", `"${typed}" is finer than a millionth of 1 ${currency ?? "unit"}`);
+    return refused("too-precise", msg`"${typed}" is finer than a millionth of 1 ${currency ?? "unit"}`);
   return { kind: "read", micro: (sign + innerSign === "-" ? -scaled : scaled) / divisor };
 }
 

@@ -7,6 +7,7 @@ import sax from "sax";
 import type { Pausable } from "../base/pausable.ts";
 import { encodingOf } from "../files/textEncoding.ts";
 import { decodeCodePage } from "./codePage.ts";
+import { msg } from "./message.ts";
 import { guessedEncoding } from "./tableFile.ts";
 import type { Refusal } from "./zipArchive.ts";
 
@@ -71,14 +72,14 @@ export function xmlParser(
   const localName = nameTable(refuse);
   let attributes: [string, string][] = [];
   parser.onerror = ({ message }) => {
-    throw refuse(`is not well-formed XML in line ${parser.line + 1} (${message.split("\n", 1)[0]})`);
+    throw refuse(msg`is not well-formed XML in line ${parser.line + 1} (${message.split("\n", 1)[0]})`);
   };
   parser.ondoctype = () => {
-    throw refuse("has a document type declaration (DOCTYPE), which could define entities");
+    throw refuse(msg`has a document type declaration (DOCTYPE), which could define entities`);
   };
   parser.onattribute = ({ name, value }) => {
     if (attributes.push([localName(name), compact(value)]) > MAX_ATTRIBUTES)
-      throw refuse(`has an element with more than ${MAX_ATTRIBUTES} attributes`);
+      throw refuse(msg`has an element with more than ${MAX_ATTRIBUTES} attributes`);
   };
   parser.onopentag = ({ name }) => {
     tree.open(localName(name), parser.line + 1, attributes);
@@ -122,8 +123,8 @@ function treeBuilder(handlers: XmlHandlers, refuse: Refusal): TreeBuilder {
   const hold = (elements: number, characters: number) => {
     held = { elements: held.elements + elements, characters: held.characters + characters };
     if (open.length > MAX_DEPTH || held.elements > MAX_HELD.elements)
-      throw refuse("has too many nested elements");
-    if (held.characters > MAX_HELD.characters) throw refuse("has too much text in one element");
+      throw refuse(msg`has too many nested elements`);
+    if (held.characters > MAX_HELD.characters) throw refuse(msg`has too much text in one element`);
   };
   return {
     open(name, line, pairs) {
@@ -138,7 +139,7 @@ function treeBuilder(handlers: XmlHandlers, refuse: Refusal): TreeBuilder {
       // A further piece of a text takes about as much memory as an element.
       hold(childless.text === "" ? 0 : 1, text.length);
       childless.text += compact(text);
-      if (childless.text.length > MAX_TEXT_CHARACTERS) throw refuse("has too much text in one element");
+      if (childless.text.length > MAX_TEXT_CHARACTERS) throw refuse(msg`has too much text in one element`);
     },
     close() {
       childless = null;
@@ -169,7 +170,7 @@ function nameTable(refuse: Refusal): (name: string) => string {
     const known = localNames.get(name);
     if (known !== undefined) return known;
     characters += name.length;
-    if (characters > MAX_NAME_CHARACTERS) throw refuse("has too many different names");
+    if (characters > MAX_NAME_CHARACTERS) throw refuse(msg`has too many different names`);
     // For an attribute that is named by a number, V8 would allocate an array of that length.
     const local = compact(name.replace(/^[^:]*:(?!\d)/, ""));
     localNames.set(compact(name), local);

@@ -7,6 +7,7 @@
 
 import { crc32, createInflateRaw, inflateRawSync } from "node:zlib";
 import { pause } from "../base/pausable.ts";
+import { msg } from "./message.ts";
 
 /** More files than a workbook or a year of daily bank statements has. */
 const MAX_FILES = 2_000;
@@ -19,7 +20,7 @@ const ENCRYPTED_FLAG = 1;
 const ENTRY_HEADER_BYTES = 46;
 const LOCAL_HEADER_BYTES = 30;
 const CHUNK_BYTES = 65_536;
-const DAMAGED = "is a damaged or incomplete ZIP archive";
+const damagedText = () => msg`is a damaged or incomplete ZIP archive`;
 
 /** Maps the name of each file to a function that unpacks it. */
 export type ZipArchive = ReadonlyMap<string, () => Uint8Array>;
@@ -41,9 +42,9 @@ export function openZip(bytes: Uint8Array, maxBytes: number, refuse: Refusal): Z
   let left = maxBytes;
   const unpack = ({ packed, isStored, checksum }: PackedFile): Uint8Array => {
     const content = isStored ? packed : inflated(packed, left);
-    if (content === null) throw refuse(DAMAGED);
+    if (content === null) throw refuse(damagedText());
     if (content === "too-large" || content.length > left) throw tooLarge(maxBytes, refuse);
-    if (crc32(content) !== checksum) throw refuse(DAMAGED);
+    if (crc32(content) !== checksum) throw refuse(damagedText());
     left -= content.length;
     return content;
   };
@@ -67,7 +68,7 @@ export function streamZip(
       onProgress(packedBytes, file.packed.length);
       yield chunk;
     }
-    if (checksum !== file.checksum) throw refuse(DAMAGED);
+    if (checksum !== file.checksum) throw refuse(damagedText());
   }
   return new Map(directoryOf(bytes, refuse).map(([name, locate]) => [name, () => unpack(locate())]));
 }
@@ -77,14 +78,14 @@ type PackedFile = { readonly packed: Buffer; readonly isStored: boolean; readonl
 function directoryOf(bytes: Uint8Array, refuse: Refusal): readonly (readonly [string, () => PackedFile])[] {
   const zip = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const end = zip.lastIndexOf(END_SIGNATURE);
-  if (end < 0 || end + 20 > zip.length) throw refuse(DAMAGED);
+  if (end < 0 || end + 20 > zip.length) throw refuse(damagedText());
   const count = zip.readUInt16LE(end + 10);
-  if (count > MAX_FILES) throw refuse(`holds more than ${MAX_FILES} files`, "size");
+  if (count > MAX_FILES) throw refuse(msg`holds more than ${MAX_FILES} files`, "size");
   let at = zip.readUInt32LE(end + 16);
   return Array.from({ length: count }, () => {
     const entry = at;
     const name = at + ENTRY_HEADER_BYTES;
-    if (name > zip.length || zip.readUInt32LE(entry) !== ENTRY_SIGNATURE) throw refuse(DAMAGED);
+    if (name > zip.length || zip.readUInt32LE(entry) !== ENTRY_SIGNATURE) throw refuse(damagedText());
     const nameEnd = name + zip.readUInt16LE(entry + 28);
     at = nameEnd + zip.readUInt16LE(entry + 30) + zip.readUInt16LE(entry + 32);
     return [zip.toString("utf8", name, nameEnd), () => packedFile(zip, entry, refuse)];
@@ -92,11 +93,11 @@ function directoryOf(bytes: Uint8Array, refuse: Refusal): readonly (readonly [st
 }
 
 function packedFile(zip: Buffer, entry: number, refuse: Refusal): PackedFile {
-  if (zip.readUInt16LE(entry + 8) & ENCRYPTED_FLAG) throw refuse("is protected by a password");
+  if (zip.readUInt16LE(entry + 8) & ENCRYPTED_FLAG) throw refuse(msg`is protected by a password`);
   const method = zip.readUInt16LE(entry + 10);
   const local = zip.readUInt32LE(entry + 42);
   if (local + LOCAL_HEADER_BYTES > zip.length || (method !== STORED && method !== DEFLATED))
-    throw refuse(DAMAGED);
+    throw refuse(damagedText());
   const start = local + LOCAL_HEADER_BYTES + zip.readUInt16LE(local + 26) + zip.readUInt16LE(local + 28);
   const packed = zip.subarray(start, start + zip.readUInt32LE(entry + 20));
   return { packed, isStored: method === STORED, checksum: zip.readUInt32LE(entry + 16) };
@@ -125,10 +126,10 @@ async function* chunksOf(
         yield [packed.subarray(at, at + CHUNK_BYTES), at];
       }
   } catch {
-    throw refuse(DAMAGED);
+    throw refuse(damagedText());
   }
 }
 
 function tooLarge(maxBytes: number, refuse: Refusal): Error {
-  return refuse(`unpacks to more than ${maxBytes} bytes`, "size");
+  return refuse(msg`unpacks to more than ${maxBytes} bytes`, "size");
 }

@@ -66,7 +66,7 @@ export type BillsPreview = {
     readonly bill: number;
     readonly cents: number;
   }[];
-  /** Further things to know before the bills are issued, in English. */
+  /** Further things to know before the bills are issued. */
   readonly warnings: readonly string[];
   /** The metering points or homes whose readings for the period are incomplete. */
   readonly unread: readonly string[];

@@ -12,6 +12,7 @@ import {
 import { changeTenants, type Tenant } from "../../config/stored/tenantsFile.ts";
 import { readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf } from "../../core/membership/shortCode.ts";
+import { msg } from "../../input/message.ts";
 import type { Audit } from "../access/audit.ts";
 import type { LocalPlan } from "../plan.ts";
 import type { Accounting } from "./accounting.ts";
@@ -79,6 +80,6 @@ export async function replaceTenantCode(
 export function recipientAccount({ recipients }: Accounting, text: string): SiteAccount {
   const account = recipients.find((one) => one === readSiteAccount(text));
   if (account === undefined)
-    throw new BillingError("ACCOUNT_UNKNOWN", { why: `no recipient has the account ${text}` });
+    throw new BillingError("ACCOUNT_UNKNOWN", { why: msg`no recipient has the account ${text}` });
   return account;
 }

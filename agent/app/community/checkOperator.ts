@@ -13,6 +13,7 @@ import { SHARES_FILE } from "../../config/stored/communityFile.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { DAY_MS, HOUR_MS } from "../../core/units.ts";
+import { msg } from "../../input/message.ts";
 import { groupsOf } from "../accounts/bills/priceLines.ts";
 import type { OpenLedger, Progress, StateSource } from "../ledger/source.ts";
 import type { PointSeries } from "../operator/operatorFile.ts";
@@ -57,12 +58,12 @@ export async function checkOperator(
   if (read.length === 0) return { check: null, notes: [] };
   const unchecked = (cause: string) => ({
     check: null,
-    notes: [`the operator's figures are not checked, because ${cause}`],
+    notes: [msg`the operator's figures are not checked, because ${cause}`],
   });
   if (lacking.length > 0)
-    return unchecked(`the files lack ${lacking.length} of the members' metering points`);
+    return unchecked(msg`the files lack ${lacking.length} of the members' metering points`);
   if (series.some((one) => longestIntervalMs(one) > DAY_MS + HOUR_MS))
-    return unchecked("the files have totals of several days");
+    return unchecked(msg`the files have totals of several days`);
   const [, scheme = UNKNOWN_RULE] = Object.entries(SCHEMES).find(([name]) => name === community.scheme) ?? [];
   const shares = await sharesOf(community, scheme, listed);
   const gateways = members.flatMap(({ gateway }) => gateway ?? []);
@@ -93,15 +94,16 @@ function notesOn(
   const notes = [
     check.rule === "no-shares" &&
       scheme.fixed !== null &&
-      `the rule is not recomputed, because the community's directory has no ${SHARES_FILE}`,
-    !signed && gateways.length > 0 && "the members' signed readings are compared only on a gateway",
+      msg`the rule is not recomputed, because the community's directory has no ${SHARES_FILE}`,
+    !signed && gateways.length > 0 && msg`the members' signed readings are compared only on a gateway`,
     signed &&
       gateways.length === 0 &&
-      "no member has a gateway; add the column gateway to the list of members",
-    unknown.length > 0 && `the street has no gateway ${unknown.join(", ")}`,
-    signed?.prunedUntilMs != null && `the ledger has no readings before ${time.textOf(signed.prunedUntilMs)}`,
+      msg`no member has a gateway; add the column gateway to the list of members`,
+    unknown.length > 0 && msg`the street has no gateway ${unknown.join(", ")}`,
+    signed?.prunedUntilMs != null &&
+      msg`the ledger has no readings before ${time.textOf(signed.prunedUntilMs)}`,
     settingsOn(settings, check.days[0]?.date ?? "").buyerPrice === undefined &&
-      "the money at stake is 0, because no buyerPrice is set",
+      msg`the money at stake is 0, because no buyerPrice is set`,
   ];
   return notes.filter((note) => typeof note === "string");
 }

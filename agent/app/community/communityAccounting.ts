@@ -6,6 +6,7 @@ import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
+import { msg } from "../../input/message.ts";
 import { type Accounting, type CommunityAccounting, todayOf } from "../accounts/accounting.ts";
 import type { AccountsOverview } from "../accounts/accountingViews.ts";
 import { billAdvice } from "../accounts/bills/billAdvice.ts";
@@ -181,7 +182,7 @@ function lossWarnings(bills: readonly RunBill[]): readonly string[] {
     standing === "new" &&
     microCoinsOf(settings.sellerPrice ?? "0") > microCoinsOf(settings.buyerPrice ?? "0");
   return bills.some(isAtLoss)
-    ? ["the sellers' price is above the buyers' price, so the community makes a loss"]
+    ? [msg`the sellers' price is above the buyers' price, so the community makes a loss`]
     : [];
 }
 

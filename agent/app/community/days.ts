@@ -3,6 +3,7 @@
 import { DAY_MS } from "../../core/units.ts";
 import { dateAt } from "../../input/calendar.ts";
 import type { LocalTime } from "../../input/localTime.ts";
+import { msg } from "../../input/message.ts";
 
 /** The days from `from` up to, but not including, `to`. */
 export type DaySpan = { readonly from: number; readonly to: number };
@@ -35,5 +36,5 @@ export function daysIn({ from, to }: DaySpan): readonly number[] {
 
 /** Names the first and the last day of a span. */
 export function spanText({ from, to }: DaySpan): string {
-  return to - from === 1 ? `on ${dateOfDay(from)}` : `from ${dateOfDay(from)} to ${dateOfDay(to - 1)}`;
+  return to - from === 1 ? msg`on ${dateOfDay(from)}` : msg`from ${dateOfDay(from)} to ${dateOfDay(to - 1)}`;
 }

@@ -6,6 +6,7 @@
 
 import type { Bill } from "../../api/printed/bills.ts";
 import type { Doubt } from "../../api/printed/community.ts";
+import { msg } from "../../input/message.ts";
 import type { Drafts, Run, RunBill } from "../accounts/bills/planRun.ts";
 import { issuedPart, type Part } from "../accounts/bills/runParts.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
@@ -42,7 +43,7 @@ export async function withAcceptedDoubts(
   if (kinds.length === 0) return stated;
   throw new CommunityError("COMMUNITY_DOUBTFUL", {
     why: [...open.keys()].join("; "),
-    fix: `import a corrected file; or add ${kinds.map((kind) => `--accept ${kind}`).join(" ")}, which the bills then state`,
+    fix: msg`import a corrected file; or add ${kinds.map((kind) => `--accept ${kind}`).join(" ")}, which the bills then state`,
     // The web UI repeats the request with these.
     doubts: [...accepted, ...kinds].join(" "),
     corrects,

@@ -7,6 +7,7 @@ import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { converted } from "../../config/policy/datedSettings.ts";
 import type { BankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
+import { msg } from "../../input/message.ts";
 import { centsOf, taxedLines, taxesOf } from "../accounts/bills/figures.ts";
 import { amountOf } from "../accounts/bills/ownLines.ts";
 import type { Part } from "../accounts/bills/runParts.ts";
@@ -67,7 +68,7 @@ export function draftMemberBill(community: Community, part: Part, facts: MemberF
   const unpriced = supplies.find(({ price }) => price === null);
   if (unpriced)
     throw new CommunityError("COMMUNITY_NO_PRICE", {
-      why: `${BILL_FILE_NAME} has no ${unpriced.setting} ${spanText(daysOfPart(community, part))}`,
+      why: msg`${BILL_FILE_NAME} has no ${unpriced.setting} ${spanText(daysOfPart(community, part))}`,
     });
   const supplied = suppliedTime(community, part);
   const taxDetails = taxDetailsOf(settings, bankDetails, supplied);

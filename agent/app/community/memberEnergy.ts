@@ -7,6 +7,7 @@
 import type { Doubt } from "../../api/printed/community.ts";
 import type { CommunityFile, Holding } from "../../config/stored/communityFile.ts";
 import { kwhText } from "../../core/units.ts";
+import { msg } from "../../input/message.ts";
 import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { QUALITIES } from "../operator/operatorFile.ts";
 import { BALANCE_TOLERANCE } from "../operator/reconcile/checkAllocation.ts";
@@ -78,12 +79,12 @@ export function energyReader(
     for (const holding of members[account]?.holdings.filter((one) => overlaps(heldDays(one), span)) ?? []) {
       const days = overlapOf(heldDays(holding), span);
       const { point } = holding;
-      const named = `metering point ${point} of account ${account}`;
+      const named = msg`metering point ${point} of account ${account}`;
       // A direction that had a value on the day before must continue.
       const known = overlapOf(heldDays(holding), { ...days, from: days.from - 1 });
       const reported = DIRECTIONS.filter((direction) => values.of({ point, direction }, known).some(Boolean));
       const directions = holding.direction === null ? reported : [holding.direction];
-      if (directions.length === 0) faults.push(`${named} has no values ${spanText(days)}`);
+      if (directions.length === 0) faults.push(msg`${named} has no values ${spanText(days)}`);
       for (const series of directions.map((direction) => ({ point, direction }))) {
         const missing = values.of(series, days).flatMap((value, at) => (value ? [] : days.from + at));
         const own = values.distinct(series, days);
@@ -93,10 +94,10 @@ export function energyReader(
           );
         const divided = own.find((value) => value.to - value.from > 1 && isOfOthers(value));
         if (missing.length > 0)
-          faults.push(`${named} lacks values for ${series.direction} ${daysText(missing)}`);
+          faults.push(msg`${named} lacks values for ${series.direction} ${daysText(missing)}`);
         if (divided)
           faults.push(
-            `${named} has only a total ${spanText(divided)}, which cannot be divided between two bills`,
+            msg`${named} has only a total ${spanText(divided)}, which cannot be divided between two bills`,
           );
         found.push({ ...series, values: own });
       }
@@ -122,19 +123,19 @@ export function allEnergy(
     const days = { from: unheld[0]?.from ?? 0, to: unheld.at(-1)?.to ?? 0 };
     return unheld.length === 0
       ? []
-      : `metering point ${series.point} shared ${kwhText(whOf(unheld))} kWh ${spanText(days)}, but no member held it then (add it to the list, or import 0 for those days from a plain CSV)`;
+      : msg`metering point ${series.point} shared ${kwhText(whOf(unheld))} kWh ${spanText(days)}, but no member held it then (add it to the list, or import 0 for those days from a plain CSV)`;
   });
   const boughtWh = whIn(points, "consumption");
   const soldWh = whIn(points, "generation");
   const provisional = points.filter((one) => one.values.some(isProvisional)).length;
   const doubts: (readonly [Doubt, string])[] = [];
   if (provisional > 0)
-    doubts.push(["provisional", `the values of ${provisional} of the metering points are provisional`]);
+    doubts.push(["provisional", msg`the values of ${provisional} of the metering points are provisional`]);
   // Operators round each value, and each point's sum is rounded to a Wh.
   if (Math.abs(boughtWh - soldWh) > points.length + BALANCE_TOLERANCE * Math.max(boughtWh, soldWh))
     doubts.push([
       "imbalance",
-      `the members bought ${kwhText(boughtWh)} kWh, but sold ${kwhText(soldWh)} kWh`,
+      msg`the members bought ${kwhText(boughtWh)} kWh, but sold ${kwhText(soldWh)} kWh`,
     ]);
   return { boughtWh, soldWh, faults, doubts };
 }
@@ -147,5 +148,5 @@ function daysText(days: readonly number[]): string {
   const span = { from: days[0] ?? 0, to: (days.at(-1) ?? 0) + 1 };
   return days.length === span.to - span.from
     ? spanText(span)
-    : `on ${days.length} days, first on ${dateOfDay(span.from)}`;
+    : msg`on ${days.length} days, first on ${dateOfDay(span.from)}`;
 }

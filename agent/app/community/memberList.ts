@@ -16,6 +16,7 @@ import { laterDate } from "../../input/calendar.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import type { ConfigFault } from "../../input/configError.ts";
 import { listAsCsv } from "../../input/listFile.ts";
+import { msg } from "../../input/message.ts";
 import { parseTable, plainHeading, type TableRow, tableFault } from "../../input/tableFile.ts";
 import { type DateOrder, dateReader, type Parsed } from "../../input/valueParsers.ts";
 import type { NamedFile } from "../accounts/accounting.ts";
@@ -115,8 +116,8 @@ export async function parseMemberList(
       member.details[column] ??= value;
       if (member.details[column] !== value)
         take(column, {
-          message: `differs from line ${member.line}, which is the same member`,
-          fix: "make them equal, or give the two members different account numbers",
+          message: msg`differs from line ${member.line}, which is the same member`,
+          fix: msg`make them equal, or give the two members different account numbers`,
         });
     }
   }
@@ -145,9 +146,9 @@ function readRow(
   const until = dayIn("until");
   const direction = take("direction", directionIn(cells.direction));
   if (texts.name === "")
-    take("name", { message: "is empty", fix: "enter the member's name in each of its rows" });
+    take("name", { message: msg`is empty`, fix: msg`enter the member's name in each of its rows` });
   if (from && until && until < from)
-    take("until", { message: "is before the first day", fix: "correct one of the two days" });
+    take("until", { message: msg`is before the first day`, fix: msg`correct one of the two days` });
   const points = take("point", pointsIn(cells.point)) ?? [];
   return {
     details: Object.fromEntries(details.filter(([, value]) => value)),
@@ -168,10 +169,16 @@ function accountFinder(
   return (typed, name) => {
     const given = readSiteAccount(typed);
     if (typed !== "" && (given === null || !isTenant(given)))
-      return { message: "is not an account number", fix: "use a number from 1 to 999999, or leave it empty" };
+      return {
+        message: msg`is not an account number`,
+        fix: msg`use a number from 1 to 999999, or leave it empty`,
+      };
     const named = given ? [given] : [...names].flatMap(([account, known]) => (known === name ? account : []));
     if (named.length > 1)
-      return { message: "is empty, and several members have this name", fix: "enter the account number" };
+      return {
+        message: msg`is empty, and several members have this name`,
+        fix: msg`enter the account number`,
+      };
     if (named.length === 0) highest += 1;
     const value = named[0] ?? accountNumbered(highest);
     names.set(value, name);
@@ -182,8 +189,8 @@ function accountFinder(
 function pointsIn(cell: string): Parsed<readonly string[]> {
   if (ROUNDED_NUMBER.test(cell))
     return {
-      message: "has lost digits in a spreadsheet",
-      fix: "format the column as text, and enter the number again",
+      message: msg`has lost digits in a spreadsheet`,
+      fix: msg`format the column as text, and enter the number again`,
     };
   // Documents print a long number in groups, so spaces separate only parts that are long enough to be whole numbers.
   const value = cell
@@ -195,8 +202,8 @@ function pointsIn(cell: string): Parsed<readonly string[]> {
   return value.length > 0 && value.every((point) => POINT.test(point))
     ? { value }
     : {
-        message: "is not a metering point's number",
-        fix: "copy the number from the operator's file; separate several by commas",
+        message: msg`is not a metering point's number`,
+        fix: msg`copy the number from the operator's file; separate several by commas`,
       };
 }
 
@@ -206,5 +213,5 @@ function directionIn(cell: string): Parsed<Holding["direction"]> {
   if (isMeant(DIRECTIONS.consumption)) return { value: "consumption" };
   return isMeant(DIRECTIONS.generation)
     ? { value: "generation" }
-    : { message: "is not a direction", fix: "use consumption or generation, or leave it empty" };
+    : { message: msg`is not a direction`, fix: msg`use consumption or generation, or leave it empty` };
 }

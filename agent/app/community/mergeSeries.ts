@@ -4,6 +4,7 @@
  * @source docs/reference/community.md, "Imports"
  */
 
+import { msg } from "../../input/message.ts";
 import { CommunityError } from "./communityError.ts";
 import type { DailyAmount, DailyAmounts } from "./dailyAmounts.ts";
 import { type DaySpan, daysIn, spanText } from "./days.ts";
@@ -55,8 +56,8 @@ export function merged(
   const cut = [...replaced].find((value) => daysIn(value).some((day) => !covered.has(day)));
   if (cut)
     throw new CommunityError("COMMUNITY_INCOMPLETE", {
-      why: `metering point ${point} has a total ${spanText(cut)}, and ${file.name} would replace only a part of it`,
-      fix: "import a file that covers all of these days",
+      why: msg`metering point ${point} has a total ${spanText(cut)}, and ${file.name} would replace only a part of it`,
+      fix: msg`import a file that covers all of these days`,
     });
   const amounts = [...added, ...replacing].map(
     ({ from, to, milliWh, quality, createdMs }) => [from, to, milliWh, quality, createdMs] as const,

@@ -14,6 +14,7 @@ import { hashOf } from "../../core/hash.ts";
 import { makeDirectoryDurably, replaceDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { msg } from "../../input/message.ts";
 import type { PointDirection } from "../operator/operatorFile.ts";
 import { CommunityError } from "./communityError.ts";
 import type { DailyAmount } from "./dailyAmounts.ts";
@@ -111,8 +112,8 @@ export async function readKept(dataDirectory: string, name: string, maxBytes: nu
   const path = join(dataDirectory, DIRECTORY, name);
   const bytes = await readInputFile(path, maxBytes).catch(() => null);
   if (bytes !== null && hashOf(bytes) === name) return bytes;
-  const why = `${path} is missing or damaged`;
-  throw new FileError("CLI_FILE_UNREADABLE", { path, why, fix: "restore it from a backup" });
+  const why = msg`${path} is missing or damaged`;
+  throw new FileError("CLI_FILE_UNREADABLE", { path, why, fix: msg`restore it from a backup` });
 }
 
 /**
@@ -132,8 +133,8 @@ export async function addImport(
   if (changed.length > MAX_ARCHIVE_BYTES)
     throw new FileError("CLI_FILE_UNWRITABLE", {
       path: directory,
-      why: `${added.name} has too many values for one import`,
-      fix: "export a shorter period",
+      why: msg`${added.name} has too many values for one import`,
+      fix: msg`export a shorter period`,
     });
   await makeDirectoryDurably(directory);
   await replaceDurably(join(directory, added.hash), original);

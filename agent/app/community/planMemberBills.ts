@@ -10,6 +10,7 @@ import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import { intervalIndex } from "../../core/units.ts";
+import { msg } from "../../input/message.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
 import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
 import {
@@ -85,7 +86,7 @@ export async function planMemberBills(
   }
   if (early && !isFirstRun)
     run.drafted.warnings.add(
-      `the imported energy ${spanText(early)} has no bills; bill those days, or give the members a later first day`,
+      msg`the imported energy ${spanText(early)} has no bills; bill those days, or give the members a later first day`,
     );
   return { ...run, bills: await withAcceptedDoubts(community, run, accepted, request.corrects) };
 }
@@ -132,7 +133,7 @@ async function drafts(
     const [fault] = faultsOf(part);
     if (fault !== undefined) {
       warnings.add(
-        `the bills ${spanText(daysOfPart(community, part))} are not compared with the values, because ${fault}`,
+        msg`the bills ${spanText(daysOfPart(community, part))} are not compared with the values, because ${fault}`,
       );
       return null;
     }
@@ -157,7 +158,8 @@ function neededDays(community: Community, periods: readonly Period[]): DaySpan {
 
 function assertNoFaults(faults: readonly string[]): void {
   const distinct = [...new Set(faults)];
-  const more = distinct.length > MAX_NAMED_FAULTS ? [`and ${distinct.length - MAX_NAMED_FAULTS} more`] : [];
+  const more =
+    distinct.length > MAX_NAMED_FAULTS ? [msg`and ${distinct.length - MAX_NAMED_FAULTS} more`] : [];
   if (distinct.length > 0)
     throw new CommunityError("COMMUNITY_INCOMPLETE", {
       why: [...distinct.slice(0, MAX_NAMED_FAULTS), ...more].join("; "),

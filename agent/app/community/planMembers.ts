@@ -7,6 +7,7 @@ import { type Holding, type Member, writeCommunityFile } from "../../config/stor
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../input/configError.ts";
+import { msg } from "../../input/message.ts";
 import { tableFault } from "../../input/tableFile.ts";
 import type { DateOrder } from "../../input/valueParsers.ts";
 import { type CommunityAccounting, type NamedFile, todayOf } from "../accounts/accounting.ts";
@@ -109,7 +110,7 @@ function changeOf(
   const shown: Shown = { account, name, address, ...member, iban: bank.iban, standing, dropped };
   const faults =
     checked.kind === "reject"
-      ? [tableFault(listed.line, checked.field, `is refused: ${checked.why}`, "correct the cell")]
+      ? [tableFault(listed.line, checked.field, msg`is refused: ${checked.why}`, msg`correct the cell`)]
       : [];
   // Another person of the same name must not get the account, with its balance and its mandate.
   if (!listed.isNumbered && held.size > 0 && dropped.length === held.size)
@@ -117,8 +118,8 @@ function changeOf(
       tableFault(
         listed.line,
         "name",
-        `is that of account ${account}, whose metering points are all different`,
-        `add a column account, with ${account} if this is the same person, or else with an unused number`,
+        msg`is that of account ${account}, whose metering points are all different`,
+        msg`add a column account, with ${account} if this is the same person, or else with an unused number`,
       ),
     );
   return { member, tenant: { name, address }, bank, shown, faults };
@@ -146,8 +147,8 @@ function doubleHoldings(
           tableFault(
             Number(one.line),
             "point",
-            `${one.point} belongs to account ${other.account} at the same time`,
-            "enter the last day of the earlier holder, or the account number of a member whose name has changed",
+            msg`${one.point} belongs to account ${other.account} at the same time`,
+            msg`enter the last day of the earlier holder, or the account number of a member whose name has changed`,
           ),
         );
     }

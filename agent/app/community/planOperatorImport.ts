@@ -8,6 +8,7 @@ import type { ImportedFile, OperatorImportPreview } from "../../api/printed/comm
 import { mapPausably, type Pausable, pause, withPauses } from "../../base/pausable.ts";
 import type { OperatorImport } from "../../config/stored/communityRecords.ts";
 import { hashOf } from "../../core/hash.ts";
+import { msg } from "../../input/message.ts";
 import type { CommunityAccounting, NamedFile } from "../accounts/accounting.ts";
 import type { Progress } from "../ledger/source.ts";
 import type { OperatorFile } from "../operator/operatorFile.ts";
@@ -205,7 +206,7 @@ function fileView(
       ...file.warnings,
       ...incomplete.map(
         ({ point, incomplete: days }) =>
-          `Metering point ${point} lacks some values on ${countOf(days)} of the days, first on ${dateOfDay(days[0]?.from ?? 0)}. Those days are not imported.`,
+          msg`Metering point ${point} lacks some values on ${countOf(days)} of the days, first on ${dateOfDay(days[0]?.from ?? 0)}. Those days are not imported.`,
       ),
     ],
   };

@@ -30,6 +30,7 @@ import type { AccountsState, Download, Review } from "./accountsViews.ts";
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
 import { inPercent, Jobs, type Report } from "./jobs.ts";
+import { inLanguage } from "./language.ts";
 import { testMail } from "./mailRequests.ts";
 import type { Uploads } from "./plannedChange.ts";
 
@@ -44,6 +45,7 @@ export function accountsRoutes(host: AccountsHost, base: string): Hono {
   app.use(async (context, next) =>
     (await host.isOwner(context)) ? next() : refuse(context, 401, "PAGE_NOT_SIGNED_IN"),
   );
+  app.use((context, next) => inLanguage(context.req.query("language"), next));
   const sources = { upload: serveUpload(app, host.maxUploadBytes) };
   app.use(ownPageOnly(), limitBody(MAX_REQUEST_BYTES));
   app.get("/jobs/:id", async (context) => context.json(await jobs.view(context.req.param("id"))));

@@ -19,7 +19,7 @@ import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import type { Recipient } from "./accountsRequests.ts";
 
-/** Why a job has failed. `detail` holds English explanations, and for a file its faults or columns. */
+/** Why a job has failed. `detail` holds explanations, and for a file its faults or columns. */
 export type JobRefusal = { readonly code: string; readonly detail: Readonly<Record<string, unknown>> };
 
 export type JobView<Result = unknown> = { readonly id: string } & (

@@ -13,6 +13,7 @@ import { sepaFile } from "../../app/accounts/sepa/sepaFile.ts";
 import type { Progress } from "../../app/ledger/source.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { laterDate } from "../../input/calendar.ts";
+import { msg } from "../../input/message.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { DownloadRequest } from "./accountsRequests.ts";
 import { inPercent, type Report } from "./jobs.ts";
@@ -36,7 +37,7 @@ export async function prepareDownload(
   if (asked.kind === "sepa") {
     const file = sepaFile(batchNamed(await readBatches(dataDirectory), asked.id));
     if (file === null)
-      throw new BillingError("SEPA_FILE_UNKNOWN", { why: `SEPA file ${asked.id} is cancelled` });
+      throw new BillingError("SEPA_FILE_UNKNOWN", { why: msg`SEPA file ${asked.id} is cancelled` });
     return async () => ({ ...file, warnings: [] });
   }
   if (asked.kind === "journal") {
@@ -110,6 +111,6 @@ async function pdfOf(
     bills,
     onProgress,
   );
-  const warning = `The PDF shows a box for ${unprintable.length} characters that its font lacks. The ZIP file has each bill as a web page, which shows them.`;
+  const warning = msg`The PDF shows a box for ${unprintable.length} characters that its font lacks. The ZIP file has each bill as a web page, which shows them.`;
   return { name: `${name}.pdf`, bytes, warnings: unprintable.length === 0 ? [] : [warning] };
 }

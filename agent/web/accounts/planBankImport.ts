@@ -7,10 +7,12 @@ import {
   ROWS_PER_PAGE,
   type RowGroup,
 } from "../../app/accounts/accountingViews.ts";
+import { BANK_CHARGES } from "../../app/accounts/bank/statement.ts";
 import { centsOf } from "../../app/accounts/bills/figures.ts";
 import { openBankImport } from "../../app/accounts/payments/bankImport.ts";
 import type { PlannedRow } from "../../app/accounts/payments/importPlan.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
+import { msg } from "../../input/message.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { inPercent } from "./jobs.ts";
 import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
@@ -80,7 +82,7 @@ function rowView(row: PlannedRow, settings: BillSettings): ImportRow {
     line,
     date,
     payer,
-    reference,
+    reference: reference === BANK_CHARGES ? msg`Bank charges` : reference,
     note,
     kind,
     isAnswerable,

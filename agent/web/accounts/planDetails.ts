@@ -20,6 +20,7 @@ import {
 import { addBankChanges, ISSUER } from "../../config/stored/bankChangesFile.ts";
 import { checkBankDetails, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { ConfigError } from "../../input/configError.ts";
+import { msg } from "../../input/message.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { existingAccount } from "./accountsState.ts";
 import type { Review } from "./accountsViews.ts";
@@ -86,7 +87,7 @@ export async function planDetails(
     // The key of a nested setting, such as `address.town`, contains the name of its field.
     const names = fault.key.split(/\W+/);
     const field = names.findLast((name) => name in details) ?? names[0] ?? "";
-    throw new EntryError("ENTRY_INVALID", { field, why: `${fault.key} ${fault.message}` });
+    throw new EntryError("ENTRY_INVALID", { field, why: msg`the setting ${fault.key} ${fault.message}` });
   }
 }
 
@@ -100,14 +101,14 @@ function assertDays(details: BillingDetails, old: BillingDetails): void {
     [
       "changeFrom",
       changeFrom === "" || (isDay(changeFrom) && hasNewValue),
-      "the first day must be a date, and needs a changed tax rate, fee or price",
+      msg`the first day must be a date, and needs a changed tax rate, fee or price`,
     ],
     [
       "formerCurrency",
       keepsCurrency || formerCurrency !== "",
-      "a change of currency needs the former currency",
+      msg`a change of currency needs the former currency`,
     ],
-    ["currencyFrom", keepsCurrency || isDay(currencyFrom), "a change of currency needs its first day"],
+    ["currencyFrom", keepsCurrency || isDay(currencyFrom), msg`a change of currency needs its first day`],
   ] as const;
   const failed = checks.find(([, holds]) => !holds);
   if (failed) throw new EntryError("ENTRY_INVALID", { field: failed[0], why: failed[2] });

@@ -12,6 +12,7 @@ import {
 } from "../../../config/stored/bankImportsFile.ts";
 import { columnUse } from "../../../input/columnReport.ts";
 import type { FaultAdvice } from "../../../input/configError.ts";
+import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { BankTable } from "./bankTable.ts";
 import { directionOf, plainWord, statusOf } from "./cellWords.ts";
@@ -114,7 +115,7 @@ function applyMapping(drafts: readonly Draft[], mapping: ColumnMapping | null): 
         )
       ];
     if (draft === undefined)
-      return { message: `has no column ${JSON.stringify(key)}`, fix: `use one of ${keysOf(drafts)}` };
+      return { message: msg`has no column ${JSON.stringify(key)}`, fix: msg`use one of ${keysOf(drafts)}` };
     // A later entry takes a field from an earlier one, so that the user can correct a kept mapping.
     if (field !== "ignore" && !JOINED.includes(field))
       for (const one of holding(drafts, field)) one.field = null;
@@ -137,8 +138,8 @@ function applyHeadings(drafts: readonly Draft[]): FaultAdvice | null {
       const isPreferred = field === "date" && meaningOf(first.heading)?.rank !== rank;
       if (!isPreferred && draft.values.length > 0 && draft.values.join("\n") !== first.values.join("\n"))
         return {
-          message: `has two columns for ${field}: ${keysOf([first, draft])}`,
-          fix: `choose one with --column ${JSON.stringify(`${first.key}=${field}`)}`,
+          message: msg`has two columns for ${field}: ${keysOf([first, draft])}`,
+          fix: msg`choose one with --column ${JSON.stringify(`${first.key}=${field}`)}`,
         };
     }
   }
@@ -170,8 +171,8 @@ function missingIn(drafts: readonly Draft[]): ColumnsAdvice | null {
   const missing = (["date", "amount", "reference"] as const).filter((field) => !found[field]);
   if (missing.length === 0) return null;
   return {
-    message: `has no column ${missing.join(", ")}${unread.length > 0 ? `; not understood: ${keysOf(unread)}` : ""}`,
-    fix: `say which it is with ${missing.map((field) => `--column "HEADING=${field}"`).join(" ")}`,
+    message: msg`has no column ${missing.join(", ")}${unread.length > 0 ? msg`; not understood: ${keysOf(unread)}` : ""}`,
+    fix: msg`say which it is with ${missing.map((field) => `--column "HEADING=${field}"`).join(" ")}`,
     question: { kind: "missing", fields: missing },
   };
 }
@@ -187,8 +188,8 @@ function findStatus(drafts: readonly Draft[]): FaultAdvice | null {
   );
   if (first !== undefined && second !== undefined)
     return {
-      message: `has two columns for status: ${keysOf([first, second])}`,
-      fix: 'leave one out with --column "HEADING=ignore"',
+      message: msg`has two columns for status: ${keysOf([first, second])}`,
+      fix: msg`leave one out with --column "HEADING=ignore"`,
     };
   if (first?.field === null) Object.assign(first, { field: "status", by: "values" });
   return null;
@@ -213,8 +214,8 @@ function findDirection(drafts: readonly Draft[]): ColumnsAdvice | null {
   if (doubtful === undefined) return null;
   const quoted = (field: string) => JSON.stringify(`${doubtful.key}=${field}`);
   return {
-    message: `has no negative amount, so the column ${keysOf([doubtful])} (${doubtful.values.join(", ")}) may say which rows are money going out`,
-    fix: `add --column ${quoted("direction")} --debit-value VALUE, or --column ${quoted("ignore")}`,
+    message: msg`has no negative amount, so the column ${keysOf([doubtful])} (${doubtful.values.join(", ")}) may say which rows are money going out`,
+    fix: msg`add --column ${quoted("direction")} --debit-value VALUE, or --column ${quoted("ignore")}`,
     question: { kind: "direction", key: doubtful.key },
   };
 }
@@ -270,6 +271,8 @@ function holding(drafts: readonly Draft[], ...fields: readonly ColumnField[]): r
 
 function keysOf(drafts: readonly Draft[]): string {
   const described = ({ key, example }: Draft) =>
-    key.startsWith("#") ? `"${key}" (such as ${JSON.stringify(example.slice(0, 20))})` : JSON.stringify(key);
+    key.startsWith("#")
+      ? msg`"${key}" (such as ${JSON.stringify(example.slice(0, 20))})`
+      : JSON.stringify(key);
   return drafts.map(described).join(", ");
 }

@@ -2,6 +2,7 @@
 
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { ConfigError } from "../../../input/configError.ts";
+import { msg } from "../../../input/message.ts";
 import { cellsOf, readRows, SEPARATORS, tableFault, tableText } from "../../../input/tableFile.ts";
 import { amountReader, dateReader } from "../../../input/valueParsers.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
@@ -40,7 +41,7 @@ const readAmount = amountReader(["1.00"], null);
  */
 export function* csvTable(name: string, bytes: Uint8Array): Pausable<BankTable> {
   if (bytes.length > MAX_CSV_BYTES)
-    throw invalidFile(name, `is larger than ${MAX_CSV_BYTES} bytes`, "export a shorter period");
+    throw invalidFile(name, msg`is larger than ${MAX_CSV_BYTES} bytes`, msg`export a shorter period`);
   const text = tableText(name, bytes);
   checkLines(name, text);
   const lines = text.split("\n", MAX_TITLE_ROWS);
@@ -64,7 +65,12 @@ export function* csvTable(name: string, bytes: Uint8Array): Pausable<BankTable> 
     ),
   );
   if (joined === undefined) return table;
-  throw refused(name, joined.line, "has a quoted cell that contains whole rows", "remove the stray quote");
+  throw refused(
+    name,
+    joined.line,
+    msg`has a quoted cell that contains whole rows`,
+    msg`remove the stray quote`,
+  );
 }
 
 /**
@@ -132,13 +138,18 @@ function* tableFrom(name: string, rows: readonly SheetRow[], { at, hasHeader }: 
   const headings = hasHeader ? header : Array.from({ length: Math.min(width, MAX_COLUMNS) }, () => "");
   yield* mapPausably(body, ({ line, values }) => {
     if (!values.some((value) => /^[\d+-]/.test(value)) && headerScore(values) > 2 * MAX_COLUMNS)
-      throw refused(name, line, "has a second table with other columns", "export one account at a time");
+      throw refused(
+        name,
+        line,
+        msg`has a second table with other columns`,
+        msg`export one account at a time`,
+      );
     if (values.slice(headings.length).some((value) => value !== ""))
       throw refused(
         name,
         line,
-        "has a row with more cells than the header",
-        "put quotes around any cell that contains the separator",
+        msg`has a row with more cells than the header`,
+        msg`put quotes around any cell that contains the separator`,
       );
   });
   return { titles: rows.slice(0, at), line, headings, body };
@@ -151,8 +162,8 @@ function checkLines(name: string, text: string): void {
       throw refused(
         name,
         line,
-        "has a line that is too long for a table",
-        "check that this is the right file",
+        msg`has a line that is too long for a table`,
+        msg`check that this is the right file`,
       );
     checkRowCount(name, line);
     start = end + 1;
@@ -160,7 +171,12 @@ function checkLines(name: string, text: string): void {
 }
 
 function noTable(name: string): ConfigError {
-  return refused(name, 1, "has no column date, amount", "add a header row with the columns date, amount");
+  return refused(
+    name,
+    1,
+    msg`has no column date, amount`,
+    msg`add a header row with the columns date, amount`,
+  );
 }
 
 function refused(name: string, line: number, message: string, fix: string): ConfigError {

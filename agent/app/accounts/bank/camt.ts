@@ -8,10 +8,11 @@
 import type { Pausable } from "../../../base/pausable.ts";
 import { microCoinsOf } from "../../../core/market/coins.ts";
 import { isDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { elementsAt, readXml, textAt, type XmlElement } from "../../../input/xmlElements.ts";
 import { totalOf } from "../site/tally.ts";
 import { checkRowCount, invalidFile, type Section } from "./sections.ts";
-import { EMPTY_ROW, oneLine, type RowStatus, type StatementRow } from "./statement.ts";
+import { BANK_CHARGES, EMPTY_ROW, oneLine, type RowStatus, type StatementRow } from "./statement.ts";
 
 const SECTIONS = { Rpt: "camt.052", Stmt: "camt.053", Ntfctn: "camt.054" } as const;
 const NOT_FINAL = /^(PDNG|INFO|FUTR)$/;
@@ -65,7 +66,7 @@ function balanceOf(name: string, section: XmlElement, code: string): bigint | nu
   const size = amountOf(textAt(balance, "Amt"));
   const amount = size === 0n ? size : signed(size, textAt(balance, "CdtDbtInd"));
   if (amount !== null) return amount;
-  throw invalidFile(name, `has a balance without a valid amount and direction in line ${balance.line}`);
+  throw invalidFile(name, msg`has a balance without a valid amount and direction in line ${balance.line}`);
 }
 
 function rowsOf(name: string, entry: XmlElement): readonly StatementRow[] {
@@ -77,11 +78,11 @@ function rowsOf(name: string, entry: XmlElement): readonly StatementRow[] {
   if (rows !== null) return rows;
   const fault = {
     column: "entry",
-    message: `is a batch of ${announced || parts.length} transactions ${parts.length > 1 ? "whose amounts do not add up to it" : "without their details"}`,
+    message: msg`is a batch of ${announced || parts.length} transactions ${parts.length > 1 ? msg`whose amounts do not add up to it` : msg`without their details`}`,
     fix:
       parts.length > 1
-        ? "import a list of the payments"
-        : "import the bank's camt.054 file for this batch, or a list of the payments",
+        ? msg`import a list of the payments`
+        : msg`import the bank's camt.054 file for this batch, or a list of the payments`,
   };
   const texts = parts.map((part) => withTransaction(whole, part).reference);
   return [{ ...whole, reference: oneLine(...texts.slice(0, 100)) || whole.reference, fault }];
@@ -107,7 +108,7 @@ function batchRows(
     );
     if (charges === 0n) return rows;
     // These amounts exclude the charges, so nothing is to be subtracted from a return.
-    const fee = { ...whole, amount: -charges, reference: "Bank charges", batchIds: "", isReturn: false };
+    const fee = { ...whole, amount: -charges, reference: BANK_CHARGES, batchIds: "", isReturn: false };
     return [...rows.map((row) => ({ ...row, originalAmount: null })), fee];
   }
   return null;
@@ -116,7 +117,7 @@ function batchRows(
 function entryRow(name: string, entry: XmlElement): EntryRow {
   const amount = signed(amountOf(textAt(entry, "Amt")), textAt(entry, "CdtDbtInd"));
   if (amount === null)
-    throw invalidFile(name, `has an entry without a valid amount and direction in line ${entry.line}`);
+    throw invalidFile(name, msg`has an entry without a valid amount and direction in line ${entry.line}`);
   const day = textAt(entry, "BookgDt/Dt", "BookgDt/DtTm", "ValDt/Dt", "ValDt/DtTm").slice(0, 10);
   const date = day.length === 10 && isDate(day) ? day : null;
   return {
@@ -124,7 +125,9 @@ function entryRow(name: string, entry: XmlElement): EntryRow {
     line: entry.line,
     date,
     amount,
-    fault: date ? null : { column: "entry", message: "has no valid date", fix: "download the file again" },
+    fault: date
+      ? null
+      : { column: "entry", message: msg`has no valid date`, fix: msg`download the file again` },
     currency: elementsAt(entry, "Amt")[0]?.attributes.Ccy?.slice(0, 3) ?? null,
     status: statusOf(textAt(entry, "Sts/Cd", "Sts/Prtry", "Sts")),
     reference: oneLine(textAt(entry, "AddtlNtryInf")),
@@ -180,7 +183,7 @@ function hasReturnCode(element: XmlElement): boolean {
 
 function statusOf(code: string): RowStatus {
   const kind = code === "BOOK" ? "final" : NOT_FINAL.test(code) ? "not-final" : "unknown";
-  return { kind, text: code.slice(0, 40) || "no status" };
+  return { kind, text: code.slice(0, 40) || msg`no status` };
 }
 
 function amountIn(part: XmlElement, path: string, currency: string | null): bigint | null {

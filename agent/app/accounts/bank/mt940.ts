@@ -7,6 +7,7 @@
 import { mapPausably, type Pausable, ROWS_PER_PAUSE } from "../../../base/pausable.ts";
 import { microCoinsOf } from "../../../core/market/coins.ts";
 import { isDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { mt940Details } from "./mt940Details.ts";
 import { checkRowCount, invalidFile, type Section } from "./sections.ts";
 import { EMPTY_ROW, oneLine, type StatementRow } from "./statement.ts";
@@ -71,7 +72,10 @@ function* sectionOf(name: string, fields: readonly Field[]): Pausable<Section> {
     const field = fields.find((one) => one.tag.startsWith(tag));
     const [, mark, currency = "", amount = ""] = BALANCE.exec(field?.lines[0]?.trim() ?? "") ?? [];
     if (mark === undefined)
-      throw invalidFile(name, `has no valid ${which} balance (:${tag}F:) for the statement in line ${line}`);
+      throw invalidFile(
+        name,
+        msg`has no valid ${which} balance (:${tag}F:) for the statement in line ${line}`,
+      );
     return { currency, amount: amountOf(amount, mark === "D") };
   };
   const opening = balance("60", "opening");
@@ -107,7 +111,8 @@ function rowOf(name: string, { line, lines }: Field, information: readonly strin
   const [all, year = "", month = "", day = "", entryMonth = month, entryDay = day, mark = "", ...rest] =
     ENTRY.exec(first.padEnd(first.length + 3)) ?? [];
   const [amount = "", type, references = ""] = rest;
-  if (all === undefined) throw invalidFile(name, `has an entry (:61:) that cannot be read in line ${line}`);
+  if (all === undefined)
+    throw invalidFile(name, msg`has an entry (:61:) that cannot be read in line ${line}`);
   // The entry date has no year, and may lie on the other side of New Year from the value date.
   const entryYear = 2000 + Number(year) + Math.round((Number(month) - Number(entryMonth)) / 12);
   const date = `${entryYear}-${entryMonth}-${entryDay}`;
@@ -119,7 +124,11 @@ function rowOf(name: string, { line, lines }: Field, information: readonly strin
     ...(isDate(date)
       ? { date }
       : {
-          fault: { column: "entry", message: `has the invalid date ${date}`, fix: "download the file again" },
+          fault: {
+            column: "entry",
+            message: msg`has the invalid date ${date}`,
+            fix: msg`download the file again`,
+          },
         }),
     // RC reverses a credit, so the money goes out.
     amount: amountOf(amount, mark === "D" || mark === "RC"),

@@ -8,6 +8,7 @@
 import type { Pausable } from "../../../base/pausable.ts";
 import { toHex } from "../../../core/bytes.ts";
 import { encodingOf } from "../../../files/textEncoding.ts";
+import { msg } from "../../../input/message.ts";
 import { guessedEncoding, tableText } from "../../../input/tableFile.ts";
 import { onlySheet, readWorkbook, WORKBOOK_PART } from "../../../input/workbook.ts";
 import { isZip, openZip } from "../../../input/zipArchive.ts";
@@ -26,21 +27,21 @@ const CAMT = /^\s*<.*?(BkToCstmr(Stmt|AcctRpt|DbtCdtNtfctn)|camt\.05[234])/s;
 const MT940 = /^:2[05]:.*^:(60[FM]|61):/ms;
 
 /** Formats that are not read, each with a pattern for the start of its text. The first match applies. */
-const OTHER_TEXTS: readonly (readonly [string, RegExp])[] = [
-  ["a PDF document", /^%PDF-/],
-  ["an OFX file", /^\s*(OFXHEADER|<.*<OFX>|<OFX>)/s],
-  ["a QIF file", /^\s*!(Type|Account)/i],
-  ["an interim report in MT942", /^:2[05]:.*^:34F:/ms],
-  ["a SEPA payment order, not a statement", /^\s*<.*pain\.00\d/s],
-  ["a web page or an Excel file in an HTML or XML format", /^\s*<.*(html|<table|<Workbook)/is],
-  ["an XML file other than CAMT", /^\s*<[?!A-Za-z][^;\t\n]*>\s*</],
+const otherTexts = (): readonly (readonly [string, RegExp])[] => [
+  [msg`a PDF document`, /^%PDF-/],
+  [msg`an OFX file`, /^\s*(OFXHEADER|<.*<OFX>|<OFX>)/s],
+  [msg`a QIF file`, /^\s*!(Type|Account)/i],
+  [msg`an interim report in MT942`, /^:2[05]:.*^:34F:/ms],
+  [msg`a SEPA payment order, not a statement`, /^\s*<.*pain\.00\d/s],
+  [msg`a web page or an Excel file in an HTML or XML format`, /^\s*<.*(html|<table|<Workbook)/is],
+  [msg`an XML file other than CAMT`, /^\s*<[?!A-Za-z][^;\t\n]*>\s*</],
 ];
 /** Binary formats that are not read, by their first bytes. */
-const OTHER_BINARIES: readonly (readonly [string, string])[] = [
-  ["an Excel file in the old xls format, or one with a password", "d0cf11e0"],
-  ["a picture", "89504e47"],
-  ["a picture", "ffd8ff"],
-  ["a gzip archive", "1f8b"],
+const otherBinaries = (): readonly (readonly [string, string])[] => [
+  [msg`an Excel file in the old xls format, or one with a password`, "d0cf11e0"],
+  [msg`a picture`, "89504e47"],
+  [msg`a picture`, "ffd8ff"],
+  [msg`a gzip archive`, "1f8b"],
 ];
 
 /**
@@ -52,7 +53,7 @@ const OTHER_BINARIES: readonly (readonly [string, string])[] = [
 export function* readStatement(bytes: Uint8Array, options: StatementOptions): Pausable<Statement> {
   const { name, maxBytes = MAX_STATEMENT_BYTES } = options;
   if (bytes.length > maxBytes)
-    throw invalidFile(name, `is larger than ${maxBytes} bytes`, "export a shorter period");
+    throw invalidFile(name, msg`is larger than ${maxBytes} bytes`, msg`export a shorter period`);
   if (isZip(bytes)) return { ...(yield* readArchive(bytes, options)), guessedEncoding: null };
   const sections = yield* sectionsOf(name, bytes);
   const statement =
@@ -75,17 +76,18 @@ function* readArchive(
     const { rows } = onlySheet(name, tables.length > 0 ? tables : sheets);
     return yield* tableStatement("xlsx", yield* tableOf(name, rows), options);
   }
-  if (files.has("content.xml")) throw otherFormat(name, "an OpenDocument file");
+  if (files.has("content.xml")) throw otherFormat(name, msg`an OpenDocument file`);
   let count = 0;
   const sections: (readonly Section[])[] = [];
   const packed = [...files]
     .filter(([path]) => !/\/$|^__MACOSX\//.test(path))
     .sort(([one], [other]) => (one < other ? -1 : 1));
   for (const [path, unpack] of packed) {
-    const inner = `${path.slice(0, 100)} in ${name}`;
+    const inner = msg`${path.slice(0, 100)} in ${name}`;
     const content = unpack();
     const found = isZip(content) ? null : yield* sectionsOf(inner, content);
-    if (found === null) throw invalidFile(inner, "is neither CAMT nor MT940", "unpack the archive first");
+    if (found === null)
+      throw invalidFile(inner, msg`is neither CAMT nor MT940`, msg`unpack the archive first`);
     for (const { rows } of found) count += rows.length || 1;
     checkRowCount(name, count);
     sections.push(found);
@@ -97,13 +99,13 @@ function* readArchive(
 /** Reads a CAMT or MT940 file. Returns null for a file that may be a table. */
 function* sectionsOf(name: string, bytes: Uint8Array): Pausable<readonly Section[] | null> {
   const start = toHex(bytes.subarray(0, 4));
-  const binary = OTHER_BINARIES.find(([, signature]) => start.startsWith(signature));
+  const binary = otherBinaries().find(([, signature]) => start.startsWith(signature));
   if (binary !== undefined) throw otherFormat(name, binary[0]);
   const first = bytes.subarray(0, HEAD_BYTES);
   const { encoding } = encodingOf(first);
   const head = new TextDecoder(encoding === "windows-1252" ? "utf-8" : encoding).decode(first);
   if (CAMT.test(head)) return yield* readCamt(name, bytes);
-  const text = OTHER_TEXTS.find(([, pattern]) => pattern.test(head));
+  const text = otherTexts().find(([, pattern]) => pattern.test(head));
   if (text !== undefined) throw otherFormat(name, text[0]);
   // Older German banking programs end a line with two at signs.
   const withLineFeeds = (written: string) =>
@@ -115,10 +117,14 @@ function* sectionsOf(name: string, bytes: Uint8Array): Pausable<readonly Section
 function* withoutColumns(sections: readonly Section[], { name, mapping }: StatementOptions) {
   const statement = yield* joinSections(name, sections);
   if (Object.keys(mapping?.columns ?? {}).length > 0 || mapping?.debitValues || mapping?.finalValues)
-    throw invalidFile(name, `is ${statement.format}, which has no columns`, "leave out the column mapping");
+    throw invalidFile(
+      name,
+      msg`is ${statement.format}, which has no columns`,
+      msg`leave out the column mapping`,
+    );
   return statement;
 }
 
 function otherFormat(name: string, format: string): BillingError {
-  return new BillingError("BANK_FILE_FORMAT", { why: `${name} is ${format}` });
+  return new BillingError("BANK_FILE_FORMAT", { why: msg`${name} is ${format}` });
 }

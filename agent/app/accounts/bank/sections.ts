@@ -2,6 +2,7 @@
 
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
+import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 import {
   commonCurrency,
@@ -33,7 +34,7 @@ export function invalidFile(name: string, message: string, fix?: string): Billin
  */
 export function checkRowCount(name: string, count: number): void {
   if (count > MAX_STATEMENT_ROWS)
-    throw invalidFile(name, `has more than ${MAX_STATEMENT_ROWS} rows`, "export a shorter period");
+    throw invalidFile(name, msg`has more than ${MAX_STATEMENT_ROWS} rows`, msg`export a shorter period`);
 }
 
 /**
@@ -46,9 +47,13 @@ export function* joinSections(
   sections: readonly Section[],
 ): Pausable<Omit<Statement, "guessedEncoding">> {
   const [format, other] = new Set(sections.map((section) => section.format));
-  if (format === undefined) throw invalidFile(name, "holds no statement");
+  if (format === undefined) throw invalidFile(name, msg`holds no statement`);
   if (other !== undefined)
-    throw invalidFile(name, `mixes ${format} and ${other}`, "unpack it, and import the files one at a time");
+    throw invalidFile(
+      name,
+      msg`mixes ${format} and ${other}`,
+      msg`unpack it, and import the files one at a time`,
+    );
   const rows = sections.flatMap((section) => section.rows);
   checkRowCount(name, rows.length);
   for (const section of sections) checkBalances(name, section);
@@ -72,7 +77,7 @@ function checkBalances(name: string, { line, opening, closing, rows }: Section):
   if (opening + total !== closing)
     throw invalidFile(
       name,
-      `does not add up: the statement in line ${line} opens with ${shortCoins(opening)} and its entries total ${shortCoins(total)}, but it closes with ${shortCoins(closing)}`,
+      msg`does not add up: the statement in line ${line} opens with ${shortCoins(opening)} and its entries total ${shortCoins(total)}, but it closes with ${shortCoins(closing)}`,
     );
 }
 
@@ -92,8 +97,8 @@ function* checkOverlap(name: string, sections: readonly Section[]): Pausable<voi
     if (repeated !== undefined)
       throw invalidFile(
         name,
-        `holds statements that overlap: the entry of ${repeated.date} in line ${repeated.line} is also in an earlier one`,
-        "import the statements one at a time",
+        msg`holds statements that overlap: the entry of ${repeated.date} in line ${repeated.line} is also in an earlier one`,
+        msg`import the statements one at a time`,
       );
     for (const key of keys) seen.add(key);
     yield;

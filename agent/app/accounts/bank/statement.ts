@@ -8,6 +8,9 @@ import type { ColumnField, ColumnMapping } from "../../../config/stored/bankImpo
 import type { FaultAdvice } from "../../../input/configError.ts";
 import type { DateOrder } from "../../../input/valueParsers.ts";
 
+/** The reference of the row that edso adds for the charges of a batch. It identifies the row in every language. */
+export const BANK_CHARGES = "Bank charges";
+
 /** Large enough for 30,000 entries in CAMT.053, which is the most verbose format. */
 export const MAX_STATEMENT_BYTES = 64 * 1_048_576;
 

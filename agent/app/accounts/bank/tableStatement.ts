@@ -3,6 +3,7 @@
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import type { ColumnField, ColumnMapping } from "../../../config/stored/bankImportsFile.ts";
 import { hashOf } from "../../../core/hash.ts";
+import { msg } from "../../../input/message.ts";
 import { normalisedCell, plainHeading } from "../../../input/tableFile.ts";
 import { amountReader, dateReader, type Parsed } from "../../../input/valueParsers.ts";
 import { type AssignedColumns, assignColumns, placeOfKey } from "./assignColumns.ts";
@@ -67,7 +68,7 @@ export function* tableStatement(
   const [first] = final;
   if (first?.fault && final.every(({ fault }) => fault !== null))
     throw new ColumnsError(options.name, first.line, assigned.columns, {
-      message: `has no row that can be read: the ${first.fault.column} ${first.fault.message}`,
+      message: msg`has no row that can be read: the ${first.fault.column} ${first.fault.message}`,
       fix: first.fault.fix,
     });
   const titled = table.titles.flatMap(({ values }) => IBAN.exec(values.join("\n"))?.[0] ?? []).slice(0, 1);
@@ -163,7 +164,7 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
 function signedAmount({ value }: Cells, { amount: read, mapping }: Readers): Parsed<bigint> {
   const isDebit = /[1-9]/.test(value("debit"));
   if (isDebit && /[1-9]/.test(value("credit")))
-    return { message: "has both a credit and a debit", fix: "use a separate row for each" };
+    return { message: msg`has both a credit and a debit`, fix: msg`use a separate row for each` };
   const sum = read(value("amount") || (isDebit ? value("debit") : value("credit") || value("debit")));
   if (!("value" in sum)) return sum;
   const word = value("direction");
@@ -173,8 +174,8 @@ function signedAmount({ value }: Cells, { amount: read, mapping }: Readers): Par
     : (directionOf(word) ?? (word === "" || listed === false ? "credit" : null));
   if (direction === null)
     return {
-      message: `has the unknown direction ${JSON.stringify(word)}`,
-      fix: "name each value that means money going out with --debit-value",
+      message: msg`has the unknown direction ${JSON.stringify(word)}`,
+      fix: msg`name each value that means money going out with --debit-value`,
     };
   return isDebit || direction === "debit" ? { value: -sizeOf(sum.value) } : sum;
 }

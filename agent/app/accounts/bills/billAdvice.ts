@@ -6,6 +6,7 @@ import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { type BankDetailsByAccount, readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { BillingError } from "../billingError.ts";
@@ -57,8 +58,8 @@ async function reminders(accounting: Accounting): Promise<readonly string[]> {
   const count = await countFindings(accounting).catch((error) =>
     error instanceof BillingError ? 0 : Promise.reject(error),
   );
-  const advice = 'run `edso books review`, or select "Check the accounts" under Balances';
-  return count === 0 ? [] : [`an earlier release has left wrong amounts in the accounts; ${advice}`];
+  const advice = msg`run \`edso books review\`, or select "Check the accounts" under Balances`;
+  return count === 0 ? [] : [msg`an earlier release has left wrong amounts in the accounts; ${advice}`];
 }
 
 /** A bill announces a debit of its amount due, which still includes a debit whose payment is not imported. */
@@ -78,7 +79,7 @@ async function waitingDebits(
   return accounts.length === 0
     ? []
     : [
-        `no imported statement has the last direct debit of account ${accounts.join(", ")}; import it first, or the new bills announce more than will be collected`,
+        msg`no imported statement has the last direct debit of account ${accounts.join(", ")}; import it first, or the new bills announce more than will be collected`,
       ];
 }
 
@@ -94,7 +95,7 @@ async function otherRates(
     const other = entry && (await issued.load(entry));
     if (other?.rates && !isDeepStrictEqual(ratesFor(periodSettings(settings, other)), bill.rates))
       warnings.push(
-        `bill ${bill.number} has other prices or tax rates than bill ${other.number} for the same time; give the change its first day in ${BILL_FILE_NAME}`,
+        msg`bill ${bill.number} has other prices or tax rates than bill ${other.number} for the same time; give the change its first day in ${BILL_FILE_NAME}`,
       );
   }
   return warnings;
@@ -117,7 +118,7 @@ async function billWarnings(dataDirectory: string, planned: readonly RunBill[]):
     );
     return earlier.length === 0
       ? []
-      : `the new bill of account ${account} includes amounts that have changed since bill ${[...new Set(earlier)].join(", ")} was issued`;
+      : msg`the new bill of account ${account} includes amounts that have changed since bill ${[...new Set(earlier)].join(", ")} was issued`;
   });
   const ofCodes = added.flatMap(({ part }) => qrBillWarnings(part.settings));
   return [
@@ -140,10 +141,10 @@ function changesWithin(
   const last = dateAt(timeOf(kept), kept.figures.toMs - DAY_MS / 2);
   const days = settings.changes.flatMap(({ from }) => (first < from && from <= last ? from : []));
   return [
-    ...days.map((day) => `the change of ${day} in ${BILL_FILE_NAME}`),
-    ...(hasStatusChange(kept, recipients) ? [`the later tax status of account ${kept.account}`] : []),
+    ...days.map((day) => msg`the change of ${day} in ${BILL_FILE_NAME}`),
+    ...(hasStatusChange(kept, recipients) ? [msg`the later tax status of account ${kept.account}`] : []),
   ].map(
     (change) =>
-      `${change} has no effect on bill ${bill.number}, which begins earlier; enter the difference with \`edso books adjust\``,
+      msg`${change} has no effect on bill ${bill.number}, which begins earlier; enter the difference with \`edso books adjust\``,
   );
 }

@@ -8,6 +8,7 @@ import { type Hash, hashOf } from "../../../core/hash.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { replaceDurably } from "../../../files/durableFile.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
+import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 
 /** Large enough for the house's own bill on a camp site where guests change every day. */
@@ -42,7 +43,7 @@ export async function loadBill(dataDirectory: string, { hash }: BillEntry): Prom
 /** Creates the `BILL_FILE_LOST` error, which names the path where the bill's file should be. */
 export function billLostError({ number, hash }: BillEntry): BillingError {
   return new BillingError("BILL_FILE_LOST", {
-    why: `bill ${number} should be in ${issuedBillPath("", hash)}`,
+    why: msg`bill ${number} should be in ${issuedBillPath("", hash)}`,
   });
 }
 

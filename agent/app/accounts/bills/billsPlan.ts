@@ -8,6 +8,7 @@ import { type BillSettings, missingSettings } from "../../../config/policy/billS
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { HOUSE } from "../../../core/market/siteAccount.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
+import { msg } from "../../../input/message.ts";
 import type { Plan } from "../../plan.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { centsIn, openCents } from "../document/billDocument.ts";
@@ -104,6 +105,6 @@ export function assertIssuable({ settings }: { readonly settings: BillSettings }
   const missing = missingSettings(settings);
   if (missing.length > 0)
     throw new TreasuryError("BILL_NO_ISSUER", {
-      why: `${BILL_FILE_NAME} has no ${missing.join(" and no ")}`,
+      why: msg`${BILL_FILE_NAME} has no ${missing.join(" and no ")}`,
     });
 }

@@ -15,6 +15,7 @@ import { type MismatchPeriod, PPM, periodKey } from "../../../core/metering/mism
 import { intervalIndex } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { pointName, staysIn } from "../site/siteAccounts.ts";
@@ -28,7 +29,8 @@ type Owner = { readonly id: string; readonly name: string; readonly accounts: re
 /** `to` is where the period ends, or else where the settled time does. */
 type Found = Owner & Period & { readonly period: MismatchPeriod };
 
-const UNREADABLE = `${MISMATCH_REPORTS_FILE} cannot be read, so edso cannot warn of meters that counted wrongly; restart this gateway's agent, which fetches the reports again`;
+const unreadableText = () =>
+  msg`${MISMATCH_REPORTS_FILE} cannot be read, so edso cannot warn of meters that counted wrongly; restart this gateway's agent, which fetches the reports again`;
 
 /** Warns of every meter, also in a run for other accounts, because its energy has changed their trades. */
 export async function counterWarnings(
@@ -36,7 +38,7 @@ export async function counterWarnings(
   run: Pick<Run<unknown>, "bills" | "period">,
 ): Promise<Pick<BillsPreview, "counterWarnings" | "warnings">> {
   const kept = mismatchReportsFile(accounting.dataDirectory).read();
-  if (kept === null) return { counterWarnings: [], warnings: [UNREADABLE] };
+  if (kept === null) return { counterWarnings: [], warnings: [unreadableText()] };
   const { nextInterval } = (accounting.kind === "street" ? accounting.street : accounting.site.siteAccounts)
     .state;
   const found = new Map<string, Found>();

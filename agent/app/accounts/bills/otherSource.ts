@@ -7,6 +7,7 @@
 import type { BillsView } from "../../../api/printed/bills.ts";
 import { readIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
 import { dateAt } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { CommunityError } from "../../community/communityError.ts";
 import { timeOf } from "../books/movement.ts";
 import { loadBill } from "./billFiles.ts";
@@ -53,7 +54,7 @@ export function assertNotBilledIn(
     if (billed === undefined) continue;
     const [from, to] = [billed.from, billed.to].map((end) => dateAt(timeOf(bill), end * intervalMs));
     throw new CommunityError("COMMUNITY_BILLED_TWICE", {
-      why: `the ${kind}'s bill ${billed.number} covers the time from ${from} to ${to}`,
+      why: msg`the ${kind}'s bill ${billed.number} covers the time from ${from} to ${to}`,
     });
   }
 }
@@ -73,7 +74,7 @@ export async function carriedWarnings(
   return numbers.size === 0
     ? []
     : [
-        `the street's bill ${[...numbers].join(", ")} includes the ledger's charges for this time; after you have issued these bills, replace it with \`edso bill --correct\``,
+        msg`the street's bill ${[...numbers].join(", ")} includes the ledger's charges for this time; after you have issued these bills, replace it with \`edso bill --correct\``,
       ];
 }
 

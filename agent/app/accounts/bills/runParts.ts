@@ -16,6 +16,7 @@ import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { DAY_MS, type IntervalIndex, intervalIndex } from "../../../core/units.ts";
 import { dateAt, firstOfDate } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
 import { BillingError } from "../billingError.ts";
 import { dayOf, timeOf } from "../books/movement.ts";
@@ -67,7 +68,7 @@ export async function partsOf(
   for (const issued of calendar.issued.current(account)) {
     if (issued.to <= period.from || issued.from >= period.to) continue;
     if (issued.from < from || issued.to > period.to) {
-      const why = `bill ${issued.number} of account ${account} covers --from ${localText(calendar, issued.from)} --to ${localText(calendar, issued.to)}`;
+      const why = msg`bill ${issued.number} of account ${account} covers --from ${localText(calendar, issued.from)} --to ${localText(calendar, issued.to)}`;
       throw new BillingError("BILL_OVERLAPS", { why });
     }
     parts.push(...(await newParts(calendar, account, { from, to: issued.from })));
@@ -197,7 +198,7 @@ function currencyOf(calendar: Calendar, { from, to }: Period, former: string | n
   const other = priced.find((one) => one !== null && one !== currency);
   if (other === undefined) return currency;
   throw new BillingError("BILL_CURRENCY", {
-    why: `the bills from ${localText(calendar, from)} to ${localText(calendar, to)} would be in ${currency}, but prices of that time are in ${other}; check \`changes\` in ${BILL_FILE_NAME}`,
+    why: msg`the bills from ${localText(calendar, from)} to ${localText(calendar, to)} would be in ${currency}, but prices of that time are in ${other}; check \`changes\` in ${BILL_FILE_NAME}`,
   });
 }
 

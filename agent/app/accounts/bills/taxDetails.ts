@@ -12,6 +12,7 @@ import { taxChangeDays, taxStatusOn } from "../../../config/stored/taxStatus.ts"
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 
 type Supplied = Pick<Figures, "fromMs" | "toMs" | "stays">;
 type StatedBill = Bill & { readonly taxDetails: TaxDetails };
@@ -50,8 +51,8 @@ export function taxWarnings(
   const about = (isMeant: (bill: StatedBill) => boolean, text: (accounts: string) => string) => {
     const accounts = [...new Set(bills.filter(isMeant).map(({ account }) => account))];
     const more =
-      accounts.length > MAX_NAMED_ACCOUNTS ? ` and ${accounts.length - MAX_NAMED_ACCOUNTS} more` : "";
-    const named = `account${accounts.length > 1 ? "s" : ""} ${accounts.slice(0, MAX_NAMED_ACCOUNTS).join(", ")}${more}`;
+      accounts.length > MAX_NAMED_ACCOUNTS ? msg` and ${accounts.length - MAX_NAMED_ACCOUNTS} more` : "";
+    const named = msg`account${accounts.length > 1 ? "s" : ""} ${accounts.slice(0, MAX_NAMED_ACCOUNTS).join(", ")}${more}`;
     return accounts.length === 0 ? [] : [text(named)];
   };
   const isBusiness = (bill: StatedBill) => sells(bill) && bill.taxDetails.status !== "private";
@@ -59,24 +60,25 @@ export function taxWarnings(
     ...issuerWarnings(bills, settings),
     ...about(
       (bill) => (hasTax(bill) || isBusiness(bill)) && !(bill.letter.name && bill.letter.address),
-      (accounts) => `a VAT invoice must state the recipient's name and address; enter them for ${accounts}`,
+      (accounts) =>
+        msg`a VAT invoice must state the recipient's name and address; enter them for ${accounts}`,
     ),
     ...about(
       (bill) => isBusiness(bill) && bill.taxDetails.recipientNumber === "",
       (accounts) =>
-        `a self-billed invoice must state the seller's tax number; enter it for ${accounts} with \`edso sepa details ACCOUNT --tax-number\``,
+        msg`a self-billed invoice must state the seller's tax number; enter it for ${accounts} with \`edso sepa details ACCOUNT --tax-number\``,
     ),
     ...about(
       ({ taxDetails, figures }) =>
         taxDetails.status === "taxable" &&
         figures.lines.some(({ isSale, taxPercent }) => isSale && taxPercent === 0),
       (accounts) =>
-        `sales of the taxable ${accounts} have a rate of 0; check \`taxPercent\` in ${BILL_FILE_NAME}`,
+        msg`sales of the taxable ${accounts} have a rate of 0; check \`taxPercent\` in ${BILL_FILE_NAME}`,
     ),
     ...about(
       (bill) => hasStatusChange(bill, recipients),
       (accounts) =>
-        `the tax status of ${accounts} changes within the period, and a bill uses the status of its first day; bill the days before the change separately`,
+        msg`the tax status of ${accounts} changes within the period, and a bill uses the status of its first day; bill the days before the change separately`,
     ),
   ];
 }
@@ -96,18 +98,18 @@ function issuerWarnings(bills: readonly StatedBill[], { taxPercent }: BillSettin
   const sellers = bills.filter(sells);
   const warnings = [
     taxed.some(({ taxDetails }) => taxDetails.issuerNumber === "") &&
-      `a VAT invoice must state the issuer's tax number; enter it under Settings, or set \`taxNumber\` in ${BILL_FILE_NAME}`,
+      msg`a VAT invoice must state the issuer's tax number; enter it under Details, or set \`taxNumber\` in ${BILL_FILE_NAME}`,
     taxed.some(({ letter, taxDetails }) => !/[\n,]/.test(letter.issuer) && taxDetails.issuerAddress === "") &&
-      `a VAT invoice must state the issuer's address; enter it under Settings, or set \`address\` in ${BILL_FILE_NAME}`,
+      msg`a VAT invoice must state the issuer's address; enter it under Details, or set \`address\` in ${BILL_FILE_NAME}`,
     taxed.some((bill) => isFree(bill) && bill.taxDetails.exemption === "") &&
-      `some charges carry no VAT, and a VAT invoice must state why; enter it under Settings, or set \`taxExemption\` in ${BILL_FILE_NAME}`,
+      msg`some charges carry no VAT, and a VAT invoice must state why; enter it under Details, or set \`taxExemption\` in ${BILL_FILE_NAME}`,
     bills.some((bill) => isCharged(bill) && bill.taxDetails.exemption !== "") &&
       !bills.some(isFree) &&
-      `\`taxExemption\` in ${BILL_FILE_NAME} appears on no bill, because all charges carry VAT`,
+      msg`\`taxExemption\` in ${BILL_FILE_NAME} appears on no bill, because all charges carry VAT`,
     (taxPercent.sold || taxPercent["fed-in"]) &&
       sellers.length > 0 &&
       sellers.every(({ taxDetails }) => taxDetails.status !== "taxable") &&
-      `${BILL_FILE_NAME} has a tax rate for sales, but none of these sellers is taxable, so their sales carry no VAT; see \`edso sepa details --help\``,
+      msg`${BILL_FILE_NAME} has a tax rate for sales, but none of these sellers is taxable, so their sales carry no VAT; see \`edso sepa details --help\``,
   ];
   return warnings.filter((warning) => typeof warning === "string");
 }

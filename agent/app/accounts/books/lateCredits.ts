@@ -8,6 +8,7 @@ import type { Bill } from "../../../api/printed/bills.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
 import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { intervalIndex } from "../../../core/units.ts";
+import { msg } from "../../../input/message.ts";
 import type { LocalPlan } from "../../plan.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
 import type { AdjustmentPreview, BillsPreview } from "../accountingViews.ts";
@@ -83,7 +84,7 @@ export async function planLateCredit(
   if (credit === undefined)
     throw new EntryError("ENTRY_INVALID", {
       field: "bill",
-      why: `account ${account} has no bill ${number} with an excess that is still to be credited`,
+      why: msg`account ${account} has no bill ${number} with an excess that is still to be credited`,
     });
   return planAdjustment(accounting, {
     account,

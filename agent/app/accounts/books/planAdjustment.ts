@@ -12,6 +12,7 @@ import { taxChangeDays } from "../../../config/stored/taxStatus.ts";
 import { TENANT_TEXT } from "../../../config/stored/tenantsFile.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import type { LocalPlan } from "../../plan.ts";
 import { type Accounting, type Days, todayOf } from "../accounting.ts";
 import type { AdjustmentPreview } from "../accountingViews.ts";
@@ -46,11 +47,11 @@ export async function planAdjustment(
   const date = todayOf(accounting);
   const { account, amount, isSale, forBill, days, outages, kind = isSale ? "sold" : "adjustment" } = request;
   if (amount === 0n || amount % microCoinsPerCent(settings) !== 0n)
-    throw invalid("amount", `the amount must be above 0, with at most ${settings.digits} decimal places`);
+    throw invalid("amount", msg`the amount must be above 0, with at most ${settings.digits} decimal places`);
   const text = checkedText(request.text);
   const entry = issued.entries.find(({ number }) => number === forBill);
   if (forBill !== undefined && entry?.account !== account)
-    throw invalid("bill", `account ${account} has no bill ${forBill}`);
+    throw invalid("bill", msg`account ${account} has no bill ${forBill}`);
   const bill = entry ? await issued.read(entry) : null;
   if (days) await assertCorrectable(accounting, days, entry);
   const taxOf = async (day: string, known: Bill | null) => {
@@ -81,7 +82,7 @@ export async function planAdjustment(
     if (adjustmentTaxPercent({ isSale, tax: await taxOf(day, bill) }, settings, recipient) !== taxPercent)
       throw invalid(
         "lastDay",
-        `the tax rate changes on ${day}; enter one adjustment for the days before, and one for the rest`,
+        msg`the tax rate changes on ${day}; enter one adjustment for the days before, and one for the rest`,
       );
   return {
     preview: { account, cents: centsOf(amount, settings), taxPercent },
@@ -97,11 +98,11 @@ async function assertCorrectable(
   const today = todayOf(accounting);
   const { settled } = await accounting.overview();
   const last = laterDate(days.to, -1);
-  if (last < days.from) throw invalid("lastDay", "the period must have at least one day");
-  if (last > today && last > settled.to) throw invalid("lastDay", "the period must not end in the future");
+  if (last < days.from) throw invalid("lastDay", msg`the period must have at least one day`);
+  if (last > today && last > settled.to) throw invalid("lastDay", msg`the period must not end in the future`);
   const { from, to } = accounting.periodOf(days);
   if (entry && (to <= entry.from || entry.to <= from))
-    throw invalid("bill", `bill ${entry.number} is for other days`);
+    throw invalid("bill", msg`bill ${entry.number} is for other days`);
 }
 
 /** Returns the account's bill for a day, which keeps the rates that it was issued with. */
@@ -125,6 +126,6 @@ function invalid(field: string, why: string): EntryError {
 function checkedText(typed: string): string {
   const text = typed.trim().normalize();
   if (text === "" || !TENANT_TEXT.test(text))
-    throw invalid("text", "the text must be one line of at most 160 characters");
+    throw invalid("text", msg`the text must be one line of at most 160 characters`);
   return text;
 }

@@ -11,6 +11,7 @@ import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
 import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { microCoinsOf, shortCoins } from "../../../core/market/coins.ts";
 import { dateAt } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { centsOf, SALE_KINDS, taxPercentOf } from "../bills/figures.ts";
 import { isLedgerLine } from "../bills/lineOrigin.ts";
 import type { Line } from "../bills/ownLines.ts";
@@ -61,7 +62,7 @@ type BillFault = Omit<Fault, "bill"> | null;
 function unbilledAmounts(history: AccountHistory, facts: BillFacts): readonly Fault[] {
   return openingGaps(history, facts).flatMap(({ bill, previous, cents }): Fault[] => {
     if (previous === null || bill.follows !== undefined || !isHeld(previous, facts)) return [];
-    const what = `Bill ${bill.number} opens with ${amountText(cents, bill.style)} ${cents > 0 ? "more" : "less"} than bill ${previous.number} closed with. No bill shows or taxes this amount.`;
+    const what = msg`Bill ${bill.number} opens with ${amountText(cents, bill.style)} ${cents > 0 ? "more" : "less"} than bill ${previous.number} closed with. No bill shows or taxes this amount.`;
     const commands = [correctCommand(previous, bill)];
     return [
       { kind: "unbilled-amount", bill: bill.number, cents, currency: bill.style.currency, what, commands },
@@ -81,7 +82,7 @@ function wrongCurrency(bill: Bill, facts: BillFacts): BillFault {
   return {
     kind: "wrong-currency",
     cents: figures.totalCents,
-    what: `Bill ${number} states ${amountText(figures.totalCents, style)} ${style.currency}, but the prices of its period were in ${currency}.`,
+    what: msg`Bill ${number} states ${amountText(figures.totalCents, style)} ${style.currency}, but the prices of its period were in ${currency}.`,
     changes: day ? [`{ from: ${day}, formerCurrency: ${currency}, exchangeRate: RATE }`] : [],
     commands: [correctCommand(bill)],
   };
@@ -138,7 +139,7 @@ function wrongRate(bill: Bill, original: Bill, facts: BillFacts): BillFault {
   return {
     kind: "wrong-rate",
     cents,
-    what: `Bill ${bill.number} is a correction at ${first.taxPercent} % VAT, but its period had ${taxPercentOf(right, first.kind)} %. It states ${amountText(cents, bill.style)} too ${cents > 0 ? "much" : "little"} VAT.`,
+    what: msg`Bill ${bill.number} is a correction at ${first.taxPercent} % VAT, but its period had ${taxPercentOf(right, first.kind)} %. It states ${amountText(cents, bill.style)} too ${cents > 0 ? "much" : "little"} VAT.`,
     changes: isHeld(bill, facts) ? entries(rates) : [],
     commands: isHeld(bill, facts)
       ? [correctCommand(bill)]
@@ -161,7 +162,7 @@ function wrongPrice(bill: Bill, original: Bill, facts: BillFacts): BillFault {
   return {
     kind: "wrong-price",
     cents,
-    what: `Bill ${bill.number} is a correction at another price than the ${shortCoins(price)} of its period. It charges ${amountText(cents, bill.style)} too ${cents > 0 ? "much" : "little"}.`,
+    what: msg`Bill ${bill.number} is a correction at another price than the ${shortCoins(price)} of its period. It charges ${amountText(cents, bill.style)} too ${cents > 0 ? "much" : "little"}.`,
     changes: isHeld(bill, facts) ? entries(prices) : [],
     commands: [isHeld(bill, facts) ? correctCommand(bill) : adjustCommand(bill, -cents, bill)],
   };
@@ -185,12 +186,12 @@ function sellerTax(bill: Bill, facts: BillFacts): BillFault {
     bill.style,
   );
   const effect = isNetted
-    ? "and deducts it from the VAT of the purchases"
-    : "although the seller is not taxable";
+    ? msg`and deducts it from the VAT of the purchases`
+    : msg`although the seller is not taxable`;
   return {
     kind: "seller-tax",
     cents,
-    what: `Bill ${bill.number} puts VAT of ${amountText(cents, bill.style)} on sales, ${effect}.`,
+    what: msg`Bill ${bill.number} puts VAT of ${amountText(cents, bill.style)} on sales, ${effect}.`,
     commands: isHeld(bill, facts)
       ? [correctCommand(bill)]
       : [adjustCommand(bill, -gross, bill), `${adjustCommand(bill, gross, bill)} --sale`],

@@ -8,6 +8,7 @@ import type { OpenItem } from "../../../api/printed/books.ts";
 import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { isReturn, type LinkedOrder } from "./linkOrders.ts";
 import { isMoney } from "./matchBankRows.ts";
@@ -82,7 +83,7 @@ function shortfall({ account, issued, open }: AccountHistory, facts: PaymentFact
   const cents = Math.min(unpaid, sign * (open.billedCents - waitingCents(open)) - carried);
   if (cents <= 0) return [];
   const isRetry = open.returnedCents !== 0 || orders.at(-1)?.state === "returned";
-  const what = `${amountText(cents, facts)} is billed, but no SEPA file has ${sign > 0 ? "collected it" : "paid it out"}${isRetry ? " since the bank returned an order" : ""}.`;
+  const what = msg`${amountText(cents, facts)} is billed, but no SEPA file has ${sign > 0 ? msg`collected it` : msg`paid it out`}${isRetry ? msg` since the bank returned an order` : ""}.`;
   const commands = [sepaCommand(account, sign, isRetry)];
   return [{ kind: "shortfall", bill: open.bills.at(-1)?.number ?? null, cents, what, commands }];
 }
@@ -111,15 +112,15 @@ function unorderedMovements(
     // A payment that follows a debit with the opposite sign is a return or a refund, and is right.
     if (isReturned && one.kind !== "payment") continue;
     const cents = Math.min(order.cents, sign * unsettled);
-    const named = `The ${order.batch.kind} of ${amountText(order.cents, facts)} in SEPA file ${order.batch.number}`;
-    const fault = isReturned ? "came back, and was recorded as a payment" : "was made twice";
+    const named = msg`The ${order.batch.kind} of ${amountText(order.cents, facts)} in SEPA file ${order.batch.number}`;
+    const fault = isReturned ? msg`came back, and was recorded as a payment` : msg`was made twice`;
     const isBilled = sign * (open.billedCents - waitingCents(open)) >= cents;
     return [
       {
         kind: isReturned ? "returned-payout" : "repeated-order",
         bill: Number(order.bill),
         cents,
-        what: `${named} ${fault}. ${amountText(cents, facts)} is still to ${sign > 0 ? "collect" : "pay out"}.`,
+        what: msg`${named} ${fault}. ${amountText(cents, facts)} is still to ${sign > 0 ? msg`collect` : msg`pay out`}.`,
         commands: [
           ...(isBilled ? [] : [nextBillCommand(newest, dateAfter(one, facts))]),
           sepaCommand(account, sign),
@@ -144,7 +145,7 @@ function wrongReturns(history: AccountHistory, facts: PaymentFacts): readonly Fa
     const reversed = facts.round(one.amount, facts);
     const cents = order.cents - reversed;
     if (cents === 0 || hasCorrection(history, one, cents, facts)) return [];
-    const what = `The bank returned the debit of ${amountText(order.cents, facts)} on ${one.date}, but ${amountText(reversed, facts)} was reversed.`;
+    const what = msg`The bank returned the debit of ${amountText(order.cents, facts)} on ${one.date}, but ${amountText(reversed, facts)} was reversed.`;
     const commands = [paymentCommand(facts.kind, one.account, cents, amountText(cents, facts))];
     return [{ kind: "wrong-return", bill: Number(order.bill), cents, what, commands }];
   });
@@ -161,7 +162,7 @@ function repeatedPayments(history: AccountHistory, facts: PaymentFacts): readonl
     );
     const cents = -facts.round(one.amount, facts);
     if (twin === undefined || hasCorrection(history, one, cents, facts)) return [];
-    const what = `The bank booked ${amountText(cents, facts)} once on ${one.date}, but it is also recorded for account ${twin.account}.`;
+    const what = msg`The bank booked ${amountText(cents, facts)} once on ${one.date}, but it is also recorded for account ${twin.account}.`;
     const commands = [paymentCommand(facts.kind, one.account, cents, amountText(cents, facts))];
     return [{ kind: "repeated-payment", bill: null, cents, what, commands }];
   });
@@ -187,7 +188,7 @@ function waitingOrders({ account, open }: AccountHistory, facts: PaymentFacts): 
       bill: Number(bill),
       cents,
       currency: "EUR",
-      what: `No imported statement has the ${kind} of ${amountText(cents, { digits: 2 })} for ${date}. Import the statement of that day, and cancel the order only if the bank has not executed it.`,
+      what: msg`No imported statement has the ${kind} of ${amountText(cents, { digits: 2 })} for ${date}. Import the statement of that day, and cancel the order only if the bank has not executed it.`,
       commands: [`edso sepa cancel ${number} ${account}`],
     }));
 }

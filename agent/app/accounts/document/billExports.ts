@@ -4,6 +4,7 @@ import type { BankDetailsByAccount } from "../../../config/stored/bankDetailsFil
 import { type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import type { Progress } from "../../ledger/source.ts";
 import { type BillDocument, openCents } from "./billDocument.ts";
 import { billArticle, billsPage } from "./billHtml.ts";
@@ -45,7 +46,7 @@ export async function billExports(
     if (unprintable.length > 0) warnings.push(unprintableWarning(name, unprintable));
     if (bill.replaces?.document === null && bill.number !== null && !bill.isInternal)
       warnings.push(
-        `the copy of bill ${bill.replaces.number} is lost, so its reversal in bookkeeping.csv has no amounts; take them from the earlier export`,
+        msg`the copy of bill ${bill.replaces.number} is lost, so its reversal in bookkeeping.csv has no amounts; take them from the earlier export`,
       );
   }
   const all = await billPdf(bills, (done, total) => onProgress?.((total + done) / 2, total));
@@ -77,8 +78,8 @@ function unprintableWarning(name: string, characters: readonly string[]): string
     const code = `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, "0")}`;
     return /\p{C}/u.test(character) ? code : `${character} (${code})`;
   });
-  const more = characters.length > named.length ? ` and ${characters.length - named.length} more` : "";
-  return `${name}.pdf shows a box for ${named.join(", ")}${more}, which its font lacks; print ${name}.html from a browser instead`;
+  const more = characters.length > named.length ? msg` and ${characters.length - named.length} more` : "";
+  return msg`${name}.pdf shows a box for ${named.join(", ")}${more}, which its font lacks; print ${name}.html from a browser instead`;
 }
 
 /** Lists whom to send which file, for a mail merge. */

@@ -7,6 +7,7 @@
 import type { PaymentTerms } from "../../../api/printed/bills.ts";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { msg } from "../../../input/message.ts";
 import { sepaText } from "../sepa/sepaText.ts";
 import { type BillDocument, openCents } from "./billDocument.ts";
 
@@ -74,9 +75,11 @@ export function qrBillWarnings({ iban = "", address, currency }: BillSettings): 
   if (!SWISS_IBAN.test(iban) || (currency !== "CHF" && currency !== "EUR")) return [];
   if (QR_IBAN.test(iban))
     return [
-      `a QR-IBAN does not accept edso's payment references; set \`iban\` in ${BILL_FILE_NAME} to the account's ordinary IBAN`,
+      msg`a QR-IBAN does not accept edso's payment references; set \`iban\` in ${BILL_FILE_NAME} to the account's ordinary IBAN`,
     ];
-  return address ? [] : [`a QR-bill must state the issuer's address; set \`address\` in ${BILL_FILE_NAME}`];
+  return address
+    ? []
+    : [msg`a QR-bill must state the issuer's address; set \`address\` in ${BILL_FILE_NAME}`];
 }
 
 /** Reads an address whose last lines are a street, and a postcode with a town in Switzerland or Liechtenstein. */

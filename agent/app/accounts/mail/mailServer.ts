@@ -11,6 +11,7 @@ import {
   readMailServer,
   writeMailServer,
 } from "../../../config/stored/mailFiles.ts";
+import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { EntryError } from "../entryError.ts";
 import { MailError } from "./mailError.ts";
@@ -65,7 +66,7 @@ export async function changeMailServer(
 ): Promise<MailServer | null> {
   const server = typed && parsed(typed);
   if (server?.user === "" && password !== "")
-    throw new EntryError("ENTRY_INVALID", { field: "user", why: "a password needs a user name" });
+    throw new EntryError("ENTRY_INVALID", { field: "user", why: msg`a password needs a user name` });
   const kept = server && (await passwordFor(dataDirectory, server, password));
   await change(() => writeMailServer(dataDirectory, server, kept));
   return server;

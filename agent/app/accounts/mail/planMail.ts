@@ -12,6 +12,7 @@ import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
 import { isPaidInFull, newestBill, overdueItems, transferCents } from "../books/billStates.ts";
 import { openSum } from "../books/openItems.ts";
@@ -67,7 +68,7 @@ export async function planMail(accounting: Accounting, { period, again }: MailOr
   if (unknown !== undefined)
     throw new EntryError("ENTRY_INVALID", {
       field: "account",
-      why: `there is no such message for ${unknown}`,
+      why: msg`there is no such message for ${unknown}`,
     });
   const time = new LocalTime(settings.timeZone);
   const planned = [] as Planned[];
@@ -172,7 +173,7 @@ async function sendPlanned(
   if (failures.length > 0) throw failures[0];
   const refused = outcomes.filter(({ state }) => state === "refused");
   if (refused.length === 0) return outcomes.filter(({ state }) => state === "sent").length;
-  const why = `${refused.length} of ${planned.length} messages; ${refused[0]?.to}: ${refused[0]?.reply}`;
+  const why = msg`${refused.length} of ${planned.length} messages; ${refused[0]?.to}: ${refused[0]?.reply}`;
   throw new MailError("MAIL_REFUSED", { why });
 }
 

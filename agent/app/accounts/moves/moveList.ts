@@ -10,6 +10,7 @@ import type { IntervalIndex } from "../../../core/units.ts";
 import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
 import type { ColumnReport } from "../../../input/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
+import { msg } from "../../../input/message.ts";
 import { parseTable, type TableRow, tableFault } from "../../../input/tableFile.ts";
 import { type DateOrder, dateReader, type Parsed } from "../../../input/valueParsers.ts";
 import { RECIPIENT_HEADINGS, recipientIn } from "../recipientColumns.ts";
@@ -102,8 +103,8 @@ function textsOf({ cells, written }: Row): Parameters<typeof typedMove>[1] {
 function unlessTaken(moves: readonly Move[], move: Move, flat: string): Parsed<Move> {
   return moves.some(({ point, from }) => point === move.point && from === move.from)
     ? {
-        message: `${flat} has another move at the same time`,
-        fix: "keep only the row of the tenant who moves in",
+        message: msg`${flat} has another move at the same time`,
+        fix: msg`keep only the row of the tenant who moves in`,
       }
     : { value: move };
 }
@@ -112,8 +113,8 @@ function unlessTaken(moves: readonly Move[], move: Move, flat: string): Parsed<M
 function leavingTenantOf(row: Row, take: Take): Move["tenant"] {
   if (row.cells.register !== "")
     take("register", {
-      message: "is the reading on a first day, which this row does not have",
-      fix: "give it in a row of the next tenant, or of the account vacant",
+      message: msg`is the reading on a first day, which this row does not have`,
+      fix: msg`give it in a row of the next tenant, or of the account vacant`,
     });
   return typedTenant(textsOf(row), take);
 }
@@ -156,16 +157,16 @@ function vacancyAfter(
   { point, account, movedIn, last, end }: MoveOut,
 ): Parsed<readonly Move[]> {
   if (movedIn !== null && end <= movedIn)
-    return { message: "is before the first day", fix: "check both days" };
+    return { message: msg`is before the first day`, fix: msg`check both days` };
   const holders = [last - 1, last].map((at) => holderAt(tenancies, point, at));
   // The next tenant may take over on the last day, but a vacancy must not shorten that day.
   const isVacant = holders[1] === HOUSE && account !== HOUSE && last < end;
   if (isVacant || !holders.includes(account))
     return {
-      message: `is ${localText(siteAccounts, last)}, when ${pointName(siteAccounts, point)} belongs to account ${holders[1]} and not to ${account}`,
+      message: msg`is ${localText(siteAccounts, last)}, when ${pointName(siteAccounts, point)} belongs to account ${holders[1]} and not to ${account}`,
       fix: isVacant
-        ? "to extend a tenancy that has a last day, add a row that begins on the first vacant day"
-        : "check the last day, and the first day of the next tenant",
+        ? msg`to extend a tenancy that has a last day, add a row that begins on the first vacant day`
+        : msg`check the last day, and the first day of the next tenant`,
     };
   const isHandedOver = tenancies.some(
     (one) => one.point === point && one.account !== account && last <= one.from && one.from <= end,

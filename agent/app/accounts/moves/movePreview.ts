@@ -3,6 +3,7 @@ import type { Tenant } from "../../../config/stored/tenantsFile.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { type AccountStep, bookingPostings } from "../../../core/site/accountSteps.ts";
 import { holderAt } from "../../../core/site/tenancy.ts";
+import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 import { localText, pointName, type SiteAccounts, withSteps } from "../site/siteAccounts.ts";
 import type { Move } from "./typedMove.ts";
@@ -50,8 +51,8 @@ export function previewMoves(
     const known = named.get(account)?.name ?? tenants[account]?.name;
     if (known && tenant.name && !isSameName(known, tenant.name))
       return {
-        message: `account ${account} belongs to ${known}, not to ${tenant.name}`,
-        fix: "give each person their own account number; to change a name, use `edso site tenant`",
+        message: msg`account ${account} belongs to ${known}, not to ${tenant.name}`,
+        fix: msg`give each person their own account number; to change a name, use \`edso site tenant\``,
       };
     if (account !== HOUSE) named.set(account, { ...named.get(account), ...tenant });
     const isNew = steps.some((step) => step.kind === "tenancy" && step.point === point && step.from === from);

@@ -8,6 +8,7 @@ import { randomBytes } from "node:crypto";
 import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import type { Tenancy } from "../../../core/site/tenancy.ts";
+import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 import { BillingError } from "../billingError.ts";
 import { moveBookings } from "../site/balances.ts";
@@ -71,7 +72,7 @@ function validateRegister(siteAccounts: SiteAccounts, { point, from, register }:
   if (other === undefined && start <= register && register <= end) return;
   const fault =
     other === undefined
-      ? `went from ${start} to ${end} Wh during that outage, which does not include ${register} Wh`
-      : "has more than one register";
+      ? msg`went from ${start} to ${end} Wh during that outage, which does not include ${register} Wh`
+      : msg`has more than one register`;
   throw new BillingError("MOVE_REGISTER", { why: `${pointName(siteAccounts, point)} ${fault}` });
 }

@@ -5,6 +5,7 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import { labelOf } from "../../../core/membership/label.ts";
 import type { Tenancy } from "../../../core/site/tenancy.ts";
 import { type Wh, wh } from "../../../core/units.ts";
+import { msg } from "../../../input/message.ts";
 import { amountReader, dateReader, type Parsed } from "../../../input/valueParsers.ts";
 import { flatsOf } from "../bills/overview.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
@@ -54,7 +55,7 @@ export function parseFlat(siteAccounts: SiteAccounts, text: string): Parsed<Memb
   const value = flatsOf(siteAccounts).get(labelOf(text));
   return value
     ? { value }
-    : { message: `the site has no flat ${text}`, fix: "`edso site accounts` lists the flats" };
+    : { message: msg`the site has no flat ${text}`, fix: msg`\`edso site accounts\` lists the flats` };
 }
 
 /** Parses an account number. A vacant flat belongs to the house's account. */
@@ -62,13 +63,16 @@ export function parseAccount(text: string): Parsed<SiteAccount> {
   const value = VACANT.test(text) ? HOUSE : readSiteAccount(text);
   return value
     ? { value }
-    : { message: `"${text}" is not an account number`, fix: "use a number from 1 to 999999, or vacant" };
+    : {
+        message: msg`"${text}" is not an account number`,
+        fix: msg`use a number from 1 to 999999, or vacant`,
+      };
 }
 
 function parseRegister(text: string): Parsed<Wh> {
   const read = amountReader([], null)(text);
   if (!("value" in read)) return read;
   return read.value < 0n
-    ? { message: `${text} is negative`, fix: "enter the meter reading in kWh" }
+    ? { message: msg`${text} is negative`, fix: msg`enter the meter reading in kWh` }
     : { value: wh(read.value / MILLIONTHS_PER_WH) };
 }

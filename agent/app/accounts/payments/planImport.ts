@@ -10,6 +10,7 @@ import { mapPausably, type Pausable, ROWS_PER_PAUSE } from "../../../base/pausab
 import { SKIP } from "../../../config/stored/bankImportsFile.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { hashOf } from "../../../core/hash.ts";
+import { msg } from "../../../input/message.ts";
 import type { Statement } from "../bank/statement.ts";
 import { BillingError } from "../billingError.ts";
 import { centsOf } from "../bills/figures.ts";
@@ -79,7 +80,7 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
 export function checkDigest({ digest }: ImportPlan, shown: string): void {
   if (digest !== shown)
     throw new BillingError("BANK_PLAN_CHANGED", {
-      why: "the payments to record differ from those in the preview",
+      why: msg`the payments to record differ from those in the preview`,
     });
 }
 
@@ -135,13 +136,13 @@ function checkAnswers(
   const refused = (why: string) => new BillingError("BANK_ANSWER", { why });
   for (const [id, answer] of given) {
     const row = byId.get(id);
-    if (row === undefined) throw refused(`the file has no row with the id ${id}`);
-    if (answer !== SKIP && !accounts.has(answer)) throw refused(`account ${answer} does not exist`);
+    if (row === undefined) throw refused(msg`the file has no row with the id ${id}`);
+    if (answer !== SKIP && !accounts.has(answer)) throw refused(msg`account ${answer} does not exist`);
     if (row.kind === "set-aside") {
       if (answer !== SKIP)
-        throw refused(`line ${row.row.line} cannot be recorded: ${row.note || "its amount is zero"}`);
+        throw refused(msg`line ${row.row.line} cannot be recorded: ${row.note || msg`its amount is zero`}`);
     } else if (answer !== (bookedTo.get(row) ?? answer))
-      throw refused(`line ${row.row.line} is already recorded for account ${bookedTo.get(row)}`);
+      throw refused(msg`line ${row.row.line} is already recorded for account ${bookedTo.get(row)}`);
   }
 }
 

@@ -1,6 +1,7 @@
 /** Plans and checks one payment that is entered by hand. */
 
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 import type { Plan } from "../../plan.ts";
 import type { Accounting } from "../accounting.ts";
@@ -49,8 +50,8 @@ export function checkPayment(
 ): Parsed<PaymentCheck> {
   if (date < first || date > last)
     return {
-      message: `the payment's day, ${date}, is not from ${first} to ${last}`,
-      fix: "use a day in that range",
+      message: msg`the payment's day, ${date}, is not from ${first} to ${last}`,
+      fix: msg`use a day in that range`,
     };
   const same = earlier.filter((one) => one.account === account && one.date === date && one.amount === amount);
   return { value: { repeats: same.length, isWholeCents: amount % microCoinsPerCent(settings) === 0n } };

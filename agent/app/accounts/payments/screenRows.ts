@@ -8,6 +8,7 @@ import { hashOf } from "../../../core/hash.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { isIban } from "../../../input/bankIdentifiers.ts";
 import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
+import { msg } from "../../../input/message.ts";
 import { tableFault } from "../../../input/tableFile.ts";
 import { checkRowCount } from "../bank/sections.ts";
 import type { Statement, StatementRow } from "../bank/statement.ts";
@@ -110,55 +111,59 @@ function checkStatement({ name, ownAccounts, currency, layout }: Statement, term
   );
   if (other !== undefined)
     throw new BillingError("BANK_OTHER_ACCOUNT", {
-      why: `the file ${name} is a statement of the account ${other}, but the bills name ${[...new Set(ibans)].join(" and ")}`,
+      why: msg`the file ${name} is a statement of the account ${other}, but the bills name ${[...new Set(ibans)].join(msg` and `)}`,
     });
   if (currency === null || terms.currency === null || currency === terms.currency) return;
-  const why = `is in ${currency}, but the accounts are kept in ${terms.currency}`;
+  const why = msg`is in ${currency}, but the accounts are kept in ${terms.currency}`;
   if (layout === null) throw new BillingError("BANK_OTHER_CURRENCY", { why: `${name} ${why}` });
   throw new ConfigError("TABLE_INVALID", name, [
-    tableFault(1, "", why, "amounts are never converted, so import a file in that currency"),
+    tableFault(1, "", why, msg`amounts are never converted, so import a file in that currency`),
   ]);
 }
 
 function obstacleOf(row: StatementRow, match: AccountMatch, terms: ImportTerms): Obstacle | null {
   const { date, amount, currency, status } = row;
-  const faulty = (reason: SkipReason, column: string, message: string, fix: string) => ({
-    reason,
-    note: `${column} ${message}`,
-    fault: { column, message, fix },
-  });
   if (status.kind === "not-final") return { reason: "not-final", note: status.text, fault: null };
   if (match.kind === "unknown-account")
     return faulty(
       "unreadable",
       "account",
-      `${match.written} is not a tenant account`,
-      "check the number in the list of accounts",
+      msg`${match.written} is not a tenant account`,
+      msg`check the number in the list of accounts`,
     );
   if (row.fault !== null) return faulty("unreadable", row.fault.column, row.fault.message, row.fault.fix);
   if (date === null || amount === null) return null;
   if (amount === 0n) return { reason: "zero", note: "", fault: null };
   if (currency !== null && terms.currency !== null && currency !== terms.currency)
-    return faulty("other-currency", "amount", `is in ${currency}`, `enter the amount in ${terms.currency}`);
+    return faulty(
+      "other-currency",
+      "amount",
+      msg`is in ${currency}`,
+      msg`enter the amount in ${terms.currency}`,
+    );
   if (amount % microCoinsPerCent(terms) !== 0n)
     return faulty(
       "unreadable",
       "amount",
-      `${shortCoins(amount)} has more than ${terms.digits} decimal places`,
-      "enter the exact amount that was paid",
+      msg`${shortCoins(amount)} has more than ${terms.digits} decimal places`,
+      msg`enter the exact amount that was paid`,
     );
   const [first, last] = terms.days;
   if (date >= first && date <= last) return null;
   const outside = faulty(
     "outside-period",
     "date",
-    `${date} is not between ${first} and today`,
-    "correct the date or remove the row",
+    msg`${date} is not between ${first} and today`,
+    msg`correct the date or remove the row`,
   );
   // A bank's export may reach further back than the accounts. In a list, such a date is a typing error.
   return match.kind === "certain" && match.reason === "account-column"
     ? outside
     : { ...outside, fault: null };
+}
+
+function faulty(reason: SkipReason, column: string, message: string, fix: string): Obstacle {
+  return { reason, note: msg`${column} ${message}`, fault: { column, message, fix } };
 }
 
 /** Returns a function that hashes a row's content, and counts equal rows to keep their ids apart. */

@@ -8,6 +8,7 @@ import { isTenant } from "../../../core/market/siteAccount.ts";
 import { type AccountStep, type Booking, CASH } from "../../../core/site/accountSteps.ts";
 import { microCoins } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 import { policyOfInterval } from "../../ledger/reader/policies.ts";
 import { bookingKey } from "../bills/accountPayments.ts";
@@ -39,8 +40,8 @@ export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<Ste
   const amount = transfer.amount === "rest" ? restOf(siteAccounts, transfer) : transfer.amount;
   if (amount <= 0n || from === to)
     return {
-      message: `cannot transfer ${shortCoins(amount)} from ${from} to ${to}`,
-      fix: "use an amount above 0 and two different accounts; swap the accounts for the opposite direction",
+      message: msg`cannot transfer ${shortCoins(amount)} from ${from} to ${to}`,
+      fix: msg`use an amount above 0 and two different accounts; swap the accounts for the opposite direction`,
     };
   const payment = from === CASH ? { account: to, date, amount } : { account: from, date, amount: -amount };
   const checked = checkPayment(sitePaymentTerms(site), settings, payment);

@@ -8,6 +8,7 @@ import {
 import { readSiteAccount } from "../../../core/market/siteAccount.ts";
 import type { ColumnReport } from "../../../input/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
+import { msg } from "../../../input/message.ts";
 import { parseTable, tableFault } from "../../../input/tableFile.ts";
 import { type DateOrder, dateReader } from "../../../input/valueParsers.ts";
 
@@ -61,8 +62,8 @@ export function parseBankDetailsList(
     const date = dayIn(typed.mandateDate);
     const from = dayIn(typed.taxFrom);
     if (!known.accounts.has(account))
-      fault("account", "is not the account of a recipient", "enter an account number");
-    else if (details.has(account)) fault("account", "is listed twice", "list each account once");
+      fault("account", msg`is not the account of a recipient`, msg`enter an account number`);
+    else if (details.has(account)) fault("account", msg`is listed twice`, msg`list each account once`);
     else if (!("value" in date)) fault("mandateDate", date.message, date.fix);
     else if (!("value" in from)) fault("taxFrom", from.message, from.fix);
     else {
@@ -71,7 +72,7 @@ export function parseBankDetailsList(
       );
       const checked = checkBankDetails(known.before[account], Object.fromEntries(change), known.today);
       if (checked.kind === "accept") details.set(account, checked.value);
-      else fault(checked.field, `is refused: ${checked.why}`, "correct the cell");
+      else fault(checked.field, msg`is refused: ${checked.why}`, msg`correct the cell`);
     }
   }
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", name, faults);

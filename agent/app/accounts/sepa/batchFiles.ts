@@ -8,6 +8,7 @@ import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import { hashOf } from "../../../core/hash.ts";
 import { createDurably, makeDirectoryDurably, replaceDurably } from "../../../files/durableFile.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
+import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 
 const NAME = /^\d+\.json$/;
@@ -28,7 +29,7 @@ export async function readBatches(dataDirectory: string): Promise<readonly SepaB
       .then((bytes) => JSON.parse(Buffer.from(bytes).toString()))
       .catch(() => null);
     if (saved?.batch?.number !== number || saved.checksum !== checksumOf(saved.batch))
-      throw new BillingError("SEPA_RECORD_DAMAGED", { why: `${path} is missing or damaged` });
+      throw new BillingError("SEPA_RECORD_DAMAGED", { why: msg`${path} is missing or damaged` });
     batches.push(saved.batch);
   }
   return batches;
@@ -47,7 +48,7 @@ export async function countBatches(dataDirectory: string): Promise<number> {
 export async function saveBatch(dataDirectory: string, batch: SepaBatch): Promise<void> {
   await makeDirectoryDurably(directoryOf(dataDirectory));
   if (!(await createDurably(pathOf(dataDirectory, batch.number), textOf(batch))))
-    throw new BillingError("SEPA_BUSY", { why: `file ${batch.number} has just been created` });
+    throw new BillingError("SEPA_BUSY", { why: msg`file ${batch.number} has just been created` });
 }
 
 /**
@@ -58,7 +59,7 @@ export async function saveBatch(dataDirectory: string, batch: SepaBatch): Promis
 export function batchNamed(batches: readonly SepaBatch[], name: string): SepaBatch {
   const batch = batches.find(({ number, id }) => name === id || name === `${number}`);
   if (batch === undefined)
-    throw new BillingError("SEPA_FILE_UNKNOWN", { why: `there is no SEPA file ${name}` });
+    throw new BillingError("SEPA_FILE_UNKNOWN", { why: msg`there is no SEPA file ${name}` });
   return batch;
 }
 
@@ -78,7 +79,7 @@ export async function cancelBatch(
   const absent = accounts.find((account) => batch.orders.every((order) => order.account !== account));
   if (absent !== undefined)
     throw new BillingError("SEPA_FILE_UNKNOWN", {
-      why: `SEPA file ${batch.number} has no order for account ${absent}`,
+      why: msg`SEPA file ${batch.number} has no order for account ${absent}`,
     });
   const orders = batch.orders.map((order) =>
     accounts.length === 0 || accounts.includes(order.account) ? { ...order, isCancelled: true } : order,

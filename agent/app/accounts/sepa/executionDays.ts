@@ -5,6 +5,7 @@
  */
 
 import { laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 
 /** The notice that a debtor gets unless agreed otherwise, and also how early a debit may reach the debtor's bank. */
 const SCHEME_DAYS = 14;
@@ -33,9 +34,9 @@ export function collectionDay(today: string, notBefore: string): string {
 export function periodWarnings(today: string, billedOn: string, collectedOn: string): readonly string[] {
   return [
     collectedOn < laterDate(billedOn, SCHEME_DAYS) &&
-      `the debits of ${collectedOn} give less than ${SCHEME_DAYS} days' notice, which the debtors must have agreed to`,
+      msg`the debits of ${collectedOn} give less than ${SCHEME_DAYS} days' notice, which the debtors must have agreed to`,
     collectedOn > businessDayFrom(laterDate(today, SCHEME_DAYS)) &&
-      `your bank may refuse the debits of ${collectedOn} if you upload them before ${laterDate(collectedOn, -SCHEME_DAYS)}`,
+      msg`your bank may refuse the debits of ${collectedOn} if you upload them before ${laterDate(collectedOn, -SCHEME_DAYS)}`,
   ].filter((text) => text !== false);
 }
 

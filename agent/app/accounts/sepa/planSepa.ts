@@ -14,6 +14,7 @@ import {
 import { sepaAreaOf } from "../../../input/bankIdentifiers.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { billMessages } from "../bills/billMessages.ts";
 import type { AccountItems } from "../books/openItems.ts";
 import { type BillDocument, centsIn, isCreditNote } from "../document/billDocument.ts";
@@ -104,14 +105,17 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
   const held = planning.retry ? 0 : heldBack(claim, kind);
   const cents = open - centsIn(waiting) - held;
   const details = bankDetails[account] ?? NO_BANK_DETAILS;
-  const returned = `the bank has returned an order, so ${(held / 100).toFixed(2)} is open again`;
+  const returned = msg`the bank has returned an order, so ${(held / 100).toFixed(2)} is open again`;
   const obstacle: Obstacle | null = !claim.isComplete
     ? {
         reason: "unsupported",
-        why: `the payments since bill ${number} are no longer known, so issue the next bill first`,
+        why: msg`the payments since bill ${number} are no longer known, so issue the next bill first`,
       }
     : open <= centsIn(waiting)
-      ? { reason: "waiting", why: `SEPA file ${files} has this amount, and the payment is not imported yet` }
+      ? {
+          reason: "waiting",
+          why: msg`SEPA file ${files} has this amount, and the payment is not imported yet`,
+        }
       : cents <= 0
         ? { reason: "returned", why: returned }
         : obstacleOf(claim.bill, details, kind, cents);
@@ -120,8 +124,8 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
   const lost = planning.batches.filter(({ orders }) => orders.length === 0);
   const attempt = earlier.filter((order) => order.bill === number).length + lost.length + 1;
   const notes = [
-    files !== "" && `the amount is reduced by SEPA file ${files}, whose payment is not imported yet`,
-    held > 0 && `${returned}, which only a retry or the next bill includes`,
+    files !== "" && msg`the amount is reduced by SEPA file ${files}, whose payment is not imported yet`,
+    held > 0 && msg`${returned}, which only a retry or the next bill includes`,
   ];
   return completed(orderOf(claim.bill, details, { cents, attempt }, planning), claim, notes, planning);
 }
@@ -149,18 +153,18 @@ function completed(
   const warnings = [
     previous &&
       hasLapsed(order, previous) &&
-      `the mandate was last used on ${previous.date}, so it has lapsed`,
+      msg`the mandate was last used on ${previous.date}, so it has lapsed`,
     ...notes,
     !sepaText(bankDetails[account]?.holder || letter.name, MAX.name).isWhole &&
-      `the bank receives the name as "${order.party.name}"`,
+      msg`the bank receives the name as "${order.party.name}"`,
     kind === "debit" &&
       !claim.bill.terms?.directDebit &&
-      `bill ${number} asked for a transfer, so announce the direct debit first`,
+      msg`bill ${number} asked for a transfer, so announce the direct debit first`,
   ];
   return {
     order: amendment ? { ...order, amendment } : order,
     warnings: [
-      ...warnings.flatMap((text) => (text ? `account ${account}: ${text}` : [])),
+      ...warnings.flatMap((text) => (text ? msg`account ${account}: ${text}` : [])),
       ...(kind === "debit" ? periodWarnings(today, dateAt(time, claim.bill.issuedMs), order.date) : []),
     ],
   };
@@ -175,22 +179,22 @@ function obstacleOf(
   const area = sepaAreaOf(details.iban);
   const name = sepaText(details.holder || bill.letter.name, MAX.name).text;
   const obstacles: readonly (readonly [applies: boolean, Obstacle["reason"], why: string])[] = [
-    [kind === "debit" && details.mandateId === "", "no-mandate", "there is no mandate"],
-    [details.iban === "", "no-iban", "there is no IBAN"],
+    [kind === "debit" && details.mandateId === "", "no-mandate", msg`there is no mandate`],
+    [details.iban === "", "no-iban", msg`there is no IBAN`],
     [
       !/[a-z]/i.test(name),
       "no-name",
-      "the account holder's name is missing or cannot be spelt in Latin letters",
+      msg`the account holder's name is missing or cannot be spelt in Latin letters`,
     ],
-    [bill.style.currency !== "EUR", "unsupported", `bill ${bill.number} is not in euros`],
-    [area === null, "unsupported", "the IBAN is not in a SEPA country"],
-    [kind === "debit" && area !== "eea", "unsupported", "the IBAN is outside the European Economic Area"],
+    [bill.style.currency !== "EUR", "unsupported", msg`bill ${bill.number} is not in euros`],
+    [area === null, "unsupported", msg`the IBAN is not in a SEPA country`],
+    [kind === "debit" && area !== "eea", "unsupported", msg`the IBAN is outside the European Economic Area`],
     [
       area !== "eea" && details.bic === "",
       "unsupported",
-      "an IBAN outside the European Economic Area needs a BIC",
+      msg`an IBAN outside the European Economic Area needs a BIC`,
     ],
-    [cents > MAX.cents, "unsupported", "the amount is too large for SEPA"],
+    [cents > MAX.cents, "unsupported", msg`the amount is too large for SEPA`],
   ];
   const [, reason, why] = obstacles.find(([applies]) => applies) ?? [];
   return reason && why ? { reason, why } : null;

@@ -14,6 +14,7 @@ import { DAY_MS } from "../../../core/units.ts";
 import { readSmallFile } from "../../../files/smallFile.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import type { LocalPlan } from "../../plan.ts";
 import type { Accounting, NamedFile } from "../accounting.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
@@ -27,11 +28,12 @@ import { sepaXml } from "./sepaXml.ts";
 const MAX_COUNT_BYTES = 16;
 /** An IBAN is marked in an account's first order if it was entered within two monthly runs. */
 const RECENT_MS = 60 * DAY_MS;
-const AFTER_RESTORE = "these accounts come from a backup, and lack any SEPA file that was created after it";
-const AFTER_HANDOVER =
-  "these accounts were taken over, and may lack the former treasurer's last SEPA files, bank details and adjustments";
-const CHECK_BANK =
-  "import the bank statement and look at the pending orders in your online banking, and do not upload orders that the bank already has";
+const afterRestore = () =>
+  msg`these accounts come from a backup, and lack any SEPA file that was created after it`;
+const afterHandover = () =>
+  msg`these accounts were taken over, and may lack the former treasurer's last SEPA files, bank details and adjustments`;
+const checkBank = () =>
+  msg`import the bank statement and look at the pending orders in your online banking, and do not upload orders that the bank already has`;
 
 export type SepaFilePlan = SepaPlan &
   Pick<SepaPlanView, "changedIbans"> & {
@@ -62,7 +64,7 @@ export async function planSepaFile(
     ...planned,
     warnings: [
       ...(mayRepeat
-        ? [`${accounting.kind === "street" ? AFTER_HANDOVER : AFTER_RESTORE}; ${CHECK_BANK}`]
+        ? [`${accounting.kind === "street" ? afterHandover() : afterRestore()}; ${checkBank()}`]
         : []),
       ...planned.warnings,
     ],
@@ -95,7 +97,7 @@ export async function cancelSepaFile(
     .filter(({ account }) => orders.some((one) => one.account === account && one.isCancelled))
     .map(
       ({ account }) =>
-        `a payment for the order of account ${account} is already recorded, and it still counts`,
+        msg`a payment for the order of account ${account} is already recorded, and it still counts`,
     );
 }
 

@@ -3,6 +3,7 @@
 import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { sepaAreaOf } from "../../../input/bankIdentifiers.ts";
+import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 import { accountHolderOf } from "../document/paymentTerms.ts";
 import { MAX, sepaText } from "./sepaText.ts";
@@ -56,7 +57,7 @@ export function withAddress(
     return {
       issuer,
       warnings: [
-        "a payout outside the European Economic Area needs your address; unless your bank adds it, set `address` in bill.yaml",
+        msg`a payout outside the European Economic Area needs your address; unless your bank adds it, set \`address\` in bill.yaml`,
       ],
     };
   const spelt = (part: "street" | "postcode" | "town") => sepaText(address[part], MAX[part]);
@@ -69,7 +70,7 @@ export function withAddress(
       address: { ...address, street: street.text, postcode: postcode.text, town: town.text },
     },
     warnings: [street, postcode, town].flatMap(({ text, isWhole }) =>
-      isWhole ? [] : `the bank receives a part of your address as "${text}"`,
+      isWhole ? [] : msg`the bank receives a part of your address as "${text}"`,
     ),
   };
 }

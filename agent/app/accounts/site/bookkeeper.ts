@@ -15,6 +15,7 @@ import type { PolicyTariff } from "../../../core/membership/tariff.ts";
 import { height, type IntervalIndex } from "../../../core/units.ts";
 import { periodOfDate, periodsBy } from "../../../input/calendar.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { blockAt, type ReadBlock, readBlocks } from "../../ledger/reader/blocks.ts";
 import { headAndBase, headState, type LedgerStates } from "../../ledger/reader/states.ts";
 import type { StateSource } from "../../ledger/source.ts";
@@ -105,7 +106,11 @@ export class Bookkeeper {
   async splitAt(siteAccounts: SiteAccounts, boundaries: readonly IntervalIndex[]): Promise<SiteAccounts> {
     for (const boundary of boundaries) {
       if (boundary >= siteAccounts.since && (await this.#split(boundary))) continue;
-      const why = `${localText(siteAccounts, boundary)} is ${boundary < siteAccounts.since ? `before the accounts begin on ${localText(siteAccounts, siteAccounts.since)}` : "within a day whose blocks have been deleted"}`;
+      const time = localText(siteAccounts, boundary);
+      const why =
+        boundary < siteAccounts.since
+          ? msg`${time} is before the accounts begin on ${localText(siteAccounts, siteAccounts.since)}`
+          : msg`${time} is within a day whose blocks have been deleted`;
       throw new BillingError("BOOKS_GONE", { why });
     }
     const summaries = this.#summaries;
@@ -288,7 +293,7 @@ function assertBalancesMatch(siteAccounts: SiteAccounts): void {
     const there = balanceOf(money, account);
     if (here !== there)
       throw new BillingError("BOOKS_DIFFER", {
-        why: `account ${account} adds up to ${coinsText(here)}, but its ledger balance is ${coinsText(there)}`,
+        why: msg`account ${account} adds up to ${coinsText(here)}, but its ledger balance is ${coinsText(there)}`,
       });
   }
 }

@@ -10,6 +10,7 @@ import type { Gap } from "../../../core/metering/coverage.ts";
 import { holderAt } from "../../../core/site/tenancy.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import { dateAt, firstOfDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { untilDecided } from "../../admin/awaitOutcome.ts";
 import { listChanges, refusedTexts } from "../../admin/readQueue.ts";
 import type { Accounting } from "../accounting.ts";
@@ -206,8 +207,8 @@ function assertOnlyPayments(bookings: ImportPlan["bookings"]): void {
   const others = bookings.filter(({ kind }) => kind !== "payment").length;
   if (others > 0)
     throw new BillingError("BANK_ANSWER", {
-      why: `a cashier may record only payments, but the file has returns or refunds (${others})`,
-      fix: "import the file with the admin key",
+      why: msg`a cashier may record only payments, but the file has returns or refunds (${others})`,
+      fix: msg`import the file with the admin key`,
     });
 }
 

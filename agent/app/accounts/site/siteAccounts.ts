@@ -19,6 +19,7 @@ import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import { type Tenancy, withTenancy } from "../../../core/site/tenancy.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 import { type DailySummary, eventsIn, isIn, type Opening, type SiteEvent } from "./dailySummary.ts";
 
@@ -57,7 +58,7 @@ export function siteAccountsOf(
 ): SiteAccounts {
   const opening = summaries[0]?.opening;
   if (!opening)
-    throw new BillingError("BOOKS_GONE", { why: "the ledger has no blocks before its newest one" });
+    throw new BillingError("BOOKS_GONE", { why: msg`the ledger has no blocks before its newest one` });
   const since = opening.points.length === 0 ? 0 : (summaries[0]?.from ?? 0);
   const listing: SiteEvent = { kind: "listing", height: 0, at: 0, points: opening.points };
   const events = clampEarlyMoves([listing, ...summaries.flatMap((summary) => summary.events)], since);

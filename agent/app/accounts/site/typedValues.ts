@@ -5,6 +5,7 @@ import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { readSiteAccount, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { IntervalIndex } from "../../../core/units.ts";
 import { intervalFrom } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { readTime } from "../../../input/typedTime.ts";
 import { dateReader, type Parsed } from "../../../input/valueParsers.ts";
 import { BillingError } from "../billingError.ts";
@@ -25,7 +26,7 @@ export function knownAccount(
 ): SiteAccount {
   const account = readSiteAccount(text);
   if (account !== null && accountsOf(siteAccounts).includes(account)) return account;
-  throw new BillingError("ACCOUNT_UNKNOWN", { why: `account ${text} does not exist` });
+  throw new BillingError("ACCOUNT_UNKNOWN", { why: msg`account ${text} does not exist` });
 }
 
 /** Normalises a tenant's name or address to one line, and validates it. */
@@ -38,8 +39,8 @@ export function parseTenantText(text: string): Parsed<string> {
   return TENANT_TEXT.test(value)
     ? { value }
     : {
-        message: "is too long or contains control characters",
-        fix: "use one line of at most 160 characters",
+        message: msg`is too long or contains control characters`,
+        fix: msg`use one line of at most 160 characters`,
       };
 }
 
@@ -55,11 +56,11 @@ export function intervalOf(
   if (!("value" in read)) return read;
   const { form, atMs } = read.value;
   if (atMs < 0 || atMs > state.nextInterval * genesis.intervalMs + MOST_YEARS_AHEAD * YEAR_MS)
-    return { message: `${text} is too far from today`, fix: "check the year" };
+    return { message: msg`${text} is too far from today`, fix: msg`check the year` };
   const value = intervalFrom(atMs, genesis.intervalMs);
   return form === "month" || form === "day" || atMs % genesis.intervalMs === 0
     ? { value }
-    : { message: `no interval starts at ${text}`, fix: `use ${localText(siteAccounts, value)}` };
+    : { message: msg`no interval starts at ${text}`, fix: msg`use ${localText(siteAccounts, value)}` };
 }
 
 /**
@@ -71,7 +72,7 @@ export function settledWhole(siteAccounts: SiteAccounts, period: Period): Period
   const settled = settledPart(siteAccounts, ALL_TIME);
   if (period.to > settled.to || period.to <= settled.from)
     throw new BillingError("BILL_NOT_SETTLED", {
-      why: `the ledger is settled only from ${localText(siteAccounts, settled.from)} to ${localText(siteAccounts, settled.to)}`,
+      why: msg`the ledger is settled only from ${localText(siteAccounts, settled.from)} to ${localText(siteAccounts, settled.to)}`,
     });
   return period;
 }

@@ -5,6 +5,7 @@
  */
 
 import type { Period } from "../../../core/ledger/reports/statement.ts";
+import { msg } from "../../../input/message.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
 import { BillingError } from "../billingError.ts";
 import type { RunBill } from "../bills/planRun.ts";
@@ -37,10 +38,10 @@ export function assertBillable(
   const registered = firstWith(answers, "registered", period);
   const found = registered ?? (mayBeUnregistered ? undefined : firstWith(answers, "unregistered", period));
   if (found === undefined) return;
-  const was = registered ? "a registered community" : "not registered";
-  const until = found.to < period.to ? ` to ${localText(street, found.to)}` : "";
+  const was = registered ? msg`a registered community` : msg`not registered`;
+  const until = found.to < period.to ? msg` to ${localText(street, found.to)}` : "";
   throw new BillingError(registered ? "BILL_REGISTERED" : "BILL_UNREGISTERED", {
-    why: `the street was ${was} from ${localText(street, found.from)}${until}`,
+    why: msg`the street was ${was} from ${localText(street, found.from)}${until}`,
   });
 }
 

@@ -23,6 +23,7 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import { enrolledMember } from "../../../core/membership/enrolment.ts";
 import type { RosterChange } from "../../../core/membership/rosterDelta.ts";
 import { height } from "../../../core/units.ts";
+import { msg } from "../../../input/message.ts";
 import { rosterHistoryOf } from "../../ledger/reader/history.ts";
 import type { StateSource } from "../../ledger/source.ts";
 import { BillingError } from "../billingError.ts";
@@ -69,7 +70,9 @@ export async function readHouseholds(
   }
   const known = new Set(memberships.flatMap(({ keys }) => keys));
   if ([...state.members.keys()].some((member) => !known.has(member)))
-    throw new BillingError("BOOKS_UNREADABLE", { why: "the membership history does not list every member" });
+    throw new BillingError("BOOKS_UNREADABLE", {
+      why: msg`the membership history does not list every member`,
+    });
   const { households } = withState(names, state);
   const removed = new Set(rosterWithPendingChange(state).removed);
   return memberships.map(({ keys, from, to }, index) => {

@@ -9,6 +9,7 @@ import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { isCommunity } from "../../../core/membership/sharing.ts";
 import { DAY_MS } from "../../../core/units.ts";
+import { msg } from "../../../input/message.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
 import type { RunBill } from "../bills/planRun.ts";
@@ -45,18 +46,18 @@ export async function lateEnergyWarnings(
     for (const { correction, outage, booked } of lateEntriesIn(block)) {
       if (correction.isDirect || correction.amount === 0n) continue;
       const flowedIn = ({ from, to }: Period) => outage.from < to && from < outage.to;
-      const what = `${shortCoins(-correction.amount)} for late energy from ${localText(street, outage.from)} to ${localText(street, outage.to)}`;
+      const what = msg`${shortCoins(-correction.amount)} for late energy from ${localText(street, outage.from)} to ${localText(street, outage.to)}`;
       for (const { part, bill } of bills.filter((one) =>
         householdOf(street, one.part.account).keys.has(correction.member),
       )) {
         const command = `\`edso books adjust ${part.account}\``;
         if (part.from <= booked && booked < part.to && times.some(flowedIn))
           warnings.push(
-            `bill ${bill.number} includes ${what}, when the street was a community; take back that time's share with ${command}`,
+            msg`bill ${bill.number} includes ${what}, when the street was a community; take back that time's share with ${command}`,
           );
         if (isInCommunity(booked) && flowedIn(part))
           warnings.push(
-            `no bill will include ${what}, which the ledger settled after the street had become a community; add it with ${command}`,
+            msg`no bill will include ${what}, which the ledger settled after the street had become a community; add it with ${command}`,
           );
       }
     }

@@ -13,6 +13,7 @@ import {
 } from "../../../core/ledger/reports/statementLine.ts";
 import type { Correction } from "../../../core/ledger/settlement/correction.ts";
 import { periodsBy } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
 import { BillingError } from "../billingError.ts";
 import { byDirection, SALE_KINDS, type Supply } from "../bills/figures.ts";
@@ -65,8 +66,8 @@ export async function sumParts(
   const { ledger, time, genesis } = street;
   if (!isHeld(street, period.from))
     throw new BillingError("BOOKS_GONE", {
-      why: `this gateway's blocks begin on ${localText(street, ledger.base.nextInterval)}`,
-      fix: "choose a later --from, or wait until the gateway has fetched the earlier blocks from its neighbours",
+      why: msg`this gateway's blocks begin on ${localText(street, ledger.base.nextInterval)}`,
+      fix: msg`choose a later --from, or wait until the gateway has fetched the earlier blocks from its neighbours`,
     });
   const first = await openingState(ledger, period.from);
   const dues = openDues(period, first.money);

@@ -12,6 +12,7 @@ import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { isNamedAccount } from "../../../core/market/accounts.ts";
 import { isCommunity } from "../../../core/membership/sharing.ts";
 import { intervalIndex } from "../../../core/units.ts";
+import { msg } from "../../../input/message.ts";
 import { type SharingPeriod, sharingPeriods } from "../../prices/sharingPeriods.ts";
 import { BillingError } from "../billingError.ts";
 import { currenciesOf } from "../bills/currencies.ts";
@@ -105,7 +106,7 @@ export function assertSettled(street: StreetAccounts, { to }: Period): void {
   const end = street.state.nextInterval;
   if (to > end || to <= first)
     throw new BillingError("BILL_NOT_SETTLED", {
-      why: `the ledger is settled only from ${localText(street, first)} to ${localText(street, end)}`,
+      why: msg`the ledger is settled only from ${localText(street, first)} to ${localText(street, end)}`,
     });
 }
 

@@ -7,6 +7,7 @@ import type { TransactionContent } from "../../../core/ledger/state/transaction.
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
 import type { LedgerPlan } from "../../plan.ts";
 import type { Accounting, Days } from "../accounting.ts";
@@ -184,5 +185,5 @@ async function warnUnlessCurrent(street: StreetAccounts): Promise<void> {
   const { warn } = street.modules;
   if (warn === undefined) return;
   const why = (await whyNotCurrent(street))?.detail.why;
-  if (why) warn(`this gateway does not have the current accounts, so the figures may be wrong: ${why}`);
+  if (why) warn(msg`this gateway does not have the current accounts, so the figures may be wrong: ${why}`);
 }

@@ -15,6 +15,7 @@ import { type MemberId, shortName } from "../../../core/membership/address.ts";
 import { chainIdOf, type GenesisBody } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { type AdminQueue, queueAfter, readQueue } from "../../admin/readQueue.ts";
 import { headAndBase, headState, type LedgerStates, stateBefore } from "../../ledger/reader/states.ts";
 import type { StateSource } from "../../ledger/source.ts";
@@ -124,8 +125,8 @@ export function householdOf(
     households.find(({ account }) => account === readSiteAccount(text));
   if (found !== undefined) return found;
   throw new BillingError("ACCOUNT_UNKNOWN", {
-    why: `the street has no household ${typed}`,
-    fix: "list the households with `edso street households`",
+    why: msg`the street has no household ${typed}`,
+    fix: msg`list the households with \`edso street households\``,
   });
 }
 

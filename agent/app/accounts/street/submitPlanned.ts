@@ -2,6 +2,7 @@ import type { TransactionView } from "../../../api/governance.ts";
 import { isInForce } from "../../../core/ledger/state/protocolVersion.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
+import { msg } from "../../../input/message.ts";
 import type { Signer } from "../../../ports/signer.ts";
 import { untilDecided } from "../../admin/awaitOutcome.ts";
 import { listChanges } from "../../admin/readQueue.ts";
@@ -20,10 +21,10 @@ export async function assertCurrent({ modules }: StreetAccounts): Promise<void> 
   const { sync, settlement } = await modules.agent.status();
   if (sync.behindBy > 0)
     throw new TreasuryError("BOOKS_BEHIND", {
-      why: `this gateway is ${sync.behindBy} blocks behind the street`,
+      why: msg`this gateway is ${sync.behindBy} blocks behind the street`,
     });
   if (settlement.state === "no-quorum")
-    throw new TreasuryError("BOOKS_BEHIND", { why: "this gateway does not receive new blocks" });
+    throw new TreasuryError("BOOKS_BEHIND", { why: msg`this gateway does not receive new blocks` });
 }
 
 /**
@@ -41,7 +42,7 @@ export async function submitPlanned(
   const { modules, nextSequence: sequence } = street;
   await assertCurrent(street);
   const overtaken = () =>
-    new BillingError("BOOKS_BUSY", { sequence, why: `another transaction took number ${sequence}` });
+    new BillingError("BOOKS_BUSY", { sequence, why: msg`another transaction took number ${sequence}` });
   const isGuarded = isInForce("treasurer", street.genesis, street.state);
   const gateway = isGuarded ? ((await modules.agent.treasurer()).self as MemberId) : null;
   const named = contents.map((one) =>
@@ -69,6 +70,6 @@ export async function untilApplied(
   if (refused !== undefined)
     throw new BillingError("BOOKS_BUSY", {
       sequence: refused.sequence,
-      why: `transaction ${refused.sequence} was refused: ${refused.why} (${refused.code})`,
+      why: msg`transaction ${refused.sequence} was refused: ${refused.why} (${refused.code})`,
     });
 }

@@ -25,6 +25,7 @@ import { isInForce } from "../../../core/ledger/state/protocolVersion.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { removeDurably } from "../../../files/durableFile.ts";
+import { msg } from "../../../input/message.ts";
 import { StoredAccounts } from "../treasury/storedAccounts.ts";
 import type { StreetAccounts } from "./streetAccounts.ts";
 import { TreasuryError } from "./treasuryError.ts";
@@ -63,7 +64,7 @@ export async function asTreasurer<Result>(
   });
   if (standing.ledger !== "current")
     warn?.(
-      "this gateway is stopped or receives no blocks, so it cannot see a recent handover, and the neighbours' copy lacks this change until it is back",
+      msg`this gateway is stopped or receives no blocks, so it cannot see a recent handover, and the neighbours' copy lacks this change until it is back`,
     );
   if (standing.self !== null) await recordWrite(street);
   return result;
@@ -99,8 +100,8 @@ export function storedAccountsOf({ modules, genesis }: StreetAccounts): StoredAc
 export function gatewayText({ households }: StreetAccounts, gateway: string): string {
   const found = households.find(({ keys }) => keys.has(gateway as MemberId));
   if (found === undefined) return gateway;
-  if (found.hasLeft) return `${found.name}, which has left the street`;
-  return found.member === gateway ? found.name : `${found.name}, under its former key`;
+  if (found.hasLeft) return msg`${found.name}, which has left the street`;
+  return found.member === gateway ? found.name : msg`${found.name}, under its former key`;
 }
 
 /** A write that a handover has overtaken fails, so that nobody hands out its bills or its SEPA file. */
@@ -109,7 +110,7 @@ async function recordWrite(street: StreetAccounts): Promise<void> {
   const after = await agent.recordAccounts().catch((error: unknown) => {
     if (!isAgentError(error)) throw error;
     warn?.(
-      `the change is stored, but reaches the ledger and the neighbours' copy only after the next block (${error.detail.apiCode ?? error.code})`,
+      msg`the change is stored, but reaches the ledger and the neighbours' copy only after the next block (${error.detail.apiCode ?? error.code})`,
     );
     return null;
   });
@@ -121,10 +122,10 @@ async function assertMayWrite(street: StreetAccounts, standing: Standing): Promi
   const { ledger } = standing;
   const restored = join(street.modules.dataDirectory, RESTORED_FILE);
   if (ledger === "behind")
-    throw new TreasuryError("BOOKS_BEHIND", { why: "this gateway is still fetching blocks" });
+    throw new TreasuryError("BOOKS_BEHIND", { why: msg`this gateway is still fetching blocks` });
   if (ledger === "old" && existsSync(restored))
     throw new TreasuryError("BOOKS_BEHIND", {
-      why: "these accounts come from a backup, and only a current ledger shows whether they are out of date",
+      why: msg`these accounts come from a backup, and only a current ledger shows whether they are out of date`,
     });
   const refusal = await refusalOf(street, standing);
   if (refusal !== null) throw refusal;
@@ -143,13 +144,13 @@ async function refusalOf(
   const other = new TreasuryError("TREASURER_OTHER", {
     gateway,
     home: street.households.find(({ keys }) => keys.has(treasurer.gateway as MemberId))?.name ?? gateway,
-    why: `the treasurer's gateway is ${gateway}`,
+    why: msg`the treasurer's gateway is ${gateway}`,
   });
   if (self !== null && self !== treasurer.gateway) return other;
   if (isHandoverWaiting) return new TreasuryError("TREASURER_WAITING");
   // Only the treasurer's files continue the newest revision, so this also identifies a stopped gateway.
   if (await storedAccountsOf(street).continues(newest)) return null;
-  const why = `the ledger has revision ${newest.number}, with bills up to ${newest.lastBill} and SEPA files up to ${newest.lastSepaFile}`;
+  const why = msg`the ledger has revision ${newest.number}, with bills up to ${newest.lastBill} and SEPA files up to ${newest.lastSepaFile}`;
   return self === null ? other : new TreasuryError("TREASURER_OUTDATED", { why });
 }
 

@@ -2,6 +2,7 @@
 
 import { DAY_MS, MINUTE_MS } from "../../../core/units.ts";
 import { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { normalisedCell } from "../../../input/tableFile.ts";
 import { readTime, type TypedTime } from "../../../input/typedTime.ts";
 import { amountReader, dateReader } from "../../../input/valueParsers.ts";
@@ -40,26 +41,29 @@ export type FileTime = TypedTime & {
 export function pointOf(text: string, line: number, reading: Reading): string {
   const point = normalisedCell(text).replace(/\s|^'/g, "").toUpperCase();
   if (/^\d[.,]\d+E\+?\d+$/.test(point))
-    throw reading.invalid(line, `a spreadsheet has rounded the metering point's number to ${quoted(text)}`);
+    throw reading.invalid(
+      line,
+      msg`a spreadsheet has rounded the metering point's number to ${quoted(text)}`,
+    );
   if (/^[\p{L}\d][\p{L}\d._/-]{0,63}$/u.test(point)) return point;
-  throw reading.invalid(line, `${quoted(text)} is not the number of a metering point`);
+  throw reading.invalid(line, msg`${quoted(text)} is not the number of a metering point`);
 }
 
 /** Converts kWh with a decimal point or comma to mWh. A cell without a value gives NaN. */
 export function signedEnergyOf(text: string | undefined, line: number, reading: Reading): number {
   if (text === undefined || text === "") return Number.NaN;
   const kWh = text.length > MAX_CELL_CHARACTERS ? null : numberOf(text);
-  if (kWh === null) throw reading.invalid(line, `${quoted(text)} is not an amount of kWh`);
+  if (kWh === null) throw reading.invalid(line, msg`${quoted(text)} is not an amount of kWh`);
   // Adding zero turns -0 into 0.
   const milliWh = Math.round(kWh * MILLI_WH_PER_KWH) + 0;
-  if (Math.abs(milliWh) > MAX_MILLI_WH) throw reading.invalid(line, `${quoted(text)} kWh is too much`);
+  if (Math.abs(milliWh) > MAX_MILLI_WH) throw reading.invalid(line, msg`${quoted(text)} kWh is too much`);
   return milliWh;
 }
 
 /** Like {@link signedEnergyOf}, but refuses a negative value. */
 export function energyOf(text: string | undefined, line: number, reading: Reading): number {
   const milliWh = signedEnergyOf(text, line, reading);
-  if (milliWh < 0) throw reading.invalid(line, `${quoted(text ?? "")} kWh is negative`);
+  if (milliWh < 0) throw reading.invalid(line, msg`${quoted(text ?? "")} kWh is negative`);
   return milliWh;
 }
 
@@ -67,7 +71,8 @@ export function energyOf(text: string | undefined, line: number, reading: Readin
 export function qualityOf(text: string | undefined = "", line: number, reading: Reading): number {
   const quality =
     QUALITY_NAMES.get(text) ?? QUALITY_NAMES.get(text.toLowerCase()) ?? QUALITY_NAMES.get(text.toUpperCase());
-  if (quality === undefined) reading.warn(`The unknown quality ${quoted(text)} counts as provisional`, line);
+  if (quality === undefined)
+    reading.warn(msg`The unknown quality ${quoted(text)} counts as provisional`, line);
   return quality ?? PROVISIONAL;
 }
 
@@ -89,7 +94,11 @@ export function timeReader(timeZone: string, reading: Reading): (text: string, l
     const read = readTime(usual, /^\d\d?\./.test(usual) ? { readDate: readDotted } : {});
     if (!("value" in read) || read.value.atMs < YEARS.from || read.value.atMs >= YEARS.to) {
       const fault = "message" in read && read.message.includes("ambiguous") ? "an ambiguous" : "not a valid";
-      throw reading.invalid(line, `${quoted(text)} is ${fault} time`, "use a form such as 2027-01-31 14:15");
+      throw reading.invalid(
+        line,
+        msg`${quoted(text)} is ${fault} time`,
+        msg`use a form such as 2027-01-31 14:15`,
+      );
     }
     const atMs = read.value.atMs + (usual === plain ? 0 : 60 * MINUTE_MS);
     if (read.value.form === "offset") return { ...read.value, atMs, instantsMs: [atMs] };

@@ -5,6 +5,7 @@
  * @source docs/reference/operator-files.md
  */
 
+import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { PointDirection, PointSeries } from "../operatorFile.ts";
@@ -78,8 +79,8 @@ async function readEda(
       const values = points.map((point) => valuesOf(point, row, from.atMs >= FACTORS_FROM_MS, reading));
       table.series.addQuarterHour(row.line, from, values);
     } else if (table === undefined && above.length < MAX_HEADING_ROWS) above.push(row);
-    else if (EDA.isHeader(row.values)) throw reading.invalid(row.line, "a second table begins");
-    else reading.warn("A row without a time was not read", row.line);
+    else if (EDA.isHeader(row.values)) throw reading.invalid(row.line, msg`a second table begins`);
+    else reading.warn(msg`A row without a time was not read`, row.line);
   }
   checkSums(table?.points ?? [], headings("spaltensumme"), reading);
   return table?.series.finish() ?? [];
@@ -91,7 +92,7 @@ function pointsOf({ line, values: ids }: SheetRow, headings: Headings, reading: 
   const holders = headings("name");
   const lengths = headings("meteringinterval");
   if (codes === undefined || directions === undefined)
-    throw reading.invalid(line, 'the heading row "Metercode" or "Energy direction" is missing');
+    throw reading.invalid(line, msg`the heading row "Metercode" or "Energy direction" is missing`);
   const points = new Map<string, Point>();
   for (let at = 1; at < Math.max(ids.length, codes.values.length); at += 1) {
     const id = ids[at] ?? "";
@@ -104,18 +105,21 @@ function pointsOf({ line, values: ids }: SheetRow, headings: Headings, reading: 
     if (direction === undefined || (usual ?? direction) !== direction)
       throw reading.invalid(
         directions.line,
-        `the direction of ${point} does not fit its column ${quoted(code)}`,
+        msg`the direction of ${point} does not fit its column ${quoted(code)}`,
       );
     const key = `${point} ${direction}`;
     const found = points.get(key) ?? { point, direction, holder: holders?.values[at] || null, columns: {} };
     points.set(key, found);
-    if (known === undefined) reading.warn(`The column ${quoted(code)} was not read`, `point ${point}`);
+    if (known === undefined) reading.warn(msg`The column ${quoted(code)} was not read`, msg`point ${point}`);
     if (!quantity) continue;
     if (!/^(QH|$)/i.test(length))
-      throw reading.invalid(lengths?.line ?? line, `${point} has ${quoted(length)} instead of quarter hours`);
-    if (/\[(?!kWh\])\w+\]/i.test(code)) throw reading.invalid(codes.line, `${quoted(code)} is not in kWh`);
+      throw reading.invalid(
+        lengths?.line ?? line,
+        msg`${point} has ${quoted(length)} instead of quarter hours`,
+      );
+    if (/\[(?!kWh\])\w+\]/i.test(code)) throw reading.invalid(codes.line, msg`${quoted(code)} is not in kWh`);
     if (quantity in found.columns)
-      throw reading.invalid(codes.line, `${point} has two columns ${quoted(code)}`);
+      throw reading.invalid(codes.line, msg`${point} has two columns ${quoted(code)}`);
     Object.assign(found.columns, { [quantity]: { at, hasQuality: /^MM$/i.test(ids[at + 1] ?? ""), sum: 0 } });
   }
   return [...points.values()];
@@ -154,7 +158,7 @@ function checkSums(points: readonly Point[], sums: SheetRow | undefined, reading
   for (const { point, columns } of points)
     if ([columns.metered, columns.bought, columns.eligibleUnsold].some(differs))
       reading.warn(
-        "The rows do not add up to the sums above them, so the file may have been edited",
-        `point ${point}`,
+        msg`The rows do not add up to the sums above them, so the file may have been edited`,
+        msg`point ${point}`,
       );
 }

@@ -5,6 +5,7 @@
  */
 
 import { laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { PointSeries } from "../operatorFile.ts";
@@ -44,17 +45,17 @@ async function readReport(
       values[headings.findIndex((heading) => heading.includes(HEADINGS[column]))] ?? "";
     if (!/^AT\s*\d/i.test(cell("point"))) {
       // The portal explains its columns in the row below their headings.
-      if (line > header.line + 1) reading.warn("A row without a metering point was not read", line);
+      if (line > header.line + 1) reading.warn(msg`A row without a metering point was not read`, line);
       continue;
     }
     const point = pointOf(cell("point"), line, reading);
     const direction = EDA_DIRECTIONS.get(plainHeading(cell("direction")));
     if (direction === undefined)
-      throw reading.invalid(line, `${quoted(cell("direction"))} is not a direction`);
+      throw reading.invalid(line, msg`${quoted(cell("direction"))} is not a direction`);
     const [first = "", last = ""] = cell("period").split(/\p{Pd}/u);
     const from = timeOf(first, line);
     const to = timeOf(laterDate(timeOf(last, line).date, 1), line);
-    if (to.atMs <= from.atMs) throw reading.invalid(line, "the row does not end after it begins");
+    if (to.atMs <= from.atMs) throw reading.invalid(line, msg`the row does not end after it begins`);
     const quality = cell("quality")
       .split(",")
       .reduce(

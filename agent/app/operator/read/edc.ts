@@ -6,6 +6,7 @@
  */
 
 import { clockText, minutesOf } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { PointSeries } from "../operatorFile.ts";
@@ -44,21 +45,21 @@ async function readEdc(
   for await (const { line, values } of rows) {
     const [date = "", from = "", to = ""] = times.map((at) => values[at]);
     if (values.join() === header.values.join()) continue;
-    if (EDC.isHeader(values)) throw reading.invalid(line, "a second table with other columns begins");
+    if (EDC.isHeader(values)) throw reading.invalid(line, msg`a second table with other columns begins`);
     if (!/^\d/.test(date) && from === "") {
-      reading.warn("A row without a time was not read", line);
+      reading.warn(msg`A row without a time was not read`, line);
       continue;
     }
     if (values.slice(header.values.length).some((value) => value !== ""))
-      throw reading.invalid(line, "the row has more cells than the header");
+      throw reading.invalid(line, msg`the row has more cells than the header`);
     const start = clockOf(from);
     const end = clockOf(to);
     const time = timeOf(`${date} ${start}`, line);
     if (!LENGTHS.includes((minutesOf(end) - minutesOf(start) + MINUTES_PER_DAY) % MINUTES_PER_DAY))
       throw reading.invalid(
         line,
-        `${quoted(from)} to ${quoted(to)} is not a quarter hour`,
-        "export quarter hours",
+        msg`${quoted(from)} to ${quoted(to)} is not a quarter hour`,
+        msg`export quarter hours`,
       );
     const energy = points.map(({ sign, IN = 0, OUT = 0 }) => {
       const metered = sign * signedEnergyOf(values[IN], line, reading);
@@ -76,17 +77,17 @@ function pointsOf({ line, values }: SheetRow, reading: Reading): readonly Point[
     const [, side, point = "", kind] = POINT_HEADING.exec(heading.toUpperCase()) ?? [];
     if (side !== "IN" && side !== "OUT") {
       if (heading !== "" && !TIME_HEADINGS.includes(plainHeading(heading)))
-        reading.warn(`The column ${quoted(heading)} was not read`);
+        reading.warn(msg`The column ${quoted(heading)} was not read`);
       continue;
     }
     const name = { point, direction: kind === "D" ? "generation" : "consumption", holder: null } as const;
     const found: Point = points.get(point + kind) ?? { name, sign: kind === "D" ? 1 : -1 };
-    if (side in found) throw reading.invalid(line, `there are two columns ${quoted(heading)}`);
+    if (side in found) throw reading.invalid(line, msg`there are two columns ${quoted(heading)}`);
     points.set(point + kind, { ...found, [side]: at });
   }
   for (const { name, IN, OUT } of points.values())
     if (IN === undefined || OUT === undefined)
-      throw reading.invalid(line, `${name.point} has no column ${IN === undefined ? "IN" : "OUT"}`);
+      throw reading.invalid(line, msg`${name.point} has no column ${IN === undefined ? "IN" : "OUT"}`);
   return [...points.values()];
 }
 

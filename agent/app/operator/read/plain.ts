@@ -6,6 +6,7 @@
 
 import { HOUR_MS, MINUTE_MS } from "../../../core/units.ts";
 import { laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { PointSeries } from "../operatorFile.ts";
@@ -59,14 +60,14 @@ async function readPlain(
     const cell = (column: Column) => cells[columns.indexOf(column)] ?? "";
     if (cells.join() === header.values.join()) continue;
     if (cell("from") + cell("to") === "") {
-      reading.warn("A row without a time was not read", line);
+      reading.warn(msg`A row without a time was not read`, line);
       continue;
     }
     if (cells.length > columns.length)
       throw reading.invalid(
         line,
-        "the row has more cells than the header",
-        "put quotes around a decimal comma",
+        msg`the row has more cells than the header`,
+        msg`put quotes around a decimal comma`,
       );
     const quality = qualityOf(cell("quality"), line, reading);
     const from = timeOf(cell("from"), line);
@@ -82,7 +83,7 @@ async function readPlain(
     const row = { line, point: pointOf(cell("point"), line, reading), from, to, values };
     if (!isDated) add(row);
     else if (dated.push(row) > MAX_DATED_ROWS)
-      throw reading.refuse(`has more than ${MAX_DATED_ROWS} rows of days or months`, "size");
+      throw reading.refuse(msg`has more than ${MAX_DATED_ROWS} rows of days or months`, "size");
   }
   separators.finish();
   for (const row of withExclusiveEnds(dated, timeOf, reading)) add(row);
@@ -98,14 +99,14 @@ function columnsOf({ line, values }: SheetRow, reading: Reading): readonly (Colu
   const columns = values.map(columnOf);
   for (const [at, heading] of values.entries()) {
     if (/^(bought|sold|import|export)(m?wh|k?w)$/.test(plainHeading(heading)))
-      throw reading.invalid(line, `the column ${quoted(heading)} is not in kWh`, "convert it to kWh");
+      throw reading.invalid(line, msg`the column ${quoted(heading)} is not in kWh`, msg`convert it to kWh`);
     if (columns[at] === null)
-      reading.warn(`The column ${heading === "" ? at + 1 : quoted(heading)} was not read`);
+      reading.warn(msg`The column ${heading === "" ? at + 1 : quoted(heading)} was not read`);
     else if (columns.indexOf(columns[at] ?? null) !== at)
-      throw reading.invalid(line, `there are two columns ${quoted(heading)}`, "remove one of them");
+      throw reading.invalid(line, msg`there are two columns ${quoted(heading)}`, msg`remove one of them`);
   }
   if (columns.includes("bought") || columns.includes("sold")) return columns;
-  throw reading.invalid(line, "there is no column bought or sold", "add these columns, in kWh");
+  throw reading.invalid(line, msg`there is no column bought or sold`, msg`add these columns, in kWh`);
 }
 
 function endOf(
@@ -126,8 +127,8 @@ function endOf(
   if (endMs !== undefined) return endMs;
   throw reading.invalid(
     line,
-    "the row does not end after it begins",
-    'write the end of the period into "to"',
+    msg`the row does not end after it begins`,
+    msg`write the end of the period into "to"`,
   );
 }
 
@@ -175,14 +176,14 @@ function separatorCheck(reading: Reading) {
       for (const [mark, { text, line }] of doubtful) {
         if (marks.has(mark)) continue;
         if (doubtful.size > 1 || ["whole", ".", ","].some((other) => marks.has(other))) {
-          const why = `the separator in ${quoted(text)} could mark decimals or thousands`;
+          const why = msg`the separator in ${quoted(text)} could mark decimals or thousands`;
           throw reading.invalid(
             line,
             why,
-            "write the values without thousands separators, or with four decimals",
+            msg`write the values without thousands separators, or with four decimals`,
           );
         }
-        reading.warn(`The separator in ${quoted(text)} was read as a decimal separator`, line);
+        reading.warn(msg`The separator in ${quoted(text)} was read as a decimal separator`, line);
       }
     },
   };
@@ -195,6 +196,6 @@ function withExclusiveEnds(
   reading: Reading,
 ): readonly Row[] {
   if (!endsOnLastDay(dated)) return dated;
-  reading.warn('A date in the column "to" was read as the last day of its row');
+  reading.warn(msg`A date in the column "to" was read as the last day of its row`);
   return dated.map((row) => ({ ...row, to: timeOf(laterDate(row.to.date, 1), row.line) }));
 }

@@ -12,6 +12,7 @@ import { pause, withPauses } from "../../../base/pausable.ts";
 import { toHex } from "../../../core/bytes.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
 import { decodeText } from "../../../files/textEncoding.ts";
+import { msg } from "../../../input/message.ts";
 import { cellsOf, MAX_TITLE_ROWS, plainHeading, SEPARATORS, tableText } from "../../../input/tableFile.ts";
 import { type SheetRow, type StreamedSheet, streamWorkbook, WORKBOOK_PART } from "../../../input/workbook.ts";
 import { isZip, openZip, type ZipArchive } from "../../../input/zipArchive.ts";
@@ -42,13 +43,13 @@ const GZIP = "1f8b";
 const SDAT = /<(\w+:)?ValidatedMeteredData_\d+[\s>]/;
 const SDAT_TOTALS = /<(\w+:)?AggregatedMeteredData_\d+[\s>]/;
 /** Files that are not read, each with a pattern for the start of its text. */
-const OTHER_TEXTS: readonly (readonly [RegExp, string])[] = [
-  [/^\s*$/, "is empty"],
-  [/^%PDF-/, "is a PDF document"],
-  [SDAT_TOTALS, "is an SDAT message E31, which has only the community's totals"],
-  [/<(\w+:)?ConsumptionRecord[\s>]/, "is an EDA message in XML, and not the portal's workbook"],
-  [/^\s*<(!doctype )?html/i, "is a web page"],
-  [/^\s*</, "is an XML file other than SDAT-CH E66"],
+const otherTexts = (): readonly (readonly [RegExp, string])[] => [
+  [/^\s*$/, msg`is empty`],
+  [/^%PDF-/, msg`is a PDF document`],
+  [SDAT_TOTALS, msg`is an SDAT message E31, which has only the community's totals`],
+  [/<(\w+:)?ConsumptionRecord[\s>]/, msg`is an EDA message in XML, and not the portal's workbook`],
+  [/^\s*<(!doctype )?html/i, msg`is a web page`],
+  [/^\s*</, msg`is an XML file other than SDAT-CH E66`],
 ];
 
 type InputFile = { readonly name: string; readonly bytes: Uint8Array };
@@ -69,7 +70,7 @@ export async function readOperatorFile(
   const reading = new Reading(file.name, options.timeZone, onProgress);
   assertSize(file.name, file.bytes.length);
   const read = await (await readerOf(file.bytes, reading))();
-  if (read.series.length === 0) throw reading.refuse("has no values of a metering point");
+  if (read.series.length === 0) throw reading.refuse(msg`has no values of a metering point`);
   return { ...read, warnings: reading.warnings };
 }
 
@@ -81,7 +82,7 @@ export async function loadOperatorFile(path: string): Promise<InputFile> {
 
 function assertSize(name: string, size: number): void {
   if (size > MAX_OPERATOR_FILE_BYTES)
-    throw new Reading(name, "UTC").refuse(`is larger than ${MAX_OPERATOR_FILE_BYTES} bytes`, "size");
+    throw new Reading(name, "UTC").refuse(msg`is larger than ${MAX_OPERATOR_FILE_BYTES} bytes`, "size");
 }
 
 /** Returns true if a file begins like an operator's file. It does not read the values, which may be invalid. */
@@ -97,13 +98,13 @@ export async function isOperatorFile({ name, bytes }: InputFile): Promise<boolea
 
 async function readerOf(bytes: Uint8Array, reading: Reading): Promise<Reader> {
   if (toHex(bytes.subarray(0, 4)) === "d0cf11e0")
-    throw reading.otherFormat("is an Excel file in the old xls format, or one with a password");
+    throw reading.otherFormat(msg`is an Excel file in the old xls format, or one with a password`);
   if (isZip(bytes)) {
     const files = openZip(bytes, MAX_UNPACKED_BYTES, reading.refuse);
     if (files.has(WORKBOOK_PART)) return workbookReader(bytes, reading);
-    if (files.has("content.xml")) throw reading.otherFormat("is an OpenDocument file");
+    if (files.has("content.xml")) throw reading.otherFormat(msg`is an OpenDocument file`);
     if (sdatDocuments(files, new Reading(reading.name, "UTC")).next().done)
-      throw reading.otherFormat("is a ZIP archive without SDAT-CH E66 messages");
+      throw reading.otherFormat(msg`is a ZIP archive without SDAT-CH E66 messages`);
     return async () =>
       withPauses(
         readSdat(sdatDocuments(openZip(bytes, MAX_UNPACKED_BYTES, reading.refuse), reading), reading),
@@ -114,19 +115,19 @@ async function readerOf(bytes: Uint8Array, reading: Reading): Promise<Reader> {
   if (SDAT.test(head))
     return async () =>
       withPauses(readSdat([{ name: reading.name, bytes: whole() }], reading), reading.onProgress);
-  const other = OTHER_TEXTS.find(([pattern]) => pattern.test(head));
+  const other = otherTexts().find(([pattern]) => pattern.test(head));
   if (other !== undefined) throw reading.otherFormat(other[1]);
   const lines = head.split(/\r*\n/, MAX_TITLE_ROWS);
   for (const separator of SEPARATORS)
     if (lines.some((_, at) => layoutOf(cellsOf(lines, at, separator)?.cells ?? [])))
       return () => readTable(csvRows(gunzipped(bytes, MAX_CSV_BYTES, reading), separator, reading), reading);
-  throw reading.otherFormat(`has no known header in its first ${MAX_TITLE_ROWS} rows`);
+  throw reading.otherFormat(msg`has no known header in its first ${MAX_TITLE_ROWS} rows`);
 }
 
 /** Finds the sheet with the values. The portal's own sheet counts if someone has added copies of it. */
 async function workbookReader(bytes: Uint8Array, reading: Reading): Promise<Reader> {
   const { sheets, createdMs } = await withPauses(streamWorkbook(bytes, reading.refuse, reading.onProgress));
-  if (sheets.length > MAX_SHEETS) throw reading.refuse(`has more than ${MAX_SHEETS} sheets`, "size");
+  if (sheets.length > MAX_SHEETS) throw reading.refuse(msg`has more than ${MAX_SHEETS} sheets`, "size");
   const tables: StreamedSheet[] = [];
   for (const sheet of sheets) {
     const rows = sheet.rows();
@@ -134,15 +135,15 @@ async function workbookReader(bytes: Uint8Array, reading: Reading): Promise<Read
     await rows.return();
   }
   const sheet = tables.find(({ name }) => plainHeading(name) === "energiedaten") ?? tables[0];
-  if (sheet === undefined) throw reading.otherFormat("is a workbook without a sheet in a known layout");
+  if (sheet === undefined) throw reading.otherFormat(msg`is a workbook without a sheet in a known layout`);
   return async () => {
     if (tables.length > 1 && plainHeading(sheet.name) !== "energiedaten")
       throw reading.refuse(
-        `has several sheets with values: ${tables.map(({ name }) => quoted(name)).join(", ")}`,
+        msg`has several sheets with values: ${tables.map(({ name }) => quoted(name)).join(", ")}`,
       );
     for (const { name } of sheets)
       if (name !== sheet.name && !/^(detail)?ubersicht$/.test(plainHeading(name)))
-        reading.warn(`The sheet ${quoted(name)} was not read`);
+        reading.warn(msg`The sheet ${quoted(name)} was not read`);
     const file = await readTable(sheet.rows(), reading);
     // The portal creates a new workbook for each export. An earlier date is that of a template.
     const isExported = file.layout === "eda" && (createdMs ?? 0) > (file.series[0]?.edgesMs[0] ?? 0);
@@ -153,7 +154,7 @@ async function workbookReader(bytes: Uint8Array, reading: Reading): Promise<Read
 async function readTable(rows: AsyncGenerator<SheetRow, void>, reading: Reading): ReturnType<Reader> {
   try {
     const found = await headerIn(rows);
-    if (found === null) throw reading.otherFormat("has no known header");
+    if (found === null) throw reading.otherFormat(msg`has no known header`);
     const series = await found.table.read(found.header, rows, reading);
     return { layout: found.table.layout, createdMs: null, isCancellation: false, series };
   } finally {
@@ -182,9 +183,9 @@ async function* csvRows(
   reading: Reading,
 ): AsyncGenerator<SheetRow, void> {
   if (bytes.length > MAX_CSV_BYTES)
-    throw reading.refuse(`is CSV of more than ${MAX_CSV_BYTES} bytes`, "size");
+    throw reading.refuse(msg`is CSV of more than ${MAX_CSV_BYTES} bytes`, "size");
   const lines = tableText(reading.name, bytes).split("\n", MAX_CSV_LINES + 1);
-  if (lines.length > MAX_CSV_LINES) throw reading.refuse(`has more than ${MAX_CSV_LINES} lines`, "size");
+  if (lines.length > MAX_CSV_LINES) throw reading.refuse(msg`has more than ${MAX_CSV_LINES} lines`, "size");
   for (let at = 0, width = 0, cells = 0; at < lines.length; cells += width) {
     if (cells >= CELLS_PER_PAUSE) {
       reading.onProgress?.(at, lines.length);
@@ -192,9 +193,9 @@ async function* csvRows(
       cells = 0;
     }
     const row = cellsOf(lines, at, separator);
-    if (row === null) throw reading.invalid(at + 1, "a quote is not closed");
+    if (row === null) throw reading.invalid(at + 1, msg`a quote is not closed`);
     if (at === lines.length - 1 && row.cells.length > 1 && row.cells.length < width)
-      throw reading.invalid(at + 1, "the file ends in the middle of a row");
+      throw reading.invalid(at + 1, msg`the file ends in the middle of a row`);
     if (row.cells.some((cell) => cell !== "")) yield { line: at + 1, values: row.cells };
     [at, width] = [at + row.lineCount, row.cells.length];
   }
@@ -206,12 +207,12 @@ function* sdatDocuments(files: ZipArchive, reading: Reading): Generator<SdatDocu
   for (const [at, [path, unpack]] of [...files].entries()) {
     reading.onProgress?.(at, files.size);
     if (/\/$|^__MACOSX\//.test(path)) continue;
-    const name = `${quoted(path.slice(-50))} in ${reading.name}`;
+    const name = msg`${quoted(path.slice(-50))} in ${reading.name}`;
     const bytes = gunzipped(unpack(), left, reading.within(name));
     left -= bytes.length;
-    if (left < 0) throw reading.refuse(`unpacks to more than ${MAX_UNPACKED_BYTES} bytes`, "size");
+    if (left < 0) throw reading.refuse(msg`unpacks to more than ${MAX_UNPACKED_BYTES} bytes`, "size");
     if (SDAT.test(headOf(bytes, reading))) yield { name, bytes };
-    else reading.warn("A file that is not an SDAT-CH E66 message was not read", quoted(path));
+    else reading.warn(msg`A file that is not an SDAT-CH E66 message was not read`, quoted(path));
   }
 }
 
@@ -232,7 +233,7 @@ function gunzipped(bytes: Uint8Array, maxBytes: number, reading: Reading, isPart
     return gunzipSync(bytes, { maxOutputLength: Math.max(1, maxBytes), finishFlush });
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === "ERR_BUFFER_TOO_LARGE"
-      ? reading.refuse(`unpacks to more than ${maxBytes} bytes`, "size")
-      : reading.refuse("is a damaged or incomplete gzip file");
+      ? reading.refuse(msg`unpacks to more than ${maxBytes} bytes`, "size")
+      : reading.refuse(msg`is a damaged or incomplete gzip file`);
   }
 }

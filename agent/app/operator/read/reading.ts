@@ -1,6 +1,7 @@
 /** What the readers of all layouts share: the limits, the refusals and the warnings. */
 
 import { AgentError } from "../../../core/errors.ts";
+import { msg } from "../../../input/message.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { Refusal } from "../../../input/zipArchive.ts";
 import type { Progress } from "../../ledger/source.ts";
@@ -58,7 +59,7 @@ export class Reading {
   };
 
   invalid(line: number, why: string, fix?: string): OperatorFileError {
-    const detail = { path: this.name, line, why: `${this.name}, line ${line}: ${why}` };
+    const detail = { path: this.name, line, why: msg`${this.name}, line ${line}: ${why}` };
     return new OperatorFileError("OPERATOR_FILE_INVALID", fix === undefined ? detail : { ...detail, fix });
   }
 
@@ -68,9 +69,9 @@ export class Reading {
 
   /** Checks the size of a part of the result before it is allocated. */
   checkSize(points: number, values: number): void {
-    if (points > MAX_POINTS) throw this.refuse(`has more than ${MAX_POINTS} metering points`, "size");
+    if (points > MAX_POINTS) throw this.refuse(msg`has more than ${MAX_POINTS} metering points`, "size");
     if (this.#values + values > MAX_VALUES)
-      throw this.refuse(`has more than ${MAX_VALUES} intervals of all metering points together`, "size");
+      throw this.refuse(msg`has more than ${MAX_VALUES} intervals of all metering points together`, "size");
   }
 
   /** Counts intervals of the result, including its gaps, towards the limit. */
@@ -87,9 +88,9 @@ export class Reading {
    */
   warn(sentence: string, place: number | string = ""): void {
     const isListed = this.#warnings.has(sentence) || this.#warnings.size < MAX_WARNINGS;
-    const key = isListed ? sentence : "The file has further faults";
+    const key = isListed ? sentence : msg`The file has further faults`;
     const warning = this.#warnings.get(key) ?? {
-      place: typeof place === "number" ? `line ${place}` : place,
+      place: typeof place === "number" ? msg`line ${place}` : place,
       count: 0,
     };
     warning.count += 1;
@@ -98,7 +99,9 @@ export class Reading {
 
   get warnings(): readonly string[] {
     return [...this.#warnings].map(([sentence, { place, count }]) =>
-      place === "" ? `${sentence}.` : `${sentence} (${place}${count > 1 ? ` and ${count - 1} more` : ""}).`,
+      place === ""
+        ? `${sentence}.`
+        : `${sentence} (${place}${count > 1 ? msg` and ${count - 1} more` : ""}).`,
     );
   }
 }

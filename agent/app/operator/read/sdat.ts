@@ -6,6 +6,7 @@
 
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { MINUTE_MS } from "../../../core/units.ts";
+import { msg } from "../../../input/message.ts";
 import { elementsAt, readXml, textAt, type XmlElement } from "../../../input/xmlElements.ts";
 import type { OperatorFile, PointSeries } from "../operatorFile.ts";
 import { ESTIMATED, energyOf, MEASURED, PROVISIONAL, pointOf, timeReader } from "./cells.ts";
@@ -54,7 +55,7 @@ export function* readSdat(
   const messages: Message[] = [];
   let blockCount = 0;
   const countBlock = () => {
-    if (++blockCount > MAX_BLOCKS) throw reading.refuse(`has more than ${MAX_BLOCKS} blocks`, "size");
+    if (++blockCount > MAX_BLOCKS) throw reading.refuse(msg`has more than ${MAX_BLOCKS} blocks`, "size");
   };
   for (const document of documents) {
     messages.push(yield* messageOf(document, reading, countBlock));
@@ -63,7 +64,7 @@ export function* readSdat(
   messages.sort((one, other) => one.createdMs - other.createdMs);
   const isCancellation = messages.some((message) => message.isCancellation);
   if (isCancellation && !messages.every((message) => message.isCancellation))
-    throw reading.refuse("has both values and cancellations, which must be imported separately");
+    throw reading.refuse(msg`has both values and cancellations, which must be imported separately`);
   const points = new Map<string, DatedBlock[]>();
   for (const block of messages.flatMap(({ blocks, createdMs }) =>
     blocks.map((one) => ({ ...one, createdMs })),
@@ -73,13 +74,15 @@ export function* readSdat(
   }
   // A series has one period, which would also withdraw the time between two cancelled periods.
   if (isCancellation && [...points.values()].some((blocks) => new Set(blocks.map(periodOf)).size > 1))
-    throw reading.refuse("cancels several periods of one metering point, which must be imported separately");
+    throw reading.refuse(
+      msg`cancels several periods of one metering point, which must be imported separately`,
+    );
   const series = yield* mapPausably([...points.values()], (blocks) => seriesOf(blocks, reading), {
     every: 1,
   });
   for (const { point, shared } of isCancellation ? [] : series)
     if (shared.every(Number.isNaN))
-      reading.warn("The file has no shared energy for a point", `point ${point}`);
+      reading.warn(msg`The file has no shared energy for a point`, msg`point ${point}`);
   return { layout: "sdat", createdMs: messages.at(-1)?.createdMs ?? null, isCancellation, series };
 }
 
@@ -97,14 +100,14 @@ function* messageOf(
   const InstanceDocument = (element: XmlElement) => {
     const status = textAt(element, "Status");
     if (![CANCELLATION, REPLACEMENT, ORIGINAL].includes(status))
-      throw reading.invalid(element.line, `the message has the unknown status ${quoted(status)}`);
+      throw reading.invalid(element.line, msg`the message has the unknown status ${quoted(status)}`);
     header = { createdMs: instantAt(element, "Creation"), isCancellation: status === CANCELLATION };
   };
   const Observation = (element: XmlElement) => {
     reading.checkSize(0, seen.places.length + 1);
     const condition = textAt(element, "Condition");
     if (!CONDITIONS.has(condition))
-      reading.warn(`The unknown condition ${quoted(condition)} counts as provisional`, element.line);
+      reading.warn(msg`The unknown condition ${quoted(condition)} counts as provisional`, element.line);
     seen.places.push(Number(textAt(element, "Position/Sequence")) - 1);
     seen.values.push(energyOf(textAt(element, "Volume"), element.line, reading));
     seen.qualities.push(CONDITIONS.get(condition) ?? PROVISIONAL);
@@ -117,12 +120,12 @@ function* messageOf(
     seen = noObservations();
   };
   yield* readXml(bytes, { InstanceDocument, Observation, MeteringData }, reading.refuse);
-  if (header === undefined) throw reading.refuse("has no element InstanceDocument");
+  if (header === undefined) throw reading.refuse(msg`has no element InstanceDocument`);
   const keys = blocks.flatMap((block) =>
     block.product ? `${block.point} ${block.direction} ${block.product} ${periodOf(block)}` : [],
   );
   if (new Set(keys).size < keys.length)
-    throw reading.refuse("has two blocks for one point, product and period");
+    throw reading.refuse(msg`has two blocks for one point, product and period`);
   return { ...header, blocks };
 }
 
@@ -146,20 +149,20 @@ function blockOf(
   const code = (id?.children[0] ?? id)?.text.trim() ?? "";
   const unit = textAt(element, "Product/MeasureUnit");
   const product = PRODUCTS.get(code) ?? null;
-  if (!PRODUCTS.has(code)) reading.warn(`The product ${quoted(code)} was not read`, `point ${point}`);
+  if (!PRODUCTS.has(code)) reading.warn(msg`The product ${quoted(code)} was not read`, msg`point ${point}`);
   if (product !== null && unit.toUpperCase() !== "KWH")
-    throw reading.invalid(line, `the unit ${quoted(unit)} is not kWh`);
+    throw reading.invalid(line, msg`the unit ${quoted(unit)} is not kWh`);
   const minutes =
     textAt(element, "Resolution/Unit") === "MIN" ? textAt(element, "Resolution/Resolution") : "";
   if (!/^[1-9]\d{0,3}$/.test(minutes))
-    throw reading.invalid(line, "the resolution is not a number of minutes");
+    throw reading.invalid(line, msg`the resolution is not a number of minutes`);
   const stepMs = Number(minutes) * MINUTE_MS;
   const count = (read.endMs - read.startMs) / stepMs;
   if (!Number.isInteger(count) || count < 1)
-    throw reading.invalid(line, "the period is not a whole number of intervals");
+    throw reading.invalid(line, msg`the period is not a whole number of intervals`);
   const isInside = (place: number) => Number.isInteger(place) && place >= 0 && place < count;
   if (!read.places.every(isInside) || new Set(read.places).size < read.places.length)
-    throw reading.invalid(line, "a sequence number is repeated or lies outside the period");
+    throw reading.invalid(line, msg`a sequence number is repeated or lies outside the period`);
   return { ...read, point, direction: consumer ? "consumption" : "generation", product, stepMs };
 }
 
@@ -169,7 +172,7 @@ function seriesOf(blocks: readonly DatedBlock[], reading: Reading): PointSeries 
   const startMs = blocks.reduce((first, block) => Math.min(first, block.startMs), Infinity);
   const length = (blocks.reduce((last, block) => Math.max(last, block.endMs), 0) - startMs) / stepMs;
   if (blocks.some((block) => block.stepMs !== stepMs || (block.startMs - startMs) % stepMs !== 0))
-    throw reading.refuse(`has intervals of ${point} that do not fit each other`);
+    throw reading.refuse(msg`has intervals of ${point} that do not fit each other`);
   reading.reserve(length);
   const createdMs = new Float64Array(length);
   const valuesOf = (product: Block["product"]) => {

@@ -1,6 +1,7 @@
 /** Collects the rows of a table in the file's order, and turns them into series in the order of time. */
 
 import { HOUR_MS } from "../../../core/units.ts";
+import { msg } from "../../../input/message.ts";
 import type { PointSeries } from "../operatorFile.ts";
 import { type FileTime, QUARTER_HOUR_MS } from "./cells.ts";
 import { MAX_VALUES, type Reading } from "./reading.ts";
@@ -60,9 +61,9 @@ export class SeriesRows {
       if (values.some(({ metered, shared }) => metered > 0 || shared > 0))
         throw this.#reading.invalid(
           line,
-          "the row has energy at a time that the change to summer time skips",
+          msg`the row has energy at a time that the change to summer time skips`,
         );
-      this.#reading.warn("A row without energy was left out, because summer time skips its time", line);
+      this.#reading.warn(msg`A row without energy was left out, because summer time skips its time`, line);
       return;
     }
     const row = this.#rows.push({ line, startMs, endMs: endOf(startMs) }) - 1;
@@ -81,7 +82,7 @@ export class SeriesRows {
   /** Adds the quarter hour that begins at `from`. */
   addQuarterHour(line: number, from: FileTime, values: readonly RowValues[]): void {
     if (from.atMs % QUARTER_HOUR_MS !== 0)
-      throw this.#reading.invalid(line, "the row does not begin at a quarter hour");
+      throw this.#reading.invalid(line, msg`the row does not begin at a quarter hour`);
     this.add(line, from, (startMs) => startMs + QUARTER_HOUR_MS, values);
   }
 
@@ -115,7 +116,7 @@ export class SeriesRows {
 
   #checked(milliWh: number, line: number): number {
     if (milliWh >= -ROUNDING_MILLI_WH) return Math.max(0, milliWh);
-    if (milliWh < 0) this.#reading.warn("Values that give negative energy count as missing", line);
+    if (milliWh < 0) this.#reading.warn(msg`Values that give negative energy count as missing`, line);
     return Number.NaN;
   }
 
@@ -136,8 +137,8 @@ export class SeriesRows {
       if (next === undefined) edges.push(endMs);
       const gapMs = (next?.startMs ?? endMs) - endMs;
       if (next !== undefined && gapMs < 0) {
-        const fix = "remove the repeated row, or download the file again";
-        throw this.#reading.invalid(next.line, `the row's time overlaps that of line ${line}`, fix);
+        const fix = msg`remove the repeated row, or download the file again`;
+        throw this.#reading.invalid(next.line, msg`the row's time overlaps that of line ${line}`, fix);
       }
       // A gap between short intervals is divided like them, so that a later file can fill a part of it.
       const stepMs = endMs - startMs <= HOUR_MS && gapMs % (endMs - startMs) === 0 ? endMs - startMs : gapMs;

@@ -5,6 +5,7 @@
  */
 import { ConfigError, type ConfigFault } from "../../../input/configError.ts";
 import { readTable } from "../../../input/listFile.ts";
+import { msg } from "../../../input/message.ts";
 import { type TableRow, tableFault } from "../../../input/tableFile.ts";
 import type { Agreement, FixedShare } from "./allocator.ts";
 import { total, WHOLE_PPM } from "./proportional.ts";
@@ -44,8 +45,8 @@ export async function readAgreement(
       tableFault(
         1,
         "",
-        `has the unknown column ${JSON.stringify(heading)}`,
-        `use ${Object.keys(HEADINGS).join(", ")}`,
+        msg`has the unknown column ${JSON.stringify(heading)}`,
+        msg`use ${Object.keys(HEADINGS).join(", ")}`,
       ),
     );
   const [hasShares, hasFactors] = (["share", "factor"] as const).map((column) =>
@@ -55,13 +56,13 @@ export async function readAgreement(
     refuse(
       rows[0],
       "share",
-      "needs either shares or participation factors",
-      "fill one of the columns share and factor",
+      msg`needs either shares or participation factors`,
+      msg`fill one of the columns share and factor`,
     );
   else if (hasShares && scheme.fixed === null)
-    refuse(rows[0], "share", `does not exist in ${scheme.country}`, "leave out the shares");
+    refuse(rows[0], "share", msg`does not exist in ${scheme.country}`, msg`leave out the shares`);
   else if (hasFactors && scheme.rule === "fixed")
-    refuse(rows[0], "factor", `does not exist in ${scheme.country}`, "give fixed shares");
+    refuse(rows[0], "factor", msg`does not exist in ${scheme.country}`, msg`give fixed shares`);
   const entries = faults.length > 0 ? [] : entriesOf(rows, hasShares ? "share" : "factor", names, refuse);
   if (hasShares && faults.length === 0) checkShares(entries, refuse);
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", path, faults);
@@ -84,8 +85,8 @@ function entriesOf(
       refuse(
         row,
         of,
-        `${JSON.stringify(row.written[of])} is not in the data`,
-        `use a name such as ${names[0]}`,
+        msg`${JSON.stringify(row.written[of])} is not in the data`,
+        msg`use a name such as ${names[0]}`,
       );
     return name ?? row.written[of];
   };
@@ -96,11 +97,11 @@ function entriesOf(
     const seller = column === "factor" || cells.seller === "" ? null : nameIn(row, "seller");
     const ppm = Math.round(Number(PERCENTAGE.exec(cells[column])?.[1]?.replace(",", ".")) * PPM_PER_PERCENT);
     if (!(ppm <= WHOLE_PPM))
-      refuse(row, column, "is not a percentage from 0 to 100", "write a value such as 12.5 %");
+      refuse(row, column, msg`is not a percentage from 0 to 100`, msg`write a value such as 12.5 %`);
     if (!/^\d{0,3}$/.test(cells.priority))
-      refuse(row, "priority", "is not a whole number", "write 1 for the first seller");
+      refuse(row, "priority", msg`is not a whole number`, msg`write 1 for the first seller`);
     const pair = JSON.stringify([buyer, seller]);
-    if (seen.has(pair)) refuse(row, "home", "repeats an earlier row", "remove one of the two rows");
+    if (seen.has(pair)) refuse(row, "home", msg`repeats an earlier row`, msg`remove one of the two rows`);
     seen.add(pair);
     return { row, buyer, seller, ppm, priority: Number(cells.priority || 1_000) };
   });
@@ -109,8 +110,8 @@ function entriesOf(
     refuse(
       rows[0],
       column,
-      "has no value above 1, so it may hold fractions",
-      "write percentages, such as 25 or 0.5 %",
+      msg`has no value above 1, so it may hold fractions`,
+      msg`write percentages, such as 25 or 0.5 %`,
     );
   return entries;
 }
@@ -121,8 +122,8 @@ function checkShares(entries: readonly (FixedShare & { readonly row: Row })[], r
     refuse(
       entries.find(({ seller }) => seller === null)?.row,
       "seller",
-      "is empty",
-      "name a seller in every row, or in none",
+      msg`is empty`,
+      msg`name a seller in every row, or in none`,
     );
   for (const seller of sellers) {
     const own = entries.filter((entry) => entry.seller === seller);
@@ -131,8 +132,8 @@ function checkShares(entries: readonly (FixedShare & { readonly row: Row })[], r
       refuse(
         own.at(-1)?.row,
         "share",
-        `brings the shares of ${seller ?? "the community"} to ${sum / PPM_PER_PERCENT} %`,
-        "lower them to 100 % or less",
+        msg`brings the shares of ${seller ?? msg`the community`} to ${sum / PPM_PER_PERCENT} %`,
+        msg`lower them to 100 % or less`,
       );
   }
 }
