@@ -113,7 +113,13 @@ if (hasPrograms(WHAT, "chromium", "pdftotext")) test.run();
 
 async function enterIssuer(tab: Tab): Promise<void> {
   await does(tab, "Details", ["Issuer", "Example Management\n1 Example Street, 12345 Exampletown"]);
-  await does(tab, ["IBAN", OWN_IBAN], ["Creditor identifier", "DE98ZZZ09999999999"], "Save");
+  await does(
+    tab,
+    ["IBAN", OWN_IBAN],
+    "Direct debits and account holder",
+    ["Creditor identifier", "DE98ZZZ09999999999"],
+    "Save",
+  );
   await does(tab, ["Your password", PASSWORD], "Confirm and save");
   await shows(tab, "The details are saved.");
 }
@@ -217,7 +223,7 @@ async function importStatement(
   await shows(tab, `Book ${rows.length} payments`);
   // The web UI forgets its uploads when it restarts.
   await tab.page.route(
-    "**/accounts/commit",
+    "**/accounts/commit*",
     (route) => {
       const postData = route
         .request()

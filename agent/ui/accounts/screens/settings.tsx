@@ -1,8 +1,12 @@
-/** The Settings screen, with the details that every bill shows. */
+/** The billing details. The fields that a first bill does not need are folded away. */
 
 import type { VNode } from "preact";
+import { useContext, useLayoutEffect } from "preact/hooks";
 import type { BillingDetails } from "../../../config/policy/billingDetails.ts";
+import { compactIdentifier, sepaAreaOf } from "../../../input/bankIdentifiers.ts";
 import { Field, type FieldProps, Select, TextArea } from "../../shared/fields.tsx";
+import { number } from "../../shared/format.ts";
+import { Actions } from "../actions.ts";
 import { Head, Link, type ScreenProps } from "../components.tsx";
 import { DetailsForm, useChangeFields } from "../forms.tsx";
 import { dayText, t } from "../messages.ts";
@@ -15,57 +19,82 @@ const LANGUAGES = [
   ["de", "Deutsch"],
 ] as const;
 
+const ADDRESS = ["street", "postcode", "town", "country"] as const;
+const DECIMALS = ["taxPercent", "memberFee", "buyerPrice", "sellerPrice"] as const;
+
 export function Settings({ accounts, item }: ScreenProps): VNode {
   return item === "mail" ? <MailServer accounts={accounts} /> : <BillSettings accounts={accounts} />;
 }
 
 function BillSettings({ accounts }: Pick<ScreenProps, "accounts">): VNode {
   const { labels, hints } = t.settings;
-  const { values, bind, reset } = useChangeFields(accounts.details);
+  const shown = { ...accounts.details };
+  for (const id of DECIMALS) shown[id] = decimalText(shown[id]);
+  const { values, bind, reset } = useChangeFields(shown);
+  // The server compares texts, so it would take a decimal comma for a changed value.
+  const details = { ...values };
+  for (const id of DECIMALS) if (values[id] === shown[id]) details[id] = accounts.details[id];
   const entry = (id: keyof BillingDetails) => ({ ...bind(id), label: labels[id], hint: hints[id] });
-  const isCommunity = accounts.kind === "community";
+  const asksFirstDay =
+    values.changeFrom !== "" || (accounts.canIssue && DECIMALS.some((id) => values[id] !== shown[id]));
+  const refusal = useContext(Actions).refusal.value;
+  useLayoutEffect(() => {
+    document.getElementById(`${refusal?.detail.field}`)?.closest("details")?.setAttribute("open", "");
+  }, [refusal]);
   return (
     <>
-      <Head title={t.tabs.settings}>
+      <Head title={t.settings.bills}>
         <Link to="settings/mail" text={t.mail.server.title} class="button" />
       </Head>
-      <DetailsForm asked={{ kind: "details", details: values }} onDone={reset}>
-        <section>
-          <h2>{t.settings.bills}</h2>
-          <p class="quiet">{t.settings.billsText}</p>
-          <div class="fields">
-            <TextArea {...entry("issuer")} />
-            <TextArea {...entry("notes")} />
-            <TextArea {...entry("footer")} />
-          </div>
-          <div class="fields">
-            <Select {...entry("language")} options={LANGUAGES} />
-            <Field {...entry("dueDays")} inputmode="decimal" />
-            {!accounts.hasPricedCurrency && <Field {...entry("currency")} />}
-          </div>
-        </section>
-        <AddressFields entry={entry} />
-        {isCommunity && <PriceFields entry={entry} />}
+      <p class="quiet">{t.settings.billsText}</p>
+      <DetailsForm asked={{ kind: "details", details }} onDone={reset}>
+        <IssuerFields entry={entry} accounts={accounts} />
+        {accounts.kind === "community" && <PriceFields entry={entry} />}
         <RateFields entry={entry} />
+        {asksFirstDay && <Field {...entry("changeFrom")} type="date" />}
         <BankFields entry={entry} />
+        <TextFields entry={entry} />
         <DatedChanges entry={entry} accounts={accounts} />
       </DetailsForm>
     </>
   );
 }
 
-function AddressFields({ entry }: Entry): VNode {
+/** Only Swiss QR-bills and payouts outside the European Economic Area need the address in separate fields. */
+function IssuerFields({ entry, accounts }: Entry & Pick<ScreenProps, "accounts">): VNode {
+  const iban = compactIdentifier(entry("iban").value);
+  const hasAddressFields =
+    ADDRESS.some((id) => accounts.details[id] + entry(id).value !== "") ||
+    accounts.currency === "CHF" ||
+    iban.startsWith("LI") ||
+    [iban, ...accounts.accounts.map(({ recipient }) => recipient.iban)].some(
+      (one) => sepaAreaOf(one) === "sepa",
+    );
   return (
-    <section>
-      <h2>{t.settings.address}</h2>
-      <p class="quiet">{t.settings.addressText}</p>
+    <>
       <div class="fields">
-        <Field {...entry("street")} />
-        <Field {...entry("postcode")} />
-        <Field {...entry("town")} />
-        <Field {...entry("country")} />
+        <TextArea {...entry("issuer")} {...(hasAddressFields && { hint: t.settings.nameOnly })} />
+        {hasAddressFields && ADDRESS.map((id) => <Field {...entry(id)} />)}
       </div>
-    </section>
+      <div class="fields">
+        <Field {...entry("iban")} />
+        <Select {...entry("language")} options={LANGUAGES} />
+        {!accounts.hasPricedCurrency && <Field {...entry("currency")} />}
+      </div>
+    </>
+  );
+}
+
+function TextFields({ entry }: Entry): VNode {
+  return (
+    <details>
+      <summary>{t.settings.texts}</summary>
+      <div class="fields">
+        <Field {...entry("dueDays")} inputmode="decimal" />
+        <TextArea {...entry("notes")} />
+        <TextArea {...entry("footer")} />
+      </div>
+    </details>
   );
 }
 
@@ -84,18 +113,17 @@ function PriceFields({ entry }: Entry): VNode {
 
 function RateFields({ entry }: Entry): VNode {
   return (
-    <section>
-      <h2>{t.settings.rates}</h2>
+    <details>
+      <summary>{t.settings.rates}</summary>
       <div class="fields">
         <Field {...entry("taxPercent")} inputmode="decimal" />
         <Field {...entry("memberFee")} inputmode="decimal" />
-        <Field {...entry("changeFrom")} type="date" />
       </div>
       <div class="fields">
         <Field {...entry("taxNumber")} />
         <Field {...entry("taxExemption")} />
       </div>
-    </section>
+    </details>
   );
 }
 
@@ -106,13 +134,14 @@ function DatedChanges({ entry, accounts }: Entry & Pick<ScreenProps, "accounts">
   };
   const textsOf = ({ from: _, taxPercent = {}, ...others }: (typeof accounts.settingChanges)[number]) => [
     ...Object.entries(taxPercent).map(
-      ([kind, rate]) => `${labels.taxPercent}${kind === "usual" ? "" : `, ${kind}`}: ${rate}`,
+      ([kind, rate]) =>
+        `${labels.taxPercent}${kind === "usual" ? "" : `, ${kind}`}: ${decimalText(`${rate}`)}`,
     ),
-    ...Object.entries(others).map(([name, value]) => `${labels[name] ?? name}: ${value}`),
+    ...Object.entries(others).map(([name, value]) => `${labels[name] ?? name}: ${decimalText(`${value}`)}`),
   ];
   return (
-    <section>
-      <h2>{t.settings.changes}</h2>
+    <details>
+      <summary>{t.settings.changes}</summary>
       {accounts.settingChanges.map((change) => (
         <p key={change.from}>
           <b>{t.settings.from(dayText(change.from))}</b> {textsOf(change).join("; ")}
@@ -124,22 +153,24 @@ function DatedChanges({ entry, accounts }: Entry & Pick<ScreenProps, "accounts">
         <Field {...entry("exchangeRate")} inputmode="decimal" />
         <Field {...entry("currencyFrom")} type="date" />
       </div>
-    </section>
+    </details>
   );
 }
 
 function BankFields({ entry }: Entry): VNode {
   return (
-    <section>
-      <h2>{t.settings.bank}</h2>
+    <details>
+      <summary>{t.settings.bank}</summary>
       <div class="fields">
-        <Field {...entry("iban")} />
         <Field {...entry("bic")} />
-      </div>
-      <div class="fields">
         <Field {...entry("accountHolder")} />
         <Field {...entry("creditorId")} />
       </div>
-    </section>
+    </details>
   );
+}
+
+/** Writes a stored decimal with the user's separator, and keeps all of its digits. */
+function decimalText(stored: string): string {
+  return stored.replace(".", number(0, 1).charAt(1));
 }

@@ -1,4 +1,4 @@
-/** The German texts of the Settings screen. */
+/** The German texts of the billing details. */
 import type { enSettings } from "./enSettings.ts";
 
 export const deSettings: typeof enSettings = {
@@ -17,14 +17,11 @@ export const deSettings: typeof enSettings = {
     takeOver: "Die Konten mit dem Admin-Schlüssel übernehmen",
   },
   settings: {
-    prices: "Preise ändern",
-    access: "Zugriff und API-Schlüssel",
     bills: "Rechnungsangaben",
     billsText: "Änderungen gelten für die Rechnungen, die Sie von nun an ausstellen.",
-    bank: "Ihre Bankverbindung",
-    address: "Ihre Postanschrift",
-    addressText:
-      "Sie steht auf Rechnungen, wenn der Aussteller sie nicht schon enthält. SEPA-Dateien brauchen sie außerhalb des Europäischen Wirtschaftsraums.",
+    bank: "Lastschriften und Kontoinhaber",
+    nameOnly: "Ihr Name",
+    texts: "Fälligkeit und Texte",
     rates: "Steuer und Mitgliedsbeitrag",
     changes: "Änderungen mit Datum",
     from: (day) => `Ab ${day}`,

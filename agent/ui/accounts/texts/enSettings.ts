@@ -1,4 +1,4 @@
-/** The English texts of the Settings screen. */
+/** The English texts of the billing details. */
 
 export const enSettings = {
   payee: {
@@ -16,15 +16,12 @@ export const enSettings = {
     takeOver: "Take over the accounts with the admin key",
   },
   settings: {
-    prices: "Change prices",
-    access: "Access and API keys",
     bills: "Billing details",
     billsText: "Changes apply to the bills that you issue from now on.",
-    address: "Your postal address",
-    addressText:
-      "Bills show it unless the issuer already includes it. SEPA files need it outside the European Economic Area.",
+    nameOnly: "Your name",
+    texts: "Due date and texts",
     rates: "Tax and membership fee",
-    bank: "Your bank account",
+    bank: "Direct debits and account holder",
     changes: "Dated changes",
     from: (day: string) => `From ${day}`,
     currencyText: "If the currency changes, enter the former one here, so that open balances are converted.",
