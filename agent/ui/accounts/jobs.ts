@@ -4,6 +4,7 @@ import { signal } from "@preact/signals";
 import type { Progress } from "../../app/accounts/accounting.ts";
 import type { JobRefusal, JobView } from "../../web/accounts/accountsViews.ts";
 import { type Answer, askHousehold, post, postFile } from "../gateway.ts";
+import { language } from "../shared/locale.ts";
 
 export const ACCOUNTS_API = "/page/v1/accounts";
 
@@ -42,7 +43,7 @@ export async function runJob<Result>(
   onProgress: (progress: Progress) => void,
   id?: string,
 ): Promise<Finished<Result>> {
-  const first = await post<JobView<Result>>(`${ACCOUNTS_API}/${action}`, asked);
+  const first = await post<JobView<Result>>(`${ACCOUNTS_API}/${action}?language=${language}`, asked);
   return followJob(
     resultOf(first.kind === "lost" && id !== undefined ? await poll<Result>(id) : first),
     onProgress,

@@ -3,11 +3,12 @@
 import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
 import type { AccountsState } from "../../web/accounts/accountsViews.ts";
+import { language } from "../shared/locale.ts";
 import { Actions, lateRefusal } from "./actions.ts";
-import { EnglishNotes } from "./englishNotes.tsx";
 import { t } from "./messages.ts";
 import { RefusalNotice } from "./refusalNotice.tsx";
 import { gatewayStatus, latestAccounts, problem } from "./session.ts";
+import { Notes } from "./warnings.tsx";
 
 export function Outcome(): VNode {
   const actions = useContext(Actions);
@@ -31,7 +32,7 @@ export function Outcome(): VNode {
         {done && (
           <div class="notice">
             <b>{done}</b>
-            <EnglishNotes texts={warnings} />
+            <Notes texts={warnings} />
           </div>
         )}
       </div>
@@ -56,7 +57,7 @@ function PendingChanges({ waiting, lost, damage, isUnconfirmed }: AccountsState)
       {(lost.length > 0 || isRefused) && (
         <div class="notice bad">
           <b>{lost.length > 0 ? t.lost : t.refusedChange}</b>
-          <EnglishNotes texts={lost} />
+          {language === "en" && <Notes texts={lost} />}
           <p>{toList}</p>
         </div>
       )}

@@ -3,52 +3,60 @@
 import type { VNode } from "preact";
 import type { ColumnsQuestion } from "../../app/accounts/bank/columnsError.ts";
 import type { JobRefusal } from "../../web/accounts/accountsViews.ts";
+import { ErrorCode } from "../shared/errorCode.tsx";
 import { language } from "../shared/locale.ts";
 import { withManualLinks } from "../shared/manualLinks.tsx";
 import { t } from "./messages.ts";
+import { Notes } from "./warnings.tsx";
 
 type FileFault = Readonly<Record<"key" | "message" | "fix", string>> & { readonly line: number };
 
-/** Renders a refusal. The gateway explains details in English only, so other languages fold them away. */
 export function RefusalNotice({ code, detail }: JobRefusal): VNode {
-  const { faults, why, fix, field: name, question, obstacle } = detail;
+  const { why, field: name, question, obstacle } = detail;
   if (question !== undefined)
     return (
       <p class="notice ask" role="alert">
         {questionText(question as ColumnsQuestion)}
       </p>
     );
+  const advice = t.obstacles[`${obstacle}`];
+  const isOfMail = code.startsWith("MAIL_");
+  const isExplained = advice || isOfMail || Object.hasOwn(t.mail.server.labels, `${name}`);
+  return (
+    <div class="notice bad" role="alert">
+      <b>{(typeof name === "string" && t.faults[name]) || refusalText(code)}</b>
+      {advice && <p>{advice}</p>}
+      {!isExplained && <Explanation code={code} detail={detail} />}
+      {isOfMail && typeof why === "string" && (
+        <details>
+          <summary>{t.mail.reply}</summary>
+          <ErrorCode code={code} quoted={why} />
+        </details>
+      )}
+      {code === "TREASURER_OUTDATED" && <a href="#/backup/accounts">{t.otherTreasurer.takeOver}</a>}
+    </div>
+  );
+}
+
+/** If the server has no explanation in the user's language, this shows the code, and the file with its lines. */
+function Explanation({ code, detail: { why, fix, path, faults, isTranslated } }: JobRefusal): VNode {
+  const isReadable = language === "en" || isTranslated === true;
+  const text = [...(typeof why === "string" ? [why] : []), ...adviceIn(fix)].join("; ");
   const lines = (Array.isArray(faults) ? (faults as readonly FileFault[]) : []).map(
     ({ line, key, message, fix }) => (
       <li>
         <b>{t.line(line)}</b>{" "}
-        <span lang="en">{withManualLinks([`${key} ${message}`.trim(), ...adviceIn(fix)].join("; "))}</span>
+        {isReadable ? withManualLinks([t.fileFault(key, message), ...adviceIn(fix)].join("; ")) : key}
       </li>
     ),
   );
-  const advice = t.obstacles[`${obstacle}`];
-  const explanation = advice ? "" : [...(typeof why === "string" ? [why] : []), ...adviceIn(fix)].join("; ");
-  const text = (typeof name === "string" && t.faults[name]) || refusalText(code);
-  const details = (
-    <p lang="en">{withManualLinks(explanation.replace(/^(?!docs)./, (first) => first.toUpperCase()))}</p>
-  );
-  const isOfMail = code.startsWith("MAIL_") || Object.hasOwn(t.mail.server.labels, `${name}`);
+  const needsCode = !isReadable && (text !== "" || t.refusals[code] === undefined);
   return (
-    <div class="notice bad" role="alert">
-      <b>{text}</b>
-      {advice && <p>{advice}</p>}
-      {explanation !== "" &&
-        (isOfMail || language !== "en" ? (
-          <details>
-            <summary>{t.mail.reply}</summary>
-            {details}
-          </details>
-        ) : (
-          details
-        ))}
-      {code === "TREASURER_OUTDATED" && <a href="#/backup/accounts">{t.otherTreasurer.takeOver}</a>}
+    <>
+      {isReadable && text !== "" && <Notes texts={[text]} />}
+      {needsCode && <ErrorCode code={code} quoted={`${path ?? ""}`} />}
       {lines.length > 0 && <ul>{lines}</ul>}
-    </div>
+    </>
   );
 }
 

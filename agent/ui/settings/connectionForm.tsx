@@ -10,11 +10,14 @@ import type { PageData } from "../ownerPage.tsx";
 import { Success } from "../pageParts.tsx";
 import { faultOf, type GatewayFault } from "../refusals.ts";
 import { type Fault, useAction } from "../shared/action.ts";
+import { ErrorCode } from "../shared/errorCode.tsx";
 import { type Binding, Checkbox, Field } from "../shared/fields.tsx";
 import { Button, type Children, Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { t } from "./messages.ts";
 
 export type ScreenProps = { readonly page: PageData<SettingsView>; readonly connections: Connections };
+
+type Failure = Readonly<Record<"code" | "why", string>>;
 
 type FormProps = ScreenProps &
   Children & {
@@ -52,19 +55,19 @@ export function ConnectionForm(props: FormProps): VNode {
           </Button>
         )}
       </p>
-      {outcome.detail && <Details text={outcome.detail} />}
+      {outcome.detail && <Details {...outcome.detail} />}
     </Form>
   );
 }
 
 function useConnection({ kind, page, connections, tested, fields, reset }: FormProps) {
   const action = useAction();
-  const [outcome, setOutcome] = useState<{ text?: string; detail?: string }>({});
+  const [outcome, setOutcome] = useState<{ text?: string; detail?: Failure }>({});
   /** The revision that the user saw at the first edit. Polling must not move it on. */
   const seen = useRef<string | null>(null);
   const ended = (fault: GatewayFault | null, text: string) => {
-    const { code, detail } = fault?.refusal ?? {};
-    setOutcome(fault === null ? { text } : { detail: detail?.why ? `${code}: ${detail.why}` : "" });
+    const { code = "", detail } = fault?.refusal ?? {};
+    setOutcome(fault === null ? { text } : detail?.why ? { detail: { code, why: `${detail.why}` } } : {});
     return explained(fault);
   };
   const send = async (route: string, body: object, text: string) => {
@@ -144,11 +147,12 @@ export function wholeNumber(typed: string): number {
   return /^\d+$/.test(typed.trim()) ? Number(typed) : Number.NaN;
 }
 
-export function Details({ text }: { readonly text: string }): VNode {
+/** The reason for a failed connection is the reply of the other side, or the code of a network error. */
+export function Details({ code, why }: Failure): VNode {
   return (
     <details>
       <summary>{t.details}</summary>
-      <p lang="en">{text}</p>
+      <ErrorCode code={code} english={why} quoted={code.startsWith("CONNECTION_") ? why : ""} />
     </details>
   );
 }

@@ -115,7 +115,7 @@ function State({ connections }: { readonly connections: Connections | null }): V
       )}
       {lastChange?.state === "undone" && failure && (
         <Notice title={t.undone.title} text={t.undone.causes[failure.code] ?? t.undone.text}>
-          <Details text={`${failure.code}: ${failure.why}`} />
+          <Details {...failure} />
         </Notice>
       )}
     </div>

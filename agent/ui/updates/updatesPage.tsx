@@ -9,10 +9,10 @@ import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { Success, Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import type { Fault } from "../shared/action.ts";
+import { ErrorCode } from "../shared/errorCode.tsx";
 import { Field, FileField, useFields } from "../shared/fields.tsx";
 import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { dateText, percent } from "../shared/format.ts";
-import { withManualLinks } from "../shared/manualLinks.tsx";
 import { translated } from "../shared/translated.ts";
 import { de } from "./texts/de.ts";
 import { en } from "./texts/en.ts";
@@ -63,7 +63,8 @@ function Outcome({ state, to, at, code, what, why, next }: UpdateOutcome): VNode
     <Notice title={t.states[state]} text={t.causes[code ?? ""] ?? t.otherCause}>
       <details>
         <summary>{t.details}</summary>
-        <p lang="en">{withManualLinks([at, code, what, why, next].filter(Boolean).join(" · "))}</p>
+        <p>{timeText(Date.parse(at))}</p>
+        <ErrorCode code={code ?? "UNEXPECTED"} english={[what, why, next].filter(Boolean).join(" · ")} />
       </details>
     </Notice>
   );

@@ -19,7 +19,7 @@ export function Audit(): VNode {
       </p>
       {findings && <p role="status">{t.audit.found(findings.length)}</p>}
       {findings?.map(({ account, what, changes, commands }) => (
-        <p class="notice" lang="en">
+        <p class="notice">
           <b>{accountText(account)}</b> {what}
           {[...changes.map((entry) => `bill.yaml, changes: ${entry}`), ...commands].map((step) => (
             <>

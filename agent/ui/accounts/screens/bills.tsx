@@ -22,11 +22,11 @@ import {
   numberColumn,
   type ScreenProps,
 } from "../components.tsx";
-import { Warnings } from "../englishNotes.tsx";
 import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
 import { progress } from "../jobs.ts";
 import { accountText, dayAfter, homeText, money, monthText, t } from "../messages.ts";
 import { latestAccounts } from "../session.ts";
+import { Warnings } from "../warnings.tsx";
 import { wholeMonths } from "./billPeriods.ts";
 import { CounterNotice } from "./counterWarning.tsx";
 import { Mail } from "./mail.tsx";

@@ -94,7 +94,7 @@ function State({ row, open }: { readonly row: MailRow; readonly open: OpenReview
       {last?.reply && (
         <details>
           <summary>{t.mail.reply}</summary>
-          <small lang="en">{last.reply}</small>
+          <q lang="en">{last.reply}</q>
         </details>
       )}
       {!isDue && email !== null && <Checkbox label={t.mail.again} isChecked={willSend} onChange={choose} />}

@@ -4,13 +4,14 @@ import type { VNode } from "preact";
 import type { FaultView } from "../../../api/health.ts";
 import type { StatusView } from "../../../api/status.ts";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
+import { ErrorCode } from "../../shared/errorCode.tsx";
 import { kwh, SPACE } from "../../shared/format.ts";
 import { powerText } from "../../shared/locale.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Head, Noted, numberColumn, type ScreenProps } from "../components.tsx";
-import { EnglishNotes } from "../englishNotes.tsx";
 import { accountText, homeText, instantText, t } from "../messages.ts";
 import { gatewayStatus } from "../session.ts";
+import { Notes } from "../warnings.tsx";
 
 type Point = NonNullable<StatusView["points"]>[number];
 type Neighbour = NonNullable<StatusView["neighbours"]>[number];
@@ -53,12 +54,12 @@ function currentFaults(): readonly FaultView[] {
   return gatewayStatus.value?.health?.faults.filter(({ severity }) => severity !== "info") ?? [];
 }
 
-function FaultNotice({ code, subject, since, says, next, energy }: FaultView): VNode {
-  const known = subject === null ? undefined : t.meters.codes[code]?.(homeText(subject));
+function FaultNotice(fault: FaultView): VNode {
+  const { code, subject, since } = fault;
   return (
     <div class="notice bad">
-      {known !== undefined && <b>{known}</b>}
-      <EnglishNotes texts={known === undefined ? [says, next] : [energy ?? [], next].flat()} />
+      <Notes texts={t.meters.fault(fault, subject && homeText(subject))} />
+      <ErrorCode code={code} />
       <small>{t.meters.since(instantText(since))}</small>
     </div>
   );

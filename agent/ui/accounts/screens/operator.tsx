@@ -113,7 +113,6 @@ function FileSummary(file: ImportedFile): VNode {
   );
 }
 
-/** The server explains these in English only. */
 function Findings(props: {
   readonly title: string;
   readonly lines: readonly string[];
@@ -122,7 +121,7 @@ function Findings(props: {
   return (
     <div class={props.isBad ? "notice bad" : "notice"}>
       <b>{props.title}</b>
-      <ul lang="en">
+      <ul>
         {props.lines.map((line) => (
           <li class="point">{line.replace(/^./, (first) => first.toUpperCase())}</li>
         ))}

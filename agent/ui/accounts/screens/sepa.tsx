@@ -7,9 +7,9 @@ import { Button } from "../../shared/form.tsx";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, type OpenReview } from "../actions.ts";
 import { type AccountsProps, accountColumn, Noted, numberColumn } from "../components.tsx";
-import { Warnings } from "../englishNotes.tsx";
 import { Confirmation } from "../forms.tsx";
 import { accountText, dayText, money, t } from "../messages.ts";
+import { Warnings } from "../warnings.tsx";
 import { PayeeNote } from "./payee.tsx";
 
 type Batch = AccountsState["batches"][number];
@@ -101,7 +101,7 @@ function LeftOut({ skipped }: Previews["sepa"]): VNode {
     accountColumn(t.sepa.columns.account),
     {
       heading: t.sepa.columns.reason,
-      cell: ({ reason, why }) => t.sepa.reasons[reason] ?? <span lang="en">{why}</span>,
+      cell: ({ reason, why }) => t.sepa.reasons[reason] ?? why,
     },
   ];
   return (

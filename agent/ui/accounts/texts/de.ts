@@ -1,4 +1,7 @@
 /** The German texts of the accounts screens. */
+
+import { kindOf } from "../../home/health/problems.ts";
+import { deProblems } from "../../home/texts/deProblems.ts";
 import { deCommunity } from "./deCommunity.ts";
 import { deMail } from "./deMail.ts";
 import { dePayments } from "./dePayments.ts";
@@ -22,7 +25,7 @@ export const de: Texts = {
     meters: "Messwerte",
     settings: "Angaben",
   },
-  roles: { site: "Verwaltung", street: "Kasse", community: "Kasse" },
+  roles: { street: "Kasse" },
   houseAccount: "Hauskonto",
   total: "Summe",
   back: "Zurück",
@@ -36,7 +39,7 @@ export const de: Texts = {
   downloaded: (name) => `Der Download von ${name} hat begonnen.`,
   waiting:
     "Ihre letzten Änderungen sind signiert. Sie werden endgültig, sobald ein Block sie enthält. Erst dann zählen neue Rechnungen zu den offenen Beträgen.",
-  lost: "Diese signierten Änderungen blieben ohne Wirkung.",
+  lost: "Signierte Änderungen blieben ohne Wirkung.",
   refusedChange: "Eine signierte Änderung wurde abgelehnt.",
   changes: "Liste der Änderungen",
   stages: {
@@ -74,7 +77,6 @@ export const de: Texts = {
   },
   balances: {
     energy: "Energie des Gebäudes",
-    dashboard: "Mein Dashboard",
     toReceive: "Offene Forderungen",
     overdue: "Überfällig",
     toPayOut: "Noch auszuzahlen",
@@ -192,6 +194,7 @@ export const de: Texts = {
       country: "Land",
       "metering point": "Zählpunkt",
       direction: "Richtung",
+      email: "E-Mail",
       holder: "Kontoinhaber",
       "mandate id": "Mandatsreferenz",
       "mandate date": "Mandatsdatum",
@@ -282,10 +285,9 @@ export const de: Texts = {
     gateways: "Andere Gateways",
     online: "Online",
     offline: "Offline",
-    codes: {
-      METER_SILENT: (name) => `Der Zähler ${name} antwortet nicht.`,
-      DRIVER_PORT_GONE: (port) => `Die Verbindung zu ${port} ist unterbrochen.`,
-      PEER_OFFLINE: (name) => `Das Gateway ${name} ist offline.`,
+    fault: ({ code }, subject) => {
+      const { title, means, action } = deProblems[kindOf(code)];
+      return [subject === null ? title : `${title} (${subject})`, means, action];
     },
   },
 };

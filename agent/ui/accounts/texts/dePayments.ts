@@ -1,4 +1,5 @@
 /** The German texts of the Payments screens. */
+
 import type { enPayments } from "./enPayments.ts";
 
 const payments = (count: number) => (count === 1 ? "1 Zahlung" : `${count} Zahlungen`);
@@ -152,7 +153,7 @@ export const dePayments: typeof enPayments = {
       text: "Text auf der Rechnung",
       review: "Berichtigung prüfen",
       summary: (amount, percent) =>
-        `Die nächste Rechnung ändert sich um ${amount}, inklusive ${percent} % Umsatzsteuer.`,
+        `Die nächste Rechnung ändert sich um ${amount}, inklusive ${percent.toLocaleString("de")} % Umsatzsteuer.`,
       password:
         "Eine Berichtigung ändert, was eingezogen oder ausgezahlt wird, und braucht daher Ihr Passwort.",
       done: "Die nächste Rechnung enthält die Berichtigung.",

@@ -2,7 +2,7 @@
 import type { enRefusals } from "./enRefusals.ts";
 
 export const deRefusals: typeof enRefusals = {
-  englishNotes: (count) => `Bitte lesen Sie ${count} ${count === 1 ? "Warnung" : "Warnungen"} (auf Englisch)`,
+  fileFault: (column, message) => (column === "" ? `Die Datei ${message}` : `${column}: ${message}`),
   obstacles: {
     currency: "SEPA-Dateien brauchen Rechnungen in Euro.",
     iban: "Tragen Sie unter „Angaben“ Ihre IBAN ein.",
@@ -93,12 +93,16 @@ export const deRefusals: typeof enRefusals = {
       "Diese Konten wurden übergeben. Hier können Sie sie nur noch lesen. Ändern Sie sie an ihrem neuen Ort.",
     COMMUNITY_INCOMPLETE:
       "Die Werte des Netzbetreibers und die Mitgliederliste passen nicht zusammen. Importieren Sie die fehlenden Werte, oder korrigieren Sie die Liste.",
-    COMMUNITY_NO_PRICE: "Für diesen Zeitraum fehlt ein Preis. Geben Sie ihn unter Einstellungen ein.",
+    COMMUNITY_NO_PRICE: "Für diesen Zeitraum fehlt ein Preis. Geben Sie ihn unter „Angaben“ ein.",
     COMMUNITY_PERIOD:
       "Dieser Zeitraum ist noch nicht zu Ende. Wählen Sie Tage, deren Werte Sie importiert haben.",
     OPERATOR_FILE_FORMAT: "Das ist keine Datei eines Netzbetreibers in einem Aufbau, den edso kennt.",
     OPERATOR_FILE_INVALID: "Die Datei des Netzbetreibers kann so nicht gelesen werden.",
     OPERATOR_FILE_TOO_LARGE: "Die Datei ist zu groß. Exportieren Sie einen kürzeren Zeitraum.",
+    CLI_FILE_UNREADABLE:
+      "Eine Datei der Konten ist nicht lesbar. Wenn sie fehlt oder beschädigt ist, stellen Sie sie aus einer Sicherung wieder her.",
+    CLI_FILE_UNWRITABLE:
+      "Eine Datei der Konten lässt sich nicht schreiben. Möglicherweise ist der Speicher voll oder der Import zu groß.",
     TABLE_INVALID: "Die Datei kann so nicht gelesen werden.",
     BANK_FILE_FORMAT:
       "Diese Art von Datei kann nicht gelesen werden. Exportieren Sie CAMT.053, MT940, CSV oder xlsx.",

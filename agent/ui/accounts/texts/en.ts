@@ -1,4 +1,6 @@
 /** The English texts of the accounts screens. They define the shape of every translation. */
+
+import type { FaultView } from "../../../api/health.ts";
 import { enCommunity } from "./enCommunity.ts";
 import { enMail } from "./enMail.ts";
 import { enPayments } from "./enPayments.ts";
@@ -23,7 +25,7 @@ export const en = {
     meters: "Readings",
     settings: "Details",
   },
-  roles: { site: "Management", street: "Treasury", community: "Treasury" },
+  roles: { street: "Treasury" },
   houseAccount: "House account",
   total: "Total",
   back: "Back",
@@ -71,7 +73,6 @@ export const en = {
   },
   balances: {
     energy: "Energy of the building",
-    dashboard: "My dashboard",
     toReceive: "Still to receive",
     overdue: "Overdue",
     toPayOut: "Still to pay out",
@@ -244,7 +245,8 @@ export const en = {
     gateways: "Other gateways",
     online: "Online",
     offline: "Offline",
-    codes: {} as Readonly<Partial<Record<string, (subject: string) => string>>>,
+    /** The agent describes its faults in English. Other languages use the texts of Health. */
+    fault: ({ says, next }: FaultView, _subject: string | null) => [says, next],
   },
 };
 

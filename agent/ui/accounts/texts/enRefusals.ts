@@ -5,16 +5,16 @@ import type { SepaObstacle } from "../../../app/accounts/sepa/sepaIssuer.ts";
 type ByKey = Readonly<Partial<Record<string, string>>>;
 
 export const enRefusals = {
-  englishNotes: (count: number) => (count === 1 ? "Please read 1 warning" : `Please read ${count} warnings`),
+  fileFault: (column: string, message: string) => `${column} ${message}`.trim(),
   obstacles: {
     currency: "SEPA files need bills in euros.",
-    iban: "Enter your IBAN under “Settings”.",
-    country: "The IBAN under “Settings” is not from a SEPA country.",
+    iban: "Enter your IBAN under “Details”.",
+    country: "The IBAN under “Details” is not from a SEPA country.",
     holder:
-      "A SEPA file cannot hold the issuer’s name. Under “Settings”, enter it as “Account holder” with Latin letters and digits only.",
-    creditorId: "Direct debits need your “Creditor identifier”. Enter it under “Settings”.",
+      "A SEPA file cannot hold the issuer’s name. Under “Details”, enter it as “Account holder” with Latin letters and digits only.",
+    creditorId: "Direct debits need your “Creditor identifier”. Enter it under “Details”.",
     debitArea: "edso creates direct debits only for an IBAN from the European Economic Area.",
-    bic: "Your bank is outside the European Economic Area. Enter its BIC under “Settings”.",
+    bic: "Your bank is outside the European Economic Area. Enter its BIC under “Details”.",
   } satisfies Record<SepaObstacle, string> as ByKey,
   faults: {
     name: "The name must be one line of at most 160 characters.",
@@ -91,11 +91,15 @@ export const enRefusals = {
       "These accounts were handed over, so you can only read them here. Make changes where they have moved to.",
     COMMUNITY_INCOMPLETE:
       "The grid operator’s values and the list of members do not fit together. Import the missing values, or correct the list.",
-    COMMUNITY_NO_PRICE: "A price is missing for this period. Enter it under Settings.",
+    COMMUNITY_NO_PRICE: "A price is missing for this period. Enter it under “Details”.",
     COMMUNITY_PERIOD: "This period has not ended yet. Choose days for which you have imported the values.",
     OPERATOR_FILE_FORMAT: "This is not a grid operator’s file in a layout that edso knows.",
     OPERATOR_FILE_INVALID: "The grid operator’s file cannot be read as it is.",
     OPERATOR_FILE_TOO_LARGE: "The file is too large. Export a shorter period.",
+    CLI_FILE_UNREADABLE:
+      "A file of the accounts cannot be read. If it is missing or damaged, restore it from a backup.",
+    CLI_FILE_UNWRITABLE:
+      "A file of the accounts cannot be written. The disk may be full, or the import too large.",
     TABLE_INVALID: "The file cannot be read as it is.",
     BANK_FILE_FORMAT: "This kind of file cannot be read. Export CAMT.053, MT940, CSV or xlsx.",
     BANK_FILE_INVALID: "The bank file is damaged or incomplete.",
@@ -113,7 +117,7 @@ export const enRefusals = {
     MAIL_INTERRUPTED:
       "The connection to the mail server broke. Check the state of each e-mail below, and send the rest.",
     MAIL_LOGIN: "The mail server has refused the login. Enter the user name and the password again.",
-    MAIL_NO_SERVER: "No mail server is set. Enter one under Settings.",
+    MAIL_NO_SERVER: "No mail server is set. Enter one under “Details”.",
     MAIL_PASSWORD_NEEDED: "No password is stored for this mail server. Enter the password of the mailbox.",
     MAIL_REFUSED:
       "The mail server has refused an e-mail. Check the addresses of the sender and the recipient.",

@@ -1,14 +1,14 @@
 /**
  * The Health screen, and the notice that a fault puts on the other screens. Each problem has one cause and one
- * action. The agent's codes and English advice are folded away.
+ * action. The agent's codes and advice are folded away.
  */
 
 import type { ComponentChildren, VNode } from "preact";
 import type { FindingView } from "../../../api/household/now.ts";
 import { onDemand } from "../../frame/onDemand.tsx";
 import { right } from "../../frame/session.ts";
+import { ErrorCode } from "../../shared/errorCode.tsx";
 import { number } from "../../shared/format.ts";
-import { ManualLink, withManualLinks } from "../../shared/manualLinks.tsx";
 import { translated } from "../../shared/translated.ts";
 import { Head, Icon, Link, settledText } from "../components.tsx";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
@@ -127,13 +127,8 @@ function ProblemItem({ problem, status }: StatusProps & { readonly problem: Prob
 }
 
 function Causes({ causes }: Pick<Problem, "causes">): ComponentChildren {
-  return causes.map(({ code, what, next }) => (
-    <p class="quiet" lang="en">
-      <ManualLink page={`reference/error-codes#${code}`}>
-        <b>{code}</b>
-      </ManualLink>
-      {what !== null && withManualLinks(` ${what}: ${next}`)}
-    </p>
+  return causes.map(({ code, what, next, subject }) => (
+    <ErrorCode code={code} english={what === null ? "" : `${what}: ${next}`} quoted={subject ?? ""} />
   ));
 }
 
