@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { compactIdentifier, isBic, isIban, isMandateId } from "../../input/bankIdentifiers.ts";
+import { msg } from "../../input/message.ts";
 import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
 import { changedTaxFields, taxChecks, taxFields, withoutTaxNumbers } from "./taxStatus.ts";
 import { ACCOUNTS_DIRECTORY, TENANT_TEXT } from "./tenantsFile.ts";
@@ -67,20 +68,20 @@ export function checkBankDetails(
   const tax = changedTaxFields(before, change);
   const isDate = z.iso.date().safeParse(mandateDate).success;
   const checks: readonly (readonly [keyof BankDetails, isValid: boolean, why: string])[] = [
-    ["holder", TENANT_TEXT.test(holder), "the account holder must be one line of at most 160 characters"],
-    ["iban", iban === "" || isIban(iban), "the IBAN has the wrong length or wrong check digits"],
-    ["bic", bic === "" || isBic(bic), "a BIC has 8 or 11 letters and digits"],
+    ["holder", TENANT_TEXT.test(holder), msg`the account holder must be one line of at most 160 characters`],
+    ["iban", iban === "" || isIban(iban), msg`the IBAN has the wrong length or wrong check digits`],
+    ["bic", bic === "" || isBic(bic), msg`a BIC has 8 or 11 letters and digits`],
     [
       "mandateId",
       mandateId === "" || isMandateId(mandateId),
-      "a mandate reference has at most 35 Latin letters, digits and the characters / - ? : ( ) . , ' +",
+      msg`a mandate reference has at most 35 Latin letters, digits and the characters / - ? : ( ) . , ' +`,
     ],
-    ["mandateDate", mandateDate === "" || isDate, "the mandate's date is not a date such as 2027-01-31"],
-    ["mandateDate", mandateDate <= today, "the mandate's date is in the future"],
-    ["mandateDate", mandateId === "" || mandateDate !== "", "a mandate needs the date of its signature"],
-    ["mandateId", mandateDate === "" || mandateId !== "", "a mandate needs its reference"],
-    ["iban", iban !== "" || (mandateId === "" && bic === ""), "a mandate or a BIC needs an IBAN"],
-    ["email", email === "" || isEmailAddress(email), "the e-mail address is not valid"],
+    ["mandateDate", mandateDate === "" || isDate, msg`the mandate's date is not a date such as 2027-01-31`],
+    ["mandateDate", mandateDate <= today, msg`the mandate's date is in the future`],
+    ["mandateDate", mandateId === "" || mandateDate !== "", msg`a mandate needs the date of its signature`],
+    ["mandateId", mandateDate === "" || mandateId !== "", msg`a mandate needs its reference`],
+    ["iban", iban !== "" || (mandateId === "" && bic === ""), msg`a mandate or a BIC needs an IBAN`],
+    ["email", email === "" || isEmailAddress(email), msg`the e-mail address is not valid`],
     ...taxChecks(before, tax),
   ];
   const failed = checks.find(([, isValid]) => !isValid);

@@ -5,6 +5,7 @@
  */
 
 import * as z from "zod";
+import { msg } from "../../input/message.ts";
 
 export const TAX_STATUSES = ["private", "exempt", "taxable"] as const;
 /** A VAT identification number or a national tax number. Their forms differ by country. */
@@ -65,23 +66,23 @@ export function taxChecks(
     [
       "taxStatus",
       ["", ...TAX_STATUSES].includes(taxStatus),
-      "the tax status must be private, exempt or taxable",
+      msg`the tax status must be private, exempt or taxable`,
     ],
     [
       "taxNumber",
       taxNumber === "" || TAX_NUMBER.test(taxNumber),
-      "a tax number has at most 30 letters, digits, spaces and the characters / . -",
+      msg`a tax number has at most 30 letters, digits, spaces and the characters / . -`,
     ],
-    ["taxFrom", taxFrom !== "" || isAlwaysPrivate, "a tax status needs the day from which it applies"],
+    ["taxFrom", taxFrom !== "" || isAlwaysPrivate, msg`a tax status needs the day from which it applies`],
     [
       "taxFrom",
       taxFrom === "" || z.iso.date().safeParse(taxFrom).success,
-      "the first day of the tax status is not a date such as 2027-01-01",
+      msg`the first day of the tax status is not a date such as 2027-01-01`,
     ],
     [
       "taxFrom",
       earlierTax.length <= MAX_EARLIER_STATUSES,
-      `an account can have at most ${MAX_EARLIER_STATUSES} earlier tax statuses`,
+      msg`an account can have at most ${MAX_EARLIER_STATUSES} earlier tax statuses`,
     ],
   ] as const;
 }

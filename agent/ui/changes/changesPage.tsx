@@ -10,9 +10,10 @@ import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
+import { ErrorCode } from "../shared/errorCode.tsx";
 import { Button, FormFault } from "../shared/form.tsx";
 import { locale } from "../shared/locale.ts";
-import { ContentRows, InEnglish, type Street, texts } from "./contentRows.tsx";
+import { ContentRows, type Street, texts } from "./contentRows.tsx";
 
 /** Changes of one kind and one day that have the same state and reason. */
 type Group = readonly [ListedChange, ...ListedChange[]];
@@ -166,7 +167,7 @@ function Card({ group, street, onReview, onDismiss }: ListProps & { readonly gro
   );
 }
 
-/** Shows the reason and the next step. A rare code has only the agent's English text. */
+/** Shows the reason and the next step. A rare code links to the manual. */
 function Reason({ state, code, why, next, canSignAgain, isSignedAgain, isSeen }: ListedChange): VNode | null {
   if (code === null) return null;
   const known = texts.reasons[code];
@@ -175,7 +176,7 @@ function Reason({ state, code, why, next, canSignAgain, isSignedAgain, isSeen }:
   const step = isSignedAgain ? repeated : needsStep && texts.next[canSignAgain ? "sign" : "repeat"];
   return (
     <>
-      {known === undefined ? <InEnglish text={`${code}: ${why}; ${next}.`} /> : <p>{known}</p>}
+      {known === undefined ? <ErrorCode code={code} english={`${why}; ${next}.`} /> : <p>{known}</p>}
       {step && (
         <p>
           <b>{step}</b>

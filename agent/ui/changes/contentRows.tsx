@@ -69,7 +69,7 @@ function Description(props: ChangeContent & { readonly street: Street }): Compon
 }
 
 /** Shows a text that the gateway has in English only. Another language folds it away. */
-export function InEnglish({ text }: { readonly text: string }): VNode {
+function InEnglish({ text }: { readonly text: string }): VNode {
   const english = <span lang="en">{withManualLinks(text)}</span>;
   if (language === "en") return english;
   return (

@@ -84,6 +84,8 @@ export const deMeters: typeof enMeters = {
     },
   },
   address: (unit) => `Adresse ${unit}`,
+  unread: () =>
+    "edso empfängt Daten, kann sie aber nicht auswerten. Prüfen Sie, ob es der Stromzähler ist, ob die Verkabelung stimmt und ob ein anderes Gerät ihn abfragt. Die genaue Ursache nennt „edso meter scan“.",
   unknownKind: "Nicht unterstütztes Gerät",
   media: {
     electricity: "Nicht lesbarer Stromzähler",

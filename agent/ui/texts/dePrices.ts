@@ -129,6 +129,8 @@ export const dePrices: typeof enPrices = {
         "Für später bleiben andere Preise geplant. Ab ihrem Beginn ersetzen sie diese Preise.",
       "dated-applies":
         "Ein geänderter Preis folgt der Börse. Sein neuer Wert gilt nur, wenn ein Börsenpreis fehlt.",
+      "auction-applies":
+        "Eine Auktion bestimmt den Preis zwischen Nachbarn, daher gilt der angegebene nicht.",
       "not-fetched": "Für diese Gebotszone können keine Börsenpreise in dieser Währung abgerufen werden.",
       "ends-time-of-use": "Ein Preis, der von der Tageszeit abhing, ist künftig den ganzen Tag gleich.",
       "disconnection-terms":

@@ -76,6 +76,7 @@ export const enMeters = {
     },
   },
   address: (unit: number) => `Address ${unit}`,
+  unread: (english: string) => english,
   unknownKind: "Unsupported device",
   media: {
     electricity: "Unreadable electricity meter",

@@ -86,7 +86,7 @@ function Outcome({ checked }: { readonly checked: CheckedProof }): VNode {
         <h2 class="refused">{messages.refused}</h2>
         <p>{messages.refusal(checked.code)}</p>
         <p>
-          <code>{`${checked.code}: ${checked.why}`}</code>
+          <code>{messages === VERIFIER_TEXTS.en ? `${checked.code}: ${checked.why}` : checked.code}</code>
         </p>
       </>
     );

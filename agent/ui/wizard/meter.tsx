@@ -8,7 +8,7 @@ import { t } from "../messages.ts";
 import { Success } from "../pageParts.tsx";
 import { type Binding, Field, type Option, Select } from "../shared/fields.tsx";
 import { Button, FaultText } from "../shared/form.tsx";
-import { language, powerText } from "../shared/locale.ts";
+import { powerText } from "../shared/locale.ts";
 import type { MeterDraft } from "./draft.ts";
 import { countersOf, type MeterChoice, modelQuestion, placeText } from "./household.ts";
 import { MeterKeys } from "./meterKey.tsx";
@@ -30,8 +30,8 @@ export function Meter(props: Props): VNode {
     return (
       <li>
         <h2>{t.meters.media[meter.mbusMedium ?? ""] ?? t.meters.unknownKind}</h2>
-        <p class="quiet" lang={meter.hint === undefined ? language : "en"}>
-          {meter.hint ?? t.meters.address(meter.unitId)}
+        <p class="quiet">
+          {meter.hint === undefined ? t.meters.address(meter.unitId) : t.meters.unread(meter.hint)}
         </p>
       </li>
     );
