@@ -59,9 +59,14 @@ export function startPage(run: PageRun, dependencies: LineTools & GatewayTools):
   return withResets(run, () => startServer(run, dependencies));
 }
 
-async function startServer(run: PageRun, dependencies: LineTools & GatewayTools): Promise<RunningPage> {
+/** Starts one run of the web UI. The demo passes its own clock, log and routes. */
+export async function startServer(
+  run: PageRun,
+  dependencies: LineTools & GatewayTools,
+  demo?: Pick<PageModules, "clock" | "logger" | "demoRoutes">,
+): Promise<RunningPage> {
   const { dataDirectory, port } = run;
-  const logger = openLogger({ level: "info" });
+  const logger = demo?.logger ?? openLogger({ level: "info" });
   const place = placeOf(run);
   const { founding, handle, outstanding, stop } = startFounding({ dataDirectory, port });
   const { proxy, openPort, trust } = settingsOf(run, logger);
@@ -89,7 +94,7 @@ async function startServer(run: PageRun, dependencies: LineTools & GatewayTools)
   };
   // If another process holds the port, that process restarts the web UI on demand and announces it.
   const options = { place, idleMs: place.kind === "own" ? null : IDLE_MS };
-  const page = await PageServer.start(options, modules).catch(async (error: unknown) => {
+  const page = await PageServer.start(options, { ...modules, ...demo }).catch(async (error: unknown) => {
     await stop();
     throw error;
   });

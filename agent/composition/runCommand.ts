@@ -71,6 +71,8 @@ const dependencies: BaseDependencies = {
       await withMeters(dependencies),
       dependencies.nowMs,
     ),
+  playDemo: async (...given) =>
+    (await import("./playDemo.ts")).playDemo(...given, await withMeters(dependencies)),
   startSimulatedLine: async (plan) => {
     const { startPlannedLine } = await import("../../drivers/simulator/plannedLine.ts");
     const { systemClock } = await import("../adapters/clock/systemClock.ts");

@@ -59,7 +59,14 @@ import { pointMetersOf, startSummaries } from "./site.ts";
 import { controllersOf } from "./surplusControllers.ts";
 import { startTotals } from "./totals.ts";
 
-type ReportedStart = RunStart & { readonly progress: StartProgress; readonly settings: AgentSettings };
+/** The clock and the log of a gateway that the demo runs in its own process. */
+export type Simulation = { readonly clock: Clock; readonly logger: Logger };
+
+type ReportedStart = RunStart & {
+  readonly progress: StartProgress;
+  readonly settings: AgentSettings;
+  readonly simulation: Simulation | undefined;
+};
 
 const VERSION = manifest.version;
 const verifier = { verify: batchVerify() };
@@ -71,16 +78,20 @@ const verifier = { verify: batchVerify() };
  * @param stopping aborts a start that is in progress, which then throws the signal's reason
  * @returns the running agent, whose `done` rejects with the failure that ended it
  */
-export async function superviseAgent(settings: AgentSettings, stopping: AbortSignal): Promise<RunningAgent> {
+export async function superviseAgent(
+  settings: AgentSettings,
+  stopping: AbortSignal,
+  simulation?: Simulation,
+): Promise<RunningAgent> {
   const { config } = settings;
-  const logger = openLogger({ level: config.log.level });
+  const logger = simulation?.logger ?? openLogger({ level: config.log.level });
   const clock = systemClock({ trust: "assume" });
   const claim = await claimGateway(config.dataDirectory, config.api.socket);
   try {
     if (claim.isAlone) await releaseDevices(config, clock, logger);
     const keepNote = async (line: string | null) =>
       claim.isAlone ? writeStartNote(config.api.socket, line) : undefined;
-    const agent = await superviseOwnRuns(settings, { clock, logger, stopping, keepNote });
+    const agent = await superviseOwnRuns(settings, { clock, logger, stopping, keepNote }, simulation);
     void agent.done.then(claim.end, claim.end);
     return agent;
   } catch (error) {
@@ -95,6 +106,7 @@ async function superviseOwnRuns(
     readonly clock: Clock;
     readonly logger: Logger;
   },
+  simulation?: Simulation,
 ): Promise<RunningAgent> {
   const { clock, logger, stopping } = modules;
   const { dataDirectory, log } = settings.config;
@@ -106,7 +118,9 @@ async function superviseOwnRuns(
     return reportStart({ ...modules, manager }, (progress) =>
       openAll(async (closers) => {
         closers.push(
-          heartbeat.follow(await composeAgent(config, own, closers, { ...start, progress, settings })),
+          heartbeat.follow(
+            await composeAgent(config, own, closers, { ...start, progress, settings, simulation }),
+          ),
         );
       }),
     );
@@ -120,7 +134,7 @@ async function superviseOwnRuns(
 }
 
 async function composeAgent(config: Config, logger: Logger, closers: Closers, start: ReportedStart) {
-  const clock = peerTime(await openClock(config.clock.trust, config.dataDirectory, closers), logger);
+  const clock = peerTime(await clockOf(config, start, closers), logger);
   const keys = await loadKeys(join(config.dataDirectory, "keys"));
   const signer = openSigner(keys.ledger);
   const street = await ownStreet(config, keys, verifier.verify);
@@ -161,6 +175,10 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
   await serveApi(config, lines, { view: agent.view, expose, joining, clock, logger }, closers);
   closers.push(startSummaries(start.settings.file, agent, shared));
   return agent.view;
+}
+
+function clockOf({ clock, dataDirectory }: Config, { simulation }: ReportedStart, closers: Closers) {
+  return simulation?.clock ?? openClock(clock.trust, dataDirectory, closers);
 }
 
 /** Returns the storage and the channels for records and for the copy of the accounts. Both are loaded on demand. */

@@ -11,12 +11,16 @@ import { COPY_DIRECTORY } from "../config/stored/accountsFiles.ts";
 import { chainIdOf } from "../core/membership/genesis.ts";
 import type { TreasuryIo } from "../ports/treasury.ts";
 import type { Running } from "./records.ts";
-import { systemNowMs } from "./systemTime.ts";
 
 export async function openTreasuryIo(dataDirectory: string, running: Running): Promise<TreasuryIo> {
   const line = await recordChannel(running.visitorAccess.node, running, ACCOUNTS_COPY_PROTOCOL);
   const files = recordFiles(join(dataDirectory, COPY_DIRECTORY));
   const accounts = new StoredAccounts(dataDirectory, chainIdOf(running.context.genesis));
   const nextRevision = revisionsOf(accounts, { files, packing: PACKING });
-  return { files, line, nextRevision, bills: billStoresOf(accounts, recordFiles, systemNowMs) };
+  return {
+    files,
+    line,
+    nextRevision,
+    bills: billStoresOf(accounts, recordFiles, () => running.clock.nowMs()),
+  };
 }

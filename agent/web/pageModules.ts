@@ -1,5 +1,6 @@
 /** The dependencies that the composition root passes to the web server. */
 
+import type { Hono } from "hono";
 import type { RequestedUpdates } from "../app/update/requestedUpdates.ts";
 import type { LoadOptions } from "../config/settings/load.ts";
 import type { GatewayTools } from "../config/stored/newGateway.ts";
@@ -9,6 +10,7 @@ import type { Invitations } from "../ports/invitations.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { Outbound } from "../ports/outbound.ts";
 import type { SettableClock } from "../ports/settableClock.ts";
+import type { Sessions } from "./access/sessions.ts";
 import type { AccountsModules } from "./accounts/accountsModules.ts";
 import type { AdminModules } from "./admin/adminModules.ts";
 import type { BillModules } from "./bills/billModules.ts";
@@ -16,6 +18,7 @@ import type { HttpsProxy } from "./clients.ts";
 import type { HouseholdModules } from "./householdModules.ts";
 import type { ScannerTools } from "./meterScanner.ts";
 import type { MeterModules } from "./meters/meterModules.ts";
+import type { Owner } from "./owner/owner.ts";
 import type { AgentState } from "./pageState.ts";
 import type { PriceModules } from "./prices/priceModules.ts";
 import type { RecoveryModules } from "./recovery/recoveryModules.ts";
@@ -59,4 +62,6 @@ export type PageModules = {
   /** Returns the agent's state, or null if the agent is not responding. */
   agentState(): Promise<AgentState | null>;
   readonly logger: Logger;
+  /** Only the process of the playable demo sets this. */
+  readonly demoRoutes?: (access: { readonly owner: Owner; readonly sessions: Sessions }) => Hono;
 };

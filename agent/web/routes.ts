@@ -45,6 +45,7 @@ export function pageRoutes(parts: PageParts): Hono {
     ),
     httpsIfRequired(parts),
   );
+  if (modules.demoRoutes) app.route("/", modules.demoRoutes(parts));
   for (const asset of assets) app.get(asset.path, (context) => serveAsset(context, asset));
   serveManual(app);
   serveApi(app, parts);

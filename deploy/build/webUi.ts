@@ -35,6 +35,8 @@ export async function pageFiles(): Promise<Packed> {
       style: join(folder, "frame/app.css"),
       setup: join(folder, "setup.css"),
       accounts: join(folder, "accounts/accounts.css"),
+      demo: join(folder, "demo/main.tsx"),
+      "demo.style": join(folder, "demo/demo.css"),
     },
   };
   // These files are copied elsewhere, so each must be self-contained.

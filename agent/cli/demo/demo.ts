@@ -1,9 +1,9 @@
-/** `edso demo`: runs a whole street on one machine, with simulated meters and one process per gateway. */
+/** `edso demo`: runs a whole street on one machine, with simulated meters. */
 import { randomInt } from "node:crypto";
 import { Command } from "commander";
 import { usageError } from "../../app/failures/appError.ts";
 import { commandLineOf } from "../../demo/street/report.ts";
-import { type DemoOptions, runDemo } from "../../demo/street/run.ts";
+import { type DemoOptions, type DemoProgram, runDemo } from "../../demo/street/run.ts";
 import type { DemoDependencies } from "../../demo/street/setup.ts";
 import {
   allowedIntervalSeconds,
@@ -11,6 +11,7 @@ import {
   DEMO_GATEWAYS,
   householdName,
 } from "../../demo/street/street.ts";
+import type { BaseDependencies } from "../shared/dependencies.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 
 const DEFAULT_GATEWAYS = 4;
@@ -23,6 +24,8 @@ const SCARCE_PERCENT = 20;
 const DRAWN_SEEDS = 1_000_000;
 /** With this seed, the first household has a surplus and the fourth buys it from the first interval on. */
 const SHOWCASE_SEED = "124";
+/** Four gateways tolerate one that is stopped, and more than eight are too slow in one process. */
+const PLAYABLE_GATEWAYS = { min: 4, max: 8 } as const;
 
 /** The unparsed options of the command. */
 export type DemoFlags = {
@@ -30,6 +33,7 @@ export type DemoFlags = {
   readonly intervals?: string;
   readonly intervalSeconds?: string;
   readonly seed?: string;
+  readonly play?: boolean;
   readonly showcase?: boolean;
   readonly gridTied?: boolean;
   readonly scarce?: boolean;
@@ -39,12 +43,16 @@ export type DemoFlags = {
   readonly verbose?: boolean;
 };
 
-export function demoCommand(dependencies: DemoDependencies): Command {
+export function demoCommand(dependencies: DemoDependencies & Pick<BaseDependencies, "playDemo">): Command {
   const { min, max } = DEMO_GATEWAYS;
   return new Command()
     .option(
+      "--play",
+      "print a link to a street with a month of history, as `npm start` does; acts as --showcase with --json, --intervals, --interval-seconds, or fewer than 4 or more than 8 gateways",
+    )
+    .option(
       "--showcase",
-      "run a grid-tied street with prices in euros, readable names, a water heater and two dashboards, as `npm start` does",
+      "run a grid-tied street with prices in euros, readable names, a water heater and two dashboards",
     )
     .option("--gateways <number>", `number of gateways, ${min} to ${max}`, String(DEFAULT_GATEWAYS))
     .option("--intervals <number>", "stop after this many intervals (default: run until Ctrl-C)")
@@ -60,8 +68,17 @@ export function demoCommand(dependencies: DemoDependencies): Command {
     .option("--json", "print one line of JSON per interval")
     .option("--verbose", "print the gateways' warnings to stderr")
     .allowExcessArguments(false)
-    .action(async (flags: DemoFlags) => {
-      await runUntilStopped(readDemoFlags(flags), dependencies);
+    .action(async (flags: DemoFlags, command: Command) => {
+      const options = readDemoFlags(flags);
+      const typed = Object.entries(flags).filter(
+        ([name]) => command.getOptionValueSource(name) !== "default",
+      );
+      const plays = isPlayable(Object.fromEntries(typed));
+      await runUntilStopped((program) =>
+        plays
+          ? dependencies.playDemo({ ...options, ...options.plan }, program.signal)
+          : runDemo(options, program, dependencies),
+      );
     });
 }
 
@@ -71,7 +88,8 @@ export function demoCommand(dependencies: DemoDependencies): Command {
  * @throws AppError `CLI_USAGE`, with the allowed values
  */
 export function readDemoFlags(flags: DemoFlags): DemoOptions {
-  const { intervals, showcase: isShowcase = false } = flags;
+  const { intervals } = flags;
+  const isShowcase = flags.showcase === true || flags.play === true;
   const seed = flags.seed ?? (isShowcase ? SHOWCASE_SEED : undefined);
   const { min, max } = DEMO_GATEWAYS;
   const gateways = wholeNumber("--gateways", flags.gateways ?? String(DEFAULT_GATEWAYS), min, max);
@@ -94,12 +112,20 @@ export function readDemoFlags(flags: DemoFlags): DemoOptions {
   };
 }
 
+/** Returns true for `--play`, unless the user has also typed an option that needs the time-lapse. */
+export function isPlayable(typed: DemoFlags): boolean {
+  const { min, max } = PLAYABLE_GATEWAYS;
+  const gateways = Number(typed.gateways ?? DEFAULT_GATEWAYS);
+  const needsTimeLapse = typed.showcase || typed.json || typed.intervals || typed.intervalSeconds;
+  return typed.play === true && !needsTimeLapse && gateways >= min && gateways <= max;
+}
+
 /**
  * Runs the demo until it finishes or is interrupted. Signals stay handled until every gateway has stopped, so
  * that a second Ctrl-C leaves no processes behind. A closed pipe, as in `edso demo | head`, also stops the
  * street. The usual handler for that is removed, because it would exit at once.
  */
-async function runUntilStopped(options: DemoOptions, dependencies: DemoDependencies): Promise<void> {
+async function runUntilStopped(run: (program: DemoProgram) => Promise<void>): Promise<void> {
   const stopped = new AbortController();
   const stop = () => stopped.abort();
   const signals = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
@@ -114,7 +140,7 @@ async function runUntilStopped(options: DemoOptions, dependencies: DemoDependenc
     signal: stopped.signal,
   };
   try {
-    await runDemo(options, program, dependencies);
+    await run(program);
   } finally {
     for (const signal of signals) process.off(signal, stop);
   }

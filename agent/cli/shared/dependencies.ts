@@ -39,6 +39,16 @@ export type SimulatedLine = {
   stop(): Promise<void>;
 };
 
+/** Describes the playable street. */
+export type PlayPlan = {
+  readonly gateways: number;
+  readonly seed: string;
+  readonly generationPercent: number;
+  /** Null means a new temporary directory. */
+  readonly dataDir: string | null;
+  readonly isVerbose: boolean;
+};
+
 /** Describes a simulated building. Its events are reported through a callback. */
 export type DemoSitePlan = {
   readonly dataDirectory: string;
@@ -200,6 +210,8 @@ export interface BaseDependencies extends GatewayAccess {
   outputJsonSchemas(): Promise<ReadonlyMap<string, object>>;
   readerTools(): Promise<ReaderTools>;
   createDemoSite(plan: DemoSitePlan): Promise<DemoSite>;
+  /** Runs the playable street in this process until `stopping` aborts. */
+  playDemo(plan: PlayPlan, stopping: AbortSignal): Promise<void>;
   startSimulatedLine(plan: PlannedLine): Promise<SimulatedLine>;
   openFounding(dataDirectory: string, isReadOnly?: boolean): Promise<OpenFounding>;
   /**

@@ -109,9 +109,7 @@ export async function createHouse(
     intervalMs,
   );
   await tools.createVoteJournal(dataDirectory);
-  // Record a run in both journals. A ledger beside journals that show no run would be treated as amnesia.
-  await (await voteJournalAtStart(join(dataDirectory, "votes.journal"))).close();
-  await (await openOutbox(join(dataDirectory, "outbox.journal"))).close();
+  await recordRun(dataDirectory);
   await writeFile(join(dataDirectory, GENESIS_FILE_NAME), encodeGenesis(genesis));
   await writeFile(join(dataDirectory, BILL_FILE_NAME), `${BILL_YAML}timeZone: ${timeZone}\n`);
   await writeHouseConfig(dataDirectory, meters);
@@ -127,6 +125,12 @@ export async function createHouse(
   });
   while (past.state.nextInterval < begin) await past.settle(1);
   return past;
+}
+
+/** Records a run in both journals. A ledger beside journals that show no run would be treated as amnesia. */
+export async function recordRun(dataDirectory: string): Promise<void> {
+  await (await voteJournalAtStart(join(dataDirectory, "votes.journal"))).close();
+  await (await openOutbox(join(dataDirectory, "outbox.journal"))).close();
 }
 
 /**

@@ -12,7 +12,7 @@ import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { ledgerHistory } from "../../services/ledger/ledgerHistory.ts";
 import { createHouse, type KeyTools, startHouseLines, writeHouseConfig } from "./createHouse.ts";
-import type { HistoryGateway } from "./historyGateway.ts";
+import type { HistoryGateway, ReadingSource } from "./historyGateway.ts";
 import { scenarioEvents } from "./scenario.ts";
 
 /**
@@ -56,7 +56,7 @@ export async function makeDemoSite(
 }
 
 /** Settles blocks until `end` is the first unsettled interval. Throws if the ledger refuses a transaction. */
-export async function settleUntil(past: HistoryGateway, end: number): Promise<void> {
+export async function settleUntil(past: HistoryGateway<ReadingSource>, end: number): Promise<void> {
   while (past.state.nextInterval < end) {
     const { header, body } = await past.settle(Math.min(INTERVALS_PER_BLOCK, end - past.state.nextInterval));
     for (const { refusal } of body.transactions)
@@ -65,7 +65,10 @@ export async function settleUntil(past: HistoryGateway, end: number): Promise<vo
 }
 
 /** Writes the daily totals, which an agent would have written day by day. */
-async function writeTotals({ modules, state }: HistoryGateway, dataDirectory: string): Promise<void> {
+export async function writeTotals(
+  { modules, state }: HistoryGateway<ReadingSource>,
+  dataDirectory: string,
+): Promise<void> {
   const { context, store, gateway } = modules;
   await updateTotals({
     context,

@@ -1,5 +1,5 @@
 /**
- * Generates the demo's history. It acts as a single gateway without a clock, meter bus or network, and signs,
+ * Generates the demo's history. It acts for all gateways without a clock, meter bus or network, and signs,
  * settles and stores blocks as fast as it can, using the ledger's real rules.
  */
 
@@ -28,6 +28,7 @@ import {
   transactionSignBytes,
 } from "../../core/ledger/state/transaction.ts";
 import { lastSequence } from "../../core/ledger/transactions/validateTransaction.ts";
+import { memberIdOf } from "../../core/membership/address.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../core/membership/contracts.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
 import { type Reading, readingSignBytes, type SignedReading } from "../../core/metering/reading.ts";
@@ -38,25 +39,32 @@ import type { Signer } from "../../ports/signer.ts";
 import { ledgerHistory } from "../../services/ledger/ledgerHistory.ts";
 import type { HistoryMeter, UnsignedReading } from "./historyMeter.ts";
 
-export type HistoryModules = {
+/** Supplies the readings of one member. */
+export type ReadingSource = Pick<HistoryMeter, "id" | "read" | "takeCatchUp">;
+
+export type HistoryModules<Meter = HistoryMeter> = {
   readonly context: LedgerContext;
   readonly store: LedgerStore;
   readonly gateway: Signer;
+  /** The other gateways of a street. */
+  readonly neighbours?: readonly Signer[];
   readonly admin: Signer;
-  readonly meters: readonly HistoryMeter[];
+  readonly meters: readonly Meter[];
 };
 
 /** Builds blocks from simulated meters and queued transactions. */
-export class HistoryGateway {
+export class HistoryGateway<Meter extends ReadingSource = HistoryMeter> {
   state: LedgerState;
-  readonly modules: HistoryModules;
+  readonly modules: HistoryModules<Meter>;
   readonly waiting: SignedTransaction[] = [];
   /** Account steps that the GridAdmin signs for the next block. */
   readonly steps: AccountStep[] = [];
+  readonly #neighbours: ReadonlyMap<string, Signer>;
   #certificate: Uint8Array | null = null;
   #readings = 0;
 
-  constructor(modules: HistoryModules) {
+  constructor(modules: HistoryModules<Meter>) {
+    this.#neighbours = new Map(modules.neighbours?.map((key) => [memberIdOf(key.publicKey), key]));
     this.modules = modules;
     this.state = genesisState(modules.context);
   }
@@ -71,13 +79,13 @@ export class HistoryGateway {
   }
 
   async submit(content: TransactionContent, signer: TransactionSigner = GRID_ADMIN): Promise<void> {
-    const { context, admin, gateway } = this.modules;
+    const { context, admin } = this.modules;
     const earlier = this.waiting.filter(({ transaction }) => transaction.signer === signer).length;
     const transaction = { signer, sequence: lastSequence(this.state, signer) + earlier + 1, content };
     const message = transactionSignBytes(transaction, context.roster.chainId, context.roster.epoch);
     this.waiting.push({
       transaction,
-      signature: await (signer === GRID_ADMIN ? admin : gateway).sign(message),
+      signature: await (signer === GRID_ADMIN ? admin : this.#keyOf(signer)).sign(message),
     });
   }
 
@@ -107,8 +115,12 @@ export class HistoryGateway {
     return assembled.block;
   }
 
+  #keyOf(member: string): Signer {
+    return this.#neighbours.get(member) ?? this.modules.gateway;
+  }
+
   async #signed(stated: UnsignedReading): Promise<SignedReading> {
-    const { context, gateway } = this.modules;
+    const { chainId, epoch } = this.modules.context.roster;
     const reading: Reading = {
       ...stated,
       sequence: ++this.#readings,
@@ -118,25 +130,21 @@ export class HistoryGateway {
     };
     return {
       reading,
-      signature: await gateway.sign(readingSignBytes(reading, context.roster.chainId, context.roster.epoch)),
+      signature: await this.#keyOf(stated.member).sign(readingSignBytes(reading, chainId, epoch)),
     };
   }
 
   async #commit({ voters }: LedgerContext, { block, state }: AssembledBlock): Promise<void> {
-    const { store, gateway } = this.modules;
+    const { store } = this.modules;
     const place = { height: state.height, blockHash: state.head };
-    const vote = {
-      ...place,
-      kind: "commit",
-      round: round(0),
-      voter: block.header.dso,
-      held: NO_ITEMS,
-    } as const;
-    const signature = await gateway.sign(signBytesOf(vote, voters.chainId, voters.epoch));
-    const certificate = encodeCommitCertificate(
-      { ...vote, signers: [{ ...vote, signature }] },
-      voters.voters,
+    const vote = { ...place, kind: "commit", round: round(0), held: NO_ITEMS } as const;
+    const signers = await Promise.all(
+      voters.voters.map(async ({ id: voter }) => {
+        const message = signBytesOf({ ...vote, voter }, voters.chainId, voters.epoch);
+        return { ...vote, voter, signature: await this.#keyOf(voter).sign(message) };
+      }),
     );
+    const certificate = encodeCommitCertificate({ ...vote, signers }, voters.voters);
     const encoded = encodeBlock(block);
     await store.requireProtocolVersion(blockProtocolVersion(block));
     await store.commit(

@@ -10,7 +10,7 @@ import { ZERO_HASH } from "../../core/hash.ts";
 import type { SwapStatement } from "../../core/ledger/state/transaction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { type ListedMeteringPoint, meteringPointIdOf } from "../../core/membership/meteringPoints.ts";
-import { energyOf, type Registers } from "../../core/metering/energy.ts";
+import { energyOf, type MeterPeriod, type Registers } from "../../core/metering/energy.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
 import type { Reading } from "../../core/metering/reading.ts";
 import { type IntervalIndex, type UnixMs, unixMs, wh } from "../../core/units.ts";
@@ -70,18 +70,12 @@ export class HistoryMeter {
   read(interval: IntervalIndex): UnsignedReading {
     const of = { member: this.id, interval };
     const start = this.#registers(interval);
-    const meter = (from: Registers, end: Registers) => ({
-      meter: 0,
-      start: from,
-      end,
-      resolutionMilliWh: 1_000,
-    });
     if (interval < this.silentUntil) {
       this.#outage ??= { from: interval, start, initial: this.#initial };
       return { ...of, content: { kind: "missing", reason: "meter-timeout" } };
     }
     if (this.#outage !== null) {
-      const meters = [meter(this.#outage.start, this.#registers(interval, this.#outage.initial))];
+      const meters = [statedMeter(0, this.#outage.start, this.#registers(interval, this.#outage.initial))];
       this.#catchUp = {
         ...of,
         interval: laterInterval(interval, -1),
@@ -90,19 +84,7 @@ export class HistoryMeter {
       this.#outage = null;
     }
     const end = this.#registers(interval + 1);
-    const { generated, consumed } = energyOf([{ role: this.point.role, start, end }], wh(0n));
-    const energy = { carryIn: wh(0n), generated, consumed, position: wh(generated - consumed) };
-    return {
-      ...of,
-      content: {
-        kind: "measured",
-        startOffsetMs: 0,
-        endOffsetMs: 0,
-        meters: [meter(start, end)],
-        ...energy,
-        framesHash: ZERO_HASH,
-      },
-    };
+    return { ...of, content: measuredContent([{ role: this.point.role, start, end }]) };
   }
 
   /** Returns the catch-up reading for an outage that has ended. Each one is returned only once. */
@@ -146,4 +128,24 @@ export class HistoryMeter {
       this.point.role
     ].map(wh);
   }
+}
+
+/** Returns the content of a reading whose meters were all read exactly at both boundaries. */
+export function measuredContent(periods: readonly MeterPeriod[]): Reading["content"] {
+  const { generated, consumed } = energyOf(periods, wh(0n));
+  return {
+    kind: "measured",
+    startOffsetMs: 0,
+    endOffsetMs: 0,
+    meters: periods.map(({ start, end }, meter) => statedMeter(meter, start, end)),
+    carryIn: wh(0n),
+    generated,
+    consumed,
+    position: wh(generated - consumed),
+    framesHash: ZERO_HASH,
+  };
+}
+
+function statedMeter(meter: number, start: Registers, end: Registers) {
+  return { meter, start, end, resolutionMilliWh: 1_000 };
 }

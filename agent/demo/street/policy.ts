@@ -7,7 +7,7 @@ import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../.
 import { FIRST_HOUR } from "../../input/timeLapse.ts";
 import { DEMO_MICROGRID_ID, METERED_SECONDS_PER_INTERVAL } from "./street.ts";
 
-/** The currency of the street that `npm start` runs. */
+/** The currency of the showcase and of the playable street. */
 export const SHOWCASE_CURRENCY = "EUR";
 
 /** Number of simulated days for which the policy is valid. */

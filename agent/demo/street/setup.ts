@@ -21,7 +21,7 @@ import { CONTRACTS, contractsOf } from "../../core/membership/contracts.ts";
 import { DIRECTORY_KEY_BYTES } from "../../core/membership/directory.ts";
 import { type Enrolment, type EnrolmentBody, enrolmentSignBytes } from "../../core/membership/enrolment.ts";
 import { encodeGenesis, type GenesisBody, type GridMode } from "../../core/membership/genesis.ts";
-import type { SignedPolicy } from "../../core/membership/policy.ts";
+import type { Policy, SignedPolicy } from "../../core/membership/policy.ts";
 import { intervalAt, intervalStartMs, laterInterval } from "../../core/metering/interval.ts";
 import { type IntervalIndex, type UnixMs, unixMs } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
@@ -41,6 +41,9 @@ import {
 
 /** Baud rate of the simulated buses. */
 export const LINE_BAUD = 9600;
+
+/** The folder of the street's data that has the GridAdmin's keys. */
+export const ADMIN_DIRECTORY = "grid-admin";
 
 const GENESIS_FILE = "genesis.cbor";
 /** The default name of a gateway's socket. */
@@ -75,6 +78,8 @@ export type StreetOptions = {
   readonly plan: StreetPlanOptions;
   /** Set if the street has prices in euros, and the dashboards of a seller and a buyer are served. */
   readonly isShowcase?: true;
+  /** Replaces the demo's prices. The street begins with this policy, and its GridAdmin is also its Regulator. */
+  readonly policy?: Policy;
   /** Null means a new temporary directory. */
   readonly dataDir: string | null;
   /** The protocol version. The default is the newest. */
@@ -95,6 +100,8 @@ export type GatewayPlace = {
 export type Street = {
   readonly dataDir: string;
   readonly places: readonly GatewayPlace[];
+  /** The signed enrolments, in the order of the places. */
+  readonly members: readonly Enrolment[];
   readonly firstInterval: IntervalIndex;
   readonly firstIntervalAtMs: UnixMs;
   /** Removes the sockets and keeps the data. */
@@ -122,17 +129,18 @@ export async function layOutStreet(
     const port = ports[index] ?? 0;
     return { household, directory, socketPath: sockets.pathOf(household.name), port };
   });
-  const gridAdmin = await makeIdentity(join(dataDir, "grid-admin"), dependencies);
-  const regulator = await makeIdentity(join(dataDir, "regulator"), dependencies);
+  const gridAdmin = await makeIdentity(join(dataDir, ADMIN_DIRECTORY), dependencies);
+  const regulator = options.policy ? gridAdmin : await makeIdentity(join(dataDir, "regulator"), dependencies);
   const { addressesOf = ({ port }) => [multiaddressOf(port)] } = options;
   const members = await Promise.all(places.map((place) => enrol(place, addressesOf(place), dependencies)));
   const intervalMs = options.intervalSeconds * 1000;
   // The gateways must be running before the boundary sample at the start of the first interval is due.
-  const firstInterval = laterInterval(intervalAt(unixMs(Date.now() + startTakesMs), intervalMs), 1);
+  const firstInterval =
+    options.policy?.from ?? laterInterval(intervalAt(unixMs(Date.now() + startTakesMs), intervalMs), 1);
   const genesis = await signGenesis(options, members, firstInterval, { gridAdmin, regulator });
   await Promise.all(places.map(({ directory }) => writeFile(join(directory, GENESIS_FILE), genesis)));
   const firstIntervalAtMs = intervalStartMs(firstInterval, intervalMs);
-  return { dataDir, places, firstInterval, firstIntervalAtMs, removeSockets: sockets.remove };
+  return { dataDir, places, members, firstInterval, firstIntervalAtMs, removeSockets: sockets.remove };
 }
 
 /**
@@ -287,7 +295,7 @@ async function signGenesis(
   const policy = options.isShowcase
     ? showcasePolicy(firstInterval, options.protocolVersion)
     : demoPolicy(firstInterval);
-  const signed: SignedPolicy = await signPolicy(regulator, policy);
+  const signed: SignedPolicy = await signPolicy(regulator, options.policy ?? policy);
   const body: GenesisBody = {
     microgridId: DEMO_MICROGRID_ID,
     gridAdminKey: gridAdmin.publicKey,

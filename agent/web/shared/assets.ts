@@ -34,10 +34,10 @@ const TYPES: Readonly<Record<string, string>> = {
 
 let assets: readonly Asset[] | undefined;
 
-/** Returns the web UI's files. Their JSON is not kept, so that V8 can free it. */
-export function pageAssets(): readonly Asset[] {
+/** Returns the web UI's files, or only those that the demo adds. Their JSON is not kept, so that V8 can free it. */
+export function pageAssets(set: "usual" | "demo" = "usual"): readonly Asset[] {
   assets ??= assetsOf(typeof EDSO_PAGE === "undefined" ? buildNow("--page") : EDSO_PAGE);
-  return assets;
+  return assets.filter(({ path }) => path.startsWith("/demo.") === (set === "demo"));
 }
 
 /** Reads the JSON in which `build.js` gives the files of a web UI. */

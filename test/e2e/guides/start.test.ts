@@ -73,7 +73,7 @@ test("the demo runs as its guide says", () =>
     shell.follow("docs/guides/demo.md#run-a-street", {
       adapt: (text) =>
         replaced(text, {
-          "npm start --": "edso demo --showcase --interval-seconds 2",
+          "npm start --": "edso demo --play",
           "node dist/edso.js": "edso",
           "/tmp/": "./",
         }),

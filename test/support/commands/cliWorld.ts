@@ -265,6 +265,7 @@ function fakeDependencies(): Omit<
       };
     },
     createDemoSite: never("makeDemoSite"),
+    playDemo: never("playDemo"),
     startSimulatedLine: never("startSimulatedLine"),
     openFounding: never("openFounding"),
     sealAdminKeys: never("sealAdminKeys"),

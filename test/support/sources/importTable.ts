@@ -115,7 +115,11 @@ export const ROWS: readonly Row[] = [
     may: [/^agent\/(demo\/street|cli\/shared)\//, APP, NODE],
     mayTypes: [CONTRACTS],
   },
-  { rule: "demo-imports", from: /^agent\/demo\/site\//, may: [/^(agent|drivers)\/(?!region\/)/, NODE] },
+  {
+    rule: "demo-imports",
+    from: /^agent\/demo\/(site|play)\//,
+    may: [/^(agent|drivers)\/(?!region\/)/, NODE],
+  },
   {
     rule: "rewind-imports",
     from: /^agent\/rewind\//,
@@ -413,7 +417,7 @@ export const LAYERS: readonly RegExp[] = [
   /^(LICENSE|package\.json|package-lock\.json|tsconfig\.json|biome\.json|build\.js|\.git(ignore|attributes))$/,
   /^(\.ci|\.github|docs)\//,
   /^agent\/main\.ts$/,
-  /^agent\/(base|codes|files|input|config|ports|api|history|app|services|composition|demo\/(site|street)|rewind|web|ui|region)\//,
+  /^agent\/(base|codes|files|input|config|ports|api|history|app|services|composition|demo\/(play|site|street)|rewind|web|ui|region)\//,
   /^agent\/cli\/(program|commandEntry|commands|moneyCommands|overview|lazyObject)\.ts$/,
   /^agent\/cli\/(shared|accounts|bankImport|records|field|manual|proof|gateway|meter|ledger|statement|market|tariff|admin|backup|site|street|update|board|demo|estimate|community|council|grid|surplus)\//,
   /^agent\/core\/(errors|units|bytes|integers|cbor|cborDecoder|codec|hash|portableSha256|signature|sealing|verdict)\.ts$/,

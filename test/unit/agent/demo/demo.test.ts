@@ -2,7 +2,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { AppError } from "../../../../agent/app/failures/appError.ts";
 import { explain } from "../../../../agent/app/failures/failures.ts";
-import { type DemoFlags, readDemoFlags } from "../../../../agent/cli/demo/demo.ts";
+import { type DemoFlags, isPlayable, readDemoFlags } from "../../../../agent/cli/demo/demo.ts";
 import { DemoError } from "../../../../agent/demo/street/gateways.ts";
 
 const flags = suite("demo flags");
@@ -30,6 +30,22 @@ flags("give four islanded gateways with intervals of 5 s, without an end, by def
     isVerbose: false,
   });
   assert.match(seed, /^\d{1,6}$/);
+});
+
+flags("select the playable street only if no option needs the showcase", () => {
+  const plays = (given: DemoFlags) => isPlayable({ play: true, ...given });
+  assert.ok([{}, { gateways: "8" }, { seed: "1", data: "x", scarce: true }].every(plays));
+  const others = [
+    { json: true },
+    { showcase: true },
+    { intervals: "1" },
+    { intervalSeconds: "5" },
+    { gateways: "3" },
+    { gateways: "9" },
+    { play: false },
+  ];
+  assert.equal(others.filter(plays), []);
+  assert.equal(readDemoFlags({ play: true }), readDemoFlags({ showcase: true }));
 });
 
 flags("are taken as given", () => {
