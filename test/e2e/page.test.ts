@@ -113,6 +113,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.press("Create a street");
   await founder.press("Yes, grid-connected");
   await founder.fill("Name of the street", "Lindenstraße");
+  await founder.press("Store detailed consumption");
   await founder.choose("Should the street keep load profiles?", "30");
   await founder.sees("can read the last 30 days of any home");
   await founder.press("Continue");
@@ -141,6 +142,7 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.sees("in their setup wizard, then try again: haus-7.");
   assert.match(founder.faults.pop() ?? "", "status of 409");
   await neighbour.sees("Up to 3 neighbours keep copies");
+  assert.not.match(await neighbour.evaluate("document.body.innerText"), /Regulator|load profile/);
   await neighbour.press("Accept for this home");
   await neighbour.sees("Accepted.");
   await founder.press("Create the street");

@@ -42,6 +42,10 @@ test("on each screen every control is large enough, has a name, and fits the nar
     const shows = async (text: string) => {
       await tab.sees(text);
       assert.equal(await flawsOf(tab), [], text);
+      assert.not.match(
+        await tab.evaluate("document.body.innerText"),
+        /\bblocks?\b|GridAdmin|Regulator|load profile/i,
+      );
     };
     await shows("Enter the gateway’s setup code");
     await tab.fill("Setup code", OWN_CODE);
@@ -88,7 +92,7 @@ test("a home allows a port, founds a street alone and invites another, and the c
     asked.push(name, ...addresses, new TextDecoder().decode(key), passphrase);
     return { name, microgridId: "lindenweg", code: INVITATION, validUntil: "2027-01-15T12:00:00Z", ways: [] };
   };
-  return withPage({ invitations: { invite, join: async () => {} } }, async ({ url, directory }) => {
+  const use = async ({ url, directory }: PageWorld) => {
     const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
     await tab.sees("turn on a kettle");
     await tab.fill("Name of this home", "Haus 5");
@@ -106,6 +110,9 @@ test("a home allows a port, founds a street alone and invites another, and the c
     await saveAdminKey(tab, directory);
     await tab.sees("Mühlweg");
     assert.is(readStreetName(directory, "muehlweg"), "Mühlweg");
+    // The list of homes comes from the agent, which does not run here.
+    await tab.page.route("**/admin/homes", (route) => route.fulfill({ json: { displayNames: {} } }));
+    await tab.press("Invite a home");
     await tab.fill("Name of the new home", "Haus 7");
     await tab.press("Forget it now");
     await chooseFile(tab, "invite-passphrase-file", "the key");
@@ -117,6 +124,14 @@ test("a home allows a port, founds a street alone and invites another, and the c
     await tab.evaluate("document.querySelector('img').decode()");
     assert.equal(asked, ["haus-7", "/dns4/haus5.example.org/tcp/4001", "the key", PASSPHRASE]);
     assert.equal([await flawsOf(tab), tab.faults], [[], []]);
+    await tab.press("Invite another home");
+    assert.is(await tab.page.inputValue("#outside"), "haus5.example.org");
+    await tab.press("Setup");
+    await tab.sees("Setup is complete");
+  };
+  return withTemporaryDirectory((directory) => {
+    const household = householdIn(directory, { isInStreet: () => true });
+    return withPage({ directory, household, invitations: { invite, join: async () => {} } }, use);
   });
 });
 

@@ -1,4 +1,4 @@
-/** The form that invites a home, and the invitation that it creates. The setup wizard and the list of homes share them. */
+/** The form that invites a home, and the invitation that it creates. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";

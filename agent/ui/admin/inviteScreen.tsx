@@ -12,6 +12,7 @@ import { Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
 import { useFields } from "../shared/fields.tsx";
+import { Button } from "../shared/form.tsx";
 import type { ShownInvitation } from "../wizard/openInvitation.ts";
 import { InvitationCode, InviteForm, type InviteProps, validityText } from "./inviteForm.tsx";
 import { explained } from "./messages.ts";
@@ -31,6 +32,11 @@ export function InviteScreen({ value: { displayNames }, name, back }: Props): VN
         <Title text={t.invite.made(shownName(invitation.name, displayNames))} />
         <p class="lead">{validityText(invitation)}</p>
         <InvitationCode {...invitation} onClose={() => location.assign(back)} />
+        {name === "" && (
+          <Button kind="link" onClick={() => show(null)}>
+            {t.invite.another}
+          </Button>
+        )}
       </>
     );
   const send: InviteProps["send"] = async (body, typed, onDone) => {

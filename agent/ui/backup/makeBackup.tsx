@@ -57,13 +57,11 @@ export function MakeBackup({ view }: Props): VNode {
 }
 
 function Download({ view, offer }: Props & { readonly offer: Offer }): VNode {
-  const { code, codeStart, isFull, ticket, earlierMs } = offer;
+  const { code, isFull, ticket, earlierMs } = offer;
   return (
     <>
-      {code === null ? (
-        <p>{t.usesCode(codeStart)}</p>
-      ) : (
-        <ShownCode title={t.code} code={code} text={view.hasPassword ? t.codeOnce : t.codeOnSheet} />
+      {code !== null && (
+        <ShownCode title={t.code} code={code} text={view.hasPassword ? t.checkSheet : t.codeOnSheet} />
       )}
       {isFull && <p class="quiet">{t.full}</p>}
       <p class="buttons">

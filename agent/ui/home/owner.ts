@@ -1,10 +1,9 @@
 /** Sends the owner's actions to the gateway. */
 
 import { signal } from "@preact/signals";
-import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
 import { owner, refreshOwner } from "../frame/session.ts";
-import { type Answer, act, Secret } from "../gateway.ts";
+import { type Answer, act } from "../gateway.ts";
 import type { Fault } from "../shared/action.ts";
 import { t } from "./messages.ts";
 
@@ -31,23 +30,4 @@ export function faultOf(answer: Answer<unknown>, refusals = t.refusals): Fault |
   if (code === "PAGE_PASSWORD_WRONG") return { text: t.door.wrongPassword(Number(detail.triesLeft)) };
   if (code === "PAGE_DOOR_CLOSED") return { text: t.door.closed(Math.ceil(Number(detail.seconds) / 60)) };
   return { text: refusals[code] ?? t.refused(code) };
-}
-
-/**
- * Sends secrets together with a new recovery code, and shows that code if they are accepted. The browser draws it,
- * because the gateway's responses are not encrypted.
- */
-export async function sendWithRecoveryCode(
-  action: string,
-  typed: Readonly<Record<string, string>>,
-  facts: object = {},
-): Promise<Fault | null> {
-  const code = recoveryCodeOf(crypto.getRandomValues(new Uint8Array(2 * SHORT_CODE_BYTES)));
-  const secrets = Object.entries({ recoveryCode: code, ...typed }).map(([name, text]) => [
-    name,
-    new Secret(text),
-  ]);
-  const fault = faultOf(await actAsOwner(action, { ...facts, ...Object.fromEntries(secrets) }));
-  if (fault === null) newRecoveryCode.value = code;
-  return fault;
 }

@@ -4,35 +4,56 @@ import type { VNode } from "preact";
 import { renderSVG } from "uqr";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
-import { t } from "../messages.ts";
+import { act, askGateway, Secret } from "../gateway.ts";
+import { dateText } from "../shared/format.ts";
 import { fingerprintText } from "../shared/httpsAddress.ts";
-import { locale } from "../shared/locale.ts";
-import { HandedOver } from "./handedOver.tsx";
+import { loadStyle } from "../shared/loadStyle.ts";
+import { translated } from "../shared/translated.ts";
+import { deGateway } from "../texts/deGateway.ts";
+import { enGateway } from "../texts/enGateway.ts";
 import { sheetAddresses } from "./sheetAddresses.ts";
 
 type Props = { readonly view: GatewayView };
+/** The codes that the view lacks, because a session alone must not see them. */
+type Codes = { readonly backupCode: string | null; readonly recoveryCode?: string };
 
-export function HandoverSheet({ view }: Props): VNode {
-  const { sheet } = t;
-  const date = new Date().toLocaleDateString(locale, { dateStyle: "long" });
-  const ownerCodeText = view.ownerCode === null ? sheet.ownerCodeUsed : sheet.ownerCodeText;
+/** Households load the sheet too, so it leaves out the wizard's other texts. */
+const t = translated({ en: enGateway, de: deGateway });
+const { sheet } = t;
+const dayText = dateText({ dateStyle: "long" });
+
+/** Returns the sheet with every code, or null if a part is missing. */
+export async function loadCompleteSheet(recoveryCode: string, password: string): Promise<VNode | null> {
+  const [backupCode] = await Promise.all([askBackupCode(password), loadStyle("/setup.css")]);
+  if (backupCode === null) return null;
+  const answer = await askGateway();
+  if (answer.kind !== "done") return null;
+  return <HandoverSheet view={answer.value} backupCode={backupCode} recoveryCode={recoveryCode} />;
+}
+
+/** The gateway requires the password once the household has one. */
+export async function askBackupCode(password?: string): Promise<string | null> {
+  const { phoneKey, openCode } = await import("../backup/sealedCode.ts");
+  const body = { phoneKey, ...(password && { password: new Secret(password) }) };
+  const answer = await act<{ readonly sealedCode: string | null }>("recovery/code", body);
+  return answer.kind === "done" ? openCode(answer.value.sealedCode) : null;
+}
+
+export function HandoverSheet({ view, ...codes }: Props & Codes): VNode {
   const roles: Readonly<Record<string, string>> = t.roles;
   return (
     <article class="sheet" aria-label={sheet.title}>
-      <p class="quiet">{`${sheet.title} · ${date}`}</p>
+      <p class="quiet">{`${sheet.title} · ${dayText(Date.now())}`}</p>
       <h2 class="home" dir="auto">
         {shownName(view.name, { [view.name]: view.displayName })}
       </h2>
       <p>{sheet.street(view.street, view.name)}</p>
       <Addresses view={view} />
-      <div class="codes">
-        <Code title={sheet.ownerCode} code={view.ownerCode} text={ownerCodeText} />
-        <Code title={sheet.setupCode} code={view.setupCode} text={sheet.setupCodeText} />
-      </div>
+      <AllCodes view={view} {...codes} />
       <p class="quiet">{sheet.keep}</p>
       {view.fingerprint && <p class="quiet">{sheet.fingerprint(fingerprintText(view.fingerprint))}</p>}
       <HandedOver view={view} />
-      <h3>{t.settled.meters}</h3>
+      <h3>{sheet.meters}</h3>
       <ul class="rows">
         {view.meters.map(({ role, serial }) => (
           <li>
@@ -60,16 +81,55 @@ function Addresses({ view }: Props): VNode {
   const picture = `data:image/svg+xml,${encodeURIComponent(renderSVG(main, { border: 4 }))}`;
   return (
     <div class="address">
-      <img src={picture} alt={t.sheet.picture} width={148} height={148} />
+      <img src={picture} alt={sheet.picture} width={148} height={148} />
       <div>
-        <h3>{t.sheet.dashboard}</h3>
+        <h3>{sheet.dashboard}</h3>
         <p>
           <b>{main}</b>
         </p>
-        <p>{view.origin === null ? t.sheet.atHome : t.sheet.anywhere}</p>
-        {others.length > 0 && <p class="quiet">{t.sheet.otherwise(others.join(", "))}</p>}
+        <p>{view.origin === null ? sheet.atHome : sheet.anywhere}</p>
+        {others.length > 0 && <p class="quiet">{sheet.otherwise(others.join(", "))}</p>}
       </div>
     </div>
+  );
+}
+
+function AllCodes({ view, backupCode, recoveryCode }: Props & Codes): VNode {
+  const { ownerCode, setupCode, backupCodeStart: start } = view;
+  return (
+    <div class="codes">
+      {ownerCode === null ? (
+        <Code
+          title={sheet.recoveryCode}
+          code={recoveryCode ?? null}
+          text={recoveryCode ? sheet.recoveryCodeText : sheet.incomplete}
+        />
+      ) : (
+        <Code title={sheet.ownerCode} code={ownerCode} text={sheet.ownerCodeText} />
+      )}
+      <Code title={sheet.setupCode} code={setupCode} text={sheet.setupCodeText} />
+      {start !== null && (
+        <Code
+          title={sheet.backupCode}
+          code={backupCode ?? `${start}-…`}
+          text={backupCode ? sheet.backupCodeText : sheet.backupCodeStart}
+        />
+      )}
+    </div>
+  );
+}
+
+function HandedOver({ view: { backup, keyFiles } }: Props): VNode {
+  const made = backup?.madeAtMs ? sheet.backupOf(dayText(backup.madeAtMs)) : sheet.backup;
+  const keys = keyFiles.map((kind) => sheet.keyFiles[kind]);
+  return (
+    <>
+      <h3>{sheet.handedOver}</h3>
+      <p>
+        {backup === null ? sheet.noBackup : made}
+        {keys.length > 0 && ` ${keys.join(" ")} ${sheet.keysApart}`}
+      </p>
+    </>
   );
 }
 

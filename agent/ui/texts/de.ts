@@ -131,36 +131,42 @@ export const de: Texts = {
   admission: deAdmission,
   settled: {
     title: "Einrichtung abgeschlossen",
+    tasks: {
+      backup: { name: "Sicherung erstellen", text: "Eine Sicherung hilft, wenn die SD-Karte ausfällt." },
+      spareKey: {
+        name: "Ersatzschlüssel erstellen",
+        text: "Nur ein Ersatzschlüssel kann einen verlorenen Admin-Schlüssel ersetzen.",
+      },
+      invite: {
+        name: "Haushalt einladen",
+        text: "Laden Sie jeden Haushalt ein und lassen Sie dieses Gateway eingeschaltet.",
+      },
+      sheet: {
+        name: "Übergabeblatt",
+        text: "Drucken Sie das Blatt. Damit legt der Haushalt auf seinem eigenen Gerät sein Passwort fest.",
+      },
+      dashboard: { name: "Übersicht öffnen", text: "Der Haushalt hat sein Passwort festgelegt." },
+    },
+    done: "Erledigt",
+    details: "Messwerte und Verbindungen",
     street: (street, count) => `${street}, ${homes(count)}`,
-    household: "Für den Haushalt",
-    open: "Übersicht öffnen",
     code: (code: string) => `Neuer Einrichtungscode: ${code}`,
     codeText: "Der bisherige Einrichtungscode ist nicht mehr gültig.",
-    homes: "Haushalte",
-    you: "Dieser Haushalt",
-    has: "Bereit",
     hasNot: "Noch nicht erreicht",
     hasNotText:
       "Noch nicht erreichte Gateways erhalten die Konfiguration der Gemeinschaft automatisch, sobald sie online sind. Lassen Sie dieses Gateway bis dahin eingeschaltet.",
-    books: "Abrechnung (Ledger)",
     noBlock: "Das erste Intervall wird gemessen. Danach entsteht der erste Block.",
-    blocks: (count) => (count === 1 ? "1 Block" : `${count} Blöcke`),
+    blocks: (count) => `Der Ledger enthält ${count === 1 ? "1 Block" : `${count} Blöcke`}.`,
     noAgent: "Das Gateway wird gestartet. Das kann bis zu einer Minute dauern.",
     clock:
       "Das Gateway liest die Zähler aus, kann aber weder Messwerte signieren noch Einladungen erstellen.",
-    meters: "Zähler",
     neverRead: "Noch kein Messwert",
     reading: (age) => `Ausgelesen ${age}`,
     neighbours: (connected, all) => `${connected} von ${all} anderen Gateways online`,
     admit: "Haushalt in diesem Netzwerk hinzufügen",
     admitText:
-      "Sie benötigen die Datei mit dem Admin-Schlüssel und die Passphrase. Wenn in Ihrer Gemeinschaft die Haushalte entscheiden, stimmen sie anschließend über die Aufnahme ab.",
+      "Wenn in Ihrer Gemeinschaft die Haushalte entscheiden, stimmen sie anschließend über die Aufnahme ab.",
     admitted: (name) => `${name} wurde hinzugefügt.`,
-    sheetText:
-      "Drucken Sie das Übergabeblatt oder speichern Sie es als PDF. Es nennt die Adresse der Übersicht, die Codes und was bei einer Störung zu tun ist.",
-    alone: "Noch ist kein anderer Haushalt beigetreten",
-    aloneText:
-      "Erstellen Sie unten für jeden Haushalt eine Einladung und lassen Sie dieses Gateway eingeschaltet.",
     unreached: "Kein anderer Haushalt ist erreichbar",
     unreachedText:
       "In den ersten Minuten nach dem Beitritt ist das normal. Prüfen Sie andernfalls, ob die anderen Gateways eingeschaltet und alle Haushalte online sind. Bei getrennten Routern muss mindestens ein Haushalt Verbindungen auf TCP-Port 4001 annehmen, oder die Gemeinschaft braucht ein Relay.",
@@ -169,7 +175,7 @@ export const de: Texts = {
     admitName: "Haushalt",
     admitMissing: "Geben Sie den Einrichtungscode des Haushalts ein.",
   },
-  roles: { consumption: "Verbrauch", generation: "Erzeugung", grid: "Netzzähler" },
+  roles: deGateway.roles,
   clock: deGateway.clock,
   own: deGateway.own,
   sheet: deGateway.sheet,
@@ -203,7 +209,7 @@ export const de: Texts = {
       "Der Haushalt ist im Netzwerk nicht mehr zu finden. Prüfen Sie, ob sein Gateway eingeschaltet ist.",
     FOUNDING_AMBIGUOUS: "Zwei Haushalte haben diesen Namen. Benennen Sie einen davon um.",
     FOUNDING_TERMS_OPEN:
-      "Noch nicht alle Haushalte haben der Speicherung von Lastprofilen zugestimmt. Bitten Sie diese Haushalte, in ihrem Einrichtungsassistenten zuzustimmen, und versuchen Sie es dann erneut: %.",
+      "Noch nicht alle Haushalte haben der Speicherung detaillierter Verbrauchsdaten zugestimmt. Bitten Sie diese Haushalte, in ihrem Einrichtungsassistenten zuzustimmen, und versuchen Sie es dann erneut: %.",
     PAGE_REGULATOR_INVALID:
       "Das ist kein gültiger Schlüssel einer Regulierungsstelle. Prüfen Sie ihn und versuchen Sie es erneut.",
     FOUNDING_TAKEN:

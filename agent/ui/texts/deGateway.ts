@@ -24,6 +24,7 @@ export const deGateway: typeof enGateway = {
     saved: "Ihre Änderungen sind gespeichert.",
     print: "Übergabeblatt drucken",
   },
+  roles: { consumption: "Verbrauch", generation: "Erzeugung", grid: "Netzzähler" },
   sheet: {
     title: "Übergabeblatt",
     street: (street, name) => `Dieser Haushalt ist ${name} in der Gemeinschaft ${street}.`,
@@ -33,20 +34,26 @@ export const deGateway: typeof enGateway = {
     anywhere: "Scannen Sie den QR-Code oder geben Sie die Adresse ein.",
     otherwise: (addresses) => `Falls sie sich nicht öffnet, versuchen Sie ${addresses}`,
     ownerCode: "Besitzercode: für Sie",
-    ownerCodeText: "Damit legen Sie beim ersten Besuch Ihr Passwort fest. Er gilt nur einmal.",
-    ownerCodeUsed:
-      "Er wurde bereits verwendet. Melden Sie sich mit Ihrem Passwort an. Wenn Sie es vergessen, hilft Ihr Wiederherstellungscode.",
+    ownerCodeText:
+      "Damit legen Sie einmalig auf Ihrem eigenen Gerät Ihr Passwort fest. Danach erhalten Sie ein neues Blatt.",
+    recoveryCode: "Wiederherstellungscode: nur für Sie",
+    recoveryCodeText: "Damit legen Sie unter „Passwort vergessen?“ ein neues Passwort fest. Er gilt einmal.",
+    incomplete:
+      "Er fehlt auf dieser Kopie. Behalten Sie deshalb Ihr früheres Blatt. Ein vollständiges erstellen Sie unter „Einstellungen“ und „Zugang“.",
     setupCode: "Einrichtungscode: für den Installateur",
-    setupCodeText:
-      "Er öffnet die Einrichtung für spätere Arbeiten am Gateway. Im Alltag brauchen Sie ihn nicht.",
+    setupCodeText: "Er öffnet die Einrichtung. Lesen Sie ihn dem Installateur vor, ohne das Blatt zu zeigen.",
     fingerprint: (digits) => `Das Zertifikat für HTTPS hat diesen SHA-256-Fingerabdruck: ${digits}`,
     keep: "Bewahren Sie dieses Blatt vertraulich auf. Ihre Nachbarn brauchen keinen der Codes.",
+    meters: "Zähler",
     serial: (serial) => `Seriennummer ${serial}`,
     handedOver: "Übergebene Dateien",
     noBackup: "Es gibt noch keine Sicherung.",
     backup: "Die Sicherungsdatei.",
     backupOf: (date) => `Die Sicherungsdatei vom ${date}.`,
-    backupCode: "Sicherungscode:",
+    backupCode: "Sicherungscode",
+    backupCodeText:
+      "Er öffnet die Sicherungen dieses Gateways. Bewahren Sie ihn getrennt von den Dateien auf.",
+    backupCodeStart: "Dies ist nur sein Anfang. Eine Sicherung lässt sich nur mit dem ganzen Code öffnen.",
     keyFiles: { admin: "Der Admin-Schlüssel.", spare: "Der Ersatzschlüssel." },
     keysApart: "Die Passphrasen der Schlüsseldateien gehören nicht auf dieses Blatt.",
     fault: "Bei einer Störung",

@@ -19,10 +19,8 @@ export const deInvitations = {
     care: "Die Einladung wird nur einmal angezeigt. Halten Sie sie geheim, nehmen Sie sie mit und lassen Sie keine Kopie in diesem Haushalt zurück.",
     done: "Einladung schließen",
     nameSeen: (name: string) => `Er erhält dauerhaft den Kurznamen ${name}.`,
-    homes: "Neue Haushalte",
-    active: "Aktiv",
     until: (time: string) => `Eingeladen, gültig bis ${time}`,
-    again: "Laden Sie den Haushalt erneut ein.",
+    another: "Weiteren Haushalt einladen",
     signAgain: "Aufnahme erneut signieren",
   },
   invited: {
@@ -67,7 +65,8 @@ export const deInvitations = {
     INVITATION_NAME_TAKEN: "Der Name % ist in der Gemeinschaft bereits vergeben. Wählen Sie einen anderen.",
     INVITATION_TOO_MANY:
       "Dieses Gateway hat zu viele Einladungen erstellt. Laden Sie von einem anderen Haushalt aus ein.",
-    INVITATION_TERMS: "Lesen Sie die Bedingungen für Lastprofile und stimmen Sie zu, um beizutreten.",
+    INVITATION_TERMS:
+      "Lesen Sie die Bedingungen für detaillierte Verbrauchsdaten und stimmen Sie zu, um beizutreten.",
     INVITATION_NOT_TRIED:
       "Das Gateway hat die Einladung nicht verarbeitet. Starten Sie es neu und versuchen Sie es erneut.",
     ADMIN_KEY_NEWER:

@@ -10,18 +10,17 @@ export const deRecordTerms: typeof enRecordTerms = {
     "Ein Lastprofil zeigt die Leistung eines Haushalts alle zehn Sekunden. Es bleibt auf dem eigenen Gateway und geht bei dessen Ausfall verloren.",
   copiesText: (copies) =>
     `Jedes Gateway verschlüsselt die alle zehn Sekunden gemessene Leistung seines Haushalts und speichert sie 400 Tage lang. Bis zu ${copies} Nachbarn speichern Kopien, die sie nicht lesen können. Jeder Haushalt kann seine Daten freigeben oder löschen.`,
-  noInquiryText:
-    "Ohne Erlaubnis des Haushalts kann niemand sein Lastprofil lesen, auch nicht die Regulierungsstelle.",
+  noInquiryText: "Ohne Erlaubnis des Haushalts kann niemand seine detaillierten Verbrauchsdaten lesen.",
   inquiryText: (days) =>
-    `Die Regulierungsstelle darf die letzten ${days} Tage jedes Haushalts ohne Rückfrage einsehen. Daraus geht hervor, wann jemand zu Hause ist und welche Geräte laufen. Sie muss einen Grund angeben, und der Haushalt wird jedes Mal benachrichtigt.`,
+    `Eine von der Gemeinschaft benannte Stelle darf die letzten ${days} Tage jedes Haushalts ohne Rückfrage einsehen. Daraus geht hervor, wann jemand zu Hause ist und welche Geräte laufen. Sie muss einen Grund angeben, und der Haushalt wird jedes Mal benachrichtigt.`,
   key: "Schlüssel der Regulierungsstelle",
   keyHint:
     "Bitten Sie die Regulierungsstelle um ihren öffentlichen Schlüssel mit 66 Zeichen. Der Admin-Schlüssel hat dieses Recht nie.",
   keyMissing: "Geben Sie alle 66 Zeichen des Schlüssels der Regulierungsstelle ein.",
   regulatorPrices:
     "Die Regulierungsstelle signiert die Preise dieser Gemeinschaft. Sie werden deshalb nach der Gründung festgelegt.",
-  summary: "Lastprofile",
-  title: "Diese Gemeinschaft speichert Lastprofile",
+  summary: "Detaillierte Verbrauchsdaten speichern",
+  title: "Diese Gemeinschaft speichert detaillierte Verbrauchsdaten",
   holder: (key) =>
     `Dieses Recht hat, wer den Schlüssel ${key} besitzt. Das Gateway kann nicht erkennen, ob das die Verwaltung der Gemeinschaft ist. Fragen Sie deshalb nach, wem er gehört.`,
   accept: "Für diesen Haushalt zustimmen",

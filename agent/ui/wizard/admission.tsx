@@ -16,7 +16,6 @@ type Props = {
   readonly newcomers: readonly Neighbour[];
 };
 
-/** Shows the form, or says that no home is waiting. */
 export function Admission({ newcomers, action }: Props): VNode {
   const adminKey = useAdminKey("admit-passphrase");
   const { values, bind, reset } = useFields({ "admit-name": "", "admit-code": "" });
@@ -34,9 +33,9 @@ export function Admission({ newcomers, action }: Props): VNode {
       <div role="status">
         {newcomers.map((home) => home.isConfirmed && <p class="right">{t.settled.admitted(home.name)}</p>)}
       </div>
-      <p class="quiet">{name === undefined ? t.neighbours.emptyText : t.settled.admitText}</p>
       {name !== undefined && (
         <Form action={action} onSubmit={() => adminKey.sign(admit)}>
+          <p class="quiet">{t.settled.admitText}</p>
           {waiting.length > 1 && (
             <Select {...bind("admit-name")} value={name} label={t.settled.admitName} options={options} />
           )}

@@ -1,7 +1,7 @@
 /** The parts of the wizard about load profiles: the founder's choice, and a joining home's acceptance. */
 
 import type { VNode } from "preact";
-import { useContext } from "preact/hooks";
+import { useContext, useState } from "preact/hooks";
 import type { TermsRequest } from "../../web/requestSchemas.ts";
 import { t } from "../messages.ts";
 import { useAction } from "../shared/action.ts";
@@ -24,14 +24,16 @@ export function RecordsChoice(): VNode {
   const options: Option[] = [["", t.records.none], ["0", t.records.copies], ...inquiries];
   const notes = draft.value.records === "" ? [t.records.noneText] : meaning(COPIES, days);
   const regulator = bindDraft("regulatorKey", "regulator");
+  const [wasChosen] = useState(draft.value.records !== "");
   return (
-    <>
+    <details open={wasChosen}>
+      <summary>{t.records.summary}</summary>
       <Select {...bindDraft("records")} label={t.records.question} options={options} />
       {notes.map((text) => (
         <p class="quiet">{text}</p>
       ))}
       {days > 0 && <Field {...regulator} label={t.records.key} hint={t.records.keyHint} maxlength={80} />}
-    </>
+    </details>
   );
 }
 

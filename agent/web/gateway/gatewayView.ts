@@ -9,7 +9,9 @@ import {
 } from "../../config/stored/displayNameFiles.ts";
 import { readOwnEnrolment } from "../../config/stored/ownEnrolment.ts";
 import { firstGroupOf } from "../../core/membership/backupCode.ts";
+import { showShortCode } from "../../core/membership/shortCode.ts";
 import { PageError } from "../pageError.ts";
+import type { PageModules } from "../pageModules.ts";
 import type { PageParts } from "../pageParts.ts";
 import type { ClockState } from "../pageState.ts";
 import type { KeyFileKind } from "../pageStore.ts";
@@ -47,8 +49,7 @@ export type GatewayView = {
  */
 export async function gatewayView({ modules, memory, certificate }: PageParts): Promise<GatewayView> {
   const { dataDirectory, clock } = modules;
-  const place = await modules.founding.own();
-  if (place.kind !== "member") throw new PageError("PAGE_NOT_NOW", { place: place.kind });
+  const place = await membership(modules);
   const agent = await modules.agentState();
   // After a meter was replaced, only the agent knows the new serial number.
   const running = (agent?.meters ?? []).flatMap(({ role, serial }) => (serial ? [{ role, serial }] : []));
@@ -73,4 +74,14 @@ export async function gatewayView({ modules, memory, certificate }: PageParts): 
     keyFiles: memory.keyFiles,
     clock: { nowMs: clock.nowMs(), isSet: (await clock.isSet()) && agent?.isClockSet !== false },
   };
+}
+
+async function membership(modules: PageModules): Promise<Record<"name" | "microgridId" | "code", string>> {
+  const place = await modules.founding.own();
+  if (place.kind === "member") return place;
+  if (!modules.household.isInStreet()) throw new PageError("PAGE_NOT_NOW", { place: place.kind });
+  // A gateway can be in a street without an enrolment file, as the demo's gateways are.
+  const { name } = (await import("../recovery/recoveryView.ts")).ownConfig(modules).config;
+  const { microgridId } = (await modules.prices.street()).genesis;
+  return { name, microgridId, code: showShortCode(await modules.claimCode()) };
 }

@@ -42,15 +42,13 @@ export class Backups {
     this.#parts = parts;
   }
 
-  /** Prepares a backup. The browser receives the backup code if it is new, or if `maySeeCode` is true. */
-  offer({ isNewCode, phoneKey }: BackupRequest, maySeeCode: boolean): Promise<OfferedBackup> {
+  /** Prepares a backup, and returns its code encrypted for the browser. */
+  offer({ isNewCode, phoneKey }: BackupRequest): Promise<OfferedBackup> {
     const { modules, installer } = this.#parts;
     return installer.inTurn(async () => {
       const own = ownConfig(modules);
       const ledger = await this.#ledger();
-      const stored = isNewCode ? null : storedBackupCode(modules.dataDirectory);
-      const code = stored ?? backupCodeOf(randomBytes(BACKUP_CODE_BYTES));
-      if (stored === null) await this.#unlessDiskFailed(keepBackupCode(modules.dataDirectory, code));
+      const code = await this.#code(isNewCode);
       const { nowMs } = modules.clock;
       const backup = await prepareBackup({ ...modules.recovery, ...own, nowMs });
       const ticket = randomBytes(TICKET_BYTES).toString("hex");
@@ -61,13 +59,18 @@ export class Backups {
         untilMs: performance.now() + OFFER_MS,
         write: () => backup.write(code, ledger),
       };
-      const sealedCode = stored === null || maySeeCode ? sealFor(phoneKey, code) : null;
+      const sealedCode = sealFor(phoneKey, code);
       return { ticket, isFull: ledger !== null, codeStart: firstGroupOf(code), sealedCode };
     });
   }
 
-  /** Returns the stored backup code, encrypted for a browser. */
-  sealedCode(phoneKey: string): string | null {
+  /**
+   * Returns the backup code for the handover sheet, encrypted for a browser. It is null if none is stored.
+   *
+   * @param mayCreate creates a missing code, so that the household's sheet also opens later backups
+   */
+  async sealedCode(phoneKey: string, mayCreate: boolean): Promise<string | null> {
+    if (mayCreate) await this.#parts.installer.inTurn(() => this.#code(false));
     const code = storedBackupCode(this.#parts.modules.dataDirectory);
     return code && sealFor(phoneKey, code);
   }
@@ -93,6 +96,14 @@ export class Backups {
     attachAs(context, offer.fileName);
     context.header("transfer-encoding", "chunked");
     return context.body(this.#streamOf(first.done ? new Uint8Array() : first.value, file, outgoing));
+  }
+
+  async #code(isNew: boolean): Promise<string> {
+    const { dataDirectory } = this.#parts.modules;
+    const stored = isNew ? null : storedBackupCode(dataDirectory);
+    const code = stored ?? backupCodeOf(randomBytes(BACKUP_CODE_BYTES));
+    if (stored === null) await this.#unlessDiskFailed(keepBackupCode(dataDirectory, code));
+    return code;
   }
 
   /** A failure ends the connection, so that the browser does not keep a part of the file as if it were complete. */

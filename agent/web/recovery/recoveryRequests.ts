@@ -13,8 +13,8 @@ const MAX_IBANS = 16;
 const { passphrase } = admitRequest.shape;
 const id = z.hex().max(64);
 
-export const codeRequest = inviteRequest.pick({ phoneKey: true });
-export const backupRequest = codeRequest.extend({ isNewCode: z.boolean(), password: passphrase.optional() });
+export const codeRequest = inviteRequest.pick({ phoneKey: true }).extend({ password: passphrase.optional() });
+export const backupRequest = codeRequest.extend({ isNewCode: z.boolean() });
 export type BackupRequest = z.infer<typeof backupRequest>;
 
 const count = z

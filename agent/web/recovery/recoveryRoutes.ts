@@ -61,28 +61,36 @@ export function recoveryRoutes(parts: PageParts): Hono {
 function serveBackups(app: Hono, parts: PageParts): void {
   const backups = once(async () => new (await import("./backups.ts")).Backups(parts));
   const hasPassword = async () => (await parts.modules.household.files.choices()).password !== null;
+  // A backup contains the gateway's keys. Without a password, only a setup session gets this far.
+  const refusalOf = async (context: Context, password: string | undefined) => {
+    if (!(await hasPassword())) return null;
+    const typed = password === undefined ? "" : await parts.secrets.field(context, "password");
+    const verdict = await parts.owner.checkPassword(typed, clientOf(context));
+    if (verdict.kind === "open") return null;
+    return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", parts.modules.logger);
+  };
   app.post(
     "/backup",
     withValidBody(backupRequest, async (context, asked) => {
-      // A backup contains the gateway's keys. Without a password, only a setup session gets this far.
-      const isProtected = await hasPassword();
-      if (isProtected) {
-        const typed = asked.password === undefined ? "" : await parts.secrets.field(context, "password");
-        const verdict = await parts.owner.checkPassword(typed, clientOf(context));
-        if (verdict.kind !== "open")
-          return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", parts.modules.logger);
-      }
-      const offered = await (await backups()).offer(asked, !isProtected);
+      const refusal = await refusalOf(context, asked.password);
+      if (refusal !== null) return refusal;
+      const offered = await (await backups()).offer(asked);
       if (asked.isNewCode) await auditOf(context, parts)({ action: "backup-code-created" });
       await auditOf(context, parts)({ action: "backup-made" });
       return context.json(offered);
     }),
   );
   app.get("/backup/:ticket", async (context) => (await backups()).download(context));
-  // Like the owner code, the backup code is on the handover sheet until there is a password.
-  serve(app, "/code", codeRequest, async ({ phoneKey }) => ({
-    sealedCode: (await hasPassword()) ? null : (await backups()).sealedCode(phoneKey),
-  }));
+  app.post(
+    "/code",
+    withValidBody(codeRequest, async (context, { phoneKey, password }) => {
+      const isProtected = await hasPassword();
+      if (isProtected && password === undefined) return context.json({ sealedCode: null });
+      const refusal = await refusalOf(context, password);
+      if (refusal !== null) return refusal;
+      return context.json({ sealedCode: await (await backups()).sealedCode(phoneKey, isProtected) });
+    }),
+  );
 }
 
 function serveKeys(app: Hono, parts: PageParts): void {

@@ -28,12 +28,14 @@ export async function recoveryView({ modules, memory }: PageParts): Promise<Reco
   const agent = { ...modules.recovery.agent(), copyHolders: () => recentHolders(modules) };
   const code = storedBackupCode(modules.dataDirectory);
   const status = await agent.status().catch(() => null);
+  const facts = await recoveryFacts(ownConfig(modules).config, agent, modules.clock.nowMs());
   return {
-    ...(await recoveryFacts(ownConfig(modules).config, agent, modules.clock.nowMs())),
+    ...facts,
     codeStart: code && firstGroupOf(code),
     hasPassword: (await modules.household.files.choices()).password !== null,
     seemsAlone: status?.health?.faults.some((fault) => fault.code === "NEIGHBOURS_UNKNOWN") === true,
     isFounder: memory.keyFiles.includes("admin"),
+    hasSpareKey: status !== null && !facts.lacksSpareKey,
     treasury: await treasuryView(modules).catch(() => null),
   };
 }

@@ -14,6 +14,8 @@ export type RecoveryView = RecoveryFacts & {
   readonly seemsAlone: boolean;
   /** True if the street's admin key was created on this gateway. */
   readonly isFounder: boolean;
+  /** Both this and `lacksSpareKey` are false while the agent does not respond. */
+  readonly hasSpareKey: boolean;
   /** Null if the street has no treasurer, or if the agent does not respond. */
   readonly treasury: TreasuryView | null;
 };
@@ -30,12 +32,12 @@ export type TreasuryView = {
   readonly isUnreconciled: boolean;
 };
 
-/** A backup that can be downloaded. `sealedCode` is the backup code, encrypted for the browser, if it may see it. */
+/** A backup that can be downloaded. `sealedCode` is the backup code, encrypted for the browser. */
 export type OfferedBackup = {
   readonly ticket: string;
   readonly isFull: boolean;
   readonly codeStart: string;
-  readonly sealedCode: string | null;
+  readonly sealedCode: string;
 };
 
 /** What a backup would restore. */

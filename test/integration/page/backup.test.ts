@@ -41,7 +41,7 @@ async function gatewayIn(directory: string): Promise<string> {
   return directory;
 }
 
-test("a backup needs the password once there is one, and its code is then shown only when it is new", () =>
+test("a backup and its code need the password once there is one", () =>
   withTemporaryDirectory(async (directory) =>
     withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
       const { browser, get, post, backUp, fetchRoute, sendPiece } = await installerAt(url);
@@ -62,12 +62,36 @@ test("a backup needs the password once there is one, and its code is then shown 
       await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
       for (const secrets of [{}, { password: "another password" }])
         assert.is((await post("backup", secrets, { phoneKey, isNewCode: true })).code, "PAGE_PASSWORD_WRONG");
-      assert.equal([await onSheet(), (await backUp({ password: PASSWORD })).code], [null, null]);
+      assert.equal([await onSheet(), (await backUp({ password: PASSWORD })).code], [null, first.code]);
       assert.is((await get()).codeStart, first.code?.slice(0, 4));
       const renewed = await backUp({ password: PASSWORD }, true);
       assert.ok(renewed.code !== null && renewed.code !== first.code);
       assert.is((await (await fetchRoute("backup/00")).json()).code, "PAGE_JOB_GONE");
       assert.is((await listAudit(directory)).filter(({ action }) => action === "backup-made").length, 3);
+    }),
+  ));
+
+test("the code on a sheet opens later backups, and only the present password fetches it, within the lockout", () =>
+  withTemporaryDirectory(async (directory) =>
+    withGatewayPage(await gatewayIn(directory), {}, async ({ url }) => {
+      const { browser, post, backUp } = await installerAt(url);
+      const ask = (password: string) => post("code", { password }, { phoneKey });
+      const sheetWith = async (password: string) => {
+        const code = await new OwnerFiles(directory, randomBytes).newCode();
+        await browser.send(url, "owner/claim", { code, password }, { isOpen: false });
+        return openCode((await ask(password)).sealedCode);
+      };
+      const printed = await sheetWith(PASSWORD);
+      assert.is((await backUp({ password: PASSWORD })).code, printed);
+      const password = `new ${PASSWORD}`;
+      assert.is(await sheetWith(password), printed);
+
+      const request = await browser.sealed(url, "recovery/code", { password }, { phoneKey });
+      const otherKey = (await browser.ask(url, "owner")).body.wordKey;
+      const altered = await browser.ask(url, "recovery/code", { ...request, phoneKey: otherKey });
+      assert.is(altered.body.code, "PAGE_PASSWORD_WRONG", "the password is bound to the browser's key");
+      for (let count = 0; count < 4; count += 1) assert.is((await ask(PASSWORD)).sealedCode, undefined);
+      assert.is((await ask(password)).code, "PAGE_DOOR_CLOSED");
     }),
   ));
 

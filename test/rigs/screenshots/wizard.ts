@@ -2,6 +2,7 @@
 
 import { de } from "../../../agent/ui/texts/de.ts";
 import { en } from "../../../agent/ui/texts/en.ts";
+import type { AgentState } from "../../../agent/web/pageState.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
 import { DESK, PHONE } from "../../support/browser/pageFlaws.ts";
@@ -20,13 +21,6 @@ const VISITS = [
 const PASSPHRASE = "teapot violin harbour moss";
 
 const ACCEPTED = { state: "accepted", at: "2027-01-15T11:00:00Z", code: null } as const;
-/** What the agents of an inviting and of an invited home add to their state. */
-const ADMISSIONS = {
-  inviter: {
-    joining: ["haus-11", "haus-13", "haus-15"].map((name) => ({ ...ACCEPTED, name, change: null })),
-  },
-  home: { admission: ACCEPTED },
-};
 const AGENT = {
   height: 12,
   isClockSet: true,
@@ -41,7 +35,7 @@ const AGENT = {
 export async function wizard(browser: Chromium, shots: Screenshots): Promise<void> {
   for (const { locale, t, look } of VISITS) {
     const bench = fakeBench();
-    let agent = AGENT;
+    let agent: AgentState = AGENT;
     await withPage({ bench, agentState: async () => agent }, async (world) => {
       const tab = await browser.open(world.url, look, { locale });
       const visit: Visit = {
@@ -51,11 +45,11 @@ export async function wizard(browser: Chromium, shots: Screenshots): Promise<voi
       };
       await setUp(visit, bench);
       await joinAndBegin(visit, world);
-      for (const [side, admissions] of t === en ? Object.entries(ADMISSIONS) : []) {
-        agent = { ...AGENT, ...admissions };
+      if (t === en) {
+        agent = { ...AGENT, admission: ACCEPTED };
         await tab.page.reload();
         await tab.sees("Accepted, active");
-        await shots.take(tab, `page-joining-${side}`);
+        await shots.take(tab, "page-joining-home");
       }
       await tab.close();
     });
@@ -106,6 +100,6 @@ async function joinAndBegin({ tab, t, take }: Visit, { founding }: PageWorld): P
   await tab.sees(t.key.saveTitle);
   await take("save");
   await withTemporaryDirectory((phone) => saveAdminKey(tab, phone, t.key));
-  await tab.sees(t.settled.title);
+  await tab.sees(t.settled.tasks.sheet.name);
   await take("settled");
 }

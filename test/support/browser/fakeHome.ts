@@ -93,7 +93,7 @@ async function setPassword(tab: Tab, code: string | null): Promise<void> {
   for (const field of await tab.page.locator("[type=password]").all())
     await field.fill("teapot violin harbour");
   await tab.type("Enter");
-  await tab.press("", ".recovery .main");
+  await tab.press("", ".recovery button:last-child");
   // The page then opens the next step, which would replace an address that is set earlier.
   await tab.waitsFor("document.querySelector('.recovery') === null");
   await tab.evaluate("location.hash = '#/now'");

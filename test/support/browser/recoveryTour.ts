@@ -1,6 +1,6 @@
 /**
  * Takes a real gateway on simulated meters through the screens for recovery in Chromium: the end of the wizard, a
- * backup, the loss of the SD card, the restore with another adapter, the accounts and the spare key.
+ * password reset, a backup, the loss of the SD card, the restore with another adapter, the accounts and the spare key.
  */
 
 import { randomBytes } from "node:crypto";
@@ -15,11 +15,13 @@ import { de } from "../../../agent/ui/backup/texts/de.ts";
 import { deAdvice } from "../../../agent/ui/backup/texts/deAdvice.ts";
 import { en } from "../../../agent/ui/backup/texts/en.ts";
 import { enAdvice } from "../../../agent/ui/backup/texts/enAdvice.ts";
+import { de as deHome } from "../../../agent/ui/home/texts/de.ts";
+import { en as enHome } from "../../../agent/ui/home/texts/en.ts";
 import { de as deWizard } from "../../../agent/ui/texts/de.ts";
 import { en as enWizard } from "../../../agent/ui/texts/en.ts";
 import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { type SteppedStreet, withSteppedStreet } from "../processes/steppedStreet.ts";
-import { Browser, PASSWORD } from "../web/accessWorld.ts";
+import { PASSWORD } from "../web/accessWorld.ts";
 import { OWN_CODE } from "../web/pageWorld.ts";
 import { withGatewayPage } from "../web/recoveryWorld.ts";
 import type { Chromium, Tab } from "./chromium.ts";
@@ -30,8 +32,8 @@ const HOME = "oak-1";
 const ADMIN_PASSPHRASE = "copper lantern meadow river";
 const AGENT = { height: 1, isClockSet: true, meters: [], connected: 0, others: 0 };
 const TEXTS = {
-  "en-GB": { t: en, w: enWizard, advice: enAdvice },
-  "de-DE": { t: de, w: deWizard, advice: deAdvice },
+  "en-GB": { t: en, w: enWizard, advice: enAdvice, door: enHome.door },
+  "de-DE": { t: de, w: deWizard, advice: deAdvice, door: deHome.door },
 };
 
 export type TourLocale = keyof typeof TEXTS;
@@ -40,10 +42,9 @@ export type OnScreen = (tab: Tab, name: string) => Promise<void>;
 
 type Visit = (typeof TEXTS)[TourLocale] & {
   readonly tab: Tab;
-  readonly url: string;
   readonly street: SteppedStreet;
   take(name: string): Promise<void>;
-  /** Loads a page anew, because a change of the fragment alone may reload it while the tour is reading it. */
+  /** Loads a page anew, so that the tab forgets the admin key. */
   go(fragment: string): Promise<void>;
 };
 type Kept = Readonly<Record<"adminKey" | "spareKey" | "sparePassphrase" | "code", string>>;
@@ -57,7 +58,7 @@ export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: On
         async ({ url }) => {
           const tab = await browser.open(`${url}/#${OWN_CODE}`, PHONE, { locale });
           const go = (fragment: string) => tab.go("about:blank").then(() => tab.go(`${url}/${fragment}`));
-          await use({ ...TEXTS[locale], tab, url, street, go, take: (name) => onScreen(tab, name) });
+          await use({ ...TEXTS[locale], tab, street, go, take: (name) => onScreen(tab, name) });
           // Chromium logs each refused request.
           assert.equal(
             tab.faults.filter((fault) => !/status of 40[19]/.test(fault)),
@@ -71,6 +72,7 @@ export function recoveryTour(browser: Chromium, locale: TourLocale, onScreen: On
     let backup = "";
     await visit([], async (first) => {
       kept = await endSetup(first);
+      await resetPassword(first, kept);
       backup = await backUpLater(first, kept);
     });
     await street.end(HOME, "SIGKILL");
@@ -98,19 +100,25 @@ async function startFounder(street: SteppedStreet): Promise<string> {
   return port;
 }
 
-async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
-  const shownCodes = async () => tab.page.locator(".notice .invitation").allInnerTexts();
+async function endSetup({ tab, t, w, street, take }: Visit): Promise<Kept> {
+  const shownCode = async () => (await tab.page.textContent(".notice .invitation")) ?? "";
+  const isNext = ({ text }: { readonly text: string }) => tab.sees(text);
   const download = (text: string) => tab.press(text).then(() => tab.saveDownload(street.path("phone")));
   const adminKey = await download(w.key.save);
   await tab.does([w.key.saved, { file: adminKey }], w.key.savedDone);
-  await tab.sees(t.keys.create);
+  await isNext(w.settled.tasks.backup);
+  assert.is(await tab.page.locator(".main:visible").count(), 1);
+  assert.ok(
+    await tab.evaluate("document.querySelector('summary').getBoundingClientRect().bottom < innerHeight"),
+  );
   await take("setup-end");
   await tab.press(t.backup.make);
+  const code = await shownCode();
   await download(t.backup.download);
-  await tab.sees(t.backup.done);
+  await isNext(w.settled.tasks.spareKey);
   await tab.press(t.keys.create);
   const spareKey = await download(t.keys.download);
-  const [code = "", sparePassphrase = ""] = await shownCodes();
+  const sparePassphrase = await shownCode();
   await tab.page.setInputFiles("#naming-passphrase-file", adminKey);
   await tab.page.fill("#naming-passphrase", ADMIN_PASSPHRASE);
   await tab.does([t.keys.saved, { file: adminKey }], t.keys.name);
@@ -118,23 +126,44 @@ async function endSetup({ tab, t, w, street, take, go }: Visit): Promise<Kept> {
   await tab.selectFile(t.keys.saved, spareKey);
   await take("setup-spare-key");
   await tab.press(t.keys.name);
-  await street.applyChangesDuring(tab.sees(t.keys.confirmed));
-  await go("#/gateway");
+  await street.applyChangesDuring(isNext(w.settled.tasks.invite));
+  await tab.press(w.settled.tasks.sheet.name);
   for (const text of [code, w.sheet.keyFiles.admin, w.sheet.keyFiles.spare]) await tab.sees(text);
   await take("handover");
-  for (const format of ["A4", "Letter"])
-    assert.is(
-      (await tab.page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g)?.length,
-      1,
-      format,
-    );
+  await printsOnePage(tab);
   return { adminKey, spareKey, sparePassphrase, code };
 }
 
+async function printsOnePage({ page }: Tab): Promise<void> {
+  for (const format of ["A4", "Letter"])
+    assert.is((await page.pdf({ format })).toString("latin1").match(/\/Type \/Page\b/g)?.length, 1, format);
+}
+
+/** Sets the password with an owner code or a recovery code, and returns the codes on the new sheet. */
+async function setPassword({ tab, w, door, take, go }: Visit, code: string): Promise<string[]> {
+  await go(`#/start/${code}`);
+  await tab.sees(door.again);
+  for (const id of ["#password", "#again"]) await tab.page.fill(id, PASSWORD);
+  await tab.press(door.choose);
+  await tab.sees(w.sheet.fingerprint("").trim());
+  await take("sheet");
+  await printsOnePage(tab);
+  return tab.page.locator(".sheet .code").allInnerTexts();
+}
+
+async function resetPassword(visit: Visit, kept: Kept): Promise<void> {
+  const { tab, w, street, go } = visit;
+  const first = await setPassword(visit, await new OwnerFiles(street.path(HOME), randomBytes).newCode());
+  const [recoveryCode, setupCode, backupCode] = await setPassword(visit, first[0]!);
+  assert.ok(recoveryCode !== first[0] && setupCode !== first[1]);
+  assert.is(setupCode, (await readFile(street.path(HOME, "claim-code"), "utf8")).trim());
+  assert.is(backupCode, kept.code);
+  await go("#/gateway");
+  for (const text of [w.sheet.incomplete, w.sheet.backupCodeStart]) await tab.sees(text);
+}
+
 /** The household has a password and the street has accounts, so this backup needs the one and contains the other. */
-async function backUpLater({ tab, t, advice, street, url, take, go }: Visit, kept: Kept): Promise<string> {
-  const code = await new OwnerFiles(street.path(HOME), randomBytes).newCode();
-  await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
+async function backUpLater({ tab, t, advice, street, take, go }: Visit, kept: Kept): Promise<string> {
   await street.stepUntil(HOME, async (agent) => (await agent.charter()).regulator.successor);
   await street.run(`street recipient 0001 --name Recipient --data ~/${HOME}`);
   await go("#/backup");
@@ -146,7 +175,7 @@ async function backUpLater({ tab, t, advice, street, url, take, go }: Visit, kep
   const file = await tab.saveDownload(street.path("laptop"));
   await tab.sees(t.backup.done);
   const text: string = await tab.evaluate("document.body.innerText");
-  assert.equal([text.includes(kept.code), text.includes(advice.outdated)], [false, false]);
+  assert.equal([text.includes(kept.code), text.includes(advice.outdated)], [true, false]);
   await take("backup-download");
   return file;
 }

@@ -15,10 +15,9 @@ export const de: typeof en = {
     newCode: "Neuen Sicherungscode verwenden. Frühere Dateien behalten ihren Code.",
     make: "Sicherung erstellen",
     code: "Sicherungscode",
-    codeOnSheet:
-      "Die Datei lässt sich nur mit diesem Code öffnen. Er steht auf dem Übergabeblatt, bis der Haushalt sein Passwort festlegt.",
-    codeOnce:
-      "Die Datei lässt sich nur mit diesem Code öffnen. Schreiben Sie ihn jetzt auf das Übergabeblatt, denn er wird nicht noch einmal angezeigt.",
+    codeOnSheet: "Die Datei lässt sich nur mit diesem Code öffnen. Er steht auf dem Übergabeblatt.",
+    checkSheet:
+      "Die Datei lässt sich nur mit diesem Code öffnen. Schreiben Sie ihn auf Ihr Übergabeblatt, falls er dort fehlt.",
     full: "Diese Sicherung enthält auch den Ledger und die Konten. Das Herunterladen kann deshalb einige Minuten dauern.",
     download: "Sicherung herunterladen",
     done: "Das Gateway hat die ganze Sicherung gesendet. Bewahren Sie die Datei getrennt von ihrem Code auf.",
@@ -88,7 +87,7 @@ export const de: typeof en = {
     other: "Andere Datei wählen",
     done: "Das Gateway ist wiederhergestellt",
     doneText:
-      "Es holt die neuesten Blöcke von den Nachbarn. Der Haushalt legt sein Passwort neu fest. Drucken Sie deshalb ein neues Übergabeblatt.",
+      "Es holt die fehlenden Daten von den Nachbarn. Der Haushalt legt sein Passwort neu fest. Drucken Sie deshalb ein neues Übergabeblatt.",
   },
   keys: {
     title: "Admin-Schlüssel und Ersatzschlüssel",
@@ -98,9 +97,9 @@ export const de: typeof en = {
     begins: (digits) => `Nummer ${digits}`,
     states: {
       none: "Keiner",
-      naming: "Ein neuer Ersatzschlüssel wartet auf den nächsten Block.",
+      naming: "Ein neuer Ersatzschlüssel wartet auf die Bestätigung der Gemeinschaft.",
       named: "Bereit",
-      "taking-over": "Der Ersatzschlüssel wird mit dem nächsten Block zum Admin-Schlüssel.",
+      "taking-over": "Der Ersatzschlüssel wird mit der Bestätigung der Gemeinschaft zum Admin-Schlüssel.",
       unsupported: "Die Gemeinschaft braucht zuerst eine neuere Protokollversion.",
     },
     pending: "Ein Schritt fehlt noch",
@@ -118,7 +117,6 @@ export const de: typeof en = {
       "Laden Sie den Ersatzschlüssel herunter, schreiben Sie seine Passphrase auf und wählen Sie die gespeicherte Datei aus.",
     sign: "Bestätigen Sie den Ersatzschlüssel mit dem Admin-Schlüssel.",
     name: "Ersatzschlüssel bestätigen",
-    confirmed: "Der Ersatzschlüssel ist bestätigt. Er ist nach dem nächsten Block bereit.",
     lost: "Der Admin-Schlüssel ist verloren oder gestohlen",
     lostText:
       "Der Ersatzschlüssel wird zum Admin-Schlüssel. Der bisherige Schlüssel und seine offenen Einladungen werden ungültig. Das lässt sich nicht rückgängig machen.",
@@ -133,8 +131,8 @@ export const de: typeof en = {
     current: "Dieses Gateway führt die Konten, und sie sind aktuell.",
     outdated: "Dieses Gateway führt die Konten, hat aber nicht den neuesten Stand.",
     other: (name) => `Die Konten liegen auf ${name}. Stellen Sie sicher, dass dort niemand daran arbeitet.`,
-    waiting: "Die Übergabe wird mit dem nächsten Block wirksam.",
-    behind: "Dieses Gateway holt noch Blöcke.",
+    waiting: "Die Übergabe wird mit der Bestätigung der Gemeinschaft wirksam.",
+    behind: "Dieses Gateway holt noch Daten von den Nachbarn.",
     open: "Konten öffnen",
     which: "Falls das nicht gelingt",
     choices: {
@@ -209,14 +207,14 @@ export const de: typeof en = {
     PAGE_REVIEW_OUTDATED: "Die Konten haben sich inzwischen geändert. Prüfen Sie die Übergabe erneut.",
     SPARE_KEY_OTHER: "Das ist nicht der Ersatzschlüssel der Gemeinschaft. Wählen Sie den zuletzt erstellten.",
     SPARE_KEY_WAITING:
-      "Eine andere Änderung der Schlüssel wartet. Versuchen Sie es nach dem nächsten Block erneut.",
-    BOOKS_BEHIND: "Diesem Gateway fehlen die neuesten Blöcke. Versuchen Sie es in einigen Minuten erneut.",
+      "Eine andere Änderung der Schlüssel wartet. Versuchen Sie es nach dem nächsten Intervall erneut.",
+    BOOKS_BEHIND: "Diesem Gateway fehlen die neuesten Daten. Versuchen Sie es in einigen Minuten erneut.",
     BOOKS_BUSY: "Gleichzeitig kam eine andere Änderung an. Versuchen Sie es erneut.",
     TREASURER_UNRECORDED:
-      "Die letzten Änderungen der Kasse fehlen noch in der Kopie. Versuchen Sie es nach dem nächsten Block erneut.",
+      "Die letzten Änderungen der Kasse fehlen noch in der Kopie. Versuchen Sie es nach dem nächsten Intervall erneut.",
     TREASURER_PAYEE_UNKNOWN:
       "Es wurde nichts übernommen. Prüfen Sie die Übergabe erneut und bestätigen Sie die IBAN, oder wählen Sie „Die Konten dieses Gateways behalten“ unter „Falls das nicht gelingt“.",
-    TREASURER_WAITING: "Eine Übergabe wartet. Versuchen Sie es nach dem nächsten Block erneut.",
+    TREASURER_WAITING: "Eine Übergabe wartet. Versuchen Sie es nach dem nächsten Intervall erneut.",
     TREASURER_NO_COPY:
       "Kein erreichbares Gateway hat die aktuelle Kopie. Schalten Sie die Gateways der Nachbarn ein.",
     TREASURER_WOULD_LOSE:

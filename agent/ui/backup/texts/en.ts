@@ -13,10 +13,8 @@ export const en = {
     newCode: "Use a new backup code. Earlier files keep their code.",
     make: "Make a backup",
     code: "Backup code",
-    codeOnSheet:
-      "The file opens only with this code. The handover sheet prints it until the household sets its password.",
-    codeOnce:
-      "The file opens only with this code. Write it on the handover sheet now, because it is not shown again.",
+    codeOnSheet: "The file opens only with this code. The handover sheet prints it.",
+    checkSheet: "The file opens only with this code. Write it on your handover sheet if it is not there.",
     full: "This backup also contains the ledger and the accounts, so the download can take several minutes.",
     download: "Download the backup",
     done: "The gateway has sent the whole backup. Keep the file apart from its code.",
@@ -85,7 +83,7 @@ export const en = {
     other: "Choose another file",
     done: "The gateway is restored",
     doneText:
-      "It fetches the newest blocks from its neighbours. The household sets its password again, so print a new handover sheet.",
+      "It fetches what it has missed from its neighbours. The household sets its password again, so print a new handover sheet.",
   },
   keys: {
     title: "Admin key and spare key",
@@ -95,9 +93,9 @@ export const en = {
     begins: (digits: string) => `Number ${digits}`,
     states: {
       none: "None",
-      naming: "A new spare key is waiting for the next block.",
+      naming: "A new spare key is waiting for the street’s confirmation.",
       named: "Ready",
-      "taking-over": "The spare key becomes the admin key with the next block.",
+      "taking-over": "The spare key becomes the admin key once the street has confirmed it.",
       unsupported: "The street needs a newer protocol version first.",
     },
     pending: "One step remains",
@@ -114,7 +112,6 @@ export const en = {
     savedMissing: "Download the spare key, write down its passphrase, and select the saved file.",
     sign: "Confirm the spare key with the admin key.",
     name: "Confirm the spare key",
-    confirmed: "The spare key is confirmed. It is ready after the next block.",
     lost: "The admin key is lost or stolen",
     lostText:
       "The spare key becomes the admin key. The former key stops working, and its open invitations become void. You cannot undo this.",
@@ -130,8 +127,8 @@ export const en = {
     outdated: "This gateway writes the accounts, but lacks the newest ones.",
     other: (name: string) =>
       `The accounts are written on ${name}. Make sure that nobody is working on them there.`,
-    waiting: "The handover takes effect with the next block.",
-    behind: "This gateway is still fetching blocks.",
+    waiting: "The handover takes effect once the street has confirmed it.",
+    behind: "This gateway is still catching up with its neighbours.",
     open: "Open the accounts",
     which: "If that does not work",
     choices: {
@@ -192,14 +189,14 @@ export const en = {
     PAGE_NO_SESSION: "Your session does not allow this. Sign in again.",
     PAGE_REVIEW_OUTDATED: "The accounts have changed meanwhile. Review the handover again.",
     SPARE_KEY_OTHER: "This is not the street’s spare key. Select the one that was created last.",
-    SPARE_KEY_WAITING: "Another change of the keys is waiting. Try again after the next block.",
-    BOOKS_BEHIND: "This gateway lacks the newest blocks. Try again in a few minutes.",
+    SPARE_KEY_WAITING: "Another change of the keys is waiting. Try again after the next interval.",
+    BOOKS_BEHIND: "This gateway is still catching up. Try again in a few minutes.",
     BOOKS_BUSY: "Another change arrived at the same time. Try again.",
     TREASURER_UNRECORDED:
-      "The treasurer’s last changes are not in the copy yet. Try again after the next block.",
+      "The treasurer’s last changes are not in the copy yet. Try again after the next interval.",
     TREASURER_PAYEE_UNKNOWN:
       "Nothing was taken over. Review the handover again and confirm the IBAN, or choose “Keep this gateway’s accounts” under “If that does not work”.",
-    TREASURER_WAITING: "A handover is waiting. Try again after the next block.",
+    TREASURER_WAITING: "A handover is waiting. Try again after the next interval.",
     TREASURER_NO_COPY: "No gateway that is online has the current copy. Switch on the neighbours’ gateways.",
     TREASURER_WOULD_LOSE:
       "This gateway has more bills or SEPA files than the copy. Keep this gateway’s accounts.",

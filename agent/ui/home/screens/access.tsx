@@ -12,9 +12,9 @@ import { dateText, isolateName } from "../../shared/format.ts";
 import { Section, Title } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { t } from "../messages.ts";
-import { actAsOwner, faultOf, sendWithRecoveryCode } from "../owner.ts";
+import { actAsOwner, faultOf } from "../owner.ts";
 import { Https } from "./https.tsx";
-import { NEW_PASSWORD } from "./signIn.tsx";
+import { NEW_PASSWORD, sendWithRecoveryCode } from "./signIn.tsx";
 
 const CURRENT_PASSWORD = { type: "password", autocomplete: "current-password" } as const;
 const timeText = dateText({ dateStyle: "medium", timeStyle: "short" });
@@ -85,7 +85,7 @@ function RecoveryForm(): VNode {
       ? { field: "proof", text: missing }
       : sendWithRecoveryCode("recovery-code", { password: values.proof });
   return (
-    <Section title={t.door.recovery.code}>
+    <Section title={texts.title}>
       <p class="quiet">{owner.value.hasRecoveryCode ? texts.text : noCode}</p>
       <Form onSubmit={create}>
         <Field {...bind("proof")} {...CURRENT_PASSWORD} label={texts.password} />

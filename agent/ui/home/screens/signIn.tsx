@@ -2,15 +2,17 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
+import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../../core/membership/shortCode.ts";
 import { owner, right } from "../../frame/session.ts";
 import { Secret } from "../../gateway.ts";
+import type { Fault } from "../../shared/action.ts";
 import { Checkbox, Field, useFields } from "../../shared/fields.tsx";
 import { type Children, Form, FormFault, Submit } from "../../shared/form.tsx";
 import { SignInForm } from "../../shared/signInForm.tsx";
 import { Title } from "../components.tsx";
 import { t } from "../messages.ts";
-import { actAsOwner, faultOf, sendWithRecoveryCode } from "../owner.ts";
-import { continueAt } from "./recoveryCode.tsx";
+import { actAsOwner, faultOf, newRecoveryCode } from "../owner.ts";
+import { continueAt, newSheet } from "./recoveryCode.tsx";
 
 export const NEW_PASSWORD = { type: "password", autocomplete: "new-password" } as const;
 
@@ -73,6 +75,34 @@ export function SignIn(): VNode {
       </OtherLinks>
     </SignInForm>
   );
+}
+
+/**
+ * Sends secrets together with a new recovery code, and shows that code if they are accepted. The browser draws it,
+ * because the gateway's responses are not encrypted.
+ */
+export async function sendWithRecoveryCode(
+  action: string,
+  typed: Readonly<{ password: string; code?: string; current?: string }>,
+  facts: object = {},
+): Promise<Fault | null> {
+  const code = recoveryCodeOf(crypto.getRandomValues(new Uint8Array(2 * SHORT_CODE_BYTES)));
+  const secrets = Object.entries({ recoveryCode: code, ...typed }).map(([name, text]) => [
+    name,
+    new Secret(text),
+  ]);
+  const fault = faultOf(await actAsOwner(action, { ...facts, ...Object.fromEntries(secrets) }));
+  if (fault === null) void showSheet(code, typed.password);
+  return fault;
+}
+
+/** Shows the recovery code at once, and the handover sheet when it has loaded. */
+async function showSheet(code: string, password: string): Promise<void> {
+  newRecoveryCode.value = code;
+  const sheet = await import("../../ownGateway/handoverSheet.tsx")
+    .then(({ loadCompleteSheet }) => loadCompleteSheet(code, password))
+    .catch(() => null);
+  if (newRecoveryCode.value === code) newSheet.value = sheet;
 }
 
 function OtherLinks({ children }: Children): VNode {

@@ -4,20 +4,21 @@ import type { enAccess } from "./enAccess.ts";
 // biome-ignore format: one text per line
 export const deAccess: typeof enAccess = {
   title: "Passwort und Geräte",
-  noCode: "Sie haben noch keinen Wiederherstellungscode. Ein vergessenes Passwort könnte daher nur Ihr Installateur ersetzen. Erstellen Sie einen unter „Passwort und Geräte“.",
+  noCode: "Sie haben noch keinen Wiederherstellungscode. Ein vergessenes Passwort könnte daher nur Ihr Installateur ersetzen. Ein neues Übergabeblatt enthält einen. Erstellen Sie es unter „Passwort und Geräte“.",
   missing: "Geben Sie Ihr Passwort ein.",
   roles: { owner: "Passwort", setup: "Einrichtungscode", tenant: "Mieter" },
   password: {
     title: "Ihr Passwort ändern",
-    text: "Dabei werden Ihre anderen Geräte abgemeldet. Ihr Wiederherstellungscode und der Einrichtungscode auf dem Übergabeblatt werden ersetzt. API-Schlüssel bleiben gültig.",
+    text: "Dabei werden Ihre anderen Geräte abgemeldet. Ihr Wiederherstellungscode und der Einrichtungscode werden ersetzt, und Sie erhalten ein neues Übergabeblatt. API-Schlüssel bleiben gültig.",
     current: "Bisheriges Passwort",
     next: "Neues Passwort",
     change: "Passwort ändern",
   },
   recovery: {
-    text: "Mit Ihrem Wiederherstellungscode ersetzen Sie ein vergessenes Passwort. Erstellen Sie einen neuen, wenn Sie ihn verloren haben oder jemand ihn gesehen hat.",
+    title: "Ihr Übergabeblatt",
+    text: "Ein neues Blatt enthält alle Ihre Codes, darunter einen neuen Wiederherstellungscode. Hat jemand anderes das alte Blatt gesehen, ändern Sie stattdessen Ihr Passwort und erstellen Sie eine Sicherung mit neuem Sicherungscode.",
     password: "Ihr Passwort",
-    create: "Neuen Code erstellen",
+    create: "Neues Blatt erstellen",
   },
   https: {
     title: "Verschlüsselte Verbindung",

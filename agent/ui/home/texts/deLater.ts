@@ -68,7 +68,7 @@ export const deLater: LaterTexts = {
     isOpen: "Das gilt für alle in Ihrem Netzwerk, auch für Gäste im WLAN. Änderungen erfordern immer das Passwort.",
     isOpenOnSite: "Das gilt für alle in Ihrem Netzwerk, auch für Gäste im WLAN. Verbrauch und Konto einer Wohnung sehen sie nie.",
     keepsProfile: {
-      name: "Meinen genauen Verbrauch aufzeichnen",
+      name: "Detaillierte Verbrauchsdaten aufzeichnen",
       text: "Ihre Leistung wird alle paar Sekunden aufgezeichnet. Daraus lässt sich erkennen, wann jemand zu Hause ist. Beim Ausschalten wird die Aufzeichnung gelöscht, auch die Kopien bei Nachbarn.",
     },
     signIn: "Zum Ändern anmelden",

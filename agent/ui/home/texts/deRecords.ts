@@ -2,7 +2,7 @@
 import type { enRecords } from "./enRecords.ts";
 
 export const deRecords: typeof enRecords = {
-  title: "Zugriff auf Ihren genauen Verbrauch",
+  title: "Zugriff auf Ihre detaillierten Verbrauchsdaten",
   kept: (records, copies) =>
     `Gespeicherte Datensätze: ${records}. Bis zu ${copies} Nachbarn speichern jeweils eine verschlüsselte Kopie, die sie nicht lesen können.`,
   store: (url) => `Eine verschlüsselte Kopie wird auf ${url} hochgeladen.`,

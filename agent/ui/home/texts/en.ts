@@ -155,14 +155,15 @@ export const en = {
     },
     recovery: {
       title: "Replace your password",
-      lead: "Enter your recovery code and choose a new password. This signs out your other devices.",
+      lead: "Enter your recovery code and choose a new password. This signs out your other devices and replaces the setup code.",
       code: "Recovery code",
-      codeHint: "It has 16 characters, and you got it with your password. If you have none, ask your installer for a new owner code, and enter that.",
+      codeHint: "It has 16 characters, and is on the sheet that you got with your password. If you have none, ask your installer for a new owner code, and enter that.",
     },
     newCode: {
       title: "Your recovery code",
       lead: (host: string) => `Your password is saved. If you forget it, open ${host}, select “Forgot password?” and enter this code.`,
-      keep: "Print the code or write it down, and keep it safe. It works once, replaces any earlier one, and is not shown again.",
+      keep: "Print your new handover sheet, or write down its codes. It replaces the earlier sheet, and is not shown again.",
+      noSheet: "The rest of your new handover sheet could not be loaded. Keep this code with your earlier sheet, and create a new sheet later under Settings and Access.",
       print: "Print",
       done: "I have kept the code",
     },

@@ -3,20 +3,21 @@
 // biome-ignore format: one text per line
 export const enAccess = {
   title: "Password and devices",
-  noCode: "You have no recovery code yet, so only your installer could replace a forgotten password. Create one under “Password and devices”.",
+  noCode: "You have no recovery code yet, so only your installer could replace a forgotten password. A new handover sheet has one. Create it under “Password and devices”.",
   missing: "Enter your password.",
   roles: { owner: "Password", setup: "Setup code", tenant: "Tenant" },
   password: {
     title: "Change your password",
-    text: "This signs out your other devices, and replaces your recovery code and the setup code on the handover sheet. API keys stay valid.",
+    text: "This signs out your other devices, and replaces your recovery code and the setup code. You get a new handover sheet. API keys stay valid.",
     current: "Current password",
     next: "New password",
     change: "Change password",
   },
   recovery: {
-    text: "With your recovery code, you can replace a forgotten password. If you have lost the code, or somebody has seen it, create a new one.",
+    title: "Your handover sheet",
+    text: "A new sheet has all your codes, with a new recovery code. If somebody else has seen the old sheet, change your password instead, and make a backup with a new backup code.",
     password: "Your password",
-    create: "Create a new recovery code",
+    create: "Create a new sheet",
   },
   https: {
     title: "Encrypted connection",

@@ -66,6 +66,7 @@ export async function installer(lab: Lab): Promise<void> {
         await beginStreet(tabs[1], hands, join(lab.directory, "phone"));
         reached("the last action");
         lab.notes.figure("actions, both homes", hands.actions);
+        for (const tab of tabs) await tab.press("Readings and connections");
         for (const tab of tabs) await tab.sees("1 of 1 other gateways online");
         reached("both agents in reach of each other");
         await firstEntry(tabs[1]);

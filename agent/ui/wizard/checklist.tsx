@@ -1,0 +1,70 @@
+/** The checklist that ends the wizard. The first open task shows its action, and the others link to their pages. */
+
+import type { VNode } from "preact";
+import { useState } from "preact/hooks";
+import type { RecoveryView } from "../../web/recovery/recoveryViews.ts";
+import { AccountsAdvice, ServicesAdvice } from "../backup/backupAdvice.tsx";
+import { ContinueAlone } from "../backup/continueAlone.tsx";
+import { MakeBackup } from "../backup/makeBackup.tsx";
+import { askRecovery } from "../backup/requests.ts";
+import { CreateSpareKey } from "../backup/spareKey.tsx";
+import { act } from "../gateway.ts";
+import { t } from "../messages.ts";
+import { LinkButton } from "../pageParts.tsx";
+import { faultOf } from "../refusals.ts";
+import { usePolling } from "../shared/polling.ts";
+
+type Props = Readonly<{ street: string; ownerCode: string | null; needsHomes: boolean }>;
+type Task = Readonly<{ name: string; text: string; href: string; isDone: boolean; form?: VNode | null }>;
+
+const POLL_MS = 3_000;
+
+export function Checklist(props: Props): VNode | null {
+  // The view is null if the gateway cannot supply it. The links still work then.
+  const [view, setView] = useState<RecoveryView | null>();
+  const refresh = async () => {
+    const answer = await askRecovery();
+    setView((before) => (answer.kind === "done" ? answer.value : (before ?? null)));
+  };
+  usePolling(refresh, POLL_MS);
+  if (view === undefined) return null;
+  const tasks = tasksOf(props, view, refresh);
+  const next = tasks.find(({ isDone }) => !isDone);
+  return (
+    <>
+      {view && <ContinueAlone view={view} />}
+      {view && <AccountsAdvice view={view} />}
+      {view && <ServicesAdvice view={view} />}
+      <ol class="checklist short">
+        {tasks.map((task) => (
+          <Item key={task.name} {...task} isNext={task === next} />
+        ))}
+      </ol>
+    </>
+  );
+}
+
+function Item({ name, text, href, isDone, form, isNext }: Task & { readonly isNext: boolean }): VNode {
+  return (
+    <li class={isDone ? "done" : undefined} aria-current={isNext ? "step" : undefined}>
+      {isNext && <p>{text}</p>}
+      {(isNext && form) || <LinkButton kind={isNext ? "main" : "link"} href={href} text={name} />}
+      {isDone && <span class="unseen">{t.settled.done}</span>}
+    </li>
+  );
+}
+
+function tasksOf(props: Props, view: RecoveryView | null, refresh: () => Promise<void>): readonly Task[] {
+  const { street, ownerCode, needsHomes } = props;
+  const { backup, spareKey, invite, sheet, dashboard } = t.settled.tasks;
+  const nameKey = async (body: object) => faultOf(await act("recovery/keys/name", body).finally(refresh));
+  const keyForm = <CreateSpareKey street={street} replaces={false} onName={nameKey} />;
+  const isFounder = view?.isFounder === true;
+  return [
+    { ...backup, href: "#/backup", isDone: Boolean(view?.backup), form: view && <MakeBackup view={view} /> },
+    isFounder && { ...spareKey, href: "#/backup/keys", isDone: view.hasSpareKey, form: keyForm },
+    (isFounder || needsHomes) && { ...invite, href: "#/admin/invite", isDone: !needsHomes },
+    { ...sheet, href: "#/gateway", isDone: ownerCode === null },
+    { ...dashboard, href: ownerCode === null ? "#/now" : `#/start/${ownerCode}`, isDone: false },
+  ].filter((task) => task !== false);
+}
