@@ -43,17 +43,20 @@ explainBlockedDownloads();
 void open();
 
 async function open(): Promise<void> {
-  const [isKnown] = await Promise.all([refreshOwner(), loadTexts()]);
-  if (!isKnown) return void setTimeout(open, RETRY_MS);
+  await Promise.all([readSession(), loadTexts()]);
   if (owner.value.isSite && hash.value === "") replaceHash("#/accounts");
   hash.subscribe(async (fragment) => {
     if (isInWizard.value && fragment === "") return;
     // The wizard may have opened a session or joined a street.
-    if (isInWizard.value) await refreshOwner();
+    if (isInWizard.value) await readSession();
     isInWizard.value = needsWizard();
   });
   document.body.replaceChildren();
   render(<App />, document.body);
+}
+
+async function readSession(): Promise<void> {
+  while (!(await refreshOwner())) await new Promise((done) => setTimeout(done, RETRY_MS));
 }
 
 /** A fragment that is not a route is a setup code. */

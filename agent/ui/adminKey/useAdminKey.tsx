@@ -48,7 +48,7 @@ export function useAdminKey(id = "passphrase", signer: Signer = "key-file"): Adm
     return fault?.refusal?.code === "ADMIN_KEY_PASSPHRASE" ? { ...fault, field: id } : fault;
   };
   const fields = isHeld ? (
-    <Held signer={signer} />
+    <HeldKey signer={signer} />
   ) : (
     <Fields id={id} signer={signer} typed={typed} onChange={setTyped} />
   );
@@ -72,7 +72,9 @@ function heldKey(signer: Signer): KeyFields | null {
   return sealedKey && passphrase ? { sealedKey, passphrase: new Secret(passphrase) } : null;
 }
 
-function Held({ signer }: { readonly signer: Signer }): VNode {
+/** Says that this tab holds a secret, and offers to forget it. */
+export function HeldKey({ signer }: { readonly signer: Signer }): VNode | null {
+  if (heldKey(signer) === null) return null;
   return (
     <p class="quiet">
       {t[signer].held}{" "}

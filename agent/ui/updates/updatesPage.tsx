@@ -2,6 +2,7 @@
 
 import { useSignal } from "@preact/signals";
 import type { VNode } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import type { UpdatesView } from "../../app/update/requestedUpdates.ts";
 import type { UpdateOutcome, UpdateSetup } from "../../ports/updater.ts";
 import { type Answer, act, askHousehold, postFile } from "../gateway.ts";
@@ -33,6 +34,11 @@ export function UpdatesPage(): VNode {
 
 function Updates({ value: { version, setup, step, last } }: PageData<UpdatesView>): VNode {
   const sent = useSignal<number | null>(null);
+  const [firstVersion] = useState(version);
+  // The gateway no longer serves the previous release's files, and an installer gets no event that says so.
+  useEffect(() => {
+    if (version !== firstVersion) location.reload();
+  }, [version]);
   const isRunning = step !== null || sent.value !== null;
   const running = sent.value === null ? t.steps[step ?? "preparing"] : t.sending(percent(sent.value));
   const onSent = (share: number | null) => {

@@ -4,6 +4,7 @@ import type { VNode } from "preact";
 import type { AdmissionView } from "../../api/joining.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { AgentState } from "../../web/pageState.ts";
+import { HeldKey } from "../adminKey/useAdminKey.tsx";
 import { admissionText } from "../admissionText.ts";
 import { texts } from "../backup/messages.ts";
 import { t } from "../messages.ts";
@@ -56,6 +57,7 @@ export function SetupComplete({ state, place }: Props): VNode {
       </p>
       {!admission && newcomers.length > 0 && <Admission action={admitting} newcomers={newcomers} />}
       {agent !== null && <Details {...agent} />}
+      <HeldKey signer="key-file" />
     </>
   );
 }

@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { PageState } from "../../web/pageState.ts";
+import { forgetSecrets } from "../adminKey/heldKey.ts";
 import { type Answer, act, askState } from "../gateway.ts";
 import { faultOf, type GatewayFault } from "../refusals.ts";
 
@@ -42,4 +43,5 @@ function receive(answer: Answer<PageState | null>): void {
   isUnreachable.value = answer.kind === "lost";
   if (answer.kind === "done") setupState.value = answer.value;
   else if (answer.kind === "refused" && answer.refusal.code === "PAGE_NO_SESSION") setupState.value = null;
+  if (setupState.value === null) forgetSecrets();
 }

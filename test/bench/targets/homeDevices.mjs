@@ -13,13 +13,13 @@ const MAX_TRIES = 12;
 const RETRY_MS = 5_000;
 const HOUR_MS = 3_600_000;
 /** Matches what a file loads at once, and the part of the web UI that shows the dashboard. */
-const LOADED = /(?:href=|src=|from ?|import ?|import\((?="\.\/dashboard))"\.?(\/[\w/-]+\.(?:js|css))"/g;
+const LOADED = /(?:href=|src=|from ?|import ?|import\((?="\.\/now-))"\.?(\/[\w/-]+\.(?:js|css))"/g;
 const signedIn = { authorization: `Bearer ${key}` };
 
 createServer((_, response) => response.end()).listen(notifyPort, "127.0.0.1");
 const files = new Set(["/"]);
 for (const path of files) for (const [, next] of (await text(path)).matchAll(LOADED)) files.add(next);
-if (![...files].some((path) => path.includes("dashboard"))) throw new Error("the dashboard was not found");
+if (![...files].some((path) => path.includes("/now-"))) throw new Error("the dashboard was not found");
 await text("/page/v1/owner");
 let height = null;
 for await (const event of (await request("/api/v1/household/events")).body.pipeThrough(

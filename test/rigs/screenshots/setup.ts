@@ -57,13 +57,13 @@ async function follow(
   await other.close();
   await createStreet(tab, shots, buyer.code);
   await seller.hasStarted();
-  await saveKey(tab, shots, join(root, "downloads"));
+  const keyFile = await saveKey(tab, shots, join(root, "downloads"));
   await does(tab, "Handover sheet", ["Installer’s contact details", "0123 456789"], "Save");
   await tab.sees("Your changes are saved.");
   await shots.take(tab, "page-handover", WHOLE_PAGE);
   await tab.press("Setup");
   await openDashboard(tab);
-  await changePrice(tab, shots);
+  await changePrice(tab, shots, keyFile);
   await settlesAt(buyer, "180000");
   await tab.press("", '.areas > [href="#/now"]');
   await tab.sees("€0.18");
@@ -118,16 +118,17 @@ async function createStreet(tab: Tab, shots: Screenshots, neighbourCode: string)
   await tab.sees("Save the admin key now");
 }
 
-/** Ends step 3. The tab then holds the admin key. */
-async function saveKey(tab: Tab, shots: Screenshots, downloadPath: string): Promise<void> {
+/** Ends step 3, and returns the path of the downloaded key file. */
+async function saveKey(tab: Tab, shots: Screenshots, downloadPath: string): Promise<string> {
   await eventually("the wizard has reconnected", async () => !(await textOf(tab)).includes("not responding"));
   await shots.take(tab, "page-save");
-  await saveAdminKey(tab, downloadPath);
+  const file = await saveAdminKey(tab, downloadPath);
   await does(tab, "Readings and connections");
   await tab.sees("1 of 1 other gateways online");
   await tab.sees("1 block");
   await does(tab, "Readings and connections");
   await shots.take(tab, "page-settled");
+  return file;
 }
 
 /** Step 5, and the household's first visit. It ends when the dashboard shows what the home would save. */
@@ -147,10 +148,10 @@ async function showsMoney(tab: Tab): Promise<void> {
   await eventually("the dashboard shows a possible saving", async () => (await saving()) > 0);
 }
 
-async function changePrice(tab: Tab, shots: Screenshots): Promise<void> {
+async function changePrice(tab: Tab, shots: Screenshots, file: string): Promise<void> {
   await does(tab, "Administration", "Prices", ["Price between neighbours", "0.18"]);
   await shots.take(tab, "page-change", WHOLE_PAGE);
-  await does(tab, "Review new prices");
+  await does(tab, "Review new prices", ["Admin key file", { file }], ["Passphrase", PASSPHRASE]);
   await tab.sees("Before: €0.20/kWh");
   await shots.take(tab, "page-review", WHOLE_PAGE);
   await does(tab, "Sign and submit");

@@ -35,7 +35,12 @@ export function RecoveryCode({ code }: { readonly code: string }): VNode {
         <code>{code}</code>
         <p role="status">{sheet === null ? texts.noSheet : texts.keep}</p>
         <p class="buttons">
-          <button type="button" class="main" aria-disabled={sheet === undefined} onClick={() => print()}>
+          <button
+            type="button"
+            class="main"
+            aria-disabled={sheet === undefined}
+            onClick={() => sheet !== undefined && print()}
+          >
             {sheet === undefined ? t.busy : texts.print}
           </button>
           <button type="button" onClick={leave}>

@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../../core/membership/shortCode.ts";
+import { forgetSecrets } from "../../adminKey/heldKey.ts";
 import { owner, right } from "../../frame/session.ts";
 import { Secret } from "../../gateway.ts";
 import type { Fault } from "../../shared/action.ts";
@@ -92,8 +93,11 @@ export async function sendWithRecoveryCode(
     new Secret(text),
   ]);
   const fault = faultOf(await actAsOwner(action, { ...facts, ...Object.fromEntries(secrets) }));
-  if (fault === null) void showSheet(code, typed.password);
-  return fault;
+  if (fault !== null) return fault;
+  // A held password is outdated now, and an installer may have handed this tab to the household.
+  forgetSecrets();
+  void showSheet(code, typed.password);
+  return null;
 }
 
 /** Shows the recovery code at once, and the handover sheet when it has loaded. */

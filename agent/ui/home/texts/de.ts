@@ -166,7 +166,7 @@ export const de: Texts = {
     newCode: {
       title: "Ihr Code für den Notfall",
       lead: (host) => `Ihr Passwort ist gespeichert. Wenn Sie es vergessen, öffnen Sie ${host}, wählen Sie „Passwort vergessen?“ und geben Sie diesen Wiederherstellungscode ein.`,
-      keep: "Drucken Sie Ihr neues Übergabeblatt oder notieren Sie seine Codes. Es ersetzt das frühere Blatt und wird nicht noch einmal angezeigt.",
+      keep: "Drucken Sie Ihr neues Übergabeblatt oder notieren Sie seine Codes. Es wird nicht erneut angezeigt. Behalten Sie Ihr früheres Blatt, falls es einen anderen Sicherungscode hat.",
       noSheet: "Der Rest Ihres neuen Übergabeblatts konnte nicht geladen werden. Bewahren Sie diesen Code mit dem früheren Blatt auf, und erstellen Sie später unter „Einstellungen“ und „Zugang“ ein neues.",
       print: "Drucken",
       done: "Ich habe den Code aufbewahrt",

@@ -162,7 +162,7 @@ export const en = {
     newCode: {
       title: "Your recovery code",
       lead: (host: string) => `Your password is saved. If you forget it, open ${host}, select “Forgot password?” and enter this code.`,
-      keep: "Print your new handover sheet, or write down its codes. It replaces the earlier sheet, and is not shown again.",
+      keep: "Print your new handover sheet, or write down its codes. It is not shown again. Discard your earlier sheet unless it has another backup code.",
       noSheet: "The rest of your new handover sheet could not be loaded. Keep this code with your earlier sheet, and create a new sheet later under Settings and Access.",
       print: "Print",
       done: "I have kept the code",
