@@ -251,7 +251,7 @@ async function chooseFile({ page }: Tab, file: string): Promise<void> {
 async function overtake(tab: Tab, button: string, action: string, meanwhile: () => Promise<unknown>) {
   const route = await new Promise<Route>((hold, fail) => {
     tab.page
-      .route(`**/accounts/${action}`, hold)
+      .route(`**/accounts/${action}*`, hold)
       .then(() => does(tab, button))
       .catch(fail);
   });
