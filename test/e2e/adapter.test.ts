@@ -16,8 +16,12 @@ test.before(buildProgram);
 test("after the adapter returns under another name, the same process logs two lines and measures the interval", () =>
   withSteppedDirectory(async (clock, directory) => {
     const seen = await pullAndReplug({ directory, outageMs: 5_000, clock });
+    // Health also reports the missing adapter, but only if a periodic read falls into the outage.
+    const lines = seen.lines.filter(
+      ({ event, code }) => !(event.startsWith("notice.") && code === "DRIVER_PORT_GONE"),
+    );
     assert.equal(
-      seen.lines.map(({ event }) => event),
+      lines.map(({ event }) => event),
       ["line.port-gone", "line.port-back"],
     );
     assert.match(seen.deviceName, /ttyUSB1$/);
