@@ -123,6 +123,7 @@ export const enPrices = {
       "scheduled-follows": "Other prices stay scheduled for later. They replace these when they start.",
       "dated-applies":
         "A changed price follows the market, so its new value applies only when a market price is missing.",
+      "auction-applies": "An auction sets the price between neighbours, so the given one does not apply.",
       "not-fetched": "Market prices cannot be fetched for this bidding zone in this currency.",
       "ends-time-of-use": "A price that depended on the time of day will be the same at all hours.",
       "disconnection-terms": "The disconnection terms keep their end date. Renew them with a policy file.",
