@@ -5,16 +5,15 @@ import { useMemo, useRef } from "preact/hooks";
 import type { OwnerState } from "../web/owner/ownerState.ts";
 import { Frame } from "./frame/frame.tsx";
 import { ownerPlace } from "./frame/ownerTabs.ts";
-import { refreshOwner, owner as session } from "./frame/session.ts";
-import { type Answer, act, askOwnerState, encryptForGateway, Secret } from "./gateway.ts";
-import { t } from "./messages.ts";
-import { CODE_FIELD, LinkButton, Title } from "./pageParts.tsx";
+import { refreshOwner, right, owner as session } from "./frame/session.ts";
+import { type Answer, act, askOwnerState, encryptForGateway } from "./gateway.ts";
+import { Title } from "./pageParts.tsx";
 import { faultOf, type GatewayFault, throwUnreachable } from "./refusals.ts";
 import { BUSY_TEXT, Notice } from "./shared/form.tsx";
 import { usePolling } from "./shared/polling.ts";
 import { createQuery } from "./shared/query.ts";
 import { useTitle } from "./shared/route.ts";
-import { SignInForm } from "./shared/signInForm.tsx";
+import { SignIn } from "./signIn/signIn.tsx";
 
 /** What the content of a page receives. */
 export type PageData<Value> = {
@@ -27,7 +26,7 @@ export type PageData<Value> = {
 };
 
 type Props<Value> = {
-  readonly texts: { readonly title: string; readonly signInLead?: string; readonly unavailable?: string };
+  readonly texts: { readonly title: string; readonly unavailable?: string };
   readonly pauseMs: number;
   /** Names the screen of a page that has several. The data is read anew when it changes. */
   readonly screen?: string;
@@ -37,16 +36,14 @@ type Props<Value> = {
   children(page: PageData<Value>): VNode;
 };
 
-type Session = { readonly owner: OwnerState };
-
 /** The content is removed when the session ends, and with it any secret that was typed into it. */
 export function OwnerPage<Value>(props: Props<Value>): VNode {
-  const owner = session.value;
-  const Screen = (owner.isInstaller && !props.needsPassword) || owner.right === "change" ? Content : SignIn;
+  const acceptsCode = !props.needsPassword;
+  const isSignedIn = right.value === "change" || (acceptsCode && session.value.isInstaller);
   useTitle(props.texts.title);
   return (
     <Frame {...ownerPlace()} class="setup">
-      <Screen key={props.screen} {...props} owner={owner} />
+      {isSignedIn ? <Content key={props.screen} {...props} /> : <SignIn acceptsCode={acceptsCode} />}
     </Frame>
   );
 }
@@ -58,7 +55,8 @@ export async function encryptForCurrentKey(secret: string): Promise<string> {
   return encryptForGateway(secret, answer.value.wordKey).catch(throwUnreachable);
 }
 
-function Content<Value>({ owner, texts, pauseMs, read, children }: Props<Value> & Session): VNode {
+function Content<Value>({ texts, pauseMs, read, children }: Props<Value>): VNode {
+  const owner = session.value;
   const query = useMemo(createQuery<Answer<Value>>, []);
   const sending = useRef(0);
   const reload = async () => {
@@ -83,41 +81,6 @@ function Content<Value>({ owner, texts, pauseMs, read, children }: Props<Value> 
       </div>
       {value === null ? <Title text={texts.title} /> : children({ value, owner, isStale: !!failure, send })}
       {value === null && !failure && <p class="quiet">{BUSY_TEXT}</p>}
-    </>
-  );
-}
-
-function SignIn<Value>({ owner, texts, needsPassword }: Props<Value> & Session): VNode {
-  const signIn = async (action: string, body: object) => {
-    const fault = faultOf(await act(action, body));
-    if (fault === null) await refreshOwner();
-    return fault;
-  };
-  const byCode = (code: string) => signIn("session", { code: new Secret(code) });
-  const byPassword = (text: string) => signIn("owner/sign-in", { password: new Secret(text) });
-  const submitText = t.change.signIn;
-  const codeForm = (
-    <SignInForm {...CODE_FIELD} id="code" label={t.code.label} submitText={submitText} onSignIn={byCode} />
-  );
-  return (
-    <>
-      <Title text={texts.title} />
-      {texts.signInLead && <p class="lead">{texts.signInLead}</p>}
-      {owner.hasPassword ? (
-        <>
-          <SignInForm id="password" label={t.change.password} submitText={submitText} onSignIn={byPassword} />
-          {!needsPassword && (
-            <details>
-              <summary>{t.change.byCode}</summary>
-              {codeForm}
-            </details>
-          )}
-        </>
-      ) : needsPassword ? (
-        <LinkButton kind="main" href="#/start" text={t.change.setPassword} />
-      ) : (
-        codeForm
-      )}
     </>
   );
 }

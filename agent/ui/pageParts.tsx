@@ -9,9 +9,6 @@ import type { Children } from "./shared/form.tsx";
 import { dateText } from "./shared/format.ts";
 import { useHeadingFocus } from "./shared/route.ts";
 
-/** The props of a field for a setup code. */
-export const CODE_FIELD = { type: "text", class: "code", maxlength: 32, autocomplete: "off" } as const;
-
 /** A screen's heading. Each screen after the first moves the focus to it, so that screen readers announce it. */
 export function Title({ text }: { readonly text: string }): VNode {
   useHeadingFocus(text);
@@ -24,22 +21,6 @@ export function Success({ children }: Children): VNode {
     <p class="right" role="status">
       {children}
     </p>
-  );
-}
-
-export function LinkButton({
-  href,
-  text,
-  kind,
-}: {
-  readonly href: string;
-  readonly text: string;
-  readonly kind?: "main" | "link";
-}): VNode {
-  return (
-    <a class={kind ? `button ${kind}` : "button"} href={href}>
-      {text}
-    </a>
   );
 }
 

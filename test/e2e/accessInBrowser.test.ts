@@ -44,7 +44,7 @@ if (hasPrograms("access in the browser", "chromium"))
             await phone.press("Sign out");
             await phone.sees("Device signed out by the owner");
             await other.page.reload();
-            await other.sees("Enter your password");
+            await other.sees("Forgot password?");
 
             await phone.does(
               ["Current password", PASSWORD],
@@ -73,7 +73,7 @@ if (hasPrograms("access in the browser", "chromium"))
             // The household has accepted the browser's warning of the certificate.
             const secure = await browser.open(`${url}/#/access`, PHONE, { ignoreHTTPSErrors: true });
             await secure.does(["Password", THIRD], "Sign in", "Open with HTTPS");
-            await secure.sees("Enter your password");
+            await secure.sees("Forgot password?");
             await secure.does(["Password", THIRD], "Sign in", "Require HTTPS");
             await secure.sees("HTTPS required");
             assert.equal(await pageFlaws(secure), []);

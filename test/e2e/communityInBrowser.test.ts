@@ -49,7 +49,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
           ["Price that sellers receive", "0.10"],
           "Save",
         );
-        await does("Ben Example", "Members", "Import a list", [
+        await does("Ben Example", "Balances", "Import a list", [
           "List of members",
           await file("members.csv", MEMBERS),
         ]);
@@ -117,7 +117,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
     }));
 
 async function sendBill(tab: Tab, { port, received }: MailServer): Promise<void> {
-  await tab.does("Members", "Ben Example", ["E-mail", "ben@example.org"], "Save");
+  await tab.does("Balances", "Ben Example", ["E-mail", "ben@example.org"], "Save");
   await tab.sees("The details are saved.");
   await tab.does(
     "Details",

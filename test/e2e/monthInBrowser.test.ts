@@ -97,7 +97,7 @@ test("a manager of 24 flats records a past move, and bills and settles what the 
     await setPassword(tab, house);
     await tab.sees("Balances");
     await enterIssuer(tab);
-    await does(tab, "Tenants", "Record a move", ["Name", "Ada Example"], ["Address", "2 Elm Street"]);
+    await does(tab, "Balances", "Record a move", ["Name", "Ada Example"], ["Address", "2 Elm Street"]);
     await does(tab, ["Flat", { option: "flat-20 " }], ["First day", "2026-03-16"], "Review the move");
     await shows(tab, "Record 1 move");
     await does(tab, "Record 1 move");
@@ -112,7 +112,11 @@ test("a manager of 24 flats records a past move, and bills and settles what the 
 if (hasPrograms(WHAT, "chromium", "pdftotext")) test.run();
 
 async function enterIssuer(tab: Tab): Promise<void> {
-  await does(tab, "Details", ["Issuer", "Example Management\n1 Example Street, 12345 Exampletown"]);
+  const issuer = ["Issuer", "Example Management\n1 Example Street, 12345 Exampletown"] as const;
+  await does(tab, "Details", issuer, "Save", ["Your password", "a wrong password"]);
+  await overtake(tab, "Confirm and save", "commit", () => tab.press("Balances"));
+  await tab.sees("Your change on the previous page ended with an error.");
+  await does(tab, "Details", issuer);
   await does(
     tab,
     ["IBAN", OWN_IBAN],
@@ -125,26 +129,18 @@ async function enterIssuer(tab: Tab): Promise<void> {
 }
 
 async function enterRecipient(tab: Tab, { account, name, iban }: typeof BUYER): Promise<void> {
-  await tab.does("Addresses", account);
+  await tab.does("Balances", account);
   await does(tab, ["Name", name], ["Address", "2 Elm Street, 12345 Exampletown"], ["IBAN", iban]);
   await does(tab, ["Mandate reference", `M-${account}`], ["Mandate signed on", "2026-02-01"], "Save");
   await tab.sees("The details are saved.");
 }
 
 async function moveOut(tab: Tab, file: string): Promise<void> {
-  await tab.does("Addresses", "0006");
-  await does(tab, "Review the move-out", ["Admin key file", { file }], ["Passphrase", "a wrong passphrase"]);
-  await overtake(tab, "End the membership", "commit", () =>
-    tab.page.getByRole("link", { name: "Balances" }).click(),
-  );
-  await tab.sees("Your change on the previous page ended with an error.");
-  await tab.does("Addresses", "0006");
-  await does(tab, "Review the move-out", ["Admin key file", { file }], ["Passphrase", PASSPHRASE]);
+  await tab.does("Balances", "0006", "Move out", "Review the move-out");
   await shows(tab, "You cannot undo this.");
-  await does(tab, "End the membership");
-  await tab.sees("The end of the membership is signed.");
-  await does(tab, "Review the move-out");
-  await tab.page.locator("p.notice", { hasText: "The end of the membership is signed." }).waitFor();
+  await tab.does(["Admin key file", { file }], ["Passphrase", PASSPHRASE], "Sign and submit");
+  await tab.sees("Leave the home’s gateway on until then.");
+  await tab.press("Accounts");
 }
 
 /** Checks that the export equals the blocks' charges to the cent, and returns what the PDFs ask for. */
@@ -234,7 +230,7 @@ async function importStatement(
     { times: 1 },
   );
   await does(tab, `Book ${rows.length} payments`);
-  await tab.sees("They become final when a block contains them.");
+  await tab.sees("They become final when the next interval is settled.");
   await untilFinal(tab, gateway);
   await tab.sees(`You have booked ${rows.length} payments.`);
 }

@@ -1,15 +1,13 @@
 /** Takes the five actions of docs/guides/demo.md in Chromium. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
+
 import { join } from "node:path";
-import { createInterface } from "node:readline";
-import type { Readable } from "node:stream";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
 import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
-import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
+import { buildProgram, edso } from "../support/processes/demoProcess.ts";
+import { withPlayableDemo } from "../support/processes/playableDemo.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const WHAT = "the playable demo";
@@ -24,31 +22,19 @@ test.after(() => browser.close());
 test("a visitor takes all five actions with nothing but the link, and the ledger stays valid", () =>
   withTemporaryDirectory(async (directory) => {
     const data = join(directory, "street");
-    const demo = spawn(process.execPath, [PROGRAM, "demo", "--play", "--data", data], {
-      stdio: ["ignore", "pipe", "inherit"],
-    });
-    const ended = once(demo, "exit");
-    try {
-      const tab = await browser.open(await linkIn(demo.stdout), DESK, { reducedMotion: "reduce" });
+    const exitCode = await withPlayableDemo(data, async (link) => {
+      const tab = await browser.open(link, DESK, { reducedMotion: "reduce" });
       for (const step of [lookAround, changePrice, settleBills, unplugMeter, stopDso]) {
         await step(tab, directory);
         console.log(`done: ${step.name}`);
       }
       assert.equal(tab.faults, []);
-    } finally {
-      demo.kill("SIGINT");
-      await ended;
-    }
-    assert.is(demo.exitCode, 0);
+    });
+    assert.is(exitCode, 0);
     assert.match((await edso("ledger", "verify", "--data", join(data, "cottage"))).stdout, "ledger is valid");
   }));
 
 if (hasPrograms(WHAT, "chromium")) test.run();
-
-async function linkIn(input: Readable): Promise<string> {
-  for await (const line of createInterface({ input })) if (line.includes("http://")) return line.trim();
-  throw new Error("the demo ended without a link");
-}
 
 async function lookAround(tab: Tab): Promise<void> {
   await tab.sees("the forecast was off by");

@@ -48,7 +48,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
           await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
           const tab = await browser.open(`${url}/#/settings`, PHONE);
           const other = await browser.open(`${url}/#/settings/evcc`, PHONE);
-          for (const one of [tab, other]) await one.does(["Dashboard password", PASSWORD], "Sign in");
+          for (const one of [tab, other]) await one.does(["Password", PASSWORD], "Sign in");
           await other.fill("Address of evcc", "127.0.0.1:1");
 
           await does(tab, "Notifications", ["Address", `http://127.0.0.1:${closed}/topic7`], "Test");

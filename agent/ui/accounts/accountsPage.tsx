@@ -6,9 +6,11 @@ import type { Progress } from "../../app/accounts/accounting.ts";
 import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import { Frame } from "../frame/frame.tsx";
 import { owner } from "../frame/session.ts";
+import { LinkRow } from "../shared/form.tsx";
 import { isolateName } from "../shared/format.ts";
 import { ACCOUNTS_GUIDES } from "../shared/manualPages.ts";
 import { hash, routeParts, useHeadingFocus, useTitle } from "../shared/route.ts";
+import { SignIn } from "../signIn/signIn.tsx";
 import { Actions, ScreenActions } from "./actions.ts";
 import { Head } from "./components.tsx";
 import { progress } from "./jobs.ts";
@@ -19,16 +21,13 @@ import { Bills } from "./screens/bills.tsx";
 import { Meters } from "./screens/meters.tsx";
 import { Operator } from "./screens/operator.tsx";
 import { Payments } from "./screens/payments.tsx";
-import { People } from "./screens/people.tsx";
 import { Settings } from "./screens/settings.tsx";
-import { SignIn } from "./screens/signIn.tsx";
 import { followAccounts, isSignedIn, latestAccounts, loading, problem, signInByLink } from "./session.ts";
 
 type Tab = keyof typeof TABS;
 
 const TABS = {
   balances: { Screen: Balances, icon: "M4 20v-7M9.3 20V6M14.7 20v-9M20 20V4" },
-  people: { Screen: People, icon: "M2.5 19v-8L7 7l4.5 4v8zM12.5 19v-8L17 7l4.5 4v8z" },
   operator: { Screen: Operator, icon: "M12 4v11M7.5 10.5L12 15l4.5-4.5M4.5 19.5h15" },
   bills: { Screen: Bills, icon: "M6 3.5h12v17l-3-2-3 2-3-2-3 2zM9.5 8.5h5M9.5 12.5h5" },
   payments: { Screen: Payments, icon: "M3 9l9-5 9 5zM6 12v5M12 12v5M18 12v5M3.5 20h17" },
@@ -44,14 +43,16 @@ export async function loadAccounts(): Promise<FunctionComponent> {
 }
 
 function AccountsPage(): VNode {
-  const { hasPassword, isCommunity, isSite } = owner.value;
+  const { isCommunity, isSite } = owner.value;
   const kind = isCommunity ? "community" : isSite ? "site" : "street";
   useHeadingFocus(hash.value);
-  useLayoutEffect(
-    () => (kind === "street" && !hasPassword ? location.replace("#/start") : followAccounts()),
-    [],
-  );
-  if (!isSignedIn()) return <SignIn kind={kind} />;
+  useLayoutEffect(followAccounts, [isSignedIn()]);
+  if (!isSignedIn())
+    return (
+      <main class="sign-in">
+        <SignIn />
+      </main>
+    );
   const other = latestAccounts.value?.otherTreasurer;
   return other ? <OtherTreasurer name={other} /> : <Screens kind={latestAccounts.value?.kind ?? kind} />;
 }
@@ -63,11 +64,7 @@ function OtherTreasurer({ name }: { readonly name: string }): VNode {
     <Frame area="accounts" class="accounts" guide="month">
       <Head title={t.roles.street} />
       <p class="notice">{t.otherTreasurer.text(isolateName(name))}</p>
-      <p class="buttons">
-        <a class="button" href="#/money">
-          {t.otherTreasurer.ownBills}
-        </a>
-      </p>
+      <LinkRow href="#/money" text={t.otherTreasurer.ownBills} />
       <a class="aside" href="#/backup/accounts">
         {t.otherTreasurer.takeOver}
       </a>
@@ -81,20 +78,19 @@ function Screens({ kind }: Pick<AccountsState, "kind">): VNode {
     (one) => one !== (kind === "community" ? "meters" : "operator"),
   );
   const tab = offered.find((one) => one === name) ?? "balances";
-  const names = { ...t.tabs, people: t.people.title[kind] };
   const accounts = latestAccounts.value;
   const { Screen } = TABS[tab];
-  const guide = ACCOUNTS_GUIDES.get(`${tab}/${item}`) ?? ACCOUNTS_GUIDES.get(tab) ?? "month";
+  const guide = ACCOUNTS_GUIDES.get(`${name}/${item}`) ?? ACCOUNTS_GUIDES.get(name) ?? "month";
   const busy = loading.value ?? progress.value;
   const actions = useMemo(() => new ScreenActions(), [hash.value]);
   useLayoutEffect(() => () => actions.stop(), [actions]);
-  useTitle(names[tab]);
+  useTitle(t.tabs[tab]);
   // In a street, Homes and Health show the state of the gateways.
   const tabs = offered
     .filter((one) => one !== "meters" || one === tab || kind === "site")
     .map((one) => ({
       href: `#/accounts/${one}`,
-      name: names[one],
+      name: t.tabs[one],
       icon: TABS[one].icon,
       isCurrent: one === tab,
     }));
@@ -109,7 +105,7 @@ function Screens({ kind }: Pick<AccountsState, "kind">): VNode {
     >
       <Actions.Provider key={hash.value} value={actions}>
         <Outcome />
-        {accounts ? <Screen accounts={accounts} item={item} /> : <Head title={names[tab]} />}
+        {accounts ? <Screen accounts={accounts} item={item} /> : <Head title={t.tabs[tab]} />}
         {accounts === null && problem.value === null && <p class="quiet">{t.stages.reading}</p>}
       </Actions.Provider>
       <div class="progress" aria-live="polite">

@@ -1,12 +1,12 @@
 /** Components that the accounts screens share. */
 
 import type { ComponentChildren, VNode } from "preact";
-import type { AccountState, AccountsState } from "../../web/accounts/accountsViews.ts";
+import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import { Title } from "../home/components.tsx";
 import type { Option } from "../shared/fields.tsx";
 import type { Children } from "../shared/form.tsx";
 import type { Column } from "../shared/table.tsx";
-import { accountText, staysText } from "./messages.ts";
+import { accountText } from "./messages.ts";
 
 export type AccountsProps = { readonly accounts: AccountsState };
 
@@ -49,17 +49,6 @@ export function Noted(
       {props.children}
       {props.note && <small class={props.isBad ? "bad" : undefined}>{props.note}</small>}
     </>
-  );
-}
-
-/** Links to an account's details, and says where it lives. */
-export function AccountLink(own: AccountState): VNode {
-  return (
-    <Noted note={staysText(own)}>
-      <a href={`#/accounts/people/${own.account}`}>
-        <bdi>{accountText(own.account)}</bdi>
-      </a>
-    </Noted>
   );
 }
 

@@ -1,14 +1,13 @@
-/** Signs the user in, and holds what the gateway has last reported to that user. */
+/** Holds what the gateway has last reported to the signed-in user. */
 
 import { signal } from "@preact/signals";
 import type { StatusView } from "../../api/status.ts";
 import type { Progress } from "../../app/accounts/accounting.ts";
 import type { AccountsState, JobRefusal } from "../../web/accounts/accountsViews.ts";
-import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { secretsHolder } from "../adminKey/heldKey.ts";
 import { owner, refreshOwner, right } from "../frame/session.ts";
-import { act, askHousehold, askOwnerState, encryptForGateway, Secret } from "../gateway.ts";
+import { askHousehold, askOwnerState, encryptForGateway } from "../gateway.ts";
 import { poll } from "../shared/polling.ts";
+import { byAccessCode } from "../signIn/signIn.tsx";
 import { refusalOf, resultOf, runJob } from "./jobs.ts";
 
 /** The accounts are read again more often while a change waits for its block. */
@@ -61,24 +60,12 @@ export async function refresh(): Promise<void> {
     owner.value.isCommunity ? null : askHousehold<StatusView>("/api/v1/status"),
   ]);
   loading.value = null;
-  // The first answer counts even if another refresh has begun, because signing in waits for the accounts.
+  // The first answer counts even if another refresh has begun.
   if (!isSignedIn() || (own !== refreshes && latestAccounts.value !== null)) return;
   if ("result" in read) latestAccounts.value = read.result;
   problem.value = "result" in read ? null : read;
   gatewayStatus.value = status?.kind === "done" ? status.value : null;
   if (problem.value?.code === "PAGE_NOT_SIGNED_IN") await refreshOwner();
-}
-
-export async function signIn(password: string): Promise<void> {
-  owner.value = resultOf(await act<OwnerState>("owner/sign-in", { password: new Secret(password) }));
-  await refresh();
-  if (latestAccounts.value?.signer === "password") secretsHolder()({ password });
-}
-
-/** Signs in to a community's server. */
-export async function signInByCode(code: string): Promise<void> {
-  owner.value = resultOf(await act<OwnerState>("owner/sign-in", { code }));
-  await refresh();
 }
 
 /** Uses the access code at the end of a link, also if the link is opened in this tab later. */
@@ -88,7 +75,7 @@ export async function signInByLink(): Promise<void> {
     if (code.startsWith("/")) return;
     location.replace("#/accounts");
     // After a wrong code, the sign-in screen says where to find the right one.
-    if (code !== "") await signInByCode(code).catch(() => {});
+    if (code !== "") await byAccessCode(code);
   };
   addEventListener("hashchange", useCode);
   await useCode();

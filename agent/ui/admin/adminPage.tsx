@@ -31,7 +31,7 @@ export function AdminPage(): VNode {
   const page = <Value,>(title: string, route: string, content: (page: PageData<Value>) => VNode) => (
     <OwnerPage
       screen={hash.value}
-      texts={{ title, signInLead: texts.signIn, unavailable: texts.unavailable }}
+      texts={{ title, unavailable: texts.unavailable }}
       needsPassword={route !== "homes"}
       read={() => askHousehold<Value>(`/page/v1/admin/${route}`)}
       pauseMs={POLL_MS}

@@ -4,17 +4,21 @@ import type { VNode } from "preact";
 import type { GapToClose } from "../../app/admin/closeGap.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { registerCount } from "../../core/metering/energy.ts";
-import type { GapsView } from "../../web/admin/adminViews.ts";
+import type { HomeChange } from "../../web/admin/adminRequests.ts";
+import type { GapsView, HomeReview } from "../../web/admin/adminViews.ts";
 import { momentText } from "../admissionText.ts";
 import { t } from "../messages.ts";
 import type { PageData } from "../ownerPage.tsx";
-import { LinkButton, Title } from "../pageParts.tsx";
+import { Title } from "../pageParts.tsx";
 import { moneyText, SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
 import { Field, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, Submit } from "../shared/form.tsx";
+import { Form, FormFault, LinkRow, Submit } from "../shared/form.tsx";
 import { kwh } from "../shared/format.ts";
-import { useHomeSigning } from "./homeSigning.tsx";
 import { texts } from "./messages.ts";
+import { useSigning } from "./useSigning.tsx";
+
+type Change = Extract<HomeChange, { kind: "close-gap" }>;
+type Review = Extract<HomeReview, { kind: "close-gap" }>;
 
 type Props = PageData<GapsView> & Readonly<Record<"name" | "back", string>>;
 
@@ -25,7 +29,7 @@ type Register = Readonly<Record<"id" | "label", string>> & { readonly lastWh: nu
 export function Gaps(props: Props): VNode {
   const { value, name, back } = props;
   const { values, bind, reset } = useFields<string>({});
-  const { action, open, review, form } = useHomeSigning<"close-gap">(props, reset);
+  const { action, open, review, form } = useSigning<Change, Review>("admin", props, reset);
   const gap = value.gaps.find(({ isSigned }) => !isSigned);
   const home = shownName(name, value.displayNames);
   const registers = gap?.meters.flatMap(registersOf) ?? [];
@@ -82,9 +86,7 @@ export function Gaps(props: Props): VNode {
           <Submit>{texts.gaps.review}</Submit>
         </Form>
       )}
-      <p class="buttons">
-        <LinkButton href={back} text={t.back} />
-      </p>
+      <LinkRow href={back} text={t.back} />
     </>
   );
 }

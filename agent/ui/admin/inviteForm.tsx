@@ -9,7 +9,7 @@ import { t } from "../messages.ts";
 import { type GatewayFault, throwUnreachable } from "../refusals.ts";
 import type { Action } from "../shared/action.ts";
 import { type Binding, Field } from "../shared/fields.tsx";
-import { Button, Form, FormFault, Submit } from "../shared/form.tsx";
+import { Button, Form, FormFault, LinkButton, Submit } from "../shared/form.tsx";
 import { language } from "../shared/locale.ts";
 import { addressesOf, MAX_ADDRESS } from "../wizard/joinByInvitation.tsx";
 import type { ShownInvitation } from "../wizard/openInvitation.ts";
@@ -59,9 +59,7 @@ export function InvitationCode(props: ShownInvitation & { onClose(): void }): VN
       <p class="invitation">{code}</p>
       <p class="quiet">{t.invite.care}</p>
       <p class="buttons">
-        <a class="button main" href={file} download={`${name}-invitation.txt`}>
-          {t.key.save}
-        </a>
+        <LinkButton kind="main" href={file} download={`${name}-invitation.txt`} text={t.key.save} />
         <Button onClick={onClose}>{t.invite.done}</Button>
       </p>
     </>

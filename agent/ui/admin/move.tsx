@@ -2,20 +2,24 @@
 
 import type { VNode } from "preact";
 import { shownName } from "../../core/membership/displayName.ts";
-import type { MoveView } from "../../web/admin/adminViews.ts";
+import type { HomeChange } from "../../web/admin/adminRequests.ts";
+import type { HomeReview, MoveView } from "../../web/admin/adminViews.ts";
 import type { PageData } from "../ownerPage.tsx";
-import { LinkButton, Title } from "../pageParts.tsx";
-import { Form, FormFault, Submit } from "../shared/form.tsx";
-import { useHomeSigning } from "./homeSigning.tsx";
+import { Title } from "../pageParts.tsx";
+import { Form, FormFault, LinkButton, Submit } from "../shared/form.tsx";
 import { texts } from "./messages.ts";
 import { moveInSteps, moveOutSteps, type Step } from "./moveSteps.ts";
 import { toleranceText } from "./toleranceText.ts";
+import { useSigning } from "./useSigning.tsx";
+
+type Change = Extract<HomeChange, { kind: "move-out" }>;
+type Review = Extract<HomeReview, { kind: "move-out" }>;
 
 const { move } = texts;
 
 export function Move(props: PageData<MoveView>): VNode {
   const { value } = props;
-  const { action, open, review, form } = useHomeSigning<"move-out">(props);
+  const { action, open, review, form } = useSigning<Change, Review>("admin", props);
   const name = shownName(value.home.name, value.displayNames);
   const account = value.home.account ?? "";
   if (open !== null) {

@@ -1,52 +1,31 @@
 /** The screen on which a street connects to a region, takes that back, or forbids uploads. */
 
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
 import type { LinkView } from "../../api/printed/regionConnection.ts";
 import type { LinkChange, LinkPreview } from "../../app/region/planLink.ts";
 import type { RegionPageView } from "../../web/admin/adminViews.ts";
-import { SigningForm } from "../adminKey/signingForm.tsx";
 import { momentText } from "../admissionText.ts";
-import { act } from "../gateway.ts";
 import { t } from "../messages.ts";
 import type { PageData } from "../ownerPage.tsx";
-import { LinkButton, Success, Title } from "../pageParts.tsx";
+import { Success, Title } from "../pageParts.tsx";
 import { SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
-import { faultOf } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
-import { Button, FormFault, Notice } from "../shared/form.tsx";
-import { explained, texts } from "./messages.ts";
+import { Button, FormFault, LinkButton, Notice } from "../shared/form.tsx";
+import { texts } from "./messages.ts";
 import { ConnectForm, Disclosure, useConnectFields } from "./regionForm.tsx";
+import { useSigning } from "./useSigning.tsx";
 
 type Review = LinkPreview & { readonly change: LinkChange };
 type Step = Exclude<LinkChange["kind"], "connect">;
 
 const { region } = texts;
 
-export function Region({ value, owner, send }: PageData<RegionPageView>): VNode {
-  const signing = useAction();
+export function Region(page: PageData<RegionPageView>): VNode {
+  const { value } = page;
+  const { open, review, form: signingForm } = useSigning<LinkChange, LinkPreview>("admin/region", page);
   const stepping = useAction();
   const fields = useConnectFields();
-  const [open, setOpen] = useState<Review | null>(null);
-  const review = async (change: LinkChange) => {
-    const answer = await act<LinkPreview>("admin/region/review", change);
-    if (answer.kind === "done") setOpen({ ...answer.value, change });
-    return explained(faultOf(answer));
-  };
-  if (open !== null) {
-    const sign = async (key: object) => {
-      const { fault } = await send("admin/region/sign", { change: open.change, ...key });
-      if (fault?.refusal?.code === "PAGE_REVIEW_OUTDATED") return (await review(open.change)) ?? fault;
-      if (fault === null) setOpen(null);
-      return explained(fault);
-    };
-    const form = { hash: open.hash, isSite: owner.isSite === true, byPassword: value.signer === "password" };
-    return (
-      <SigningForm {...form} action={signing} onSign={sign} onBack={() => setOpen(null)}>
-        <ReviewText {...open} />
-      </SigningForm>
-    );
-  }
+  if (open !== null) return signingForm(open, <ReviewText {...open} />);
   const { isSupported, link, waiting } = value;
   const newest = waiting ?? link;
   const form = <ConnectForm fields={fields} onReview={review} />;

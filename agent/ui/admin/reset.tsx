@@ -5,10 +5,10 @@ import { useState } from "preact/hooks";
 import type { ResetDoubt, ResetPreview } from "../../app/reset/planReset.ts";
 import { act, askOwnerState, Secret } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { LinkButton, Title } from "../pageParts.tsx";
+import { Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import { Checkbox, Field, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormFault, LinkButton, Notice, Submit } from "../shared/form.tsx";
 import { usePolledQuery } from "../shared/query.ts";
 import { explained, texts } from "./messages.ts";
 

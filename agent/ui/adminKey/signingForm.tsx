@@ -2,27 +2,27 @@
 
 import type { VNode } from "preact";
 import { boundPassphrase } from "../../api/boundPassphrase.ts";
+import { owner } from "../frame/session.ts";
 import { t } from "../messages.ts";
 import { encryptForCurrentKey } from "../ownerPage.tsx";
 import { useFaultFocus } from "../prices/priceFields.tsx";
 import type { GatewayFault } from "../refusals.ts";
 import type { Action } from "../shared/action.ts";
 import { Button, type Children, Form, FormFault, Submit } from "../shared/form.tsx";
-import { useAdminKey } from "./useAdminKey.tsx";
+import { type Signer, useAdminKey } from "./useAdminKey.tsx";
 
 type Props = Children & {
   readonly action: Action;
   /** The hash of what is shown. The gateway can use the passphrase for nothing else. */
   readonly hash: string;
-  readonly isSite: boolean;
-  /** True if the gateway stores the admin key, so that the owner's password replaces the key file. */
-  readonly byPassword?: boolean;
+  readonly signer?: Signer;
   onSign(key: { hash: string; sealedKey?: string; passphrase: string }): Promise<GatewayFault | null>;
   onBack(): void;
 };
 
-export function SigningForm({ action, hash, isSite, byPassword, onSign, onBack, children }: Props): VNode {
-  const key = useAdminKey("passphrase", byPassword ? "password" : "key-file");
+export function SigningForm({ action, hash, signer = "key-file", onSign, onBack, children }: Props): VNode {
+  const key = useAdminKey("passphrase", signer);
+  const keyText = owner.value.isSite ? t.change.siteKey : t.change.keyText;
   const sign = () =>
     key.sign(async ({ passphrase, ...file }) =>
       onSign({
@@ -37,7 +37,7 @@ export function SigningForm({ action, hash, isSite, byPassword, onSign, onBack, 
       {children}
       <section>
         <h2>{t.change.signTitle}</h2>
-        {!byPassword && !key.isHeld && <p class="quiet">{isSite ? t.change.siteKey : t.change.keyText}</p>}
+        {signer === "key-file" && !key.isHeld && <p class="quiet">{keyText}</p>}
       </section>
       {key.fields}
       <FormFault />

@@ -3,8 +3,8 @@
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { RecoveryView } from "../../web/recovery/recoveryViews.ts";
-import { askOwnerState } from "../gateway.ts";
-import { Notice } from "../shared/form.tsx";
+import { owner } from "../frame/session.ts";
+import { LinkRow, Notice } from "../shared/form.tsx";
 import { translated } from "../shared/translated.ts";
 import { askRecovery } from "./requests.ts";
 import { deAdvice } from "./texts/deAdvice.ts";
@@ -35,7 +35,7 @@ export function BackupGaps({
   view: { backup, gaps, isSite },
   href,
 }: Props & { readonly href?: string }): VNode | null {
-  const link = href && <Link href={href} text={texts.backUp} />;
+  const link = href && <LinkRow href={href} text={texts.backUp} />;
   if (backup !== null && gaps.length === 0) return null;
   const missing = isSite ? texts.missingOnSite : texts.missingText;
   const text = backup === null ? missing : gaps.map((gap) => texts.gaps[gap]).join(" ");
@@ -50,7 +50,7 @@ export function SpareKeyAdvice({ view }: Props): VNode | null {
   if (!view.lacksSpareKey) return null;
   return (
     <Notice title={texts.noSpare} text={texts.noSpareText}>
-      <Link href="#/backup/keys" text={texts.spare} />
+      <LinkRow href="#/backup/keys" text={texts.spare} />
     </Notice>
   );
 }
@@ -59,7 +59,7 @@ export function ServicesAdvice({ view }: Props): VNode | null {
   if (!view.lacksServiceFiles) return null;
   return (
     <Notice title={texts.services} text={texts.servicesText}>
-      <Link href="#/settings" text={texts.settings} />
+      <LinkRow href="#/settings" text={texts.settings} />
     </Notice>
   );
 }
@@ -68,24 +68,13 @@ export function AccountsAdvice({ view }: Props): VNode | null {
   if (view.treasury?.standing !== "outdated") return null;
   return (
     <Notice title={texts.accounts} text={texts.accountsText}>
-      <Link href="#/backup/accounts" text={texts.fetch} />
+      <LinkRow href="#/backup/accounts" text={texts.fetch} />
     </Notice>
   );
 }
 
-function Link({ href, text }: Readonly<Record<"href" | "text", string>>): VNode {
-  return (
-    <p class="buttons">
-      <a class="button" href={href}>
-        {text}
-      </a>
-    </p>
-  );
-}
-
 async function ownView(): Promise<RecoveryView | null> {
-  const owner = await askOwnerState();
-  if (owner.kind !== "done" || !(owner.value.isInstaller || owner.value.right === "change")) return null;
+  if (!owner.value.isInstaller && owner.value.right !== "change") return null;
   const answer = await askRecovery();
   return answer.kind === "done" ? answer.value : null;
 }

@@ -3,7 +3,8 @@
 import type { VNode } from "preact";
 import type { RecoveryView } from "../../web/recovery/recoveryViews.ts";
 import { OwnerPage } from "../ownerPage.tsx";
-import { LinkButton, Title } from "../pageParts.tsx";
+import { Title } from "../pageParts.tsx";
+import { LinkButton } from "../shared/form.tsx";
 import { routeParts } from "../shared/route.ts";
 import { AccountsAdvice, BackupGaps, SpareKeyAdvice } from "./backupAdvice.tsx";
 import { ContinueAlone } from "./continueAlone.tsx";

@@ -11,7 +11,7 @@ import { act, Secret } from "../gateway.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { ADDED_ENDING } from "../shared/downloads.ts";
 import { FileField } from "../shared/fields.tsx";
-import { Form, FormFault, Submit } from "../shared/form.tsx";
+import { Form, FormFault, LinkRow, Submit } from "../shared/form.tsx";
 import { ShownCode } from "./makeBackup.tsx";
 import { inOwnWords, recoveryFault, texts } from "./messages.ts";
 
@@ -67,11 +67,7 @@ function NameSpareKey(props: Props & { readonly created: Created; onDone(): void
   return (
     <Form onSubmit={() => adminKey.sign(name)}>
       <ShownCode title={t.passphrase} code={passphrase} text={t.passphraseText} />
-      <p class="buttons">
-        <a class="button" href={`data:application/octet-stream;base64,${file}`} download={fileName}>
-          {t.download}
-        </a>
-      </p>
+      <LinkRow href={`data:application/octet-stream;base64,${file}`} download={fileName} text={t.download} />
       <FileField id="saved-spare" label={t.saved} onChange={setSaved} />
       <section>
         <p>{t.sign}</p>

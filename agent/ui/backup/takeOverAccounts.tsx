@@ -7,10 +7,10 @@ import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
 import { refreshOwner } from "../frame/session.ts";
 import { act } from "../gateway.ts";
 import type { PageData } from "../ownerPage.tsx";
-import { LinkButton, Title } from "../pageParts.tsx";
+import { Title } from "../pageParts.tsx";
 import { SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
 import { Checkbox, RadioOption } from "../shared/fields.tsx";
-import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormFault, LinkRow, Notice, Submit } from "../shared/form.tsx";
 import { inOwnWords, recoveryFault, texts } from "./messages.ts";
 
 type Props = PageData<RecoveryView>;
@@ -35,9 +35,7 @@ export function TakeOverAccounts(page: Props): VNode {
       )}
       {standing === "current" && treasury?.isUnreconciled && <Reconcile {...page} />}
       {standing === "current" && (
-        <p class="buttons">
-          <LinkButton kind={isConfirmation ? "link" : "main"} href="#/accounts" text={t.open} />
-        </p>
+        <LinkRow kind={isConfirmation ? "link" : "main"} href="#/accounts" text={t.open} />
       )}
     </>
   );

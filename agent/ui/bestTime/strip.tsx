@@ -19,6 +19,8 @@ const PRICES_END = 144;
 const HEIGHT = 164;
 /** The least range of the bars, so that a street with little power does not look as if it had plenty. */
 const LEAST_RANGE_W = 3_000;
+/** A smaller shortfall is rounded to zero. */
+const LEAST_SHOWN_W = 50;
 /** The share of the range that each side of the zero line keeps for a label. */
 const LABEL_SHARE = 0.25;
 const LABEL_EVERY_HOURS = 6;
@@ -82,7 +84,7 @@ function hourText({ hours, advice, settled }: Outlook, at: number, page: Props):
   const isLimited = (advice.kind === "consumption" || advice.kind === "generation") && fromMs < advice.toMs;
   const what =
     hour.spareW !== null
-      ? texts[hour.spareW < 0 ? "short" : "spare"](power(Math.abs(hour.spareW)), at > 0)
+      ? texts[hour.spareW <= -LEAST_SHOWN_W ? "short" : "spare"](power(Math.abs(hour.spareW)), at > 0)
       : texts[isLimited ? "limited" : "unknown"];
   const priceText = hour.source === "own" ? texts.earns[hour.part ?? "all"] : texts.price[hour.source];
   return [what, hour.price === null ? when : `${when} · ${priceText(page.price(hour.price))}`];

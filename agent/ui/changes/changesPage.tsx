@@ -26,7 +26,7 @@ type ListProps = {
 
 const SECTIONS = ["refused", "doubled", "waiting", "applied", "closed"] as const;
 const POLL_MS = 3_000;
-const PAGE_TEXTS = { title: t.change.list, signInLead: texts.signIn, unavailable: texts.unavailable };
+const PAGE_TEXTS = { title: t.change.list, unavailable: texts.unavailable };
 
 export function ChangesPage(): VNode {
   const read = () => askHousehold<ChangeList>("/page/v1/changes");
@@ -48,7 +48,7 @@ function Changes({ value, owner, send }: PageData<ChangeList>): VNode {
     const { ids, hash, contents } = review;
     const onSign = (key: object) => sign(ids, key);
     return (
-      <SigningForm action={action} hash={hash} isSite={street.isSite} onSign={onSign} onBack={close}>
+      <SigningForm action={action} hash={hash} onSign={onSign} onBack={close}>
         <Title text={texts.reviewTitle} />
         <p class="lead">{contents.some(({ prices }) => prices) ? texts.replaces : texts.once}</p>
         <div class="change">

@@ -15,7 +15,7 @@ export type Area = keyof typeof AREAS;
 
 /** A link can lead into any area, so the current one is always listed. */
 export function areasFor(person: OwnerState, current?: Area): readonly Area[] {
-  const { right, isInstaller, isSite, isCommunity, keepsAccounts } = person;
+  const { right, isInstaller, isSite, isCommunity, hasMadeAdminKey, keepsAccounts } = person;
   if (isCommunity) return ["accounts"];
   const isOwner = right === "change";
   const isOffered = {
@@ -23,7 +23,7 @@ export function areasFor(person: OwnerState, current?: Area): readonly Area[] {
     // Somebody who is not signed in finds the sign-in screen there.
     home: !isSite && (right !== null || !isInstaller),
     settings: isOwner || isInstaller,
-    admin: isOwner || isInstaller,
+    admin: isInstaller || (isOwner && (hasMadeAdminKey || isSite || keepsAccounts)),
     accounts: isSite || keepsAccounts,
   };
   return (Object.keys(AREAS) as Area[]).filter((area) => isOffered[area] || area === current);

@@ -1,12 +1,12 @@
 /** The frame around every page: the header, the navigation and the footer. */
 
 import type { ComponentChildren, VNode } from "preact";
-import { Icon, Link } from "../home/components.tsx";
+import { Icon } from "../home/components.tsx";
 import { homeName, isLost, lastEvent } from "../home/live.ts";
 import { t } from "../home/messages.ts";
 import { actAsOwner, faultOf } from "../home/owner.ts";
 import { useAction } from "../shared/action.ts";
-import { Button, type Children, FormFault } from "../shared/form.tsx";
+import { Button, type Children, FormFault, LinkButton } from "../shared/form.tsx";
 import { isolateName, number } from "../shared/format.ts";
 import { HelpLink } from "../shared/manualLinks.tsx";
 import { AREAS, type Area, areasFor } from "./areas.ts";
@@ -29,12 +29,13 @@ type Props = Children &
   };
 
 export function Frame({ name, guide = "dashboard", isBusy, children, ...props }: Props): VNode {
+  const areas = areasFor(owner.value, props.area);
   return (
     <div class={`frame ${props.class ?? ""}`}>
       <Header name={name} />
-      <Navigation {...props} />
+      <Navigation {...props} areas={areas} />
       <main aria-busy={isBusy}>{children}</main>
-      <Footer guide={guide} />
+      <Footer guide={guide} linksAdmin={areas.includes("settings") && !areas.includes("admin")} />
     </div>
   );
 }
@@ -59,8 +60,7 @@ function Header({ name }: Pick<Props, "name">): VNode {
 }
 
 /** A phone shows the areas at the top and the tabs at the bottom. A wide screen shows both in one sidebar. */
-function Navigation({ area, tabs = [] }: Place): VNode {
-  const areas = areasFor(owner.value, area);
+function Navigation({ areas, area, tabs = [] }: Place & { readonly areas: readonly Area[] }): VNode {
   return (
     <nav class="areas" aria-label={t.pages}>
       {areas.map((one) => (
@@ -80,15 +80,14 @@ function Navigation({ area, tabs = [] }: Place): VNode {
 function tabLink({ href, name, icon, isCurrent }: Tab): VNode {
   return (
     <a href={href} aria-current={isCurrent ? "page" : undefined}>
-      <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
-        <path d={icon} />
-      </svg>
+      <Icon path={icon} />
       {name}
     </a>
   );
 }
 
-function Footer({ guide }: { readonly guide: string }): VNode {
+/** The admin key works on any gateway, so the footer leads to Administration if the navigation does not. */
+function Footer({ guide, linksAdmin }: Readonly<{ guide: string; linksAdmin: boolean }>): VNode {
   const action = useAction();
   const timeLapse = lastEvent.value?.street?.timeLapse ?? 1;
   const signOut = () => action.run(async () => faultOf(await actAsOwner("sign-out")));
@@ -96,12 +95,13 @@ function Footer({ guide }: { readonly guide: string }): VNode {
     <footer>
       {timeLapse > 1 && <p>{t.timeLapse(number(timeLapse))}</p>}
       <HelpLink guide={guide} />
+      {linksAdmin && <LinkButton kind="link" href={AREAS.admin} text={t.areas.admin} />}
       {right.value === "change" && (
         <Button kind="link" onClick={signOut}>
           {t.signOut}
         </Button>
       )}
-      {right.value === "look" && <Link kind="button link" to="#/sign-in" text={t.signIn} />}
+      {right.value === "look" && <LinkButton kind="link" href="#/sign-in" text={t.signIn} />}
       <FormFault action={action} />
     </footer>
   );

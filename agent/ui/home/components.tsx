@@ -35,10 +35,11 @@ export type ScreenProps = LiveProps & { readonly route: readonly string[] };
 
 let titleHadFocus = false;
 
-export function Icon({ name }: { readonly name: keyof typeof ICONS }): VNode {
+/** Draws one of the dashboard's icons, or the data of an SVG path. */
+export function Icon(props: { readonly name: keyof typeof ICONS } | { readonly path: string }): VNode {
   return (
     <svg class="icon" viewBox="0 0 24 24" aria-hidden="true">
-      <path d={ICONS[name]} />
+      <path d={"name" in props ? ICONS[props.name] : props.path} />
     </svg>
   );
 }
@@ -149,19 +150,6 @@ export function Item({ name, text, children }: Children & Readonly<{ name: strin
         {children}
       </div>
     </li>
-  );
-}
-
-/** A link to a screen, which looks like a button unless it has another class. */
-export function Link({
-  to,
-  text,
-  kind = "button",
-}: Readonly<{ to: string; text: string; kind?: string }>): VNode {
-  return (
-    <a class={kind} href={to}>
-      {text}
-    </a>
   );
 }
 

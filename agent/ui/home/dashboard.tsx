@@ -6,12 +6,12 @@ import { onDemand } from "../frame/onDemand.tsx";
 import { owner, right } from "../frame/session.ts";
 import { HelpLink } from "../shared/manualLinks.tsx";
 import { hash, routeParts, useHeadingFocus, useTitle } from "../shared/route.ts";
+import { RecoveryCode } from "../signIn/recoveryCode.tsx";
 import { Head, ICONS, Title } from "./components.tsx";
 import { type LastEvent, liveOf, useLastEvent } from "./live.ts";
 import { t } from "./messages.ts";
 import { TopNotice } from "./notices.tsx";
 import { newRecoveryCode } from "./owner.ts";
-import { RecoveryCode } from "./screens/recoveryCode.tsx";
 
 const TABS = ["now", "history", "neighbours", "money", "data", "health"] as const;
 
@@ -31,7 +31,9 @@ const Later = onDemand(async () => {
 });
 
 const WithNow = onDemand(() => import("./screens/now.tsx"));
-const WithSignIn = onDemand(() => import("./screens/signIn.tsx"));
+const WithSignIn = onDemand(() =>
+  Promise.all([import("../signIn/setPassword.tsx"), import("../signIn/signIn.tsx")]),
+);
 const WithHealth = onDemand(async () => (await import("./health/health.tsx")).loadHealth());
 
 export function Dashboard(): VNode {
@@ -80,7 +82,7 @@ function SignInScreen({ status }: StatusProps): VNode {
   const isStart = name === "start";
   return (
     <WithSignIn fallback={(text) => <Title>{text}</Title>}>
-      {({ SetPassword, SignIn }) =>
+      {([{ SetPassword }, { SignIn }]) =>
         isStart || !owner.value.hasPassword ? <SetPassword linkedCode={isStart ? code : ""} /> : <SignIn />
       }
     </WithSignIn>

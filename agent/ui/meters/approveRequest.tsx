@@ -7,12 +7,12 @@ import { SigningForm } from "../adminKey/signingForm.tsx";
 import { base64Of } from "../base64.ts";
 import { act } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { LinkButton, Success, Title } from "../pageParts.tsx";
+import { Success, Title } from "../pageParts.tsx";
 import { SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
 import { faultOf, throwUnreachable } from "../refusals.ts";
 import { type Fault, useAction } from "../shared/action.ts";
 import { FileField } from "../shared/fields.tsx";
-import { Button, FormFault } from "../shared/form.tsx";
+import { Button, FormFault, LinkButton } from "../shared/form.tsx";
 import { REQUEST_URL } from "./meterList.tsx";
 import { explained, roleText, texts } from "./meterTexts.ts";
 
@@ -57,13 +57,7 @@ export function ApproveRequest({ hasOwnRequest }: { readonly hasOwnRequest: bool
     return fault;
   };
   return (
-    <SigningForm
-      action={action}
-      hash={opened.hash}
-      isSite={false}
-      onSign={sign}
-      onBack={() => setOpened(null)}
-    >
+    <SigningForm action={action} hash={opened.hash} onSign={sign} onBack={() => setOpened(null)}>
       <Title text={texts.approve.review(opened.shown)} />
       <p class="lead">{texts.approve.stays}</p>
       <SummaryList rows={rowsOf(opened)} />

@@ -8,11 +8,11 @@ import { SigningForm } from "../adminKey/signingForm.tsx";
 import { act, askPrices } from "../gateway.ts";
 import { t } from "../messages.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
-import { LinkButton, Title } from "../pageParts.tsx";
+import { Title } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
 import { type Action, type Fault, useAction } from "../shared/action.ts";
 import { Field } from "../shared/fields.tsx";
-import { Button, Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Button, Form, FormFault, LinkButton, Notice, Submit } from "../shared/form.tsx";
 import {
   AmountField,
   BROWSER,
@@ -69,7 +69,7 @@ function Prices(props: Props): VNode {
     return null;
   };
   return (
-    <SigningForm action={action} hash={hash} isSite={street.isSite} onSign={sign} onBack={close}>
+    <SigningForm action={action} hash={hash} onSign={sign} onBack={close}>
       <Title text={t.change.reviewTitle} />
       <p class="lead">{t.change.starts(startText(prices))}</p>
       <PriceWarnings warnings={warnings} />

@@ -37,12 +37,7 @@ export function SettingsPage(): VNode {
   const read = () => askHousehold<SettingsView>("/page/v1/settings");
   const needsPassword = owner.value.hasPassword && FEED_SCREENS.includes(routeParts()[1] ?? "");
   return (
-    <OwnerPage
-      texts={needsPassword ? { title: t.title, signInLead: t.ownerOnly } : t}
-      needsPassword={needsPassword}
-      read={read}
-      pauseMs={POLL_MS}
-    >
+    <OwnerPage texts={t} needsPassword={needsPassword} read={read} pauseMs={POLL_MS}>
       {(page) => <Settings {...page} />}
     </OwnerPage>
   );

@@ -8,6 +8,7 @@ import { translated } from "./translated.ts";
 export type Children = { readonly children?: ComponentChildren };
 
 type ButtonProps = Children & { readonly kind?: "main" | "plain" | "link" };
+type LinkProps = Readonly<{ href: string; text: string; kind?: "main" | "link"; download?: string }>;
 
 export const BUSY_TEXT = translated({ en: "Please wait …", de: "Bitte warten …" });
 
@@ -65,6 +66,23 @@ export function Button({ kind = "plain", onClick, children }: ButtonProps & { on
     <button type="button" class={kind} onClick={() => onClick()}>
       {children}
     </button>
+  );
+}
+
+export function LinkButton({ text, kind, ...link }: LinkProps): VNode {
+  return (
+    <a class={kind ? `button ${kind}` : "button"} {...link}>
+      {text}
+    </a>
+  );
+}
+
+/** A link that looks like a button, on a line of its own. */
+export function LinkRow(props: LinkProps): VNode {
+  return (
+    <p class="buttons">
+      <LinkButton {...props} />
+    </p>
   );
 }
 

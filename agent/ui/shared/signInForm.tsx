@@ -17,6 +17,9 @@ type Props = Children &
     onSignIn(secret: string): Promise<Fault | null | undefined>;
   };
 
+/** The props of a field for a setup code. */
+export const CODE_FIELD = { type: "text", class: "code", maxlength: 32, autocomplete: "off" } as const;
+
 /** Shows a fault below the field. An empty secret is not sent, because it would count as a wrong attempt. */
 export function SignInForm(props: Props): VNode {
   const { header, submitText, emptyText, action, onSignIn, children, ...field } = props;

@@ -166,12 +166,7 @@ export const dePrices: typeof enPrices = {
     refused: "Eine signierte Änderung wurde abgelehnt",
     list: "Liste der Änderungen",
     unavailable: "Die Preise können nicht geladen werden",
-    signInLead:
-      "Melden Sie sich zuerst an diesem Gateway an. Zum Ändern der Preise benötigen Sie außerdem die Datei mit dem Admin-Schlüssel.",
-    password: "Passwort der Übersicht",
-    setPassword: "Zuerst das Passwort der Übersicht festlegen",
-    byCode: "Stattdessen den Einrichtungscode verwenden",
-    signIn: "Anmelden",
+    password: "Passwort",
     wrongPassword: (tries) =>
       `Das Passwort ist falsch. Noch ${tries === 1 ? "1 Versuch" : `${tries} Versuche`} bis zu einer Sperre.`,
     impossible: "Die Preise lassen sich hier nicht ändern",

@@ -157,11 +157,7 @@ export const enPrices = {
     refused: "A signed change was refused",
     list: "List of changes",
     unavailable: "The prices cannot be loaded",
-    signInLead: "Sign in to this gateway first. To change prices, you also need the street’s admin key file.",
-    password: "Dashboard password",
-    setPassword: "Set the dashboard’s password first",
-    byCode: "Use the setup code instead",
-    signIn: "Sign in",
+    password: "Password",
     wrongPassword: (tries: number) =>
       `Incorrect password. ${tries === 1 ? "1 attempt" : `${tries} attempts`} left before a lockout.`,
     impossible: "Prices cannot be changed here",

@@ -5,10 +5,10 @@ import type { Neighbour } from "../../ports/founding.ts";
 import { type KeyFields, useAdminKey } from "../adminKey/useAdminKey.tsx";
 import { Secret } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { CODE_FIELD } from "../pageParts.tsx";
 import type { Action } from "../shared/action.ts";
 import { Field, type Option, Select, useFields } from "../shared/fields.tsx";
 import { Form, FormFault, Submit } from "../shared/form.tsx";
+import { CODE_FIELD } from "../shared/signInForm.tsx";
 import { perform } from "./setupState.ts";
 
 type Props = {

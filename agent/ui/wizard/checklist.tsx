@@ -10,8 +10,8 @@ import { askRecovery } from "../backup/requests.ts";
 import { CreateSpareKey } from "../backup/spareKey.tsx";
 import { act } from "../gateway.ts";
 import { t } from "../messages.ts";
-import { LinkButton } from "../pageParts.tsx";
 import { faultOf } from "../refusals.ts";
+import { LinkButton } from "../shared/form.tsx";
 import { usePolling } from "../shared/polling.ts";
 
 type Props = Readonly<{ street: string; ownerCode: string | null; needsHomes: boolean }>;

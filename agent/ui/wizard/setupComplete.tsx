@@ -10,7 +10,7 @@ import { texts } from "../backup/messages.ts";
 import { t } from "../messages.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
-import { Notice } from "../shared/form.tsx";
+import { LinkRow, Notice } from "../shared/form.tsx";
 import { isolateName } from "../shared/format.ts";
 import { powerText } from "../shared/locale.ts";
 import { Admission } from "./admission.tsx";
@@ -18,7 +18,7 @@ import { Checklist } from "./checklist.tsx";
 import { draft } from "./draft.ts";
 import { JoinAgain } from "./joinByInvitation.tsx";
 import type { Place, StepProps } from "./setupState.ts";
-import { Heading, LinkRow } from "./stepParts.tsx";
+import { Heading } from "./stepParts.tsx";
 
 type Props = StepProps & { readonly place: Place<"member"> };
 

@@ -3,7 +3,7 @@
 import type { VNode } from "preact";
 import { useLayoutEffect } from "preact/hooks";
 import { t } from "../messages.ts";
-import { LinkButton, Title } from "../pageParts.tsx";
+import { Title } from "../pageParts.tsx";
 import { Checkbox } from "../shared/fields.tsx";
 import { Button, type Children, FormFault, Submit } from "../shared/form.tsx";
 
@@ -51,15 +51,6 @@ export function FormEnd({ submitText, children }: Children & { readonly submitTe
         {children}
       </p>
     </>
-  );
-}
-
-/** A link that looks like a button, on a line of its own. */
-export function LinkRow(props: { readonly href: string; readonly text: string }): VNode {
-  return (
-    <p class="buttons">
-      <LinkButton {...props} />
-    </p>
   );
 }
 

@@ -15,13 +15,13 @@ import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
 import { NO_BANK_DETAILS, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { readDisplayNames } from "../../config/stored/displayNameFiles.ts";
-import { hasStoredAdminKeys } from "../../config/stored/siteFiles.ts";
 import { type AgentError, isAgentError } from "../../core/errors.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
 import { refusalOf } from "./accountsError.ts";
 import type { AccountState, AccountsState } from "./accountsViews.ts";
+import { signerOn } from "./proofs.ts";
 
 /** Two years of monthly direct debits and payouts. */
 const MAX_BATCHES = 48;
@@ -65,7 +65,7 @@ export async function accountsState(
     currency: settings.currency,
     digits: settings.digits,
     today: todayOf(accounting),
-    signer: hasStoredAdminKeys(dataDirectory) ? "password" : "key-file",
+    signer: signerOn(dataDirectory),
     details: billingDetailsOf(settings, todayOf(accounting)),
     settingChanges: settings.changes,
     hasPricedCurrency: (await accounting.tariff()) !== null,

@@ -16,6 +16,11 @@ export type Proof =
   | { readonly kind: "none" | "password" }
   | { readonly kind: "key"; readonly admin: Identity };
 
+/** Says what confirms a signature on this gateway. */
+export function signerOn(dataDirectory: string): "password" | "key-file" {
+  return hasStoredAdminKeys(dataDirectory) ? "password" : "key-file";
+}
+
 export class Proofs {
   readonly #parts: PageParts;
 

@@ -32,9 +32,10 @@ export const homeChange = z.discriminatedUnion("kind", [
 ]);
 export type HomeChange = z.infer<typeof homeChange>;
 
-/** A request to sign what a review has shown. `hash` is that of the review. */
+/** A request to sign the review with this `hash`. Without a key file, `passphrase` holds the owner's password. */
 export const signHomeRequest = signPricesRequest
   .pick({ hash: true, sealedKey: true, passphrase: true })
+  .partial({ sealedKey: true })
   .extend({ change: homeChange });
 export type SignHomeRequest = z.infer<typeof signHomeRequest>;
 
@@ -49,6 +50,5 @@ export const linkChange = z.discriminatedUnion("kind", [
   z.strictObject({ kind: z.enum(["end-delegation", "disconnect", "forbid", "allow"]) }),
 ]);
 
-/** Without a key file, `passphrase` holds the owner's password. */
-export const signLinkRequest = signHomeRequest.partial({ sealedKey: true }).extend({ change: linkChange });
+export const signLinkRequest = signHomeRequest.extend({ change: linkChange });
 export type SignLinkRequest = z.infer<typeof signLinkRequest>;

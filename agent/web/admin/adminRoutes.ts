@@ -25,7 +25,7 @@ const regionActions = () => import("./regionActions.ts");
 const resetActions = () => import("./resetActions.ts");
 
 export function adminRoutes(parts: PageParts): Hono {
-  const { modules, installer } = parts;
+  const { modules } = parts;
   const app = new Hono().use(ownerOrInstaller(parts));
   app.get("/homes", async (context) => context.json(await (await homeActions()).homesView(modules)));
   serveInvitations(app, parts);
@@ -47,8 +47,7 @@ export function adminRoutes(parts: PageParts): Hono {
   app.post(
     "/sign",
     withValidBody(signHomeRequest, async (context, asked) => {
-      const { signHomeChange } = await homeActions();
-      await installer.withSecret(asked.passphrase, (secret) => signHomeChange(modules, asked, secret));
+      await (await homeActions()).signHomeChange(parts, asked, clientOf(context));
       const { change } = asked;
       const subject = change.kind === "move-out" ? change.account : change.name;
       await auditOf(context, parts)({ action: "home-changed", subject });

@@ -14,6 +14,8 @@ export type StreetFrame = {
   readonly displayNames: DisplayNames;
   readonly currency: string | null;
   readonly nowMs: number;
+  /** The owner's password signs if the gateway stores the admin key. */
+  readonly signer: "password" | "key-file";
 };
 
 export type HomesView = StreetFrame & {
@@ -30,8 +32,7 @@ export type GapsView = StreetFrame & {
 
 export type MoveView = StreetFrame & MoveProgress;
 
-/** The owner's password signs if the gateway stores the admin key. */
-export type RegionPageView = RegionConnectionView & { readonly signer: "password" | "key-file" };
+export type RegionPageView = RegionConnectionView & Pick<StreetFrame, "signer">;
 
 /** A change that is not signed yet. The request to sign it repeats the hash. */
 export type HomeReview = { readonly hash: string } & (

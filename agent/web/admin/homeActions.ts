@@ -1,6 +1,5 @@
 /** Reads the street for the administration area, and reviews and signs changes of its homes. Loaded on demand. */
 
-import { passphraseFor } from "../../api/boundPassphrase.ts";
 import { moveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import { planMoveOut } from "../../app/accounts/moves/planMoveOut.ts";
 import { readHouseholds } from "../../app/accounts/street/households.ts";
@@ -21,7 +20,10 @@ import type { RosterMember } from "../../core/membership/roster.ts";
 import { wh } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
+import { Proofs, signerOn } from "../accounts/proofs.ts";
+import type { Client } from "../clients.ts";
 import type { PageModules } from "../pageModules.ts";
+import type { PageParts } from "../pageParts.ts";
 import type { HomeChange, SignHomeRequest } from "./adminRequests.ts";
 import type { GapsView, HomeReview, HomesView, MoveView } from "./adminViews.ts";
 
@@ -93,21 +95,21 @@ export async function planHomeChange(modules: PageModules, change: HomeChange): 
 /**
  * Signs what a review has shown.
  *
- * @param secret the decrypted passphrase, which is bound to the review's hash
- * @throws AccountsError `PAGE_REVIEW_OUTDATED`; HomeError; the errors of `openAdmin`; ApiError
+ * @throws AccountsError `PAGE_REVIEW_OUTDATED`; HomeError; the errors of {@link Proofs}; ApiError
  */
 export async function signHomeChange(
-  modules: PageModules,
-  { change, hash, sealedKey }: SignHomeRequest,
-  secret: string,
+  parts: PageParts,
+  { change, hash, sealedKey, passphrase: secret }: SignHomeRequest,
+  client: Client,
 ): Promise<void> {
-  const passphrase = passphraseFor(hash, secret);
-  if (passphrase === null) throw new AccountsError("PAGE_REVIEW_OUTDATED");
-  const admin = await modules.prices.openAdmin(Buffer.from(sealedKey, "base64"), passphrase);
+  const proofs = new Proofs(parts);
+  const admin = await proofs.adminOf(await proofs.proofFor(hash, { secret, sealedKey }, client));
   // Decrypting takes seconds on a small board, so the street is read afterwards.
-  const { review, commit } = await planHomeChange(modules, change);
-  if (review.hash !== hash) throw new AccountsError("PAGE_REVIEW_OUTDATED");
-  await commit(admin);
+  await parts.installer.inTurn(async () => {
+    const { review, commit } = await planHomeChange(parts.modules, change);
+    if (review.hash !== hash) throw new AccountsError("PAGE_REVIEW_OUTDATED");
+    await commit(admin);
+  });
 }
 
 async function readStreet({ admin, site, dataDirectory }: PageModules) {
@@ -131,6 +133,7 @@ async function readStreet({ admin, site, dataDirectory }: PageModules) {
     displayNames: { ...(await readInvitedNames(dataDirectory)), ...status.displayNames },
     currency: currencyOf(state),
     nowMs: Date.parse(status.now),
+    signer: signerOn(dataDirectory),
   };
   return { facts, frame, status, context, sequence };
 }

@@ -6,12 +6,11 @@ import { submitChanges } from "../../app/admin/submitChanges.ts";
 import { ConnectError } from "../../app/region/connectError.ts";
 import { type AskRegion, type LinkChange, type LinkPreview, planLink } from "../../app/region/planLink.ts";
 import { connectionView, readLink } from "../../app/region/readLink.ts";
-import { hasStoredAdminKeys } from "../../config/stored/siteFiles.ts";
 import { AgentError } from "../../core/errors.ts";
 import { openGenesisFile } from "../../core/membership/genesisFile.ts";
 import { publicGenesisFile } from "../../core/region/upload.ts";
 import { AccountsError } from "../accounts/accountsError.ts";
-import { Proofs } from "../accounts/proofs.ts";
+import { Proofs, signerOn } from "../accounts/proofs.ts";
 import type { Client } from "../clients.ts";
 import type { PageModules } from "../pageModules.ts";
 import type { PageParts } from "../pageParts.ts";
@@ -20,7 +19,7 @@ import type { RegionPageView } from "./adminViews.ts";
 
 export async function regionPageView({ admin, site, dataDirectory }: PageModules): Promise<RegionPageView> {
   const view = await connectionView(admin.agent(), await site.street());
-  return { ...view, signer: hasStoredAdminKeys(dataDirectory) ? "password" : "key-file" };
+  return { ...view, signer: signerOn(dataDirectory) };
 }
 
 /** Returns the file with which the region's GridAdmin adds the street, and a name for it. */

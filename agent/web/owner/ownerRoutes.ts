@@ -130,6 +130,7 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
     hasPassword: password !== null,
     ...(isOwn && {
       hasRecoveryCode: recoveryHash !== null,
+      hasMadeAdminKey: parts.memory.keyFiles.length > 0,
       keepsAccounts: hasAccounts(modules.dataDirectory),
     }),
     right: visitor?.right ?? null,

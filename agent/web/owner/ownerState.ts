@@ -15,6 +15,8 @@ export type OwnerState = {
   readonly hasRecoveryCode?: boolean;
   /** True if this gateway has kept accounts. Present only for the owner. */
   readonly keepsAccounts?: boolean;
+  /** True if the admin key or a spare key was created on this gateway. Present only for the owner. */
+  readonly hasMadeAdminKey?: boolean;
   readonly right: Right | null;
   /** The public key for which passwords are encrypted. */
   readonly wordKey: string;

@@ -170,7 +170,7 @@ function onPhone(payments: number, act: (tab: Tab, office: Office) => Promise<vo
     const browser = await Chromium.start();
     try {
       const tab = await browser.open(`${url}/#/changes`, PHONE);
-      await tab.fill("Dashboard password", KEY_PASSPHRASE);
+      await tab.fill("Password", KEY_PASSPHRASE);
       await tab.press("Sign in");
       await act(tab, office);
     } finally {

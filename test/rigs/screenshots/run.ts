@@ -1,4 +1,5 @@
 /** `npm run rig -- screenshots` retakes the manual's pictures, or writes screens to a directory for comparison. */
+
 import { existsSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
@@ -9,6 +10,7 @@ import { admin } from "./admin.ts";
 import { bestTime } from "./bestTime.ts";
 import { bills } from "./bills.ts";
 import { dashboard } from "./dashboard.ts";
+import { mainScreens } from "./mainScreens.ts";
 import { meters } from "./meters.ts";
 import { nowAndHealth } from "./nowAndHealth.ts";
 import { recovery } from "./recovery.ts";
@@ -25,6 +27,7 @@ type Options = { readonly sets: readonly TakeSet[]; readonly out: string | undef
 
 const SETS = new Map<string, TakeSet>(
   Object.entries({
+    main: mainScreens,
     wizard,
     setup,
     admin,

@@ -51,7 +51,7 @@ async function streetScreens(browser: Chromium, shots: Screenshots, street: Mont
     ["Passphrase", PASSPHRASE],
   );
   await tab.press("Book 1 payment");
-  await tab.sees("They become final when a block contains them.");
+  await tab.sees("They become final when the next interval is settled.");
   await tab.look(PHONE);
   await take("changes", "changes", "€25.00");
   await take("prices", "prices", "Review new prices");

@@ -28,7 +28,12 @@ export function site(browser: Chromium, shots: Screenshots): Promise<void> {
     await shots.take(manager, "site-manager");
 
     await manager.press("Moves, bills and payments");
-    await manager.does("Tenants", "Record a move", ["Name", "Ada Example"], ["Flat", { option: "flat-20 " }]);
+    await manager.does(
+      "Balances",
+      "Record a move",
+      ["Name", "Ada Example"],
+      ["Flat", { option: "flat-20 " }],
+    );
     await manager.does(["Address", "2 Elm Street, 12345 Exampletown"], ["First day", "2026-03-16"]);
     await manager.does("Review the move", ["Your password", PASSWORD]);
     await shots.take(manager, "month-move", { downTo: "main" });

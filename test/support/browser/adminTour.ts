@@ -18,6 +18,7 @@ import { Browser, PASSWORD } from "../web/accessWorld.ts";
 import type { Chromium, Tab } from "./chromium.ts";
 import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
+import { signIn } from "./signIn.ts";
 
 const PASSPHRASE = "copper lantern meadow river";
 const HOMES = ["ahorn-1", "birke-2", "eiche-3"] as const;
@@ -53,7 +54,7 @@ export function adminTour(
     const open = async (home: string) => {
       const port = await startPage(street.path(home), pages);
       const tab = await browser.open(`http://edso.local:${port}/#/admin`, PHONE, { locale });
-      await tab.does([t.change.password, PASSWORD], t.change.signIn);
+      await signIn(tab, "password", PASSWORD);
       return tab;
     };
     const shows: Tour["shows"] = (tab, text, name) => tab.sees(text).then(() => onScreen(tab, name));

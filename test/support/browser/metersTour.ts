@@ -18,6 +18,7 @@ import {
 import type { Chromium, Tab } from "./chromium.ts";
 import { giveAdminKey } from "./giveAdminKey.ts";
 import { PHONE } from "./pageFlaws.ts";
+import { signIn } from "./signIn.ts";
 
 const TEXTS = { en: { t: en, m: enMeters }, de: { t: de, m: deMeters } };
 
@@ -62,10 +63,7 @@ function withTour(
     await Promise.all(names.map((name, at) => commands.start(name, { EDSO_PAGE_PORT: `${ports[at]}` })));
     const open = async (name: string) => {
       const tab = await browser.open(`http://127.0.0.1:${ports[names.indexOf(name)]}/#/meters`, PHONE);
-      await tab.does(
-        [t.code.label, await commands.until(name, () => storedClaimCode(commands.path(name)))],
-        t.change.signIn,
-      );
+      await signIn(tab, "code", await commands.until(name, () => storedClaimCode(commands.path(name))));
       return tab;
     };
     const [admin] = await Promise.all([open("anna"), homes.at(-1)!.settled()]);

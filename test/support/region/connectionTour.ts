@@ -10,6 +10,7 @@ import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { startPage } from "../browser/adminTour.ts";
 import type { Chromium, Tab } from "../browser/chromium.ts";
 import { PHONE } from "../browser/pageFlaws.ts";
+import { signIn } from "../browser/signIn.ts";
 import { edso } from "../processes/demoProcess.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../processes/edsoProcess.ts";
 import { PASSWORD } from "../web/accessWorld.ts";
@@ -47,7 +48,8 @@ export function connectionTour(
         const tab = await browser.open(`http://edso.local:${port}/#/admin`, PHONE, { locale });
         await tab.waitsFor(`document.querySelector("h1")`);
         const texts = await regionTexts(tab);
-        await tab.does([texts.t.change.password, PASSWORD], texts.t.change.signIn, texts.region.open);
+        await signIn(tab, "password", PASSWORD);
+        await tab.press(texts.region.open);
         const shows: Tour["shows"] = (text, name) => tab.sees(text).then(() => onScreen(tab, name));
         await connect({ ...texts, tab, root, service, shows });
         await takeBack({ ...texts, tab, root, service, shows }, data);

@@ -1,38 +1,92 @@
-/** The Balances screen: what each account owes, and what there is to do. */
+/** The Balances screen: the one list of accounts, what each owes, and what there is to do. */
 
 import type { VNode } from "preact";
 import type { AccountState, AccountsState } from "../../../web/accounts/accountsViews.ts";
+import { LinkButton, LinkRow } from "../../shared/form.tsx";
+import { routeParts } from "../../shared/route.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import {
-  AccountLink,
   type AccountsProps,
   Figure,
   Head,
-  Link,
   NextStep,
   Noted,
   numberColumn,
   type ScreenProps,
 } from "../components.tsx";
-import { dayText, lastDayText, money, monthText, t } from "../messages.ts";
+import { accountText, dayText, lastDayText, money, monthText, staysText, t } from "../messages.ts";
 import { Audit } from "./audit.tsx";
 import { wholeMonths } from "./billPeriods.ts";
 import { Items } from "./items.tsx";
 import { Mail } from "./mail.tsx";
+import { MemberList } from "./members.tsx";
+import { MoveForm, MoveList } from "./moves.tsx";
+import { Person } from "./person.tsx";
 
+/** `balances/ACCOUNT` shows an account's bills and payments, and `people/ACCOUNT` its details. */
 export function Balances({ accounts, item }: ScreenProps): VNode {
+  const { kind } = accounts;
   if (item === "reminders") return <Mail accounts={accounts} days={null} />;
-  const isAccount = accounts.accounts.some(({ account }) => account === item.split("_")[0]);
-  return isAccount ? <Items accounts={accounts} item={item} /> : <AllBalances accounts={accounts} />;
+  if (item === "move" && kind === "site") return <MoveForm accounts={accounts} />;
+  if (item === "list" && kind !== "street") return kind === "site" ? <MoveList /> : <MemberList />;
+  const own = accounts.accounts.find(({ account }) => account === item.split("_")[0]);
+  if (own === undefined) return <AllBalances accounts={accounts} />;
+  return routeParts()[1] === "people" ? (
+    <Person {...own} kind={kind} />
+  ) : (
+    <Items accounts={accounts} item={item} />
+  );
 }
 
 function AllBalances({ accounts: state }: AccountsProps): VNode {
-  const { kind, accounts } = state;
+  const { kind, accounts, flats } = state;
   const shown = accounts.filter(
     ({ dueCents, bill, stays }) => dueCents !== 0 || bill?.openCents || stays.some(({ to }) => to === null),
   );
+  const former = accounts.filter((one) => !shown.includes(one));
+  const vacant = flats.filter(({ account }) => account === null).map(({ name }) => name);
+  return (
+    <>
+      <Head title={t.tabs.balances}>
+        {kind === "site" && <LinkButton href="#/accounts/people/move" text={t.people.move} />}
+        {kind !== "street" && <LinkButton href="#/accounts/people/list" text={t.people.list} />}
+        {kind === "site" && <LinkButton href="/site" text={t.balances.energy} />}
+      </Head>
+      <ToDo {...state} />
+      <Totals accounts={accounts} />
+      {vacant.length > 0 && <p class="quiet">{t.people.vacant(vacant.join(", "))}</p>}
+      {shown.length > 0 && <List accounts={shown} />}
+      {shown.length > 0 && (
+        <p class="quiet">{kind === "community" ? t.community.balances : t.balances.explanation}</p>
+      )}
+      {former.length > 0 && (
+        <details>
+          <summary>{t.people.former}</summary>
+          <List accounts={former} />
+        </details>
+      )}
+      {accounts.some(({ bill }) => bill !== null) && <Audit />}
+    </>
+  );
+}
+
+function Totals({ accounts }: Pick<AccountsState, "accounts">): VNode {
   const open = accounts.map(({ bill }) => bill?.openCents ?? 0);
   const overdue = accounts.flatMap(({ bill }) => bill?.overdueCents || []);
+  return (
+    <>
+      <dl class="figures">
+        <Figure name={t.balances.toReceive} value={money(sum(open.filter((cents) => cents > 0)))} />
+        <Figure name={t.balances.overdue} value={money(sum(overdue))} />
+        <Figure name={t.balances.toPayOut} value={money(-sum(open.filter((cents) => cents < 0)))} />
+      </dl>
+      {overdue.length > 0 && <LinkRow href="#/accounts/balances/reminders" text={t.mail.reminders.title} />}
+    </>
+  );
+}
+
+function List({ accounts }: Pick<AccountsState, "accounts">): VNode {
+  const open = accounts.map(({ bill }) => bill?.openCents ?? 0);
   const due = accounts.map(({ dueCents }) => dueCents);
   const headings = t.balances.columns;
   const columns: readonly Column<AccountState>[] = [
@@ -42,33 +96,7 @@ function AllBalances({ accounts: state }: AccountsProps): VNode {
     numberColumn(headings.open, ({ bill }) => money(bill?.openCents ?? 0), money(sum(open))),
     numberColumn(headings.balance, ({ dueCents }) => money(dueCents), money(sum(due))),
   ];
-  return (
-    <>
-      <Head title={t.tabs.balances}>
-        {kind === "site" && (
-          <a class="button" href="/site">
-            {t.balances.energy}
-          </a>
-        )}
-      </Head>
-      <ToDo {...state} />
-      <dl class="figures">
-        <Figure name={t.balances.toReceive} value={money(sum(open.filter((cents) => cents > 0)))} />
-        <Figure name={t.balances.overdue} value={money(sum(overdue))} />
-        <Figure name={t.balances.toPayOut} value={money(-sum(open.filter((cents) => cents < 0)))} />
-      </dl>
-      {overdue.length > 0 && (
-        <p class="buttons">
-          <Link to="balances/reminders" text={t.mail.reminders.title} class="button" />
-        </p>
-      )}
-      {shown.length > 0 && <Table isList columns={columns} rows={shown} />}
-      {shown.length > 0 && (
-        <p class="quiet">{kind === "community" ? t.community.balances : t.balances.explanation}</p>
-      )}
-      {accounts.some(({ bill }) => bill !== null) && <Audit />}
-    </>
-  );
+  return <Table isList columns={columns} rows={accounts} />;
 }
 
 function ToDo({ accounts, canIssue, kind, settled, details, currency }: AccountsState): VNode | null {
@@ -99,6 +127,18 @@ function ToDo({ accounts, canIssue, kind, settled, details, currency }: Accounts
     <p class="notice">
       <b>{t.balances.allSettled}</b>
     </p>
+  );
+}
+
+function AccountLink(own: AccountState): VNode {
+  const { address, mandateId } = own.recipient;
+  const notes = [staysText(own), address === "" && t.people.noAddress, mandateId !== "" && t.people.byDebit];
+  return (
+    <Noted note={notes.filter(Boolean).join(" · ")}>
+      <a href={`#/accounts/people/${own.account}`}>
+        <bdi>{accountText(own.account)}</bdi>
+      </a>
+    </Noted>
   );
 }
 

@@ -1,44 +1,27 @@
 /** The screen on which a community imports the list of its members. */
 
 import type { VNode } from "preact";
-import { useContext, useState } from "preact/hooks";
+import { useContext } from "preact/hooks";
 import type { MembersPreview } from "../../../api/printed/community.ts";
-import { FileField, Select } from "../../shared/fields.tsx";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions } from "../actions.ts";
-import { Head, Link, Noted } from "../components.tsx";
+import { Noted } from "../components.tsx";
 import { Confirmation } from "../forms.tsx";
 import { dayText, lastDayText, t } from "../messages.ts";
 import { ColumnMeanings } from "./moves.tsx";
+import { useListFile } from "./useListFile.tsx";
 
 type Member = MembersPreview["members"][number];
 
 export function MemberList(): VNode {
-  const actions = useContext(Actions);
-  const open = actions.reviewOf("members");
-  const [{ file, dates }, setChoice] = useState({ file: null as File | null, dates: "" });
-  const choose = (file: File | null, dates: string) => {
-    setChoice({ file, dates });
-    actions.clear();
-    if (file !== null)
-      actions.review(
-        { kind: "members", upload: "", ...((dates === "dmy" || dates === "mdy") && { dates }) },
-        file,
-      );
-  };
+  const open = useContext(Actions).reviewOf("members");
   const texts = t.community.members;
-  const orders = { id: "dates", label: t.dates.label, options: Object.entries(t.dates.orders) };
+  const list = useListFile("members", texts);
   const changed = open?.preview.members.filter(({ standing }) => standing !== "same").length ?? 0;
   return (
     <>
-      <Head title={t.people.list}>
-        <Link to="people" text={t.back} class="button" />
-      </Head>
-      <p class="quiet">{texts.listText}</p>
-      <div class="fields">
-        <FileField id="list" label={texts.file} onChange={(chosen) => choose(chosen, dates)} />
-        {file && <Select {...orders} value={dates} onChange={(order) => choose(file, order)} />}
-      </div>
+      {list.fields}
+      <p class="quiet">{texts.leaving}</p>
       {open && <ColumnMeanings {...open.preview.report} />}
       {open && (
         <section>
@@ -54,7 +37,7 @@ export function MemberList(): VNode {
               open={open}
               text={texts.store(changed)}
               done={texts.stored(changed)}
-              onDone={() => choose(null, "")}
+              onDone={list.clear}
             />
           )}
         </section>

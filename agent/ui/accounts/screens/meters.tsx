@@ -1,4 +1,4 @@
-/** The Meters screen: the gateway's current faults, and the state of each meter or home. */
+/** The Meters screen: the gateway's current faults, and the state of each meter. */
 
 import type { VNode } from "preact";
 import type { FaultView } from "../../../api/health.ts";
@@ -14,18 +14,10 @@ import { gatewayStatus } from "../session.ts";
 import { Notes } from "../warnings.tsx";
 
 type Point = NonNullable<StatusView["points"]>[number];
-type Neighbour = NonNullable<StatusView["neighbours"]>[number];
 
 export function Meters({ accounts }: ScreenProps): VNode {
-  const { points = [], neighbours = [] } = gatewayStatus.value ?? {};
+  const { points = [] } = gatewayStatus.value ?? {};
   const faults = currentFaults();
-  const homeColumns: readonly Column<Neighbour>[] = [
-    { heading: t.meters.columns.gateway, cell: ({ name }) => <bdi>{homeText(name)}</bdi> },
-    {
-      heading: t.meters.columns.state,
-      cell: ({ state }) => (state === "away" ? <b class="bad">{t.meters.offline}</b> : t.meters.online),
-    },
-  ];
   return (
     <>
       <Head title={t.tabs.meters} />
@@ -39,12 +31,6 @@ export function Meters({ accounts }: ScreenProps): VNode {
         <FaultNotice {...fault} />
       ))}
       {points.length > 0 && <Table isList columns={pointColumns(accounts)} rows={points} />}
-      {neighbours.length > 0 && (
-        <section>
-          <h2>{t.meters.gateways}</h2>
-          <Table isList columns={homeColumns} rows={neighbours} />
-        </section>
-      )}
     </>
   );
 }

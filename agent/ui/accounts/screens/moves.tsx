@@ -1,16 +1,17 @@
 /** The screens on which a site's manager records one move, or imports a list of moves. */
 
 import type { VNode } from "preact";
-import { useContext, useState } from "preact/hooks";
+import { useContext } from "preact/hooks";
 import type { ColumnReport } from "../../../input/columnReport.ts";
 import type { AccountsState, Previews } from "../../../web/accounts/accountsViews.ts";
-import { Field, type Fields, FileField, type Option, Select } from "../../shared/fields.tsx";
+import { Field, type Fields, type Option, Select } from "../../shared/fields.tsx";
 import { kwh } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, type OpenReview } from "../actions.ts";
 import { type AccountsProps, accountColumn, accountOptions, Head, Link, Noted } from "../components.tsx";
 import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
 import { accountText, dayText, money, t } from "../messages.ts";
+import { useListFile } from "./useListFile.tsx";
 
 type TenancyProps = AccountsProps & Pick<Fields<"flat" | "who" | "day">, "bind">;
 
@@ -31,7 +32,7 @@ export function MoveForm({ accounts }: AccountsProps): VNode {
   return (
     <>
       <Head title={t.people.move}>
-        <Link to="people" text={t.back} class="button" />
+        <Link to="balances" text={t.back} class="button" />
       </Head>
       <ChangeForm submitText={open === null && t.moves.review} onSubmit={review}>
         <TenancyFields accounts={accounts} bind={bind} />
@@ -55,31 +56,13 @@ export function MoveForm({ accounts }: AccountsProps): VNode {
 }
 
 export function MoveList(): VNode {
-  const actions = useContext(Actions);
-  const open = actions.reviewOf("moves");
-  const [{ file, dates }, setChoice] = useState({ file: null as File | null, dates: "" });
-  const choose = (file: File | null, dates: string) => {
-    setChoice({ file, dates });
-    actions.clear();
-    if (file !== null)
-      actions.review(
-        { kind: "moves", upload: "", ...((dates === "dmy" || dates === "mdy") && { dates }) },
-        file,
-      );
-  };
-  const orders = { id: "dates", label: t.dates.label, options: Object.entries(t.dates.orders) };
+  const open = useContext(Actions).reviewOf("moves");
+  const list = useListFile("moves", t.moves);
   return (
     <>
-      <Head title={t.people.list}>
-        <Link to="people" text={t.back} class="button" />
-      </Head>
-      <p class="quiet">{t.moves.listText}</p>
-      <div class="fields">
-        <FileField id="list" label={t.moves.file} onChange={(chosen) => choose(chosen, dates)} />
-        {file && <Select {...orders} value={dates} onChange={(order) => choose(file, order)} />}
-      </div>
+      {list.fields}
       {open?.preview.report && <ColumnMeanings {...open.preview.report} />}
-      {open && <MovesReview open={open} onDone={() => choose(null, "")} />}
+      {open && <MovesReview open={open} onDone={list.clear} />}
     </>
   );
 }
@@ -111,7 +94,7 @@ function MovesReview(props: { readonly open: OpenReview<"move" | "moves">; onDon
   const [text, done] =
     moves.length > 0 ? [t.moves.record(moves.length), t.moves.recorded(moves.length)] : [t.save, t.saved];
   const detailColumns: readonly Column<(typeof details)[number]>[] = [
-    accountColumn(t.people.columns.account),
+    accountColumn(t.balances.columns.account),
     { heading: t.moves.newDetails, cell: (one) => <Tenant {...one} /> },
   ];
   return (

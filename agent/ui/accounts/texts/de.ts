@@ -38,7 +38,7 @@ export const de: Texts = {
   line: (number) => `Zeile ${number}`,
   downloaded: (name) => `Der Download von ${name} hat begonnen.`,
   waiting:
-    "Ihre letzten Änderungen sind signiert. Sie werden endgültig, sobald ein Block sie enthält. Erst dann zählen neue Rechnungen zu den offenen Beträgen.",
+    "Ihre letzten Änderungen sind signiert. Sie werden endgültig, sobald das nächste Intervall abgerechnet ist. Erst dann zählen neue Rechnungen zu den offenen Beträgen.",
   lost: "Signierte Änderungen blieben ohne Wirkung.",
   refusedChange: "Eine signierte Änderung wurde abgelehnt.",
   changes: "Liste der Änderungen",
@@ -47,20 +47,6 @@ export const de: Texts = {
     signing: "Die Änderung wird ausgeführt …",
     sending: "E-Mails werden gesendet …",
     writing: "Die Dateien werden erstellt …",
-  },
-  signIn: {
-    site: "Stromkonten",
-    title: {
-      site: "Anmeldung für die Verwaltung",
-      street: "Anmeldung für die Kasse",
-      community: "Anmeldung für die Kasse",
-    },
-    tenant: "Als Mieter anmelden",
-    totals: "Summen des Gebäudes ansehen",
-    password: "Passwort",
-    enter: "Anmelden",
-    first: "Passwort festlegen",
-    forgotten: "Passwort vergessen?",
   },
   sign: {
     password: "Ihr Passwort",
@@ -99,14 +85,11 @@ export const de: Texts = {
       "„Offen“ ist der Rest der letzten Rechnung. „Saldo heute“ enthält auch den Strom und die Abschläge seitdem. Ein negativer Betrag ist ein Guthaben.",
   },
   people: {
-    title: { site: "Mieter", street: "Adressen", community: "Mitglieder" },
     move: "Umzug erfassen",
     list: "Liste importieren",
-    joining: "Ein Haushalt erscheint hier, sobald sein Gateway der Straße beitritt.",
+    former: "Frühere Konten",
     vacant: (flats) => `Leerstand: ${flats}`,
-    columns: { account: "Konto", address: "Anschrift", payment: "Zahlt per" },
     noAddress: "Noch keine Anschrift",
-    byTransfer: "Überweisung",
     byDebit: "Lastschrift",
     labels: {
       name: "Name",
@@ -143,15 +126,6 @@ export const de: Texts = {
     codeReplaced: "Der Mieter hat einen neuen Code. Frühere Codes gelten nicht mehr.",
     consumption: "Verbrauch und alle Rechnungen",
     moveOut: "Auszug",
-    moveOutText:
-      "Der Haushalt behält sein Konto, sodass Sie ihn noch abrechnen können. Sein Nachfolger tritt der Straße mit einem neuen Schlüssel bei.",
-    reviewMoveOut: "Auszug prüfen",
-    moveOutWarning: (name) =>
-      `${name} kann in wenigen Intervallen nicht mehr handeln und abstimmen. Das lässt sich nicht rückgängig machen.`,
-    unsettledEnergy:
-      "Von diesem Haushalt fehlen Messwerte, und diese Energie würde nie abgerechnet. Warten Sie, bis sie eintreffen, oder schließen Sie die Lücke zuerst in der Verwaltung unter „Haushalte“.",
-    endMembership: "Mitgliedschaft beenden",
-    movedOut: "Das Ende der Mitgliedschaft ist signiert.",
   },
   moves: {
     flat: "Wohnung",
@@ -231,7 +205,7 @@ export const de: Texts = {
     },
     draft: "Entwurf",
     numbered: (number) => `Nr. ${number}`,
-    standings: { waiting: "wartet auf ihren Block", issued: "ausgestellt", outdated: "veraltet" },
+    standings: { waiting: "wartet auf Bestätigung", issued: "ausgestellt", outdated: "veraltet" },
     corrects: (number) => `ersetzt Nr. ${number}`,
     unnamed: (accounts) => `Für ${accounts} ist kein Empfänger eingetragen.`,
     sharing: {
@@ -264,7 +238,7 @@ export const de: Texts = {
     undelivered: "noch nicht auf dem Gateway",
     equal: "Die Rechnungen ergeben zusammen denselben Betrag.",
     rounding: (amount) => `Durch das Runden in früher ausgestellten Rechnungen kommen ${amount} hinzu.`,
-    filesWait: "Die Dateien stehen bereit, sobald ein Block alle diese Rechnungen enthält.",
+    filesWait: "Die Dateien stehen bereit, sobald alle diese Rechnungen bestätigt sind.",
     missing: (amount) => `${amount} stehen auf keiner dieser Rechnungen.`,
     unbilled: (energy) =>
       `Hauptzähler und Rechnungen weichen in diesem Zeitraum um ${energy} voneinander ab.`,
@@ -275,16 +249,13 @@ export const de: Texts = {
     since: (time) => `Seit ${time}`,
     columns: {
       meter: "Zähler",
-      gateway: "Gateway",
+
       state: "Zustand",
       power: "Leistung",
       reading: "Zählerstand",
     },
     states: { measured: "Antwortet", missing: "Antwortet nicht", "never-read": "Noch nicht gelesen" },
     serial: (number) => `Seriennummer ${number}`,
-    gateways: "Andere Gateways",
-    online: "Online",
-    offline: "Offline",
     fault: ({ code }, subject) => {
       const { title, means, action } = deProblems[kindOf(code)];
       return [subject === null ? title : `${title} (${subject})`, means, action];

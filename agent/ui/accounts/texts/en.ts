@@ -38,7 +38,7 @@ export const en = {
   line: (number: number) => `Line ${number}`,
   downloaded: (name: string) => `The download of ${name} has started.`,
   waiting:
-    "Your latest changes are signed. They become final when a block contains them. New bills count in the open amounts only then.",
+    "Your latest changes are signed. They become final when the next interval is settled. New bills count in the open amounts only then.",
   lost: "These signed changes had no effect.",
   refusedChange: "A signed change was refused.",
   changes: "List of changes",
@@ -47,16 +47,6 @@ export const en = {
     signing: "Making the change…",
     sending: "Sending e-mail…",
     writing: "Writing the files…",
-  },
-  signIn: {
-    site: "Electricity accounts",
-    title: { site: "Manager sign-in", street: "Treasurer sign-in", community: "Treasurer sign-in" },
-    tenant: "Sign in as a tenant",
-    totals: "See the building’s totals",
-    password: "Password",
-    enter: "Sign in",
-    first: "Set a password",
-    forgotten: "Forgot your password?",
   },
   sign: {
     password: "Your password",
@@ -95,14 +85,11 @@ export const en = {
       "“Open” is the rest of the latest bill. “Owed today” also includes the energy and the advances since then. A negative amount is a credit.",
   },
   people: {
-    title: { site: "Tenants", street: "Addresses", community: "Members" },
     move: "Record a move",
     list: "Import a list",
-    joining: "A household appears here when its gateway joins the street.",
+    former: "Earlier accounts",
     vacant: (flats: string) => `Vacant: ${flats}`,
-    columns: { account: "Account", address: "Address", payment: "Pays by" },
     noAddress: "No address yet",
-    byTransfer: "Transfer",
     byDebit: "Direct debit",
     labels: {
       name: "Name",
@@ -138,16 +125,7 @@ export const en = {
     newCode: "Create a new tenant code",
     codeReplaced: "The tenant has a new code. Any earlier code no longer works.",
     consumption: "Consumption and all bills",
-    moveOut: "Moving out",
-    moveOutText:
-      "The household keeps its account, so you can still bill it. Its successor joins the street with a new key.",
-    reviewMoveOut: "Review the move-out",
-    moveOutWarning: (name: string) =>
-      `${name} stops trading and voting within a few intervals. You cannot undo this.`,
-    unsettledEnergy:
-      "Some readings of this household are missing, and that energy would never be settled. Wait until they arrive, or first close the gap under Administration, in the list of homes.",
-    endMembership: "End the membership",
-    movedOut: "The end of the membership is signed.",
+    moveOut: "Move out",
   },
   moves: {
     flat: "Flat",
@@ -203,7 +181,7 @@ export const en = {
     },
     draft: "Draft",
     numbered: (number: string) => `No. ${number}`,
-    standings: { waiting: "waiting for its block", issued: "issued", outdated: "outdated" },
+    standings: { waiting: "waiting for confirmation", issued: "issued", outdated: "outdated" },
     corrects: (number: number) => `replaces no. ${number}`,
     unnamed: (accounts: string) => `No recipient is set for ${accounts}.`,
     sharing: {
@@ -231,7 +209,7 @@ export const en = {
     undelivered: "not on its gateway yet",
     equal: "The bills add up to the same amount.",
     rounding: (amount: string) => `Rounding in bills that were issued earlier adds ${amount}.`,
-    filesWait: "The files are ready once a block has recorded all of these bills.",
+    filesWait: "The files are ready once all of these bills are confirmed.",
     missing: (amount: string) => `${amount} is on none of these bills.`,
     unbilled: (energy: string) => `The main meter and the bills differ by ${energy} in this period.`,
   },
@@ -239,12 +217,9 @@ export const en = {
     unknown: "The gateway has not reported the state of its meters.",
     well: "The gateway reports no fault.",
     since: (time: string) => `Since ${time}`,
-    columns: { meter: "Meter", gateway: "Gateway", state: "State", power: "Power", reading: "Reading" },
+    columns: { meter: "Meter", state: "State", power: "Power", reading: "Reading" },
     states: { measured: "Responding", missing: "Not responding", "never-read": "Not read yet" },
     serial: (number: string) => `Serial number ${number}`,
-    gateways: "Other gateways",
-    online: "Online",
-    offline: "Offline",
     /** The agent describes its faults in English. Other languages use the texts of Health. */
     fault: ({ says, next }: FaultView, _subject: string | null) => [says, next],
   },

@@ -4,7 +4,6 @@ import type { en } from "./en.ts";
 
 // biome-ignore format: one text per line
 export const de: typeof en = {
-  signIn: "Melden Sie sich zuerst an diesem Gateway an. Für Änderungen benötigen Sie außerdem die Datei mit dem Admin-Schlüssel.",
   unavailable: "Die Haushalte können nicht geladen werden",
   homes: {
     title: "Haushalte",

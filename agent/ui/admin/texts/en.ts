@@ -6,7 +6,6 @@ type Time = string | null;
 
 // biome-ignore format: one text per line
 export const en = {
-  signIn: "Sign in to this gateway first. To change anything, you also need the street’s admin key file.",
   unavailable: "The homes cannot be loaded",
   homes: {
     title: "Homes",

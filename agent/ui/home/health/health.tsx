@@ -8,9 +8,10 @@ import type { FindingView } from "../../../api/household/now.ts";
 import { onDemand } from "../../frame/onDemand.tsx";
 import { right } from "../../frame/session.ts";
 import { ErrorCode } from "../../shared/errorCode.tsx";
+import { LinkButton } from "../../shared/form.tsx";
 import { number } from "../../shared/format.ts";
 import { translated } from "../../shared/translated.ts";
-import { Head, Icon, Link, settledText } from "../components.tsx";
+import { Head, Icon, settledText } from "../components.tsx";
 import { isLost, type LastEvent, liveOf } from "../live.ts";
 import { age, t } from "../messages.ts";
 import { NoticeBox } from "../notices.tsx";
@@ -79,7 +80,7 @@ function Health({ status }: StatusProps): VNode {
         <summary>{texts.installer}</summary>
         <p class="quiet">{texts.summary}</p>
         <code lang="en">{[`edso ${status.home?.version ?? ""}`, ...lines].join("\n")}</code>
-        <Link to="#code=" text={t.door.installer} />
+        <LinkButton href="#code=" text={t.door.installer} />
       </details>
     </>
   );
@@ -110,7 +111,7 @@ function ProblemItem({ problem, status }: StatusProps & { readonly problem: Prob
           <b>{texts.todo}: </b>
           {action}
         </p>
-        {screen && <Link to={`#/${screen}`} text={texts.screens[screen.split("/")[0] as Page]} />}
+        {screen && <LinkButton href={`#/${screen}`} text={texts.screens[screen.split("/")[0] as Page]} />}
         <details>
           <summary>{texts.details}</summary>
           <Causes causes={causes} />

@@ -9,12 +9,12 @@ import { useAction } from "../../shared/action.ts";
 import { Field, useFields } from "../../shared/fields.tsx";
 import { Button, Form, FormFault, Submit } from "../../shared/form.tsx";
 import { dateText, isolateName } from "../../shared/format.ts";
+import { NEW_PASSWORD, sendWithRecoveryCode } from "../../signIn/setPassword.tsx";
 import { Section, Title } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { t } from "../messages.ts";
 import { actAsOwner, faultOf } from "../owner.ts";
 import { Https } from "./https.tsx";
-import { NEW_PASSWORD, sendWithRecoveryCode } from "./signIn.tsx";
 
 const CURRENT_PASSWORD = { type: "password", autocomplete: "current-password" } as const;
 const timeText = dateText({ dateStyle: "medium", timeStyle: "short" });

@@ -2,9 +2,9 @@
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Button, Notice } from "../../shared/form.tsx";
+import { Button, LinkButton, Notice } from "../../shared/form.tsx";
 import { kwh } from "../../shared/format.ts";
-import { Link, Title, type ValueRow, Values } from "../components.tsx";
+import { Title, type ValueRow, Values } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { LastEvent } from "../live.ts";
 import { t } from "../messages.ts";
@@ -26,7 +26,7 @@ export function Compare({ status }: { readonly status: LastEvent | null }): VNod
         </Notice>
       )}
       <div class="buttons">
-        <Link kind="button main" to="#/now" text={texts.done} />
+        <LinkButton kind="main" href="#/now" text={texts.done} />
         <Button onClick={() => setDifferent(true)}>{texts.other}</Button>
       </div>
     </>

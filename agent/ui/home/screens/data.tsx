@@ -5,9 +5,9 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { owner, refreshOwner, right } from "../../frame/session.ts";
 import { type Action, useAction } from "../../shared/action.ts";
 import { Field, useFields } from "../../shared/fields.tsx";
-import { Button, Form, FormFault, Submit } from "../../shared/form.tsx";
+import { Button, Form, FormFault, LinkButton, LinkRow, Submit } from "../../shared/form.tsx";
 import { isolateName } from "../../shared/format.ts";
-import { Head, Item, Link, Section, type ValueRow, Values } from "../components.tsx";
+import { Head, Item, Section, type ValueRow, Values } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import type { LastEvent } from "../live.ts";
 import { age, t } from "../messages.ts";
@@ -70,11 +70,9 @@ function Choices({ action }: ActionProps): VNode {
       </ul>
       {hasRecoveryCode === false && <p class="notice">{laterTexts.access.noCode}</p>}
       {right.value === "change" ? (
-        <p class="buttons">
-          <Link to="#/access" text={laterTexts.access.title} />
-        </p>
+        <LinkRow href="#/access" text={laterTexts.access.title} />
       ) : (
-        <Link kind="button main" to="#/sign-in" text={hasPassword ? texts.signIn : t.door.choose} />
+        <LinkButton kind="main" href="#/sign-in" text={hasPassword ? texts.signIn : t.door.choose} />
       )}
     </Section>
   );

@@ -6,10 +6,10 @@ import type { HttpsView } from "../../../web/https/httpsRoutes.ts";
 import { act } from "../../gateway.ts";
 import { useAction } from "../../shared/action.ts";
 import { FileField } from "../../shared/fields.tsx";
-import { Button, Form, FormFault, Submit } from "../../shared/form.tsx";
+import { Button, Form, FormFault, LinkButton, Submit } from "../../shared/form.tsx";
 import { dateText } from "../../shared/format.ts";
 import { fingerprintText, httpsAddress } from "../../shared/httpsAddress.ts";
-import { Link, Section } from "../components.tsx";
+import { Section } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { faultOf } from "../owner.ts";
 import { SwitchRow } from "../switchRow.tsx";
@@ -44,7 +44,9 @@ export function Https({ isInUse, isRequired, certificate, onChanged }: Props): V
       <p class="quiet">{certificate.isOwners ? texts.owners(dayText(certificate.untilMs)) : texts.own}</p>
       <code>{fingerprintText(certificate.fingerprint)}</code>
       <FormFault action={action} />
-      {location.protocol === "http:" && <Link to={`${httpsAddress(location)}#/access`} text={texts.open} />}
+      {location.protocol === "http:" && (
+        <LinkButton href={`${httpsAddress(location)}#/access`} text={texts.open} />
+      )}
       {isInUse && (
         <>
           <ul class="rows">

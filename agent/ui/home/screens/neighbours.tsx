@@ -6,11 +6,11 @@ import type { StreetView } from "../../../api/household/accounts.ts";
 import type { StreetInfoView } from "../../../api/streetInfo.ts";
 import { onDemand } from "../../frame/onDemand.tsx";
 import { Field, useFields } from "../../shared/fields.tsx";
-import { Button } from "../../shared/form.tsx";
+import { Button, LinkButton } from "../../shared/form.tsx";
 import { energy } from "../../shared/format.ts";
 import { type Column, Table, type TableProps } from "../../shared/table.tsx";
 import { TradeDiagram } from "../charts/tradeDiagram.tsx";
-import { Head, intervalText, Link, type ScreenProps, Section, WhenLoaded } from "../components.tsx";
+import { Head, intervalText, type ScreenProps, Section, WhenLoaded } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type LiveProps } from "../live.ts";
 import { t } from "../messages.ts";
@@ -34,7 +34,7 @@ export function Neighbours({ live, route }: ScreenProps): VNode {
   return (
     <>
       <Head screen="neighbours" periods={["today", "last"]} chosen={period} />
-      {live.home.ownVote !== undefined && <Link to="#/neighbours/votes" text={t.votes.title} />}
+      {live.home.ownVote !== undefined && <LinkButton href="#/neighbours/votes" text={t.votes.title} />}
       <Trades live={live} period={period} />
       <CriticalHomes live={live} />
     </>

@@ -12,11 +12,11 @@ import { right } from "../../frame/session.ts";
 import { post } from "../../gateway.ts";
 import { type Action, type Fault, useAction } from "../../shared/action.ts";
 import { Field, type Option, Select, useFields } from "../../shared/fields.tsx";
-import { Button, type Children, Form, FormFault, Submit } from "../../shared/form.tsx";
+import { Button, type Children, Form, FormFault, LinkButton, Submit } from "../../shared/form.tsx";
 import { clock, currency, price } from "../../shared/format.ts";
 import { translated } from "../../shared/translated.ts";
 import { startOf } from "../calendar.ts";
-import { Item, Link, Section, Title } from "../components.tsx";
+import { Item, Section, Title } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type Live, type LiveProps } from "../live.ts";
 import { shortDay, t } from "../messages.ts";
@@ -67,7 +67,7 @@ function Votes({ live }: LiveProps): VNode {
           {right.value === "change" ? (
             <NewProposal votes={votes} action={action} />
           ) : (
-            <Link kind="button main" to="#/sign-in" text={laterTexts.data.signIn} />
+            <LinkButton kind="main" href="#/sign-in" text={laterTexts.data.signIn} />
           )}
         </div>
         <Decisions {...votes} live={live} />

@@ -6,7 +6,8 @@ import { owner } from "../../../../agent/ui/frame/session.ts";
 
 for (const [who, person, areas] of [
   ["a viewer without the password", { right: "look" }, "home"],
-  ["a household", { right: "change" }, "home settings admin"],
+  ["a household", { right: "change" }, "home settings"],
+  ["a street's founder", { right: "change", hasMadeAdminKey: true }, "home settings admin"],
   ["a street's treasurer", { right: "change", keepsAccounts: true }, "home settings admin accounts"],
   ["an installer", { isInstaller: true }, "setup settings admin"],
   ["a site's manager", { right: "change", isSite: true }, "settings admin accounts"],

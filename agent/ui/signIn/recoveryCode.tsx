@@ -2,10 +2,10 @@
 
 import { signal } from "@preact/signals";
 import type { VNode } from "preact";
-import { refreshOwner } from "../../frame/session.ts";
-import { Title } from "../components.tsx";
-import { t } from "../messages.ts";
-import { newRecoveryCode } from "../owner.ts";
+import { refreshOwner } from "../frame/session.ts";
+import { Title } from "../home/components.tsx";
+import { t } from "../home/messages.ts";
+import { newRecoveryCode } from "../home/owner.ts";
 
 /** The sheet with the new code. It is undefined while it loads, and null if that has failed. */
 export const newSheet = signal<VNode | null | undefined>(undefined);

@@ -1,19 +1,23 @@
-/** The screen that sets the password with the owner code, and the sign-in screen. */
+/** The screen that sets the password with the owner code or the recovery code. */
 
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
-import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../../core/membership/shortCode.ts";
-import { forgetSecrets } from "../../adminKey/heldKey.ts";
-import { owner, right } from "../../frame/session.ts";
-import { Secret } from "../../gateway.ts";
-import type { Fault } from "../../shared/action.ts";
-import { Checkbox, Field, useFields } from "../../shared/fields.tsx";
-import { type Children, Form, FormFault, Submit } from "../../shared/form.tsx";
-import { SignInForm } from "../../shared/signInForm.tsx";
-import { Title } from "../components.tsx";
-import { t } from "../messages.ts";
-import { actAsOwner, faultOf, newRecoveryCode } from "../owner.ts";
+import { recoveryCodeOf, SHORT_CODE_BYTES } from "../../core/membership/shortCode.ts";
+import { forgetSecrets } from "../adminKey/heldKey.ts";
+import { owner } from "../frame/session.ts";
+import { Secret } from "../gateway.ts";
+import { Title } from "../home/components.tsx";
+import { t } from "../home/messages.ts";
+import { actAsOwner, faultOf, newRecoveryCode } from "../home/owner.ts";
+import type { Fault } from "../shared/action.ts";
+import { Checkbox, Field, useFields } from "../shared/fields.tsx";
+import { Form, FormFault, Submit } from "../shared/form.tsx";
+import { translated } from "../shared/translated.ts";
 import { continueAt, newSheet } from "./recoveryCode.tsx";
+import { OtherLinks } from "./signIn.tsx";
+import { de, en } from "./texts.ts";
+
+const { first, recovery, password: passwordLabel } = translated({ en, de });
 
 export const NEW_PASSWORD = { type: "password", autocomplete: "new-password" } as const;
 
@@ -23,12 +27,12 @@ export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VN
   const [isOpen, setOpen] = useState(false);
   const { isSite } = owner.value;
   // After the first password, the same form replaces a forgotten one.
-  const [texts] = useState(owner.value.hasPassword ? t.door.recovery : t.door.first);
+  const [texts] = useState(owner.value.hasPassword ? recovery : first);
   const claim = async () => {
     const { code, password, again } = fields.values;
     if (password !== again) return { text: t.door.differs };
     const fault = await sendWithRecoveryCode("claim", { password, code }, { isOpen });
-    if (fault === null) continueAt(isSite ? "#/accounts" : texts === t.door.first ? "#/compare" : "#/now");
+    if (fault === null) continueAt(isSite ? "#/accounts" : texts === first ? "#/compare" : "#/now");
     return fault;
   };
   return (
@@ -45,7 +49,7 @@ export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VN
       <Field
         {...fields.bind("password")}
         {...NEW_PASSWORD}
-        label={t.door.password}
+        label={passwordLabel}
         hint={t.door.passwordHint}
       />
       <Field {...fields.bind("again")} {...NEW_PASSWORD} label={t.door.again} />
@@ -54,27 +58,6 @@ export function SetPassword({ linkedCode }: { readonly linkedCode: string }): VN
       <Submit>{t.door.choose}</Submit>
       <OtherLinks />
     </Form>
-  );
-}
-
-export function SignIn(): VNode {
-  const signIn = async (password: string) => {
-    const fault = faultOf(await actAsOwner("sign-in", { password: new Secret(password) }));
-    if (fault === null && location.hash === "#/sign-in") location.replace("#/data");
-    return fault;
-  };
-  return (
-    <SignInForm
-      id="password"
-      label={t.door.password}
-      header={<Title>{t.door.signIn}</Title>}
-      submitText={t.door.enter}
-      onSignIn={signIn}
-    >
-      <OtherLinks>
-        <a href="#/start">{t.door.forgotten}</a>
-      </OtherLinks>
-    </SignInForm>
   );
 }
 
@@ -103,18 +86,8 @@ export async function sendWithRecoveryCode(
 /** Shows the recovery code at once, and the handover sheet when it has loaded. */
 async function showSheet(code: string, password: string): Promise<void> {
   newRecoveryCode.value = code;
-  const sheet = await import("../../ownGateway/handoverSheet.tsx")
+  const sheet = await import("../ownGateway/handoverSheet.tsx")
     .then(({ loadCompleteSheet }) => loadCompleteSheet(code, password))
     .catch(() => null);
   if (newRecoveryCode.value === code) newSheet.value = sheet;
-}
-
-function OtherLinks({ children }: Children): VNode {
-  return (
-    <p class="ways-out">
-      {children}
-      {right.value !== null && <a href="#/now">{t.door.look}</a>}
-      <a href="#code=">{t.door.installer}</a>
-    </p>
-  );
 }
