@@ -80,7 +80,7 @@ export function qualityOf(text: string | undefined = "", line: number, reading: 
 export function timeReader(timeZone: string, reading: Reading): (text: string, line: number) => FileTime {
   const local = new LocalTime(timeZone);
   const known = new Map<string, FileTime>();
-  const readDotted = dateReader([]);
+  const readDayFirst = dateReader([], "dmy");
   const offsetMs = (atMs: number) => local.offsetMinutesAt(atMs) * MINUTE_MS;
   const parse = (text: string, line: number): FileTime => {
     const plain = normalisedCell(text)
@@ -91,12 +91,12 @@ export function timeReader(timeZone: string, reading: Reading): (text: string, l
       );
     const usual = plain.replace(/([T ])24:00(:00)?/, "$123:00");
     // A date with dots always begins with its day, so its year may have two digits.
-    const read = readTime(usual, /^\d\d?\./.test(usual) ? { readDate: readDotted } : {});
+    const read = readTime(usual, /^\d\d?\./.test(usual) ? { readDate: readDayFirst } : {});
     if (!("value" in read) || read.value.atMs < YEARS.from || read.value.atMs >= YEARS.to) {
-      const fault = "message" in read && read.message.includes("ambiguous") ? "an ambiguous" : "not a valid";
+      const isAmbiguous = !("value" in read) && "value" in readTime(usual, { readDate: readDayFirst });
       throw reading.invalid(
         line,
-        msg`${quoted(text)} is ${fault} time`,
+        isAmbiguous ? msg`${quoted(text)} is an ambiguous time` : msg`${quoted(text)} is not a valid time`,
         msg`use a form such as 2027-01-31 14:15`,
       );
     }

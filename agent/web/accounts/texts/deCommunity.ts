@@ -57,7 +57,7 @@ export const deCommunity = {
   "{0} kWh is too much": "{0} kWh ist zu viel",
   "{0} kWh is negative": "{0} kWh ist negativ",
   "The unknown quality {0} counts as provisional": "Die unbekannte Qualität {0} gilt als vorläufig",
-  "{0} is {1} time": "die Zeitangabe {0} ist ungültig oder mehrdeutig",
+  "{0} is an ambiguous time": "die Zeitangabe {0} ist mehrdeutig",
   "use a form such as 2027-01-31 14:15": "verwenden Sie eine Form wie 31.01.2027 14:15",
   "a second table begins": "hier beginnt eine zweite Tabelle",
   "A row without a time was not read": "Eine Zeile ohne Zeitangabe wurde nicht gelesen",

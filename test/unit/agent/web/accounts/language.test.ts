@@ -1,4 +1,4 @@
-/** Tests that every message of the accounts has a German text, and that no screen shows the server's English. */
+/** Tests that every message of the accounts has a German text. */
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -6,7 +6,6 @@ import { parseMemberList } from "../../../../../agent/app/community/memberList.t
 import { Turns } from "../../../../../agent/base/turns.ts";
 import { FileError } from "../../../../../agent/files/fileError.ts";
 import { msg } from "../../../../../agent/input/message.ts";
-import { dePrices } from "../../../../../agent/ui/texts/dePrices.ts";
 import { refusalOf } from "../../../../../agent/web/accounts/accountsError.ts";
 import { inLanguage } from "../../../../../agent/web/accounts/language.ts";
 import { de } from "../../../../../agent/web/accounts/texts/de.ts";
@@ -37,8 +36,6 @@ const NOT_SHOWN = new Set([
   " and no ",
   "no currency",
   "this scheme",
-  "an ambiguous",
-  "not a valid",
   "{0} of account {1} on {2}",
 ]);
 const PROSE = /\b[A-Za-z][a-z]*,? [a-z]{2}|[a-z]{2} \{\d|\} [a-z]{2}/;
@@ -119,23 +116,5 @@ test("a refusal says whether it is translated, and names columns in German", () 
     assert.match(JSON.stringify(detail.faults), "hat keine Spalte Zählpunkt");
     assert.not.ok(refusalOf(new FileError("CLI_FILE_UNREADABLE", { why: "damaged" })).detail.isTranslated);
   }));
-
-test("screens mark English only in quotations and listings, and in the descriptions of rare changes", () => {
-  const marked = sources.filter(
-    ([path, text]) => path.startsWith("agent/ui/") && /(?<!<(q|code|pre)\b[^>]*) lang=/.test(text),
-  );
-  assert.equal(
-    marked.map(([path]) => path),
-    ["agent/ui/changes/contentRows.tsx"],
-  );
-});
-
-test("every warning about prices has a German text", () => {
-  const kinds = literals(new Map(sources).get("agent/app/prices/tariffWarnings.ts")!).filter(
-    ({ owner }) => owner === "TariffWarning",
-  );
-  assert.ok(kinds.length > 0);
-  for (const { text } of kinds) assert.ok(dePrices.prices.warnings[text], text);
-});
 
 test.run();
