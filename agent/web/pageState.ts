@@ -6,6 +6,7 @@ import type { CounterFinding } from "../core/metering/counterTest.ts";
 import type { SignFinding } from "../core/metering/signCheck.ts";
 import type { CharacterSettings } from "../ports/commissioning.ts";
 import type { FoundingState, Neighbour } from "../ports/founding.ts";
+import type { ModelNames } from "./modelNames.ts";
 import type { PricePreview } from "./prices/priceViews.ts";
 import type { TermsRequest } from "./requestSchemas.ts";
 
@@ -74,7 +75,7 @@ export type FoundMeter = {
   /** True if `unitId` is one of several channels of a device that is read over HTTP. */
   readonly isChannel?: boolean;
   /** The possible models, most likely first. Empty if the device is not supported. */
-  readonly kinds: readonly { readonly id: string; readonly name: string }[];
+  readonly kinds: readonly { readonly id: string; readonly name: string; readonly names: ModelNames }[];
   /** What an M-Bus device measures, such as `electricity` or `heat`. */
   readonly mbusMedium?: string;
   /** The serial number that the meter reports, or null if the installer has to enter it. */

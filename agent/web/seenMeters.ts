@@ -1,10 +1,12 @@
 /** What the wizard knows about each meter that a scan has found, and how it is shown to the browser. */
+
 import { isHttpMeter } from "../core/membership/meterArrangement.ts";
 import { KINDS_THAT_OMIT_LOADS } from "../core/metering/counterEvidence.ts";
 import { lackedCounter, type TestSample, testCounters } from "../core/metering/counterTest.ts";
 import { checkSign, type SignSample } from "../core/metering/signCheck.ts";
 import type { MeterDefinitionInfo } from "../ports/commissioning.ts";
 import { lineKey, type ScanHit } from "./distinctMeters.ts";
+import { modelNames } from "./modelNames.ts";
 import type { FoundMeter, KeyState } from "./pageState.ts";
 
 const MS_PER_SECOND = 1_000;
@@ -41,7 +43,10 @@ export function foundMeterOf(
     settings,
     unitId,
     ...(isChannel && { isChannel }),
-    kinds: definitions.map((id) => ({ id, name: (isHttpMeter(id) && device.model) || nameOf(id, known) })),
+    kinds: definitions.map((id) => {
+      const name = (isHttpMeter(id) && device.model) || nameOf(id, known);
+      return { id, name, names: modelNames(name) };
+    }),
     ...(device.mbus === undefined ? {} : { mbusMedium: device.mbus.medium }),
     serial: serial ?? read,
     powerW: last("activePowerW"),

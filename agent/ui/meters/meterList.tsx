@@ -10,6 +10,7 @@ import { useAction } from "../shared/action.ts";
 import { Button, FaultText, FormFault, Notice } from "../shared/form.tsx";
 import { number } from "../shared/format.ts";
 import { powerText } from "../shared/locale.ts";
+import { translated } from "../shared/translated.ts";
 import { placeText } from "../wizard/household.ts";
 import { explained, roleText, texts } from "./meterTexts.ts";
 
@@ -65,7 +66,7 @@ export function readingText(readingsWh: readonly number[]): string {
 function MeterState(meter: ShownMeter): VNode {
   const { serial, role, roleInForce, connection, state, powerW, lastWh, swap } = meter;
   const facts = [
-    ...(connection ? [connection.model, placeText(connection, connection.definition)] : []),
+    ...(connection ? [translated(connection.names), placeText(connection, connection.definition)] : []),
     t.meters.serialOf(serial),
   ];
   const isCalm = connection !== null && (state === "starting" || state === "requested");

@@ -14,6 +14,7 @@ import type { Action, Fault } from "../shared/action.ts";
 import { RadioOption } from "../shared/fields.tsx";
 import { type Children, Notice } from "../shared/form.tsx";
 import { usePolling } from "../shared/polling.ts";
+import { translated } from "../shared/translated.ts";
 import type { MeterDraft } from "../wizard/draft.ts";
 import { choicesOf, type MeterChoice, type Observations, observe, placeText } from "../wizard/household.ts";
 import { Meter } from "../wizard/meter.tsx";
@@ -123,7 +124,7 @@ function Candidates({ candidates, choice, choose }: NewMeter): VNode {
         <RadioOption
           name="new-meter"
           value={id}
-          title={kinds[0]?.name ?? ""}
+          title={kinds[0] ? translated(kinds[0].names) : ""}
           text={[
             placeText(place, kinds[0]?.id),
             ...(serial === null ? [] : [t.meters.serialOf(serial)]),

@@ -6,6 +6,7 @@ import { hasRequest, isSwapWaiting, type MeterGateway, readHome } from "../../ap
 import { lastReadingOf } from "../../app/meters/replaceMeter.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import type { EnrolledMeter, MeterRole } from "../../core/membership/enrolment.ts";
+import { type ModelNames, modelNames } from "../modelNames.ts";
 import type { FoundMeter, NetworkDevice, ScanState } from "../pageState.ts";
 import { nameOf } from "../seenMeters.ts";
 
@@ -13,7 +14,9 @@ export type ShownMeter = EnrolledMeter & {
   /** The role with which the meter is settled now, or null while it is only requested. */
   readonly roleInForce: MeterRole | null;
   /** Null if the configuration lacks the meter. */
-  readonly connection: Readonly<Record<"port" | "definition" | "model", string> & { unitId: number }> | null;
+  readonly connection: Readonly<
+    Record<"port" | "definition" | "model", string> & { unitId: number; names: ModelNames }
+  > | null;
   /**
    * `locked` means that the device refuses access, `other` that another meter responds at its address, and `doubted`
    * that its reading has jumped.
@@ -65,6 +68,7 @@ export async function metersView(access: MeterGateway): Promise<MetersView> {
         unitId,
         definition,
         model: nameOf(definition, definitions),
+        names: modelNames(nameOf(definition, definitions)),
       },
       state: inForce === null ? "requested" : stateOf(live),
       powerW: live?.activePowerW ?? null,

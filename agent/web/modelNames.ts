@@ -1,0 +1,66 @@
+/** Translates the words with which the meter definitions describe their models. Product names stay as they are. */
+
+export type ModelNames = Readonly<Record<"en" | "de", string>>;
+
+/** A phrase must come before any shorter one with which it begins. */
+const GERMAN: Readonly<Record<string, string>> = {
+  "SunSpec inverter": "SunSpec-Wechselrichter",
+  "SunSpec meter": "SunSpec-Zähler",
+  "PV inverter": "PV-Wechselrichter",
+  "string inverter": "Stringwechselrichter",
+  "behind an inverter": "hinter einem Wechselrichter",
+  microinverter: "Mikrowechselrichter",
+  inverter: "Wechselrichter",
+  "single-phase hybrid": "Hybrid, einphasig",
+  "three-phase hybrid": "Hybrid, dreiphasig",
+  "high-voltage hybrid": "Hochvolt-Hybrid",
+  hybrid: "Hybrid",
+  grid: "Netz",
+  generation: "Erzeugung",
+  "built-in sensor": "eingebauter Sensor",
+  "external meter": "externer Zähler",
+  "with transformers": "mit Wandlern",
+  "counters at": "Zählerstände ab",
+  "counts export": "zählt die Einspeisung",
+  export: "Einspeisung",
+  "both tariffs": "beide Tarife",
+  "tariffs are added": "Tarife werden addiert",
+  "Wired M-Bus": "Drahtgebundener M-Bus",
+  "M-Bus port": "M-Bus-Anschluss",
+  "some P1 ports": "einige P1-Anschlüsse",
+  "P1 port": "P1-Anschluss",
+  "Modbus profile": "Modbus-Profil",
+  "OBIS text": "OBIS-Text",
+  "by infrared": "über Infrarot",
+  infrared: "Infrarot",
+  "on request": "auf Anfrage",
+  "with a change of baud rate": "mit Wechsel der Baudrate",
+  "in standard mode": "im Standardmodus",
+  "in historic mode": "im historischen Modus",
+  "older French meters": "ältere französische Zähler",
+  "from June": "ab Juni",
+  "or later": "oder neuer",
+  newer: "neuere",
+  firmware: "Firmware",
+  models: "Modelle",
+  and: "und",
+  or: "oder",
+  of: "nach",
+  to: "bis",
+  Austria: "Österreich",
+  Belgium: "Belgien",
+  Carinthia: "Kärnten",
+  Denmark: "Dänemark",
+  France: "Frankreich",
+  Luxembourg: "Luxemburg",
+  Norway: "Norwegen",
+  Slovenia: "Slowenien",
+  Sweden: "Schweden",
+  Switzerland: "Schweiz",
+  Vienna: "Wien",
+};
+const PHRASE = new RegExp(`\\b(${Object.keys(GERMAN).join("|")})\\b`, "g");
+
+export function modelNames(english: string): ModelNames {
+  return { en: english, de: english.replace(PHRASE, (phrase) => GERMAN[phrase] ?? phrase) };
+}
