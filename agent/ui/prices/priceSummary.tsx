@@ -65,7 +65,7 @@ export function termRows(prices: PriceSummary, street: Street): readonly Summary
 
 /** Renders what the signer should know about new prices. */
 export function PriceWarnings({ warnings }: { readonly warnings: readonly PriceWarning[] }): VNode | false {
-  const texts = warnings.map(({ kind, says }) => <p>{t.prices.warnings[kind] ?? says}</p>);
+  const texts = warnings.map(({ kind }) => <p>{t.prices.warnings[kind]}</p>);
   return (
     texts.length > 0 && (
       <section class="notice caution">

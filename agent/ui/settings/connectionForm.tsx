@@ -147,12 +147,13 @@ export function wholeNumber(typed: string): number {
   return /^\d+$/.test(typed.trim()) ? Number(typed) : Number.NaN;
 }
 
-/** The reason for a failed connection is the reply of the other side, or the code of a network error. */
+/** Of the English reason for a failed connection, other languages show the error codes and the HTTP status. */
 export function Details({ code, why }: Failure): VNode {
+  const codes = code.startsWith("CONNECTION_") ? why.match(/\b([A-Z][A-Z\d_]{3,}|\d{3})\b/g) : null;
   return (
     <details>
       <summary>{t.details}</summary>
-      <ErrorCode code={code} english={why} quoted={code.startsWith("CONNECTION_") ? why : ""} />
+      <ErrorCode code={code} english={why} quoted={codes?.join(" ") ?? ""} />
     </details>
   );
 }

@@ -128,7 +128,7 @@ export const enPrices = {
       "ends-time-of-use": "A price that depended on the time of day will be the same at all hours.",
       "disconnection-terms": "The disconnection terms keep their end date. Renew them with a policy file.",
       bylaw: "The homes have voted on a price, a fee or a credit limit. Their decision still applies.",
-    } as TextTable,
+    },
     was: (value: string) => `Before: ${value}`,
     between: (floor: string, cap: string) => `${floor} to ${cap}`,
     units: (amount: string) => `${amount} units`,

@@ -1,4 +1,5 @@
 /** Describes signed changes as data, so that the browser can show them in its own language. */
+
 import type { ChangeView } from "../../api/changes.ts";
 import { currentWeek } from "../../config/policy/weeklyPrices.ts";
 import type { TransactionContent } from "../../core/ledger/state/transaction.ts";
@@ -10,6 +11,7 @@ import { type AccountStep, CASH } from "../../core/site/accountSteps.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { summaryOf } from "../prices/planPrices.ts";
 import type { PriceSummary } from "../prices/priceViews.ts";
+import { germanDescription } from "./germanDescription.ts";
 
 /** One effect of a change. `subject` names a home, an account or a proposal, or is null for a home that has left, and `micro` is an amount of money. */
 export type ChangeLine = {
@@ -35,10 +37,11 @@ export type ChangeLine = {
   readonly micro?: string;
 };
 
-/** What a change does. A change that has neither `lines` nor `prices` is shown by its English description. */
+/** What a change does. A change that has neither `lines` nor `prices` has a `description`. */
 export type ChangeContent = {
   readonly kind: TransactionContent["kind"];
   readonly what: string;
+  readonly description?: Readonly<Record<"en" | "de", string>>;
   /** The reason of a payment, which usually has its date. */
   readonly reason?: string;
   readonly lines?: readonly ChangeLine[];
@@ -81,7 +84,7 @@ export function contentOf(content: TransactionContent, what: string, street: Nam
     kind === "accounts" ? content.steps.map((step) => stepLine(step, street)) : [lineOf(content, street)];
   return lines.every((line) => line !== null)
     ? { kind, what, lines, ...(kind === "payment" && { reason: content.reason }) }
-    : { kind, what };
+    : { kind, what, description: { en: what, de: germanDescription(content, street.names) } };
 }
 
 function lineOf(content: TransactionContent, street: NamedStreet): ChangeLine | null {

@@ -6,9 +6,10 @@ import type { LinesView, LineView, PeriodSums } from "../../../api/household/acc
 import type { IntervalRange } from "../../../api/household/endpoints.ts";
 import { onDemand } from "../../frame/onDemand.tsx";
 import { right } from "../../frame/session.ts";
+import { paymentReason } from "../../paymentReason.ts";
 import { useAction } from "../../shared/action.ts";
 import { Button, type Children, FaultText } from "../../shared/form.tsx";
-import { amount, dateText, energy, isolateName, minorUnit, signedAmount } from "../../shared/format.ts";
+import { amount, dateText, energy, minorUnit, signedAmount } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { beginOf } from "../calendar.ts";
 import {
@@ -91,7 +92,7 @@ export function lineAmount({ kind, direct, change }: LineView): string {
 export function lineTitle({ kind, counterparty, reason, isReversal, isRestOfCondition }: LineView): string {
   if (isRestOfCondition) return laterTexts.money.rest;
   if (reason !== null)
-    return `${isReversal ? laterTexts.money.reversal : laterTexts.money.kinds.payment}: ${isolateName(reason)}`;
+    return `${isReversal ? laterTexts.money.reversal : laterTexts.money.kinds.payment}: ${paymentReason(reason)}`;
   if (kind === "sold") return laterTexts.money.soldTo(homeName(counterparty ?? ""));
   return kind === "bought"
     ? laterTexts.money.boughtFrom(homeName(counterparty ?? ""))
