@@ -15,6 +15,16 @@ export function faultOf(answer: Answer<unknown>): GatewayFault | null {
     : { text: refusalText(answer.refusal), refusal: answer.refusal };
 }
 
+/** Returns a function that gives a fault a page's own text. The most specific cause that has a text counts. */
+export function explainedBy(texts: Readonly<Record<string, string>>) {
+  return (fault: GatewayFault | null): GatewayFault | null => {
+    if (fault?.refusal === undefined) return fault;
+    const { code, detail } = fault.refusal;
+    const causes = [detail.swapCode, detail.apiCode, `${code} ${detail.why}`, code];
+    return { ...fault, text: causes.map((cause) => texts[String(cause)]).find(Boolean) ?? fault.text };
+  };
+}
+
 /** Explains why code that is loaded on demand did not arrive. */
 export function throwUnreachable(cause: unknown): never {
   throw new Error(t.lost, { cause });

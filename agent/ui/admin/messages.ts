@@ -3,18 +3,13 @@
 import type { Home } from "../../app/admin/homes.ts";
 import { admissionText, momentText } from "../admissionText.ts";
 import { t } from "../messages.ts";
-import type { GatewayFault } from "../refusals.ts";
+import { explainedBy } from "../refusals.ts";
 import { translated } from "../shared/translated.ts";
 import { de } from "./texts/de.ts";
 import { en } from "./texts/en.ts";
 
 export const texts = translated({ en, de });
-
-/** Replaces the text of a refusal that this area explains. The agent's own code counts before that of its client. */
-export function explained(fault: GatewayFault | null): GatewayFault | null {
-  const text = texts.refusals[String(fault?.refusal?.detail.apiCode ?? fault?.refusal?.code)];
-  return fault && text ? { ...fault, text } : fault;
-}
+export const explained = explainedBy(texts.refusals);
 
 /** Describes the state of a home in one line. */
 export function stateText({ state, at, code }: Home): string {

@@ -2,22 +2,13 @@
 
 import type { EnrolledMeter } from "../../core/membership/enrolment.ts";
 import { t } from "../messages.ts";
-import type { GatewayFault } from "../refusals.ts";
+import { explainedBy } from "../refusals.ts";
 import { translated } from "../shared/translated.ts";
 import { de } from "./texts/de.ts";
 import { en } from "./texts/en.ts";
 
 export const texts = translated({ en, de });
-
-/** Returns a fault with this page's text for its cause, if the page has one. */
-export function explained(fault: GatewayFault | null): GatewayFault | null {
-  if (fault?.refusal === undefined) return fault;
-  const { code, detail } = fault.refusal;
-  const text = [detail.swapCode, `${code} ${detail.why}`, code]
-    .map((key) => texts.refusals[String(key)])
-    .find(Boolean);
-  return text === undefined ? fault : { ...fault, text };
-}
+export const explained = explainedBy(texts.refusals);
 
 /** Names what a meter measures. */
 export function roleText({ role, fuel }: Pick<EnrolledMeter, "role" | "fuel">): string {

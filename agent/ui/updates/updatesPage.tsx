@@ -8,7 +8,7 @@ import type { UpdateOutcome, UpdateSetup } from "../../ports/updater.ts";
 import { type Answer, act, askHousehold, postFile } from "../gateway.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { Success, Title } from "../pageParts.tsx";
-import { faultOf } from "../refusals.ts";
+import { explainedBy, faultOf } from "../refusals.ts";
 import type { Fault } from "../shared/action.ts";
 import { ErrorCode } from "../shared/errorCode.tsx";
 import { Field, FileField, useFields } from "../shared/fields.tsx";
@@ -135,6 +135,5 @@ async function sendFile(file: File, onSent: (share: number) => void): Promise<Fa
 }
 
 function explained(answer: Answer<unknown>): Fault | null {
-  const text = answer.kind === "refused" ? t.causes[answer.refusal.code] : undefined;
-  return text === undefined ? faultOf(answer) : { text };
+  return explainedBy(t.causes)(faultOf(answer));
 }
