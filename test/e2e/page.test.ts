@@ -114,11 +114,11 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.press("Yes, grid-connected");
   await founder.fill("Name of the street", "Lindenstraße");
   await founder.press("Store detailed consumption");
-  await founder.choose("Should the street keep load profiles?", "30");
+  await founder.choose("Should the street store detailed consumption?", "30");
   await founder.sees("can read the last 30 days of any home");
   await founder.press("Continue");
   await founder.sees("Enter all 66 characters");
-  await founder.choose("Should the street keep load profiles?", "Yes, encrypted");
+  await founder.choose("Should the street store detailed consumption?", "Yes, encrypted");
   await founder.press("Continue");
   await founder.fill("Setup code of haus-7", code);
   await founder.press("Add");

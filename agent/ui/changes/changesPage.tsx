@@ -135,7 +135,7 @@ function groupsOf(changes: readonly ListedChange[]): Group[] {
 function Card({ group, street, onReview, onDismiss }: ListProps & { readonly group: Group }): VNode {
   const first = group[0];
   const last = group.at(-1) ?? first;
-  const { kind, acceptedAt, expectedAt, height, canSignAgain } = first;
+  const { kind, acceptedAt, expectedAt, canSignAgain } = first;
   const all = group.map((one) => one.id);
   const isOpen = ["refused", "doubled"].includes(sectionOf(first));
   const buttons = (ids: readonly string[], look: "plain" | "link") =>
@@ -159,7 +159,6 @@ function Card({ group, street, onReview, onDismiss }: ListProps & { readonly gro
       <h3>{texts.kinds[kind] ?? texts.other}</h3>
       <small>{texts.accepted(timeText(acceptedAt))}</small>
       {expectedAt && <p>{texts.expected(timeText(expectedAt), timeText(last.expectedAt ?? expectedAt))}</p>}
-      {first.state === "applied" && height !== null && <p>{texts.applied(height, last.height ?? height)}</p>}
       <Reason {...first} />
       <ContentRows contents={group} street={street} actions={rowButtons} />
       {buttons(all, "plain")}
@@ -170,13 +169,20 @@ function Card({ group, street, onReview, onDismiss }: ListProps & { readonly gro
 /** Shows the reason and the next step. A rare code links to the manual. */
 function Reason({ state, code, why, next, canSignAgain, isSignedAgain, isSeen }: ListedChange): VNode | null {
   if (code === null) return null;
-  const known = texts.reasons[code];
+  const known = texts.reasons[code] ?? t.admission.reasons[code];
   const needsStep = known !== undefined && state === "refused" && code !== "CHANGE_OUTCOME_UNKNOWN";
   const repeated = texts.next[isSeen ? "done" : "none"];
   const step = isSignedAgain ? repeated : needsStep && texts.next[canSignAgain ? "sign" : "repeat"];
   return (
     <>
-      {known === undefined ? <ErrorCode code={code} english={`${why}; ${next}.`} /> : <p>{known}</p>}
+      {known === undefined ? (
+        <details>
+          <summary>{texts.details}</summary>
+          <ErrorCode code={code} english={`${why}; ${next}.`} />
+        </details>
+      ) : (
+        <p>{known}</p>
+      )}
       {step && (
         <p>
           <b>{step}</b>

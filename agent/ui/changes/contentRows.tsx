@@ -3,9 +3,8 @@
 import type { ComponentChildren, VNode } from "preact";
 import type { ChangeContent, ChangeList } from "../../web/changes/changeViews.ts";
 import { t } from "../messages.ts";
+import { paymentReason } from "../paymentReason.ts";
 import { moneyText, priceRows, SummaryList, startText, termRows } from "../prices/priceSummary.tsx";
-import { language } from "../shared/locale.ts";
-import { withManualLinks } from "../shared/manualLinks.tsx";
 import { translated } from "../shared/translated.ts";
 import { deChanges } from "../texts/deChanges.ts";
 import { enChanges } from "../texts/enChanges.ts";
@@ -54,28 +53,17 @@ export function ContentRows<Content extends ChangeContent>(props: {
 }
 
 function Description(props: ChangeContent & { readonly street: Street }): ComponentChildren {
-  const { what, lines, prices, reason, street } = props;
+  const { description, lines, prices, reason, street } = props;
   if (prices !== undefined) {
     const rows = (street.hasAllTerms ? termRows : priceRows)(prices, street);
     return [t.change.scheduled(startText(prices)), <SummaryList rows={rows} />];
   }
-  if (lines === undefined) return <InEnglish text={what} />;
+  if (lines === undefined) return description && translated(description);
+  const nameOf = (subject: string) => (props.kind === "succession" ? texts.keys[subject] : subject);
   return lines.map(({ kind, subject, micro }) => (
     <div class="line">
-      {`${texts.lines[kind]} ${subject ?? texts.formerHome}${reason ? ` (${reason})` : ""}`}
+      {`${texts.lines[kind]} ${subject === null ? texts.formerHome : nameOf(subject)}${reason ? ` (${paymentReason(reason)})` : ""}`}
       {micro !== undefined && <b>{moneyText(micro, street.currency)}</b>}
     </div>
   ));
-}
-
-/** Shows a text that the gateway has in English only. Another language folds it away. */
-function InEnglish({ text }: { readonly text: string }): VNode {
-  const english = <span lang="en">{withManualLinks(text)}</span>;
-  if (language === "en") return english;
-  return (
-    <details>
-      <summary>{texts.inEnglish}</summary>
-      {english}
-    </details>
-  );
 }

@@ -29,9 +29,7 @@ export function SupportReport(): VNode {
           {!report.hasLog && <p class="warning">{t.report.noLog}</p>}
           <details>
             <summary>{t.report.read}</summary>
-            <pre class="listing" lang="en">
-              {report.text}
-            </pre>
+            <pre class="listing">{t.report.preview(report.text)}</pre>
           </details>
         </>
       )}

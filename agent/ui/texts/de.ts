@@ -17,17 +17,9 @@ export const de: Texts = {
   steps: ["Zähler", "Nachbarn", "Fertig"],
   next: "Weiter",
   back: "Zurück",
-  needsScript: "Diese Seite benötigt JavaScript.",
   lost: "Das Gateway antwortet nicht",
   lostText:
     "Prüfen Sie, ob es eingeschaltet ist und dieses Gerät im selben Netzwerk ist. Die Seite verbindet sich automatisch neu.",
-  age: (seconds) => {
-    if (seconds < 3) return "gerade eben";
-    if (seconds < 120) return `vor ${seconds} Sekunden`;
-    return seconds < 7200
-      ? `vor ${Math.floor(seconds / 60)} Minuten`
-      : `vor ${Math.floor(seconds / 3600)} Stunden`;
-  },
   code: {
     title: "Gateway einrichten",
     lead: "Geben Sie zunächst den Einrichtungscode des Gateways ein.",
@@ -178,7 +170,6 @@ export const de: Texts = {
   roles: deGateway.roles,
   clock: deGateway.clock,
   own: deGateway.own,
-  sheet: deGateway.sheet,
   invite: deInvitations.invite,
   invited: deInvitations.invited,
   prices: dePrices.prices,

@@ -16,7 +16,7 @@ export const deAdmission: typeof enAdmission = {
   reasons: {
     CHANGE_DISPLACED: DISPLACED,
     CHANGE_OVERTAKEN: DISPLACED,
-    CHANGE_EPOCH_ENDED: "Die Gemeinschaft wurde wiederhergestellt, bevor die Aufnahme wirksam wurde.",
+    CHANGE_EPOCH_ENDED: "Die Gemeinschaft wurde wiederhergestellt, und der neue Stand enthält die Änderung nicht.",
     CHANGE_KEY_REPLACED: "Der Schlüssel der Verwaltung wurde ersetzt.",
     LEDGER_STANDS: "Die Gemeinschaft bestätigt zurzeit nichts, weil zu wenige Gateways abstimmen.",
     PEERS_TOO_FEW: "Für die Bestätigung sind zu wenige Gateways online.",

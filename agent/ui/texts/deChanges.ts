@@ -41,15 +41,16 @@ export const deChanges: typeof enChanges = {
     meters: "Weitere Zähler für",
     closing: "Endstände für",
     treasurer: "Die Konten führt",
-    "spare-named": "Ersatzschlüssel benannt für",
-    "spare-used": "Ersatzschlüssel übernimmt als",
+    "spare-named": "Ersatzschlüssel benannt für den",
+    "spare-used": "Ersatzschlüssel ersetzt den",
     tenancy: "Mietverhältnis",
     bill: "Rechnung",
     yes: "Ja zu Antrag",
     no: "Nein zu Antrag",
   },
   formerHome: "(früheres Mitglied)",
-  inEnglish: "Einzelheiten (auf Englisch)",
+  keys: { GridAdmin: "Admin-Schlüssel", Regulator: "Schlüssel der Regulierungsstelle" },
+  details: "Technische Details",
   totals: { received: "Summe der Eingänge", paid: "Summe der Auszahlungen" },
   show: (count) => `Alle ${count} Einträge anzeigen`,
   accepted: (time) => `Eingereicht am ${time}`,
@@ -57,10 +58,6 @@ export const deChanges: typeof enChanges = {
     first === last
       ? `Die Bestätigung wird am ${first} erwartet.`
       : `Die Bestätigungen werden vom ${first} bis zum ${last} erwartet.`,
-  applied: (first, last) =>
-    first === last
-      ? `Die Änderung steht in Block ${first}.`
-      : `Die Änderungen stehen in den Blöcken ${first} bis ${last}.`,
   reasons: {
     PUT_TO_VOTE:
       "Aus der Änderung wurde ein Antrag. Die Übersicht zeigt unter Abstimmungen, ob die Haushalte zugestimmt haben.",
@@ -73,15 +70,11 @@ export const deChanges: typeof enChanges = {
       "Das Gateway hat die Änderung nicht gesendet, weil sie oder eine frühere von einer anderen verdrängt oder wiederholt wurde.",
     CHANGE_DOUBLED:
       "Ein anderes Gateway hat gleichzeitig denselben Betrag auf dieses Konto gebucht, und beide Buchungen gelten. War nur eine gemeint, stornieren Sie die andere, und zwar nur auf einem Gateway. „Verwerfen“ beendet nur die Warnung.",
-    CHANGE_EPOCH_ENDED:
-      "Die Gemeinschaft wurde wiederhergestellt, und der neue Stand enthält die Änderung nicht.",
     CHANGE_KEY_REPLACED: "Der Schlüssel, mit dem die Änderung signiert wurde, gilt nicht mehr.",
     CHANGE_WITHDRAWN: "Die Verwaltung hat die Änderung vor dem Senden zurückgezogen.",
-    CHANGE_REWOUND: "Das Gateway wurde auf einen Block vor dieser Änderung zurückgesetzt.",
+    CHANGE_REWOUND: "Das Gateway wurde auf einen Stand vor dieser Änderung zurückgesetzt.",
     CHANGE_OUTCOME_UNKNOWN:
-      "Dieses Gateway hat Blöcke übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
-    LEDGER_STANDS: "Die Gemeinschaft bestätigt zurzeit nichts, weil zu wenige Gateways abstimmen.",
-    PEERS_TOO_FEW: "Für eine Bestätigung sind zu wenige Gateways online.",
+      "Dieses Gateway hat einen Teil des Ledgers übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
     EPOCH_RENOUNCED: "Dieses Gateway wartet auf die Wiederherstellung der Gemeinschaft.",
     CHANGE_STUCK:
       "Zuerst ist eine frühere Änderung an der Reihe, die diesem Gateway fehlt. Reichen Sie diese ein oder signieren Sie eine andere einzelne Änderung.",

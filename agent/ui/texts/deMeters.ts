@@ -145,7 +145,6 @@ export const deMeters: typeof enMeters = {
   },
   reversed: "Der Zähler misst in die falsche Richtung (Stromwandler oder Anschlüsse vertauscht).",
   turn: "Zählrichtung umkehren",
-  turned: "Zählrichtung umgekehrt",
   turnBack: "Umkehrung aufheben",
   fell: "Falsch herum? Richtung umkehren",
   counters: {

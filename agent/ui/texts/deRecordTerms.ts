@@ -2,12 +2,12 @@
 import type { enRecordTerms } from "./enRecordTerms.ts";
 
 export const deRecordTerms: typeof enRecordTerms = {
-  question: "Soll die Gemeinschaft Lastprofile speichern?",
+  question: "Soll die Gemeinschaft detaillierte Verbrauchsdaten speichern?",
   none: "Nein",
   copies: "Ja, verschlüsselt",
   inquiry: (days) => `Ja, Regulierungsstelle darf ${days} Tage einsehen`,
   noneText:
-    "Ein Lastprofil zeigt die Leistung eines Haushalts alle zehn Sekunden. Es bleibt auf dem eigenen Gateway und geht bei dessen Ausfall verloren.",
+    "Diese Daten zeigen die Leistung eines Haushalts alle zehn Sekunden. Sie bleiben auf dem eigenen Gateway und gehen bei dessen Ausfall verloren.",
   copiesText: (copies) =>
     `Jedes Gateway verschlüsselt die alle zehn Sekunden gemessene Leistung seines Haushalts und speichert sie 400 Tage lang. Bis zu ${copies} Nachbarn speichern Kopien, die sie nicht lesen können. Jeder Haushalt kann seine Daten freigeben oder löschen.`,
   noInquiryText: "Ohne Erlaubnis des Haushalts kann niemand seine detaillierten Verbrauchsdaten lesen.",

@@ -15,17 +15,9 @@ export const en = {
   steps: ["Meters", "Street", "Done"],
   next: "Continue",
   back: "Back",
-  needsScript: "This page needs JavaScript.",
   lost: "The gateway is not responding",
   lostText:
     "Check that it is plugged in and that this device is on the same network. The page reconnects automatically.",
-  age: (seconds: number) => {
-    if (seconds < 3) return "just now";
-    if (seconds < 120) return `${seconds} seconds ago`;
-    return seconds < 7200
-      ? `${Math.floor(seconds / 60)} minutes ago`
-      : `${Math.floor(seconds / 3600)} hours ago`;
-  },
   code: {
     title: "Set up your gateway",
     lead: "Enter the gateway’s setup code to start.",
@@ -170,7 +162,6 @@ export const en = {
   roles: enGateway.roles,
   clock: enGateway.clock,
   own: enGateway.own,
-  sheet: enGateway.sheet,
   invite: enInvitations.invite,
   invited: enInvitations.invited,
   prices: enPrices.prices,

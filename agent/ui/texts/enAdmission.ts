@@ -15,10 +15,10 @@ export const enAdmission = {
   reasons: {
     CHANGE_DISPLACED: DISPLACED,
     CHANGE_OVERTAKEN: DISPLACED,
-    CHANGE_EPOCH_ENDED: "The street was recovered before the admission took effect.",
+    CHANGE_EPOCH_ENDED: "The street was recovered, and the recovered ledger does not contain this.",
     CHANGE_KEY_REPLACED: "The admin key was replaced.",
     LEDGER_STANDS: "The street confirms nothing at present, because too few gateways are voting.",
-    PEERS_TOO_FEW: "Too few gateways are online to confirm the admission.",
+    PEERS_TOO_FEW: "Too few gateways are online to confirm this.",
     EPOCH_RENOUNCED: "The inviting gateway is waiting for the recovery of the street.",
     ADMISSION_NOT_APPROVED: "The households did not approve the admission.",
     INVITATION_EXPIRED: "The invitation expired unused.",

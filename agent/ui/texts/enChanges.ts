@@ -42,14 +42,15 @@ export const enChanges = {
     closing: "Closing readings for",
     treasurer: "The accounts are kept by",
     "spare-named": "Spare key named for the",
-    "spare-used": "Spare key takes over as",
+    "spare-used": "Spare key replaces the",
     tenancy: "Tenancy",
     bill: "Bill",
     yes: "Yes to proposal",
     no: "No to proposal",
   },
   formerHome: "a former member",
-  inEnglish: "Details",
+  keys: { GridAdmin: "admin key", Regulator: "Regulator’s key" } as Table,
+  details: "Technical details",
   totals: { received: "Total received", paid: "Total paid out" },
   show: (count: number) => `Show all ${count} entries`,
   accepted: (time: string) => `Submitted on ${time}`,
@@ -57,8 +58,6 @@ export const enChanges = {
     first === last
       ? `Confirmation is expected on ${first}.`
       : `Confirmation is expected from ${first} to ${last}.`,
-  applied: (first: number, last: number) =>
-    `The ledger has this in ${first === last ? `block ${first}` : `blocks ${first} to ${last}`}.`,
   reasons: {
     PUT_TO_VOTE:
       "The change became a proposal. The dashboard shows under Votes whether the homes have approved it.",
@@ -69,14 +68,11 @@ export const enChanges = {
       "The gateway did not send this, because another change displaced or repeated it or an earlier one.",
     CHANGE_DOUBLED:
       "Another gateway booked the same amount for this account at the same time, and both took effect. If it was meant once, reverse one of them, on one gateway only. Dismissing this only ends the warning.",
-    CHANGE_EPOCH_ENDED: "The street was recovered, and the recovered ledger does not contain this.",
     CHANGE_KEY_REPLACED: "The key that signed this is no longer valid.",
     CHANGE_WITHDRAWN: "An administrator withdrew this before it was sent.",
     CHANGE_REWOUND: "A rewind of the ledger undid this.",
     CHANGE_OUTCOME_UNKNOWN:
-      "This gateway skipped blocks that may contain this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
-    LEDGER_STANDS: "The street confirms nothing at present, because too few gateways are voting.",
-    PEERS_TOO_FEW: "Too few gateways are online to confirm it.",
+      "This gateway skipped a part of the ledger that may contain this, so it may have been applied. Look for it with “edso ledger export” on another gateway, and repeat it only if it is missing.",
     EPOCH_RENOUNCED: "This gateway is waiting for the recovery of the street.",
     CHANGE_STUCK:
       "An earlier change must come first, and this gateway does not have it. Submit that change, or sign any other single change.",

@@ -135,7 +135,6 @@ export const enMeters = {
   },
   reversed: "The meter reads backwards (CT or wiring reversed).",
   turn: "Reverse direction",
-  turned: "Direction reversed",
   turnBack: "Undo reversal",
   fell: "Wrong way? Reverse direction",
   counters: {

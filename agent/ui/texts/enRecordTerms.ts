@@ -1,12 +1,12 @@
 /** The setup wizard's English texts about load profiles. */
 
 export const enRecordTerms = {
-  question: "Should the street keep load profiles?",
+  question: "Should the street store detailed consumption?",
   none: "No",
   copies: "Yes, encrypted",
   inquiry: (days: number) => `Yes, and the Regulator may read ${days} days`,
   noneText:
-    "A load profile shows a home’s power every ten seconds. It stays on the home’s own gateway, and is lost if that fails.",
+    "Detailed consumption is a home’s power every ten seconds. It stays on the home’s own gateway, and is lost if that fails.",
   copiesText: (copies: number) =>
     `Each gateway encrypts its home’s power, measured every ten seconds, and keeps it for 400 days. Up to ${copies} neighbours keep copies that they cannot read. A household can share or erase its own.`,
   noInquiryText: "Nobody can see a home’s detailed consumption without the household’s permission.",

@@ -8,7 +8,9 @@ import { t } from "../messages.ts";
 import { Success } from "../pageParts.tsx";
 import { type Binding, Field, type Option, Select } from "../shared/fields.tsx";
 import { Button, FaultText } from "../shared/form.tsx";
+import { ago } from "../shared/format.ts";
 import { powerText } from "../shared/locale.ts";
+import { translated } from "../shared/translated.ts";
 import type { MeterDraft } from "./draft.ts";
 import { countersOf, type MeterChoice, modelQuestion, placeText } from "./household.ts";
 import { MeterKeys } from "./meterKey.tsx";
@@ -44,7 +46,7 @@ export function Meter(props: Props): VNode {
   const roles = ROLES.map((each): Option => [each, t.meters.roles[each]]);
   return (
     <li>
-      <h2>{meter.kinds.find((each) => each.id === props.kind)?.name ?? kind.name}</h2>
+      <h2>{translated((meter.kinds.find((each) => each.id === props.kind) ?? kind).names)}</h2>
       <p class="quiet">{facts.join(" · ")}</p>
       {role !== null && !isRead && <MeterKeys meter={meter} id={idOf(props)} />}
       {isRead && meter.key === "accepted" && <Success>{t.meters.key.accepted}</Success>}
@@ -68,7 +70,7 @@ export function Meter(props: Props): VNode {
 function Details(props: Props): VNode {
   const { meter, fuel, kind, serial, generationBehind } = props;
   const fuels = FUELS.map((each): Option => [each, t.meters.fuels[each]]);
-  const kinds = meter.kinds.map((each): Option => [each.id, each.name]);
+  const kinds = meter.kinds.map((each): Option => [each.id, translated(each.names)]);
   const question = modelQuestion(meter);
   const feedIn = bind(props, "feedIn", generationBehind ? "behind" : "separate");
   return (
@@ -108,7 +110,7 @@ function Power({ meter, role, invert }: Props): VNode {
     <p class={isOld ? "power old" : "power"}>
       <b>{value}</b>
       {` ${unit} `}
-      <span>{isOld ? t.age(ageSeconds) : messages[role ?? "consumption"]}</span>
+      <span>{isOld ? ago(ageSeconds) : messages[role ?? "consumption"]}</span>
     </p>
   );
 }

@@ -11,7 +11,7 @@ import { t } from "../messages.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
 import { Notice } from "../shared/form.tsx";
-import { isolateName } from "../shared/format.ts";
+import { ago, isolateName } from "../shared/format.ts";
 import { powerText } from "../shared/locale.ts";
 import { Admission } from "./admission.tsx";
 import { Checklist } from "./checklist.tsx";
@@ -118,7 +118,7 @@ function Reading({ role, powerW, ageSeconds }: AgentState["meters"][number]): VN
     <li>
       <span>
         {t.roles[role as keyof typeof t.roles] ?? role}
-        {ageSeconds !== null && <small>{t.settled.reading(t.age(ageSeconds))}</small>}
+        {ageSeconds !== null && <small>{t.settled.reading(ago(ageSeconds))}</small>}
       </span>
       {ageSeconds === null && <span class="quiet">{t.settled.neverRead}</span>}
       {ageSeconds !== null && shown !== null && <b>{`${shown.value} ${shown.unit}`}</b>}

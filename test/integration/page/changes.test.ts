@@ -12,8 +12,6 @@ import type { MemberId } from "../../../agent/core/membership/address.ts";
 import { type AccountStep, CASH } from "../../../agent/core/site/accountSteps.ts";
 import { intervalIndex, microCoins } from "../../../agent/core/units.ts";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
-import { deChanges } from "../../../agent/ui/texts/deChanges.ts";
-import { enChanges } from "../../../agent/ui/texts/enChanges.ts";
 import { contentOf, type ListedChange, type SigningReview } from "../../../agent/web/changes/changeViews.ts";
 import { Chromium, type Tab } from "../../support/browser/chromium.ts";
 import { PHONE, pageFlaws } from "../../support/browser/pageFlaws.ts";
@@ -84,7 +82,7 @@ test("refused prices are signed again only as reviewed, and only once", () =>
     );
   }));
 
-test("a site's entries have one line each, unless one of them has only an English description", () => {
+test("a site's entries have one line each, unless one of them needs a description", () => {
   const account = "0007" as SiteAccount;
   const point = "meter1" as MemberId;
   const at = intervalIndex(1);
@@ -135,11 +133,6 @@ test("a change names a home as it was typed, and one that has left by no address
       { kind: "gateway", subject: "Oak 2" },
     ],
   );
-});
-
-test("both languages know the same kinds and reasons", () => {
-  for (const table of ["kinds", "reasons"] as const)
-    assert.equal(Object.keys(deChanges[table]), Object.keys(enChanges[table]));
 });
 
 if (hasPrograms("the list of changes in a browser", "chromium")) {

@@ -126,10 +126,12 @@ function ProblemItem({ problem, status }: StatusProps & { readonly problem: Prob
   );
 }
 
+/** A subject of several words is English, so only a name or an address is quoted. */
 function Causes({ causes }: Pick<Problem, "causes">): ComponentChildren {
-  return causes.map(({ code, what, next, subject }) => (
-    <ErrorCode code={code} english={what === null ? "" : `${what}: ${next}`} quoted={subject ?? ""} />
-  ));
+  return causes.map(({ code, what, next, subject }) => {
+    const quoted = subject === null || subject.includes(" ") ? "" : subject;
+    return <ErrorCode code={code} english={what === null ? "" : `${what}: ${next}`} quoted={quoted} />;
+  });
 }
 
 /** A part is listed as well only if nothing else on the screen says otherwise. */

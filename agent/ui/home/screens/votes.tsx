@@ -104,7 +104,7 @@ function Decisions({ live, bylaws, critical, decided }: LiveProps & VotesView): 
 
 function Proposal(props: LiveProps & ProposalView & { readonly action: Action }): VNode {
   const { live, action, number, proposer, motion, ends, yes, no, needed, own } = props;
-  const by = messages.by(proposer ? homeName(proposer) : "GridAdmin", instant(live, ends));
+  const by = messages.by(proposer ? homeName(proposer) : messages.administrator, instant(live, ends));
   const cast = (isYes: boolean) => action.run(() => send("vote", { number, isYes }));
   return (
     <Item name={motionText(motion)} text={`${by} ${messages.count(yes.length, no.length, needed)}`}>
@@ -190,11 +190,11 @@ async function send(endpoint: "vote" | "proposal", body: object): Promise<Fault 
   return faultOf(answer, messages.refusals);
 }
 
-function motionText({ kind, what, member, enrolment, bylaws, constitution }: MotionView): string {
+function motionText({ kind, member, enrolment, bylaws, constitution }: MotionView): string {
   if (bylaws !== null) return bylawsText(bylaws);
   if (constitution !== null) return messages.share(constitution.share.join("/"), constitution.period);
-  if (!(kind in messages.kinds)) return what;
-  return `${labelFor(kind)}: ${member === null ? enrolment?.name : homeName(member)}`;
+  const name = member === null ? enrolment?.name : homeName(member);
+  return name === undefined ? labelFor(kind) : `${labelFor(kind)}: ${name}`;
 }
 
 function bylawsText(bylaws: BylawsView): string {

@@ -12,6 +12,7 @@ export const deVotes: VoteTexts = {
   no: "Ablehnen",
   yours: { yes: "Sie haben zugestimmt.", no: "Sie haben abgelehnt." },
   by: (name, until) => `Beantragt von ${name}. Abstimmung bis ${until}.`,
+  administrator: "der Verwaltung",
   from: (when) => `Gültig ab ${when}`,
   count: (yes, no, needed) => `${yes} dafür, ${no} dagegen, ${needed} erforderlich.`,
   share: (majority, period) => `Erforderliche Mehrheit: ${majority} der Haushalte innerhalb von ${period} Intervallen`,
@@ -23,7 +24,7 @@ export const deVotes: VoteTexts = {
   number: "Geben Sie eine Zahl ein, zum Beispiel 0,25.",
   bylaws: { pricing: "Preisbildung", split: "Verteilung bei Knappheit", price: "Preis pro kWh", fee: "Gebühr pro kWh", credit: "Kreditlimit" },
   values: { auction: "per Auktion", schedule: "nach Tarif", equal: "zu gleichen Teilen", "pro-rata": "anteilig nach Bedarf", policy: "nach Vorgabe der Regulierungsstelle" },
-  kinds: { admit: "Haushalt aufnehmen", revoke: "Haushalt entfernen", rekey: "Schlüssel ersetzen", reinstate: "Gateway wieder zulassen", critical: "Vorrangige Versorgung", ordinary: "Vorrang aufheben", stop: "Gestohlenen Schlüssel sperren", resume: "Schlüssel entsperren" },
+  kinds: { admit: "Haushalt aufnehmen", revoke: "Haushalt entfernen", rekey: "Schlüssel ersetzen", reinstate: "Gateway wieder zulassen", critical: "Vorrangige Versorgung", ordinary: "Vorrang aufheben", stop: "Gestohlenen Schlüssel sperren", resume: "Schlüssel entsperren", suspend: "Stimmrecht eines Gateways aussetzen", points: "Zählpunkte ändern" },
   outcomes: { carried: "Angenommen.", rejected: "Abgelehnt.", lapsed: "Frist abgelaufen.", void: "Hinfällig." },
   refusals: {
     VOTE_TWICE: "Sie haben über diesen Antrag bereits abgestimmt.",

@@ -1,5 +1,10 @@
 /** The English texts of the Votes screen. */
 
+import type { Motion } from "../../../core/council/motion.ts";
+import type { RosterChange } from "../../../core/membership/rosterDelta.ts";
+
+type NamedMotion = Exclude<(Motion | RosterChange)["kind"], "roster" | "bylaws" | "share">;
+
 // biome-ignore format: one text per line
 export const enVotes = {
   lead: (needed: number, homes: number) => `Each home has one vote. A proposal needs ${needed} of ${homes} votes to pass.`,
@@ -10,6 +15,7 @@ export const enVotes = {
   no: "Vote no",
   yours: { yes: "You voted yes.", no: "You voted no." },
   by: (name: string, until: string) => `Proposed by ${name}. Voting closes ${until}.`,
+  administrator: "the administrator",
   from: (when: string) => `Effective from ${when}`,
   count: (yes: number, no: number, needed: number) => `${yes} in favour, ${no} against, ${needed} needed.`,
   share: (majority: string, period: number) => `Required majority: ${majority} of the homes, within ${period} intervals`,
@@ -21,7 +27,7 @@ export const enVotes = {
   number: "Enter a number, such as 0.25.",
   bylaws: { pricing: "Pricing", split: "Allocation of scarce energy", price: "Price per kWh", fee: "Fee per kWh", credit: "Credit limit" },
   values: { auction: "by auction", schedule: "by tariff", equal: "in equal shares", "pro-rata": "in proportion to demand", policy: "as set by the Regulator" },
-  kinds: { admit: "Add a home", revoke: "Remove a home", rekey: "Replace a key", reinstate: "Reinstate a gateway", critical: "Priority supply", ordinary: "End priority supply", stop: "Disable a stolen key", resume: "Re-enable a key" },
+  kinds: { admit: "Add a home", revoke: "Remove a home", rekey: "Replace a key", reinstate: "Reinstate a gateway", critical: "Priority supply", ordinary: "End priority supply", stop: "Disable a stolen key", resume: "Re-enable a key", suspend: "Suspend a gateway", points: "Change the metering points" } satisfies Record<NamedMotion, string>,
   outcomes: { carried: "Passed.", rejected: "Rejected.", lapsed: "Expired.", void: "No longer applicable." },
   refusals: {
     VOTE_TWICE: "You have already voted on this proposal.",

@@ -204,7 +204,8 @@ export const de: typeof en = {
   report: {
     lead: "Der Bericht beschreibt den Zustand des Gateways für jemanden, der Ihnen hilft. Er enthält weder Schlüssel, Namen und Adressen noch Energiemengen und Beträge. Das Gateway sendet ihn nirgendwohin.",
     create: "Bericht erstellen",
-    read: "Bericht lesen (auf Englisch)",
+    read: "Bericht lesen",
+    preview: () => "Der Bericht ist auf Englisch. Öffnen Sie die Datei in einem Texteditor.",
     noLog:
       "Der Bericht enthält keine Protokollzeilen, weil diese Seite das Systemprotokoll nicht lesen darf. „sudo edso report“ nimmt sie auf.",
   },

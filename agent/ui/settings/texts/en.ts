@@ -194,6 +194,7 @@ export const en = {
     lead: "The report describes the gateway’s state for somebody who helps you. It has no keys, names, addresses, energy or money, and the gateway sends it nowhere.",
     create: "Create report",
     read: "Read the report",
+    preview: (english: string) => english,
     noLog:
       "The report has no log lines, because this page may not read the system’s log. “sudo edso report” includes them.",
   },

@@ -4,7 +4,6 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MEMBER_NAME } from "../../../../agent/core/membership/enrolment.ts";
 import { labelOf, suggestedHome } from "../../../../agent/core/membership/label.ts";
-import { de } from "../../../../agent/ui/texts/de.ts";
 import { en } from "../../../../agent/ui/texts/en.ts";
 import { checkDirection, watched } from "../../../../agent/ui/wizard/directionCheck.ts";
 
@@ -47,10 +46,6 @@ test("a connection may feed in, and a kettle raises it there, too", () => {
   const feeding = watched(null, -2_500);
   assert.equal(checkDirection("grid", feeding), { kind: "kettle" });
   assert.equal(checkDirection("grid", watched(feeding, -500)), { kind: "rose", byW: 2_000 });
-});
-
-test("both languages know the same refusals", () => {
-  assert.equal(Object.keys(de.refusals).sort(), Object.keys(en.refusals).sort());
 });
 
 test("every code that a step may fail with has a message", async () => {

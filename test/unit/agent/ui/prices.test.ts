@@ -12,8 +12,6 @@ import {
   requestOf,
 } from "../../../../agent/ui/prices/priceInput.ts";
 import { weekLines } from "../../../../agent/ui/prices/weekLines.ts";
-import { dePrices } from "../../../../agent/ui/texts/dePrices.ts";
-import { enPrices } from "../../../../agent/ui/texts/enPrices.ts";
 import { summaryOf } from "../../../../agent/web/prices/planPrices.ts";
 import type { PriceSummary } from "../../../../agent/web/prices/priceViews.ts";
 import { euroPolicy } from "../../../support/ledger/testTariff.ts";
@@ -116,11 +114,6 @@ test("days with the same prices share their lines", () => {
     { days: [0, 4], hours: "22:00–24:00", micro: "240000" },
     { days: [5, 6], hours: null, micro: "240000" },
   ]);
-});
-
-test("both languages know the same faults and warnings", () => {
-  for (const table of ["faults", "warnings"] as const)
-    assert.equal(Object.keys(dePrices.prices[table]), Object.keys(enPrices.prices[table]));
 });
 
 test.run();
