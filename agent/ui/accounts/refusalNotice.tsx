@@ -60,7 +60,7 @@ function Explanation({ code, detail: { why, fix, path, faults, isTranslated } }:
   );
 }
 
-export function refusalText(code: string): string {
+function refusalText(code: string): string {
   return t.refusals[code] ?? t.refused(code);
 }
 

@@ -6,7 +6,7 @@ import type { LinkChange } from "../../app/region/planLink.ts";
 import { MAX_REGION_URL } from "../../core/ledger/state/regionState.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { Checkbox, Field, FileField } from "../shared/fields.tsx";
-import { Button, Form, FormFault, Submit } from "../shared/form.tsx";
+import { Button, Form, FormFault, LinkRow, Submit } from "../shared/form.tsx";
 import { texts } from "./messages.ts";
 
 type Values = { readonly url: string; readonly caFile: File | null; readonly delegate: boolean };
@@ -56,11 +56,7 @@ export function ConnectForm(props: {
       <section>
         <h2>{region.add}</h2>
         <p>{region.addText}</p>
-        <p class="buttons">
-          <a class="button" href="/page/v1/admin/region/genesis" download>
-            {region.download}
-          </a>
-        </p>
+        <LinkRow href="/page/v1/admin/region/genesis" download="" text={region.download} />
       </section>
       <section>
         <h2>{region.enter}</h2>

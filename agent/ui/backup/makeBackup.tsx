@@ -8,7 +8,7 @@ import { Success } from "../pageParts.tsx";
 import { throwUnreachable } from "../refusals.ts";
 import { withAddedEnding } from "../shared/downloads.ts";
 import { Checkbox, Field, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormFault, LinkRow, Notice, Submit } from "../shared/form.tsx";
 import { recoveryFault, texts, timeText } from "./messages.ts";
 import { RECOVERY_API } from "./requests.ts";
 
@@ -58,17 +58,14 @@ export function MakeBackup({ view }: Props): VNode {
 
 function Download({ view, offer }: Props & { readonly offer: Offer }): VNode {
   const { code, isFull, ticket, earlierMs } = offer;
+  const href = withAddedEnding(`${RECOVERY_API}/backup/${ticket}`);
   return (
     <>
       {code !== null && (
         <ShownCode title={t.code} code={code} text={view.hasPassword ? t.checkSheet : t.codeOnSheet} />
       )}
       {isFull && <p class="quiet">{t.full}</p>}
-      <p class="buttons">
-        <a class="button main" href={withAddedEnding(`${RECOVERY_API}/backup/${ticket}`)} download="">
-          {t.download}
-        </a>
-      </p>
+      <LinkRow kind="main" href={href} download="" text={t.download} />
       {view.backup?.madeAtMs !== earlierMs && <Success>{t.done}</Success>}
     </>
   );

@@ -112,9 +112,7 @@ function Request({
   return (
     <Notice title={texts.request.unsigned} text={`${texts.request.send} ${texts.request.meanwhile}`}>
       <p class="buttons">
-        <a class="button main" href={REQUEST_URL} download>
-          {texts.request.download}
-        </a>
+        <LinkButton kind="main" href={REQUEST_URL} download="" text={texts.request.download} />
         <LinkButton href="#/meters/approve" text={texts.request.approveHere} />
         <Button kind="link" onClick={() => action.run(withdraw)}>
           {action.isBusy ? texts.saving : texts.request.withdraw}

@@ -4,7 +4,8 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { OwnBill, OwnBillsView, OwnTransfer } from "../../app/accounts/delivery/ownBills.ts";
 import { inGroupsOfFour } from "../../input/bankIdentifiers.ts";
-import { askHousehold } from "../gateway.ts";
+import { right } from "../frame/session.ts";
+import { type Answer, askHousehold } from "../gateway.ts";
 import { Button } from "../shared/form.tsx";
 import { dateText, isolateName, money } from "../shared/format.ts";
 import { usePolledQuery } from "../shared/query.ts";
@@ -24,15 +25,17 @@ const t = translated({ en, de });
 const days = dateText({ dateStyle: "medium", timeZone: "UTC" });
 const instants = dateText({ dateStyle: "medium", timeStyle: "short" });
 
-/** Renders nothing unless the owner is signed in and has bills whose state matches `isUnpaid`. */
-export function OwnBills({ isUnpaid }: { readonly isUnpaid: boolean }): VNode | null {
-  const { value: view, failure } = usePolledQuery(
-    () => askHousehold<OwnBillsView | null>(BILLS_API),
-    REFRESH_MS,
-  );
+/** Returns null unless the owner is signed in and has bills. */
+export function useOwnBills(): OwnBillsView | null {
+  const read = async (): Promise<Answer<OwnBillsView | null>> =>
+    right.value === "change" ? askHousehold(BILLS_API) : { kind: "done", value: null };
+  const { value, failure } = usePolledQuery(read, REFRESH_MS);
+  const hasEnded = failure?.kind === "refused" && failure.refusal.code === "PAGE_NOT_SIGNED_IN";
+  return right.value === "change" && !hasEnded ? value : null;
+}
+
+export function OwnBills({ view }: { readonly view: OwnBillsView }): VNode {
   const [showsAll, setShowsAll] = useState(false);
-  if (!view || (failure?.kind === "refused" && failure.refusal.code === "PAGE_NOT_SIGNED_IN")) return null;
-  if (view.bills.some(({ openCents }) => openCents > 0) !== isUnpaid) return null;
   const bills = view.bills.filter((bill, at) => showsAll || at < SHOWN_AT_FIRST || bill.openCents !== 0);
   return (
     <div class="columns bills">

@@ -144,7 +144,6 @@ function Overview({ street }: { readonly street: PricesState }): VNode {
           <SummaryList rows={priceRows(later, street)} />
         </section>
       ))}
-      {!hasRefusedChange && <LinkButton {...LIST_LINK} />}
     </>
   );
 }

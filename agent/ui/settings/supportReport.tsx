@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
 import { act } from "../gateway.ts";
 import { faultOf } from "../refusals.ts";
-import { Form, FormFault, Submit } from "../shared/form.tsx";
+import { Form, FormFault, LinkButton, Submit } from "../shared/form.tsx";
 import { explained } from "./connectionForm.tsx";
 import { t } from "./messages.ts";
 
@@ -44,9 +44,5 @@ export function Download({ fileName, text }: Readonly<Record<"fileName" | "text"
     [text],
   );
   useEffect(() => () => URL.revokeObjectURL(href), [href]);
-  return (
-    <a class="button main" href={href} download={fileName}>
-      {t.download(fileName)}
-    </a>
-  );
+  return <LinkButton kind="main" href={href} download={fileName} text={t.download(fileName)} />;
 }

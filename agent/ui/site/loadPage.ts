@@ -12,7 +12,7 @@ import { type Answer, askOwnerState, askSite } from "../gateway.ts";
 import { errorText } from "./siteMessages.ts";
 
 export type Content =
-  | Readonly<{ kind: "sign-in"; hasPassword: boolean; isOpen: boolean }>
+  | Readonly<{ kind: "sign-in"; isOpen: boolean }>
   | Readonly<{ kind: "failed"; text: string }>
   | Readonly<{ kind: "reading"; percent: number }>
   | Readonly<{ kind: "totals"; view: TotalsView }>
@@ -27,14 +27,14 @@ export async function loadPage(fragment: string): Promise<Answer<Page>> {
   const [answer, owner] = await Promise.all([askSite<SiteVisitor | null>("visitor"), askOwnerState()]);
   if (answer.kind !== "done") return answer;
   const [, named = "all", date = ""] = /^#\/(\w+)\/?([\d-]*)$/.exec(fragment) ?? [];
-  const { hasPassword = true, right = null } = owner.kind === "done" ? owner.value : {};
+  const { right = null } = owner.kind === "done" ? owner.value : {};
   const isPublic = named === "totals" && right !== null;
   const visitor = isPublic ? null : answer.value;
   const own = visitor?.account ?? null;
   const content: Content =
     isPublic || visitor !== null
       ? await contentOf(own ?? named, date, own !== null)
-      : { kind: "sign-in", hasPassword, isOpen: right !== null };
+      : { kind: "sign-in", isOpen: right !== null };
   return { kind: "done", value: { visitor, content } };
 }
 

@@ -9,17 +9,12 @@ type ByCode = Partial<Record<string, string>>;
 
 const EN = {
   tenantDoor: "Your electricity account",
-  managerDoor: "Manager sign-in",
   account: "Account number",
   code: "Tenant code (from your manager)",
-  ownerCode: "Owner code",
-  password: "Password",
-  newPassword: "Choose a password",
   signIn: "Sign in",
   incomplete: "Fill in every field.",
   signOut: "Sign out",
   asManager: "Switch to manager sign-in",
-  asTenant: "Switch to tenant sign-in",
   all: "All accounts",
   manage: "Moves, bills and payments",
   totals: "See the building’s totals",
@@ -69,9 +64,6 @@ const EN = {
   other: (code: string) => `The request failed. Give your manager this error code: ${code}`,
   refusals: {
     PAGE_CODE_WRONG: "The code is incorrect.",
-    PAGE_PASSWORD_WRONG: "The password is incorrect.",
-    PAGE_PASSWORD_WEAK:
-      "This password is too easy to guess. Use at least 12 characters, for example three words.",
     PAGE_DOOR_CLOSED: "Too many failed attempts. Try again later.",
     ACCOUNT_NOT_YOURS: "This data does not belong to your account.",
     BOOKS_GONE: "The 15-minute values for this day are no longer stored.",
@@ -82,17 +74,12 @@ const EN = {
 
 const DE: typeof EN = {
   tenantDoor: "Ihr Stromkonto",
-  managerDoor: "Anmeldung für die Verwaltung",
   account: "Kontonummer",
   code: "Mietercode (von Ihrer Verwaltung)",
-  ownerCode: "Besitzercode",
-  password: "Passwort",
-  newPassword: "Neues Passwort",
   signIn: "Anmelden",
   incomplete: "Füllen Sie alle Felder aus.",
   signOut: "Abmelden",
   asManager: "Zur Anmeldung für die Verwaltung",
-  asTenant: "Zur Anmeldung für Mieter",
   all: "Alle Konten",
   manage: "Umzüge, Rechnungen und Zahlungen",
   totals: "Summen des Gebäudes ansehen",
@@ -142,9 +129,6 @@ const DE: typeof EN = {
   other: (code) => `Die Anfrage ist fehlgeschlagen. Nennen Sie Ihrer Verwaltung diesen Fehlercode: ${code}`,
   refusals: {
     PAGE_CODE_WRONG: "Der Code ist falsch.",
-    PAGE_PASSWORD_WRONG: "Das Passwort ist falsch.",
-    PAGE_PASSWORD_WEAK:
-      "Dieses Passwort ist zu leicht zu erraten. Verwenden Sie mindestens 12 Zeichen, zum Beispiel drei Wörter.",
     PAGE_DOOR_CLOSED: "Zu viele Fehlversuche. Versuchen Sie es später erneut.",
     ACCOUNT_NOT_YOURS: "Diese Daten gehören nicht zu Ihrem Konto.",
     BOOKS_GONE: "Die Viertelstundenwerte dieses Tages sind nicht mehr gespeichert.",

@@ -1,67 +1,38 @@
-/**
- * The site's sign-in screen. Tenants use their account number and tenant code, and the manager uses the
- * owner's password.
- */
+/** The screen on which a tenant signs in with the account number and the tenant code. */
 
 import type { VNode } from "preact";
-import { useState } from "preact/hooks";
-import { type Answer, act, Secret } from "../gateway.ts";
+import { act, Secret } from "../gateway.ts";
 import { useAction } from "../shared/action.ts";
 import { Field, useFields } from "../shared/fields.tsx";
-import { Button, Form, Submit } from "../shared/form.tsx";
+import { Form, Submit } from "../shared/form.tsx";
 import { errorText, siteMessages } from "./siteMessages.ts";
 
 type Props = {
-  readonly hasPassword: boolean;
   /** True if visitors may see the building's totals. */
   readonly isOpen: boolean;
   onSignedIn(): Promise<void>;
 };
-type Input = Readonly<Record<"account" | "code" | "password", string>>;
 
-/** The fields of each form, by the route that receives it. */
-const FORMS = {
-  "site/sign-in": [
-    { id: "account", label: siteMessages.account, autocomplete: "username" },
-    { id: "password", label: siteMessages.code },
-  ],
-  "owner/sign-in": [
-    { id: "password", label: siteMessages.password, autocomplete: "current-password", type: "password" },
-  ],
-  "owner/claim": [
-    { id: "code", label: siteMessages.ownerCode },
-    { id: "password", label: siteMessages.newPassword, autocomplete: "new-password", type: "password" },
-  ],
-} as const;
-
-export function SiteSignIn({ hasPassword, isOpen, onSignedIn }: Props): VNode {
-  const [isManager, setManager] = useState(false);
-  const fields = useFields({ account: "", code: "", password: "" });
+export function SiteSignIn({ isOpen, onSignedIn }: Props): VNode {
+  const { values, bind } = useFields({ account: "", password: "" });
   const action = useAction();
-  const route = !isManager ? "site/sign-in" : hasPassword ? "owner/sign-in" : "owner/claim";
   const submit = async () => {
+    const { account, password } = values;
     // An empty secret would count as a wrong attempt.
-    const empty = FORMS[route].find(({ id }) => fields.values[id] === "");
-    if (empty) {
-      document.getElementById(empty.id)?.focus();
+    if (account === "" || password === "") {
+      document.getElementById(account === "" ? "account" : "password")?.focus();
       return { text: siteMessages.incomplete };
     }
-    const answer = await signIn(route, fields.values);
+    const answer = await act("site/sign-in", { account, password: new Secret(password) });
     return answer.kind === "done" ? onSignedIn() : { text: errorText(answer) };
   };
-  const switchForm = () => {
-    setManager(!isManager);
-    fields.reset();
-    action.clearFault();
-  };
   return (
-    <Form key={route} action={action} onSubmit={submit}>
-      <h1>{isManager ? siteMessages.managerDoor : siteMessages.tenantDoor}</h1>
-      {FORMS[route].map((field) => (
-        <Field {...field} {...fields.bind(field.id)} />
-      ))}
+    <Form action={action} onSubmit={submit}>
+      <h1>{siteMessages.tenantDoor}</h1>
+      <Field {...bind("account")} label={siteMessages.account} autocomplete="username" />
+      <Field {...bind("password")} label={siteMessages.code} />
       <Submit>{siteMessages.signIn}</Submit>
-      <Button onClick={switchForm}>{isManager ? siteMessages.asTenant : siteMessages.asManager}</Button>
+      <a href="/#/accounts">{siteMessages.asManager}</a>
       {isOpen && <a href="#/totals">{siteMessages.totals}</a>}
       {action.fault && (
         <p class="notice" role="alert">
@@ -69,14 +40,5 @@ export function SiteSignIn({ hasPassword, isOpen, onSignedIn }: Props): VNode {
         </p>
       )}
     </Form>
-  );
-}
-
-function signIn(route: keyof typeof FORMS, input: Input): Promise<Answer<unknown>> {
-  const password = new Secret(input.password);
-  if (route === "site/sign-in") return act(route, { account: input.account, password });
-  return act(
-    route,
-    route === "owner/claim" ? { password, code: new Secret(input.code), isOpen: false } : { password },
   );
 }

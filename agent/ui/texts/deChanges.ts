@@ -3,7 +3,6 @@ import type { enChanges } from "./enChanges.ts";
 
 export const deChanges: typeof enChanges = {
   unavailable: "Die Änderungen können nicht geladen werden",
-  signIn: "Melden Sie sich zuerst an diesem Gateway an.",
   lead: "Dieses Gateway hat die folgenden Änderungen gespeichert. Sie bleiben bei einem Neustart oder Stromausfall erhalten.",
   none: "Auf diesem Gateway gibt es keine Änderungen anzuzeigen.",
   forInstallers:

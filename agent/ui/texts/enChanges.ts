@@ -4,7 +4,6 @@ type Table = Readonly<Partial<Record<string, string>>>;
 
 export const enChanges = {
   unavailable: "The changes cannot be loaded",
-  signIn: "Sign in to this gateway first.",
   lead: "This gateway has stored these changes. They survive a restart or a power cut.",
   none: "This gateway has no changes to show.",
   forInstallers: "The setup code shows only prices and membership. For the rest, sign in on the dashboard.",

@@ -1,7 +1,7 @@
 /** Tests the administration area's routes against a street of real agents that has a billed history. */
 
 import { existsSync } from "node:fs";
-import { rm, writeFile } from "node:fs/promises";
+import { mkdir, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
@@ -71,7 +71,15 @@ test("a household with a gap moves out, and each step follows from the ledger an
       assert.equal([(await move()).gaps, (await owedOf(move)) - before], ["closed", 640_000]);
 
       assert.is(await owner.sign(moveOut, early.hash), "PAGE_REVIEW_OUTDATED");
-      assert.is(await owner.sign(moveOut, (await owner.post("review", moveOut)).hash), undefined);
+      const { hash } = await owner.post("review", moveOut);
+      assert.equal(
+        [(await move()).signer, await owner.sign(moveOut, hash, PASSWORD)],
+        ["key-file", "PAGE_BAD_REQUEST"],
+      );
+      await mkdir(join(directory, "grid-admin"));
+      assert.is((await move()).signer, "password");
+      assert.is(await owner.sign(moveOut, hash, "a wrong password"), "PAGE_PASSWORD_WRONG");
+      assert.is(await owner.sign(moveOut, hash, PASSWORD), undefined);
       assert.is(await stateOf(), "moving-out null");
       assert.is((await owner.post("review", moveOut)).code, "HOME_UNKNOWN");
       await blocks(1);
@@ -162,11 +170,11 @@ function ownerOf(browser: Browser, url: string) {
   return {
     post,
     get: <View>(route: string): Promise<View> => post(route),
-    /** Returns the error code, if there is one. */
-    async sign(change: HomeChange, hash: string): Promise<string | undefined> {
+    /** Signs with the key file, or else with `password`. Returns the error code, if there is one. */
+    async sign(change: HomeChange, hash: string, password?: string): Promise<string | undefined> {
       const { wordKey } = (await browser.ask(url, "owner")).body;
-      const passphrase = sealPassphrase(boundPassphrase(hash, KEY_PASSPHRASE), wordKey);
-      return (await post("sign", { change, hash, sealedKey, passphrase })).code;
+      const passphrase = sealPassphrase(boundPassphrase(hash, password ?? KEY_PASSPHRASE), wordKey);
+      return (await post("sign", { change, hash, passphrase, ...(!password && { sealedKey }) })).code;
     },
     reset: (asked: object, password = PASSWORD) => browser.send(url, "admin/reset", { password }, asked),
   };
@@ -186,6 +194,10 @@ function withOwner(billed: BilledStreet, directory: string, use: (owner: Owner) 
   const modules = {
     site: { ledger, street } as unknown as PageModules["site"],
     prices: { agent: () => agent, street, openAdmin: SEALED_KEYS.openAdmin },
+    accounts: {
+      agent: () => agent,
+      storedAdmin: () => SEALED_KEYS.openAdmin(Buffer.from(sealedKey, "base64"), KEY_PASSPHRASE),
+    },
   };
   return withPage({ directory, household, ...modules }, async ({ url }) => {
     const browser = new Browser();

@@ -5,11 +5,6 @@ const members = (number: number) => `${number} ${number === 1 ? "Mitglied" : "Mi
 
 export const deCommunity: typeof enCommunity = {
   directions: { consumption: "Verbrauch", generation: "Erzeugung" },
-  signIn: {
-    label: "Zugangscode",
-    hint: "Öffnen Sie den Link, den „edso community serve“ ausgegeben hat, oder geben Sie den Code an seinem Ende ein.",
-    wrong: "Dieser Code ist ungültig. Jeder Start von „edso community serve“ gibt einen neuen aus.",
-  },
   next: {
     members: "Die Gemeinschaft hat noch keine Mitglieder.",
     prices: "Bevor Sie Rechnungen ausstellen können, braucht edso die Preise für Bezug und Lieferung.",

@@ -4,11 +4,6 @@ const count = (number: number, one: string) => `${number} ${one}${number === 1 ?
 
 export const enCommunity = {
   directions: { consumption: "consumption", generation: "generation" },
-  signIn: {
-    label: "Access code",
-    hint: "Open the link that “edso community serve” has printed, or enter the code at its end.",
-    wrong: "This code is not valid. Each start of “edso community serve” prints a new one.",
-  },
   next: {
     members: "The community has no members yet.",
     prices: "Before you can issue bills, edso needs the prices for buyers and sellers.",

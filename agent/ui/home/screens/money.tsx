@@ -4,8 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { LinesView, LineView, PeriodSums } from "../../../api/household/accounts.ts";
 import type { IntervalRange } from "../../../api/household/endpoints.ts";
-import { onDemand } from "../../frame/onDemand.tsx";
-import { right } from "../../frame/session.ts";
+import { OwnBills, useOwnBills } from "../../ownBills/ownBills.tsx";
 import { paymentReason } from "../../paymentReason.ts";
 import { useAction } from "../../shared/action.ts";
 import { Button, type Children, FaultText } from "../../shared/form.tsx";
@@ -65,20 +64,21 @@ const KINDS: Readonly<Record<string, readonly [source: string, field: string]>> 
 type PeriodProps = LiveProps & Period & Readonly<{ buckets: readonly Bucket[]; settled: string }>;
 type SumsProps = Money & { readonly sums: PeriodSums };
 
-const WithBills = onDemand(() => import("../../ownBills/ownBills.tsx"));
-
 export function MoneyScreen({ live, route }: ScreenProps): VNode {
   const period = periodIn(route, UNITS);
   const query = useBuckets(live, period.unit, period.back);
+  const bills = useOwnBills();
+  // Somebody who has chosen a period sees that period first.
+  const isBillFirst = route.length === 0 && bills?.bills.some(({ openCents }) => openCents > 0);
   return (
     <>
       <Head screen="money" periods={UNITS} chosen={period.unit} />
-      <Bills isUnpaid />
+      {bills && isBillFirst && <OwnBills view={bills} />}
       <Stepper live={live} screen="money" {...period} />
       <WhenLoaded live={live} query={query}>
         {(buckets, settled) => <Statement live={live} {...period} buckets={buckets} settled={settled} />}
       </WhenLoaded>
-      <Bills isUnpaid={false} />
+      {bills && !isBillFirst && <OwnBills view={bills} />}
     </>
   );
 }
@@ -131,12 +131,6 @@ function Statement(props: PeriodProps): VNode {
       <div class="stack">{unit === "day" ? <Lines live={live} {...range} /> : <Subtotals {...props} />}</div>
     </div>
   );
-}
-
-/** Only the owner may see the household's bills. They come first while one is unpaid. */
-function Bills(props: { readonly isUnpaid: boolean }): VNode | null {
-  if (right.value !== "change") return null;
-  return <WithBills fallback={() => null}>{({ OwnBills }) => <OwnBills {...props} />}</WithBills>;
 }
 
 function CsvButton({ live, ...range }: LiveProps & IntervalRange): VNode {

@@ -4,7 +4,7 @@ import type { enAccess } from "./enAccess.ts";
 // biome-ignore format: one text per line
 export const deAccess: typeof enAccess = {
   title: "Passwort und Geräte",
-  noCode: "Sie haben noch keinen Wiederherstellungscode. Ein vergessenes Passwort könnte daher nur Ihr Installateur ersetzen. Ein neues Übergabeblatt enthält einen. Erstellen Sie es unter „Passwort und Geräte“.",
+  noCode: "Sie haben noch keinen Wiederherstellungscode. Ein vergessenes Passwort könnte daher nur Ihr Installateur ersetzen. Ein neues Übergabeblatt enthält einen.",
   missing: "Geben Sie Ihr Passwort ein.",
   roles: { owner: "Passwort", setup: "Einrichtungscode", tenant: "Mieter" },
   password: {

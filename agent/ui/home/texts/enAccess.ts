@@ -3,7 +3,7 @@
 // biome-ignore format: one text per line
 export const enAccess = {
   title: "Password and devices",
-  noCode: "You have no recovery code yet, so only your installer could replace a forgotten password. A new handover sheet has one. Create it under “Password and devices”.",
+  noCode: "You have no recovery code yet, so only your installer could replace a forgotten password. A new handover sheet has one.",
   missing: "Enter your password.",
   roles: { owner: "Password", setup: "Setup code", tenant: "Tenant" },
   password: {

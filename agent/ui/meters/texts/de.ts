@@ -9,7 +9,6 @@ const SERIAL_TAKEN =
 // biome-ignore format: one text per line
 export const de: typeof en = {
   title: "Zähler",
-  signInLead: "Melden Sie sich an, um die Zähler dieses Haushalts zu sehen und zu ändern.",
   unavailable: "Die Zähler erscheinen, sobald das Gateway läuft und der Haushalt aktiv ist.",
   site: "Dieses Gateway hat keine eigenen Zähler. Die Zähler eines Gebäudes ändern Sie in dessen Liste der Messstellen.",
   readOnly: "Die Zähler lassen sich hier nicht ändern",

@@ -6,7 +6,6 @@ const RESCAN = "Scan again, and repeat the change.";
 // biome-ignore format: one text per line
 export const en = {
   title: "Meters",
-  signInLead: "Sign in to see and change this home’s meters.",
   unavailable: "The meters are shown once the gateway is running and the home is active.",
   site: "This gateway has no meters of its own. A building’s meters are changed in its list of metering points.",
   readOnly: "The meters cannot be changed here",

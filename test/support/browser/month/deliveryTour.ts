@@ -90,12 +90,19 @@ async function readBill(tab: Tab, { url, directory }: MonthGateway, onScreen: On
     await tab.evaluate(`document.querySelector("main h2").matches(".own-transfer *")`),
     "the bill comes first",
   );
-  assert.not.match(await tab.page.getByRole("navigation", { name: "Pages" }).ariaSnapshot(), "Accounts");
+  assert.not.match(
+    await tab.page.getByRole("navigation", { name: "Pages" }).ariaSnapshot(),
+    /Accounts|Admin/,
+  );
   await onScreen(tab, "own-bills", "Überfällig seit");
   await tab.page.getByRole("link", { name: "PDF, Bill 2" }).click();
   assert.match(await readFile(await tab.saveDownload(directory), "latin1"), /^%PDF-/);
   const statusOf = `fetch("/page/v1/bills/${"0".repeat(64)}").then(({ status }) => status)`;
   assert.is(await tab.evaluate(statusOf), 404);
+  await tab.press("Month");
+  await tab.page.locator(".stepper ~ .bills").waitFor();
+  await tab.press("Administration", "footer a");
+  await tab.sees("Invite a home");
 }
 
 async function signedIn(browser: Chromium, gateway: MonthGateway): Promise<Tab> {
