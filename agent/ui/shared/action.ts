@@ -2,6 +2,7 @@
 
 import { signal } from "@preact/signals";
 import { useMemo } from "preact/hooks";
+import { translated } from "./translated.ts";
 
 /** An error message, and the id of the field that it is about, if there is one. */
 export type Fault = { readonly text: string; readonly field?: string };
@@ -17,6 +18,12 @@ export type Action = {
   run(task: Task): Promise<void>;
   clearFault(): void;
 };
+
+/** The browser reports in English that a selected file has changed or is gone. */
+const UNREADABLE_FILE = translated({
+  en: "The file cannot be read. Select it again.",
+  de: "Die Datei ist nicht lesbar. Wählen Sie sie erneut aus.",
+});
 
 export function createAction(): Action {
   const isBusy = signal(false);
@@ -36,7 +43,7 @@ export function createAction(): Action {
         const result = await task();
         if (typeof result === "object") fault.value = result;
       } catch (error) {
-        fault.value = { text: (error as Error).message };
+        fault.value = { text: error instanceof DOMException ? UNREADABLE_FILE : (error as Error).message };
       }
       isBusy.value = false;
     },
