@@ -43,10 +43,13 @@ export async function loadAccounts(): Promise<FunctionComponent> {
 }
 
 function AccountsPage(): VNode {
-  const { isCommunity, isSite } = owner.value;
+  const { hasPassword, isCommunity, isSite } = owner.value;
   const kind = isCommunity ? "community" : isSite ? "site" : "street";
   useHeadingFocus(hash.value);
-  useLayoutEffect(followAccounts, [isSignedIn()]);
+  useLayoutEffect(
+    () => (kind === "street" && !hasPassword ? location.replace("#/start") : followAccounts()),
+    [isSignedIn()],
+  );
   if (!isSignedIn())
     return (
       <main class="sign-in">

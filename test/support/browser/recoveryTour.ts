@@ -18,7 +18,9 @@ import { enAdvice } from "../../../agent/ui/backup/texts/enAdvice.ts";
 import { de as deHome } from "../../../agent/ui/home/texts/de.ts";
 import { en as enHome } from "../../../agent/ui/home/texts/en.ts";
 import { de as deWizard } from "../../../agent/ui/texts/de.ts";
+import { deGateway } from "../../../agent/ui/texts/deGateway.ts";
 import { en as enWizard } from "../../../agent/ui/texts/en.ts";
+import { enGateway } from "../../../agent/ui/texts/enGateway.ts";
 import { CHEAP_SCRYPT } from "../fakes/cheapScrypt.ts";
 import { type SteppedStreet, withSteppedStreet } from "../processes/steppedStreet.ts";
 import { PASSWORD } from "../web/accessWorld.ts";
@@ -32,8 +34,8 @@ const HOME = "oak-1";
 const ADMIN_PASSPHRASE = "copper lantern meadow river";
 const AGENT = { height: 1, isClockSet: true, meters: [], connected: 0, others: 0 };
 const TEXTS = {
-  "en-GB": { t: en, w: enWizard, advice: enAdvice, door: enHome.door },
-  "de-DE": { t: de, w: deWizard, advice: deAdvice, door: deHome.door },
+  "en-GB": { t: en, w: { ...enWizard, sheet: enGateway.sheet }, advice: enAdvice, door: enHome.door },
+  "de-DE": { t: de, w: { ...deWizard, sheet: deGateway.sheet }, advice: deAdvice, door: deHome.door },
 };
 
 export type TourLocale = keyof typeof TEXTS;

@@ -8,7 +8,7 @@ import type { Tab } from "../browser/chromium.ts";
 import { type GivenKey, giveAdminKey } from "../browser/giveAdminKey.ts";
 
 /** A street signs with its key file, and a site that stores its admin key with the owner's password. */
-export type Connection = { readonly url: string; readonly caFile: string; readonly key: GivenKey };
+export type Connection = { readonly url: string; readonly caFile: string; readonly key?: GivenKey };
 
 /** Returns the texts in the tab's language. */
 export async function regionTexts(tab: Tab) {
@@ -36,9 +36,9 @@ export async function connectInBrowser(
   await tab.sees(region.states.connected);
 }
 
-/** Signs the review that the tab shows. */
-export async function signInBrowser(tab: Tab, key: GivenKey): Promise<void> {
+/** Signs the review that the tab shows. Without `key`, the tab must hold it. */
+export async function signInBrowser(tab: Tab, key?: GivenKey): Promise<void> {
   const { t } = await regionTexts(tab);
-  await giveAdminKey(tab, key);
+  if (key) await giveAdminKey(tab, key);
   await tab.press(t.change.sign);
 }

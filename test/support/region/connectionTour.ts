@@ -67,7 +67,7 @@ async function connect({ tab, root, service, region, refusals, shows }: Tour): P
   await tab.does([region.url, url], region.review);
   await tab.sees(refusals.SENDER_CERTIFICATE!);
   const publicKey = publicKeyOf((await loadKeys(await publishKeys(root, service))).ledger);
-  await connectInBrowser(tab, { url, caFile, key: KEY }, async () => {
+  await connectInBrowser(tab, { url, caFile }, async () => {
     await shows("Valley (EUR)", "review");
     await tab.sees(toHex(publicKey).slice(0, 24).match(/.{4}/g)!.join(" "));
   });
