@@ -266,15 +266,14 @@ function tradeLines(
     if (!keys.has(from) && !keys.has(to)) return [];
     const entry = settlement?.trades[place];
     const ref = { height, section: SECTIONS.trade, interval, place };
-    const common = {
+    const fuels = entry?.fuels ?? [];
+    const price = entry?.price ?? null;
+    const bought: StatementLine = {
       ref,
       interval,
       booked: interval,
-      fuels: entry?.fuels ?? [],
-      price: entry?.price ?? null,
-    };
-    const bought: StatementLine = {
-      ...common,
+      fuels,
+      price,
       kind: "bought",
       counterparty: from,
       received: amount,
@@ -286,7 +285,11 @@ function tradeLines(
       ...(networkCharge ? { networkCharge: costOf(amount, networkCharge) } : {}),
     };
     const sold: StatementLine = {
-      ...common,
+      ref,
+      interval,
+      booked: interval,
+      fuels,
+      price,
       kind: "sold",
       counterparty: to,
       received: NO_ENERGY,
