@@ -278,6 +278,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("1 --interval-seconds 2 --phones 2 --flooders 1 --ignore-timing"),
   },
   {
+    name: "page-memory",
+    description: "checks that the web UI's heap does not grow with requests or blocks",
+    module: "rigs/pageMemory/run.ts",
+    needs: [],
+    short: { kind: "load" },
+  },
+  {
     name: "screenshots",
     description: "takes the screenshots of the web UIs, and checks each screen with axe-core",
     module: "rigs/screenshots/run.ts",
