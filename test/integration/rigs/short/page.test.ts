@@ -9,4 +9,5 @@ testShortRuns([
   },
   { rig: "forecast", does: "compares it with yesterday", prints: [/^all 24 hours +\d+ +\d+ +[\d.]+ %/m] },
   { rig: "page-load", does: "measures commits while phones ask", prints: [/^and a flood\n +commit after/m] },
+  { rig: "page-memory", does: "loads and prints its usage", prints: [/^npm run rig -- page-memory/m] },
 ]);

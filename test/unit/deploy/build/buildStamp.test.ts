@@ -25,7 +25,7 @@ for (const file of FILES)
 
 test("a source that is added during a build outdates it", () =>
   withTemporaryDirectory(async (root) => {
-    await buildWithStamp(root, async () => writeWhole(join(root, "docs/new.md"), ""));
+    await buildWithStamp(root, async () => writeWhole(join(root, "drivers/new.ts"), ""));
     assert.not(isBuildCurrent(root));
   }));
 
