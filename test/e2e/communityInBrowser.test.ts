@@ -83,7 +83,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
 
         await server.stop();
         server = await serve(directory, port!);
-        await tab.go(server.url);
+        await Promise.all([tab.page.waitForResponse("**/owner/sign-in"), tab.go(server.url)]);
         const corrected = sharedDays(...AUGUST);
         (corrected.series[2]!.shared as number[]).fill(0, 96, 192);
         await does("The figures differ on 1 day, and €0.48 is at stake.", "Operator", [

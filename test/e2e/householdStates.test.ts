@@ -233,7 +233,7 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
       tab.evaluate(`[...document.querySelectorAll("${selector}")].map((one) => one.${field})`);
     await shows(tab, "Strombezug", "Mühlweg", "Sonnenhaus", "aus dem zuletzt abgerechneten Intervall");
     await tab.waitsFor("/Nachbarn100\\s%Netz0\\s%/.test(document.querySelector('.flow').textContent)");
-    assert.equal(await all(".areas > a", "hash"), ["#/now", "#/settings", "#/admin"]);
+    assert.equal(await all(".areas > a", "hash"), ["#/now", "#/settings"]);
     assert.equal([await english(), await all("a[href='#/accounts']", "hash")], [null, []]);
     await tab.page.route("**/page/v1/bills", (route) => route.fulfill({ json: BILLS }));
     const recovery = { backup: null, gaps: [], lacksSpareKey: false, treasury: null };

@@ -95,7 +95,11 @@ test("a manager of 24 flats records a past move, and bills and settles what the 
     const tab = await browser.open(house.url, DESK);
     await does(tab, "Set a password");
     await setPassword(tab, house);
-    await tab.sees("Balances");
+    await tab.does("Sign out", ["Password", PASSWORD], "Sign in", "Settings", "Access");
+    // The new password replaces the one that the tab has held since the sign-in, so the accounts ask again.
+    for (const label of ["Current password", "New password", "Confirm password"])
+      await tab.fill(label, PASSWORD);
+    await tab.does("Change password", "I have kept the code", "Accounts");
     await enterIssuer(tab);
     await does(tab, "Balances", "Record a move", ["Name", "Ada Example"], ["Address", "2 Elm Street"]);
     await does(tab, ["Flat", { option: "flat-20 " }], ["First day", "2026-03-16"], "Review the move");
@@ -290,7 +294,7 @@ async function adjustNextBill(tab: Tab, { directory }: MonthGateway): Promise<vo
     "Review the adjustment",
   );
   await shows(tab, "The next bill changes by −€4.20");
-  await does(tab, ["Your password", PASSWORD], "Confirm and save");
+  await does(tab, "Confirm and save");
   await shows(tab, "The next bill will show an adjustment of −€4.20: <b>Wrong price");
   await does(tab, "Bills");
   await tab.sees(`An adjustment in this time is already entered for ${BUYER.account}`);

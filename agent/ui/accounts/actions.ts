@@ -6,6 +6,7 @@ import { boundPassphrase } from "../../api/boundPassphrase.ts";
 import type { ChangeRequest, DownloadRequest } from "../../web/accounts/accountsRequests.ts";
 import type { Download, JobRefusal, Previews, Review } from "../../web/accounts/accountsViews.ts";
 import type { AdminKey, KeyFields } from "../adminKey/useAdminKey.tsx";
+import { refreshOwner } from "../frame/session.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { startDownload } from "../shared/downloads.ts";
 import {
@@ -71,6 +72,7 @@ export class ScreenActions {
     void inTurn(async () => {
       this.#clearOutcome();
       if (!this.#isStopped) await task().catch((error) => (this.refusal.value = refusalOf(error)));
+      if (this.refusal.value?.code === "PAGE_NOT_SIGNED_IN") await refreshOwner();
     });
   }
 
@@ -148,7 +150,8 @@ export class ScreenActions {
       if (code === "PAGE_REVIEW_OUTDATED") this.open.value = await planned(open.change, open.file);
       throw new Refused(code, detail);
     }
-    await refresh();
+    // The first change makes this gateway one that keeps accounts.
+    await Promise.all([refresh(), refreshOwner()]);
     await onDone?.();
     if (this.open.value === open) this.open.value = null;
     this.done.value = [done];

@@ -4,7 +4,7 @@ import { signal } from "@preact/signals";
 import type { StatusView } from "../../api/status.ts";
 import type { Progress } from "../../app/accounts/accounting.ts";
 import type { AccountsState, JobRefusal } from "../../web/accounts/accountsViews.ts";
-import { owner, refreshOwner, right } from "../frame/session.ts";
+import { changeOwner, owner, refreshOwner, right } from "../frame/session.ts";
 import { askHousehold, askOwnerState, encryptForGateway } from "../gateway.ts";
 import { poll } from "../shared/polling.ts";
 import { byAccessCode } from "../signIn/signIn.tsx";
@@ -74,8 +74,11 @@ export async function signInByLink(): Promise<void> {
     const code = location.hash.slice(1);
     if (code.startsWith("/")) return;
     location.replace("#/accounts");
+    if (code === "") return;
+    // A restart of the server has ended any earlier session.
+    changeOwner({ ...owner.value, right: null });
     // After a wrong code, the sign-in screen says where to find the right one.
-    if (code !== "") await byAccessCode(code);
+    await byAccessCode(code);
   };
   addEventListener("hashchange", useCode);
   await useCode();

@@ -5,7 +5,7 @@ import { withManualLinks } from "../shared/manualLinks.tsx";
 
 export function Notes({ texts }: { readonly texts: readonly string[] }): VNode[] {
   return texts.map((text) => (
-    <p>{withManualLinks(text.replace(/^(?!edso|docs)./, (first) => first.toUpperCase()))}</p>
+    <p>{withManualLinks(text.replace(/^(?!edso|docs|\S+\.\w)./, (first) => first.toUpperCase()))}</p>
   ));
 }
 

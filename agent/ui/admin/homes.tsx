@@ -6,26 +6,22 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import type { HomesView } from "../../web/admin/adminViews.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
+import { isEarlierHome } from "../accounts/earlier.ts";
 import { t } from "../messages.ts";
 import type { PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { useAction } from "../shared/action.ts";
-import { Button, FormFault, LinkButton, Notice } from "../shared/form.tsx";
+import { Button, FormFault, LinkButton, LinkRow, Notice } from "../shared/form.tsx";
 import { money } from "../shared/format.ts";
 import { explained, stateText, texts } from "./messages.ts";
 import { useBalances } from "./useBalances.ts";
 
 type Props = PageData<HomesView> & { readonly balances: AccountsState | null };
 
-/** A household stays in the main list for as long as its last bill and payment usually take. */
-const RECENT_MS = 90 * 86_400_000;
-
 export function Homes(page: PageData<HomesView>): VNode {
   const props = { ...page, balances: useBalances(page.owner) };
   const { homes, nowMs, changes, isSettling } = props.value;
-  const earlier = homes.filter(
-    ({ state, at }) => state === "moved-out" && (at === null || nowMs - Date.parse(at) > RECENT_MS),
-  );
+  const earlier = homes.filter((home) => isEarlierHome(home, nowMs, props.balances?.accounts ?? []));
   const changesLink = (text: string) => <LinkButton kind="link" href="#/changes" text={text} />;
   return (
     <>
@@ -33,15 +29,12 @@ export function Homes(page: PageData<HomesView>): VNode {
       {!isSettling && <Notice title={texts.homes.standstill} text={texts.homes.standstillText} />}
       {changes.refused > 0 && <Notice title={t.change.refused} text={changesLink(t.change.list)} />}
       {changes.waiting > 0 && <p>{changesLink(texts.homes.waiting(changes.waiting))}</p>}
+      {props.owner.isSite ? (
+        <LinkRow kind="main" href="#/accounts/people/move" text={texts.homes.siteMove} />
+      ) : (
+        <LinkRow kind="main" href="#/admin/invite" text={t.invite.title} />
+      )}
       <List {...props} homes={homes.filter((home) => !earlier.includes(home))} />
-      <p class="buttons">
-        {props.owner.isSite ? (
-          <LinkButton kind="main" href="#/accounts/people/move" text={texts.homes.siteMove} />
-        ) : (
-          <LinkButton kind="main" href="#/admin/invite" text={t.invite.title} />
-        )}
-        <LinkButton href="#/meters/approve" text={texts.homes.approve} />
-      </p>
       <OtherLinks {...page.owner} />
       {earlier.length > 0 && (
         <details>
@@ -57,6 +50,7 @@ export function Homes(page: PageData<HomesView>): VNode {
 function OtherLinks({ isSite, keepsAccounts }: OwnerState): VNode {
   return (
     <p class="ways-out">
+      <a href="#/meters/approve">{texts.homes.approve}</a>
       {!isSite && !keepsAccounts && <a href="#/accounts">{texts.homes.accounts}</a>}
       <a href="#/admin/region">{texts.region.open}</a>
       {!isSite && <a href="#/admin/reset">{texts.reset.title}</a>}

@@ -2,7 +2,7 @@
 
 import { signal } from "@preact/signals";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
-import { owner, refreshOwner } from "../frame/session.ts";
+import { changeOwner, refreshOwner } from "../frame/session.ts";
 import { type Answer, act } from "../gateway.ts";
 import type { Fault } from "../shared/action.ts";
 import { t } from "./messages.ts";
@@ -16,7 +16,7 @@ export async function actAsOwner(action: string, facts: object = {}): Promise<An
   if (answer.kind === "refused") await refreshOwner();
   if (answer.kind === "done") {
     const { newKey: _, ...state } = answer.value;
-    owner.value = state;
+    changeOwner(state);
   }
   return answer;
 }

@@ -14,6 +14,7 @@ import {
   numberColumn,
   type ScreenProps,
 } from "../components.tsx";
+import { isEarlierAccount } from "../earlier.ts";
 import { accountText, dayText, lastDayText, money, monthText, staysText, t } from "../messages.ts";
 import { Audit } from "./audit.tsx";
 import { wholeMonths } from "./billPeriods.ts";
@@ -40,9 +41,7 @@ export function Balances({ accounts, item }: ScreenProps): VNode {
 
 function AllBalances({ accounts: state }: AccountsProps): VNode {
   const { kind, accounts, flats } = state;
-  const shown = accounts.filter(
-    ({ dueCents, bill, stays }) => dueCents !== 0 || bill?.openCents || stays.some(({ to }) => to === null),
-  );
+  const shown = accounts.filter((one) => !isEarlierAccount(one, state.today));
   const former = accounts.filter((one) => !shown.includes(one));
   const vacant = flats.filter(({ account }) => account === null).map(({ name }) => name);
   return (
