@@ -22,14 +22,6 @@ export function Head({ title, children }: Children & { readonly title: string })
   );
 }
 
-export function Link(props: { readonly to: string; readonly text: string; readonly class?: string }): VNode {
-  return (
-    <a href={`#/accounts/${props.to}`} class={props.class}>
-      {props.text}
-    </a>
-  );
-}
-
 /** Renders a named figure in a `dl.figures`. */
 export function Figure({ name, value }: Readonly<Record<"name" | "value", string>>): VNode {
   return (
@@ -57,7 +49,7 @@ export function NextStep({ text, to, action }: Readonly<Record<"text" | "to" | "
   return (
     <div class="notice ask">
       <p>{text}</p>
-      <Link to={to} text={action} />
+      <a href={`#/accounts/${to}`}>{action}</a>
     </div>
   );
 }

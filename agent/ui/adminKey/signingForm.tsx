@@ -8,7 +8,7 @@ import { encryptForCurrentKey } from "../ownerPage.tsx";
 import { useFaultFocus } from "../prices/priceFields.tsx";
 import type { GatewayFault } from "../refusals.ts";
 import type { Action } from "../shared/action.ts";
-import { Button, type Children, Form, FormFault, Submit } from "../shared/form.tsx";
+import { Button, type Children, Form, FormEnd } from "../shared/form.tsx";
 import { type Signer, useAdminKey } from "./useAdminKey.tsx";
 
 type Props = Children & {
@@ -40,11 +40,9 @@ export function SigningForm({ action, hash, signer = "key-file", onSign, onBack,
         {signer === "key-file" && !key.isHeld && <p class="quiet">{keyText}</p>}
       </section>
       {key.fields}
-      <FormFault />
-      <p class="buttons">
-        <Submit>{t.change.sign}</Submit>
+      <FormEnd submitText={t.change.sign}>
         <Button onClick={() => action.run(onBack)}>{t.back}</Button>
-      </p>
+      </FormEnd>
     </Form>
   );
 }

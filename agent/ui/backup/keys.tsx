@@ -10,7 +10,7 @@ import type { PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { SummaryList } from "../prices/priceSummary.tsx";
 import { Field, FileField, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormEnd, Notice } from "../shared/form.tsx";
 import { inOwnWords, texts } from "./messages.ts";
 import { CreateSpareKey, numberOf } from "./spareKey.tsx";
 
@@ -56,10 +56,7 @@ function TakeOver({ send }: PageData<KeysView>): VNode {
         <PlainHttpWarning />
         <FileField id="spare-file" label={t.file} onChange={setFile} />
         <Field {...bind("spare-passphrase")} type="password" label={t.passphrase} />
-        <FormFault />
-        <p class="buttons">
-          <Submit kind="plain">{t.takeOver}</Submit>
-        </p>
+        <FormEnd kind="plain" submitText={t.takeOver} />
       </Form>
     </details>
   );

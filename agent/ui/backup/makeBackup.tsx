@@ -8,7 +8,7 @@ import { Success } from "../pageParts.tsx";
 import { throwUnreachable } from "../refusals.ts";
 import { withAddedEnding } from "../shared/downloads.ts";
 import { Checkbox, Field, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, LinkRow, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormEnd, LinkRow, Notice } from "../shared/form.tsx";
 import { recoveryFault, texts, timeText } from "./messages.ts";
 import { RECOVERY_API } from "./requests.ts";
 
@@ -48,10 +48,7 @@ export function MakeBackup({ view }: Props): VNode {
           hint={t.passwordHint}
         />
       )}
-      <FormFault />
-      <p class="buttons">
-        <Submit>{t.make}</Submit>
-      </p>
+      <FormEnd submitText={t.make} />
     </Form>
   );
 }

@@ -11,7 +11,7 @@ import { act, Secret } from "../gateway.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { ADDED_ENDING } from "../shared/downloads.ts";
 import { FileField } from "../shared/fields.tsx";
-import { Form, FormFault, LinkRow, Submit } from "../shared/form.tsx";
+import { Form, FormEnd, LinkRow } from "../shared/form.tsx";
 import { ShownCode } from "./makeBackup.tsx";
 import { inOwnWords, recoveryFault, texts } from "./messages.ts";
 
@@ -39,10 +39,7 @@ export function CreateSpareKey(props: Props): VNode {
   return (
     <Form onSubmit={create}>
       {props.replaces && <p class="quiet">{t.replaceText}</p>}
-      <FormFault />
-      <p class="buttons">
-        <Submit kind={props.replaces ? "plain" : "main"}>{props.replaces ? t.replace : t.create}</Submit>
-      </p>
+      <FormEnd kind={props.replaces ? "plain" : "main"} submitText={props.replaces ? t.replace : t.create} />
     </Form>
   );
 }
@@ -73,10 +70,7 @@ function NameSpareKey(props: Props & { readonly created: Created; onDone(): void
         <p>{t.sign}</p>
       </section>
       {adminKey.fields}
-      <FormFault />
-      <p class="buttons">
-        <Submit>{t.name}</Submit>
-      </p>
+      <FormEnd submitText={t.name} />
     </Form>
   );
 }

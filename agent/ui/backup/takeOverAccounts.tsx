@@ -10,7 +10,7 @@ import type { PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { SummaryList, type SummaryRow } from "../prices/priceSummary.tsx";
 import { Checkbox, RadioOption } from "../shared/fields.tsx";
-import { Form, FormFault, LinkRow, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormEnd, LinkRow, Notice } from "../shared/form.tsx";
 import { inOwnWords, recoveryFault, texts } from "./messages.ts";
 
 type Props = PageData<RecoveryView>;
@@ -76,10 +76,7 @@ function TakeOverForm({ send, isConfirmation }: Props & { readonly isConfirmatio
       {review?.isFromUnconfirmed && (
         <Checkbox label={consentText(review)} isChecked={isChecked} onChange={setChecked} />
       )}
-      <FormFault />
-      <p class="buttons">
-        <Submit>{review === null ? t.review : isConfirmation ? t.confirm : t.takeOver}</Submit>
-      </p>
+      <FormEnd submitText={review === null ? t.review : isConfirmation ? t.confirm : t.takeOver} />
       {!isConfirmation && <Choices chosen={accounts} onChoose={choose} />}
     </Form>
   );
@@ -145,10 +142,7 @@ function Reconcile({ owner, send }: Props): VNode {
     <Notice title={t.unreconciled} text={t.unreconciledText}>
       {owner.right === "change" && (
         <Form onSubmit={async () => inOwnWords((await send("recovery/accounts/reconciled", {})).fault)}>
-          <FormFault />
-          <p class="buttons">
-            <Submit kind="plain">{t.reconciled}</Submit>
-          </p>
+          <FormEnd kind="plain" submitText={t.reconciled} />
         </Form>
       )}
     </Notice>

@@ -7,7 +7,16 @@ import { act, post } from "../gateway.ts";
 import { faultOf } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
 import { Field, useFields } from "../shared/fields.tsx";
-import { Button, type Children, Form, FormFault, LinkButton, Notice, Submit } from "../shared/form.tsx";
+import {
+  Button,
+  type Children,
+  Form,
+  FormEnd,
+  FormFault,
+  LinkButton,
+  Notice,
+  Submit,
+} from "../shared/form.tsx";
 import { ConnectionForm, explained, type ScreenProps, wholeNumber, withScheme } from "./connectionForm.tsx";
 import { t } from "./messages.ts";
 import { Download } from "./supportReport.tsx";
@@ -139,10 +148,7 @@ function DeviceKeys({ page }: ScreenProps): VNode {
       </ul>
       <Form action={action} onSubmit={submit}>
         <Field {...bind("keyDevice")} label={texts.keyDevice} hint={texts.replaces} />
-        <FormFault />
-        <p class="buttons">
-          <Submit kind="plain">{texts.createKey}</Submit>
-        </p>
+        <FormEnd kind="plain" submitText={texts.createKey} />
       </Form>
       <div role="status">{made && <p class="warning">{t.once}</p>}</div>
       {made && <pre class="listing">{made.key}</pre>}

@@ -53,6 +53,23 @@ export function FormFault({ action }: { readonly action?: Action }): VNode {
   return <div>{fault && fault.field === undefined && <FaultText>{fault.text}</FaultText>}</div>;
 }
 
+/** The end of a form: its fault, its submit button, and any other buttons. */
+export function FormEnd({
+  submitText,
+  kind = "main",
+  children,
+}: ButtonProps & { readonly submitText: string }): VNode {
+  return (
+    <>
+      <FormFault />
+      <p class="buttons">
+        <Submit kind={kind}>{submitText}</Submit>
+        {children}
+      </p>
+    </>
+  );
+}
+
 export function FaultText({ id, children }: Children & { readonly id?: string }): VNode {
   return (
     <p class="fault" role="alert" id={id}>

@@ -12,7 +12,7 @@ import { explainedBy, faultOf } from "../refusals.ts";
 import type { Fault } from "../shared/action.ts";
 import { ErrorCode } from "../shared/errorCode.tsx";
 import { Field, FileField, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormEnd, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { dateText, percent } from "../shared/format.ts";
 import { translated } from "../shared/translated.ts";
 import { de } from "./texts/de.ts";
@@ -105,17 +105,11 @@ function Sources({
       )}
       <Form onSubmit={fromFile}>
         <FileField id="file" label={t.file} onChange={(chosen) => (file.value = chosen)} />
-        <FormFault />
-        <p class="buttons">
-          <Submit kind={setup.host === null ? "main" : "plain"}>{t.installFile}</Submit>
-        </p>
+        <FormEnd kind={setup.host === null ? "main" : "plain"} submitText={t.installFile} />
       </Form>
       <Form onSubmit={fromAddress}>
         <Field {...bind("url")} label={t.url} maxlength={600} autocomplete="off" />
-        <FormFault />
-        <p class="buttons">
-          <Submit kind="plain">{t.installUrl}</Submit>
-        </p>
+        <FormEnd kind="plain" submitText={t.installUrl} />
       </Form>
     </>
   );

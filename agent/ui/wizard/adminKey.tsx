@@ -16,11 +16,11 @@ import { PriceWarnings, SummaryList, type SummaryRow, termRows } from "../prices
 import { useAction } from "../shared/action.ts";
 import { withAddedEnding } from "../shared/downloads.ts";
 import { Checkbox, Field, FileField, useFields } from "../shared/fields.tsx";
-import { Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Form, FormEnd, FormFault, Notice, Submit } from "../shared/form.tsx";
 import { updateDraft } from "./draft.ts";
 import { recordsSummary } from "./recordTerms.tsx";
 import { type Place, perform, type StepProps } from "./setupState.ts";
-import { BackButton, FormEnd, Heading } from "./stepParts.tsx";
+import { BackButton, Heading } from "./stepParts.tsx";
 
 type Props = StepProps & { readonly place: Place<"waiting">; readonly terms: TermsRequest };
 

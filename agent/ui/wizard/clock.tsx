@@ -3,9 +3,8 @@
 import type { VNode } from "preact";
 import { t } from "../messages.ts";
 import { BothTimes, Title } from "../pageParts.tsx";
-import { type Children, Form } from "../shared/form.tsx";
+import { type Children, Form, FormEnd } from "../shared/form.tsx";
 import { perform, type StepProps } from "./setupState.ts";
-import { FormEnd } from "./stepParts.tsx";
 
 /** The screen disappears by itself if a time server answers. Its child is the button that leaves it. */
 export function SetClock({ state, children }: StepProps & Children): VNode {

@@ -14,11 +14,11 @@ import {
 } from "../prices/priceFields.tsx";
 import { initialTexts, type PriceTexts, requestOf } from "../prices/priceInput.ts";
 import { useAction } from "../shared/action.ts";
-import { Button, Form } from "../shared/form.tsx";
+import { Button, Form, FormEnd } from "../shared/form.tsx";
 import { locale } from "../shared/locale.ts";
 import { draft, updateDraft } from "./draft.ts";
 import { perform } from "./setupState.ts";
-import { BackButton, FormEnd, Heading } from "./stepParts.tsx";
+import { BackButton, Heading } from "./stepParts.tsx";
 
 export function FirstPrices({ terms: { tariff, ...terms } }: { readonly terms: TermsRequest }): VNode {
   const action = useAction();

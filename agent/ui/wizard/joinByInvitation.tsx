@@ -8,12 +8,12 @@ import { t } from "../messages.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { type Fault, useAction } from "../shared/action.ts";
 import { Field, type Fields, FileField, useFields } from "../shared/fields.tsx";
-import { Button, Form, FormFault, Submit } from "../shared/form.tsx";
+import { Button, Form, FormEnd, FormFault, Submit } from "../shared/form.tsx";
 import { draft, updateDraft } from "./draft.ts";
 import { changeHousehold, Meters } from "./meters.tsx";
 import { OfferedTerms } from "./recordTerms.tsx";
 import { type Place, perform, type StepProps } from "./setupState.ts";
-import { BackButton, FormEnd, Heading } from "./stepParts.tsx";
+import { BackButton, Heading } from "./stepParts.tsx";
 
 type Input = Fields<keyof typeof EMPTY>;
 

@@ -8,11 +8,11 @@ import { askRestore, RECOVERY_API } from "../backup/requests.ts";
 import { type Answer, act, postFile, Secret } from "../gateway.ts";
 import { Success, Title } from "../pageParts.tsx";
 import { Field, FileField, useFields } from "../shared/fields.tsx";
-import { FaultText, Form } from "../shared/form.tsx";
+import { FaultText, Form, FormEnd } from "../shared/form.tsx";
 import { usePolling } from "../shared/polling.ts";
 import { updateDraft } from "./draft.ts";
 import { RestoreReview } from "./restoreReview.tsx";
-import { BackButton, FormEnd } from "./stepParts.tsx";
+import { BackButton } from "./stepParts.tsx";
 
 /** The largest piece that the gateway accepts. */
 const PIECE_BYTES = 1_048_576;

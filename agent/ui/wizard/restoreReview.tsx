@@ -8,8 +8,7 @@ import { Title } from "../pageParts.tsx";
 import { SummaryList } from "../prices/priceSummary.tsx";
 import type { Fault } from "../shared/action.ts";
 import { Checkbox, type Option, Select, useFields } from "../shared/fields.tsx";
-import { Button, Form } from "../shared/form.tsx";
-import { FormEnd } from "./stepParts.tsx";
+import { Button, Form, FormEnd } from "../shared/form.tsx";
 
 type Props = {
   readonly preview: RestorePreview;

@@ -5,7 +5,7 @@ import { useLayoutEffect } from "preact/hooks";
 import { t } from "../messages.ts";
 import { Title } from "../pageParts.tsx";
 import { Checkbox } from "../shared/fields.tsx";
-import { Button, type Children, FormFault, Submit } from "../shared/form.tsx";
+import { Button } from "../shared/form.tsx";
 
 /** The step indicator, the heading and the sentence below it. */
 export function Heading(props: {
@@ -39,19 +39,6 @@ export function BackButton({ onClick }: { onClick(): void }): VNode {
     return () => removeEventListener("popstate", goBack);
   });
   return <Button onClick={onClick}>{t.back}</Button>;
-}
-
-/** The end of a step's form: its fault, its submit button, and any other buttons. */
-export function FormEnd({ submitText, children }: Children & { readonly submitText: string }): VNode {
-  return (
-    <>
-      <FormFault />
-      <p class="buttons">
-        <Submit>{submitText}</Submit>
-        {children}
-      </p>
-    </>
-  );
 }
 
 /** Allows a port mapping on the router. It is off by default, because the owner must agree. */

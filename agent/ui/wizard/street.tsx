@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { shownName } from "../../core/membership/displayName.ts";
 import { texts } from "../backup/messages.ts";
 import { t } from "../messages.ts";
-import { Button, Form, FormFault, Notice, Submit } from "../shared/form.tsx";
+import { Button, Form, FormEnd, Notice } from "../shared/form.tsx";
 import { CreateStreet } from "./adminKey.tsx";
 import { SetClock } from "./clock.tsx";
 import { draft, updateDraft } from "./draft.ts";
@@ -62,10 +62,7 @@ export function Confirmed({ founder, code, offered }: Place<"confirmed">): VNode
         <summary>{t.street.stuck}</summary>
         <p class="quiet">{t.street.stuckText(code)}</p>
         <Form onSubmit={() => perform("street/leave", {}, () => updateDraft({ street: null }))}>
-          <FormFault />
-          <p class="buttons">
-            <Submit kind="plain">{t.street.leave}</Submit>
-          </p>
+          <FormEnd kind="plain" submitText={t.street.leave} />
         </Form>
       </details>
     </>

@@ -7,11 +7,11 @@ import { labelOf } from "../../core/membership/label.ts";
 import { t } from "../messages.ts";
 import type { Fault } from "../shared/action.ts";
 import { Field, type Option, RadioOption, Select } from "../shared/fields.tsx";
-import { Form } from "../shared/form.tsx";
+import { Form, FormEnd } from "../shared/form.tsx";
 import { bindDraft, draft, updateDraft } from "./draft.ts";
 import { chosenRecords, RecordsChoice } from "./recordTerms.tsx";
 import { perform } from "./setupState.ts";
-import { BackButton, FormEnd, Heading } from "./stepParts.tsx";
+import { BackButton, Heading } from "./stepParts.tsx";
 
 const INTERVALS: readonly Option[] = [
   ["", t.terms.quarterHour],

@@ -8,7 +8,7 @@ import type { BillsPreview } from "../../../app/accounts/accountingViews.ts";
 import type { ChangeRequest } from "../../../web/accounts/accountsRequests.ts";
 import type { AccountsState } from "../../../web/accounts/accountsViews.ts";
 import { Field, type Option, Select } from "../../shared/fields.tsx";
-import { Button } from "../../shared/form.tsx";
+import { Button, LinkButton } from "../../shared/form.tsx";
 import { kwh } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, type OpenReview, planned, type ScreenActions } from "../actions.ts";
@@ -16,7 +16,6 @@ import {
   type AccountsProps,
   accountColumn,
   Head,
-  Link,
   NextStep,
   Noted,
   numberColumn,
@@ -238,7 +237,7 @@ function Downloads({ days }: { readonly days: Days }): VNode {
   const actions = useContext(Actions);
   return (
     <p class="buttons">
-      <Link to={`bills/mail_${days.from}_${days.to}`} text={t.mail.bills.title} class="button" />
+      <LinkButton href={`#/accounts/bills/mail_${days.from}_${days.to}`} text={t.mail.bills.title} />
       {DOWNLOADS.map((kind) => (
         <Button onClick={() => actions.download({ kind, days })}>{t.bills.downloads[kind]}</Button>
       ))}

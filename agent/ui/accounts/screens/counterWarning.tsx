@@ -2,7 +2,6 @@
 
 import type { VNode } from "preact";
 import type { CounterWarning } from "../../../api/printed/counterWarnings.ts";
-import { Link } from "../components.tsx";
 import { accountText, dayText, homeText, lastDayText, t } from "../messages.ts";
 
 export function CounterNotice(warning: CounterWarning): VNode {
@@ -26,10 +25,9 @@ export function CounterNotice(warning: CounterWarning): VNode {
       {toAdjust &&
         accounts.map((account) => (
           <p>
-            <Link
-              to={`balances/${account}_${toAdjust.from}_${toAdjust.to}`}
-              text={texts.adjust(accountText(account))}
-            />
+            <a href={`#/accounts/balances/${account}_${toAdjust.from}_${toAdjust.to}`}>
+              {texts.adjust(accountText(account))}
+            </a>
           </p>
         ))}
     </div>

@@ -4,9 +4,10 @@ import type { VNode } from "preact";
 import { useContext, useEffect, useState } from "preact/hooks";
 import type { AccountItemsView, OpenItem } from "../../../api/printed/books.ts";
 import { Field, Select } from "../../shared/fields.tsx";
+import { LinkButton } from "../../shared/form.tsx";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, job } from "../actions.ts";
-import { Figure, Head, Link, Noted, numberColumn, type ScreenProps } from "../components.tsx";
+import { Figure, Head, Noted, numberColumn, type ScreenProps } from "../components.tsx";
 import { ChangeForm, DetailsForm, useChangeFields } from "../forms.tsx";
 import { accountText, dayAfter, dayText, money, t } from "../messages.ts";
 
@@ -26,7 +27,7 @@ export function Items({ accounts, item }: ScreenProps): VNode {
   return (
     <>
       <Head title={accountText(account)}>
-        <Link class="button" to={`people/${account}`} text={t.items.details} />
+        <LinkButton href={`#/accounts/people/${account}`} text={t.items.details} />
       </Head>
       {view && <Overview {...view} today={accounts.today} />}
       {view && <Adjustment account={account} days={days} onDone={load} />}

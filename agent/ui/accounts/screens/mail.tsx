@@ -5,9 +5,10 @@ import { useContext, useLayoutEffect } from "preact/hooks";
 import type { MailRow } from "../../../api/printed/mail.ts";
 import type { Days } from "../../../app/accounts/accounting.ts";
 import { Checkbox } from "../../shared/fields.tsx";
+import { LinkButton } from "../../shared/form.tsx";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, type OpenReview } from "../actions.ts";
-import { type AccountsProps, Head, Link, NextStep, Noted, numberColumn } from "../components.tsx";
+import { type AccountsProps, Head, NextStep, Noted, numberColumn } from "../components.tsx";
 import { ChangeForm } from "../forms.tsx";
 import { accountText, dayText, lastDayText, money, t } from "../messages.ts";
 
@@ -20,7 +21,7 @@ export function Mail({ accounts, days }: AccountsProps & { readonly days: Days |
   return (
     <>
       <Head title={texts.title}>
-        <Link to={days === null ? "balances" : "bills"} text={t.back} class="button" />
+        <LinkButton href={days === null ? "#/accounts/balances" : "#/accounts/bills"} text={t.back} />
       </Head>
       <p class="quiet">
         {days === null ? t.mail.reminders.text : t.mail.bills.text(dayText(days.from), lastDayText(days.to))}

@@ -6,9 +6,9 @@ import type { JobView } from "../../../web/accounts/accountsViews.ts";
 import { owner } from "../../frame/session.ts";
 import { act, Secret } from "../../gateway.ts";
 import { Field, Select } from "../../shared/fields.tsx";
-import { Button } from "../../shared/form.tsx";
+import { Button, LinkButton } from "../../shared/form.tsx";
 import { Actions } from "../actions.ts";
-import { type AccountsProps, Head, Link } from "../components.tsx";
+import { type AccountsProps, Head } from "../components.tsx";
 import { ChangeForm, useChangeFields } from "../forms.tsx";
 import { followJob, resultOf } from "../jobs.ts";
 import { t } from "../messages.ts";
@@ -41,7 +41,7 @@ export function MailServer({ accounts: { mailServer: stored } }: AccountsProps):
   return (
     <>
       <Head title={texts.title}>
-        <Link to="settings" text={t.back} class="button" />
+        <LinkButton href="#/accounts/settings" text={t.back} />
       </Head>
       <p class="quiet">{texts.text}</p>
       {stored?.needsPassword && <p class="notice bad">{t.refusals.MAIL_PASSWORD_NEEDED}</p>}

@@ -5,10 +5,11 @@ import { useContext } from "preact/hooks";
 import type { ColumnReport } from "../../../input/columnReport.ts";
 import type { AccountsState, Previews } from "../../../web/accounts/accountsViews.ts";
 import { Field, type Fields, type Option, Select } from "../../shared/fields.tsx";
+import { LinkButton } from "../../shared/form.tsx";
 import { kwh } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { Actions, type OpenReview } from "../actions.ts";
-import { type AccountsProps, accountColumn, accountOptions, Head, Link, Noted } from "../components.tsx";
+import { type AccountsProps, accountColumn, accountOptions, Head, Noted } from "../components.tsx";
 import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
 import { accountText, dayText, money, t } from "../messages.ts";
 import { useListFile } from "./useListFile.tsx";
@@ -32,7 +33,7 @@ export function MoveForm({ accounts }: AccountsProps): VNode {
   return (
     <>
       <Head title={t.people.move}>
-        <Link to="balances" text={t.back} class="button" />
+        <LinkButton href="#/accounts/balances" text={t.back} />
       </Head>
       <ChangeForm submitText={open === null && t.moves.review} onSubmit={review}>
         <TenancyFields accounts={accounts} bind={bind} />

@@ -7,7 +7,7 @@ import type { AccountState, AccountsState } from "../../../web/accounts/accounts
 import { Field, type FieldProps, Select } from "../../shared/fields.tsx";
 import { Button, LinkButton } from "../../shared/form.tsx";
 import { Actions } from "../actions.ts";
-import { Head, Link } from "../components.tsx";
+import { Head } from "../components.tsx";
 import { DetailsForm, useChangeFields } from "../forms.tsx";
 import { accountText, dayText, staysText, t } from "../messages.ts";
 
@@ -23,7 +23,7 @@ export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kin
   return (
     <>
       <Head title={accountText(own.account)}>
-        <Link to="balances" text={t.back} class="button" />
+        <LinkButton href="#/accounts/balances" text={t.back} />
         {kind === "street" && <LinkButton href={`#/admin/move/${own.account}`} text={t.people.moveOut} />}
       </Head>
       <p class="quiet">{staysText(own)}</p>

@@ -5,9 +5,10 @@ import { useContext, useLayoutEffect } from "preact/hooks";
 import type { BillingDetails } from "../../../config/policy/billingDetails.ts";
 import { compactIdentifier, sepaAreaOf } from "../../../input/bankIdentifiers.ts";
 import { Field, type FieldProps, Select, TextArea } from "../../shared/fields.tsx";
+import { LinkButton } from "../../shared/form.tsx";
 import { number } from "../../shared/format.ts";
 import { Actions } from "../actions.ts";
-import { Head, Link, type ScreenProps } from "../components.tsx";
+import { Head, type ScreenProps } from "../components.tsx";
 import { DetailsForm, useChangeFields } from "../forms.tsx";
 import { dayText, t } from "../messages.ts";
 import { MailServer } from "./mailServer.tsx";
@@ -44,7 +45,7 @@ function BillSettings({ accounts }: Pick<ScreenProps, "accounts">): VNode {
   return (
     <>
       <Head title={t.settings.bills}>
-        <Link to="settings/mail" text={t.mail.server.title} class="button" />
+        <LinkButton href="#/accounts/settings/mail" text={t.mail.server.title} />
       </Head>
       <p class="quiet">{t.settings.billsText}</p>
       <DetailsForm asked={{ kind: "details", details }} onDone={reset}>

@@ -3,8 +3,9 @@
 import type { VNode } from "preact";
 import { useContext, useState } from "preact/hooks";
 import { FileField, Select } from "../../shared/fields.tsx";
+import { LinkButton } from "../../shared/form.tsx";
 import { Actions } from "../actions.ts";
-import { Head, Link } from "../components.tsx";
+import { Head } from "../components.tsx";
 import { t } from "../messages.ts";
 
 type Texts = Readonly<Record<"listText" | "file", string>>;
@@ -22,7 +23,7 @@ export function useListFile(kind: "moves" | "members", texts: Texts): { fields: 
   const fields = (
     <>
       <Head title={t.people.list}>
-        <Link to="balances" text={t.back} class="button" />
+        <LinkButton href="#/accounts/balances" text={t.back} />
       </Head>
       <p class="quiet">{texts.listText}</p>
       <div class="fields">
