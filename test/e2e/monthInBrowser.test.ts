@@ -1,4 +1,5 @@
 /** Follows docs/guides/month.md in Chromium, for a street and for a site. */
+
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Route } from "playwright-core";
@@ -29,6 +30,7 @@ import {
   withMonth,
 } from "../support/browser/month/gateways.ts";
 import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { signIn } from "../support/browser/signIn.ts";
 import { guideReader } from "../support/guides/guideReader.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
@@ -95,11 +97,7 @@ test("a manager of 24 flats records a past move, and bills and settles what the 
     const tab = await browser.open(house.url, DESK);
     await does(tab, "Set a password");
     await setPassword(tab, house);
-    await tab.does("Sign out", ["Password", PASSWORD], "Sign in", "Settings", "Access");
-    // The new password replaces the one that the tab has held since the sign-in, so the accounts ask again.
-    for (const label of ["Current password", "New password", "Confirm password"])
-      await tab.fill(label, PASSWORD);
-    await tab.does("Change password", "I have kept the code", "Accounts");
+    await tab.sees("Balances");
     await enterIssuer(tab);
     await does(tab, "Balances", "Record a move", ["Name", "Ada Example"], ["Address", "2 Elm Street"]);
     await does(tab, ["Flat", { option: "flat-20 " }], ["First day", "2026-03-16"], "Review the move");
@@ -111,6 +109,7 @@ test("a manager of 24 flats records a past move, and bills and settles what the 
     await importStatement(tab, house, bills);
     await checkSettled(tab, house);
     assert.match(bills.map(({ name }) => name).join(), "Ada Example");
+    await changePassword(await browser.open(house.url, DESK));
   }));
 
 if (hasPrograms(WHAT, "chromium", "pdftotext")) test.run();
@@ -130,6 +129,26 @@ async function enterIssuer(tab: Tab): Promise<void> {
   );
   await does(tab, ["Your password", PASSWORD], "Confirm and save");
   await shows(tab, "The details are saved.");
+}
+
+/** The tab holds the password from the sign-in until the password is changed. */
+async function changePassword(tab: Tab): Promise<void> {
+  await signIn(tab, "password", PASSWORD);
+  await tab.does("Details", ["Issuer", "Second Management"], "Save");
+  await tab.sees("The details are saved.");
+  await tab.does("Settings", "Access");
+  for (const label of ["Current password", "New password", "Confirm password"])
+    await tab.fill(label, PASSWORD);
+  await tab.does(
+    "Change password",
+    "I have kept the code",
+    "Accounts",
+    "Details",
+    ["Issuer", "Third Management"],
+    "Save",
+  );
+  await tab.page.getByLabel("Your password").waitFor();
+  await tab.close();
 }
 
 async function enterRecipient(tab: Tab, { account, name, iban }: typeof BUYER): Promise<void> {

@@ -10,7 +10,7 @@ import { LinkRow } from "../shared/form.tsx";
 import { isolateName } from "../shared/format.ts";
 import { ACCOUNTS_GUIDES } from "../shared/manualPages.ts";
 import { hash, routeParts, useHeadingFocus, useTitle } from "../shared/route.ts";
-import { SignIn } from "../signIn/signIn.tsx";
+import { SignInPage } from "../signIn/signIn.tsx";
 import { Actions, ScreenActions } from "./actions.ts";
 import { Head } from "./components.tsx";
 import { progress } from "./jobs.ts";
@@ -50,12 +50,7 @@ function AccountsPage(): VNode {
     () => (kind === "street" && !hasPassword ? location.replace("#/start") : followAccounts()),
     [isSignedIn()],
   );
-  if (!isSignedIn())
-    return (
-      <main class="sign-in">
-        <SignIn />
-      </main>
-    );
+  if (!isSignedIn()) return <SignInPage guide={isCommunity ? "community" : "month"} />;
   const other = latestAccounts.value?.otherTreasurer;
   return other ? <OtherTreasurer name={other} /> : <Screens kind={latestAccounts.value?.kind ?? kind} />;
 }

@@ -101,15 +101,16 @@ function Balance({
   );
 }
 
-function Actions({ home, send, balances }: Props & { readonly home: Home }): VNode {
+function Actions({ home, send, owner }: Props & { readonly home: Home }): VNode {
   const { name, state, account, isGateway, hasGaps, change } = home;
   const action = useAction();
   const withdraw = async () => explained((await send("admin/withdraw", { name })).fault);
   const isStaying = state === "online" || state === "offline" || state === "no-readings";
   const move =
     state === "moved-out" ? texts.homes.moveIn : isStaying ? texts.homes.moveOut : texts.homes.follow;
+  const hasItems = account !== null && owner.keepsAccounts === true && !owner.isSite;
   const links = [
-    account !== null && balances !== null && [`#/accounts/balances/${account}`, texts.homes.items],
+    hasItems && [`#/accounts/balances/${account}`, texts.homes.items],
     account !== null && [`#/admin/move/${account}`, move],
     hasGaps && [`#/admin/gaps/${name}`, texts.gaps.title],
     isStaying && isGateway && [`#/meters/replace-gateway/${name}`, texts.homes.replace],

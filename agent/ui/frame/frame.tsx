@@ -35,7 +35,10 @@ export function Frame({ name, guide = "dashboard", isBusy, children, ...props }:
       <Header name={name} />
       <Navigation {...props} areas={areas} />
       <main aria-busy={isBusy}>{children}</main>
-      <Footer guide={guide} linksAdmin={areas.includes("settings") && !areas.includes("admin")} />
+      <Footer
+        guide={guide}
+        linksAdmin={right.value === "change" && areas.includes("settings") && !areas.includes("admin")}
+      />
     </div>
   );
 }

@@ -14,6 +14,7 @@ import { TopNotice } from "./notices.tsx";
 import { newRecoveryCode } from "./owner.ts";
 
 const TABS = ["now", "history", "neighbours", "money", "data", "health"] as const;
+const SITE_TABS = ["data", "health"] as const;
 
 /** The screens that a tab leads to. */
 const PARTS_OF_TABS = new Map<string, Tab>([
@@ -59,7 +60,7 @@ export function Dashboard(): VNode {
   const fault = status && (
     <WithHealth fallback={() => null}>{({ FaultNotice }) => <FaultNotice status={status} />}</WithHealth>
   );
-  const tabs = TABS.map((one) => ({
+  const tabs = (owner.value.isSite ? SITE_TABS : TABS).map((one) => ({
     href: `#/${one}`,
     name: t.screens[one],
     icon: ICONS[one],

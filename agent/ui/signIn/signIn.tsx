@@ -9,11 +9,23 @@ import { t } from "../home/messages.ts";
 import { actAsOwner, faultOf } from "../home/owner.ts";
 import type { Fault } from "../shared/action.ts";
 import { LinkRow } from "../shared/form.tsx";
+import { HelpLink } from "../shared/manualLinks.tsx";
+import { useTitle } from "../shared/route.ts";
 import { CODE_FIELD, SignInForm } from "../shared/signInForm.tsx";
 import { translated } from "../shared/translated.ts";
 import { de, en } from "./texts.ts";
 
 const texts = translated({ en, de });
+
+export function SignInPage({ guide }: { readonly guide: string }): VNode {
+  useTitle(texts.enter);
+  return (
+    <main class="sign-in">
+      <SignIn />
+      <HelpLink guide={guide} />
+    </main>
+  );
+}
 
 /** `acceptsCode` is true on a page that the installer can open with the setup code. */
 export function SignIn({ acceptsCode = false }: { readonly acceptsCode?: boolean }): VNode {

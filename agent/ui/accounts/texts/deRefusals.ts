@@ -117,10 +117,10 @@ export const deRefusals: typeof enRefusals = {
     BILL_OVERLAPS:
       "Eine ausgestellte Rechnung reicht über diesen Zeitraum hinaus. Wählen Sie einen Zeitraum, der sie enthält.",
     BOOKS_BUSY:
-      "Eine andere Änderung wurde zuerst signiert. Versuchen Sie es nach dem nächsten Block erneut.",
+      "Eine andere Änderung wurde zuerst signiert. Versuchen Sie es nach dem nächsten Intervall erneut.",
     BOOKS_GONE: "Das Gateway hat die Daten für diese Zeit nicht mehr.",
     BOOKS_BEHIND:
-      "Diesem Gateway fehlen die neuesten Blöcke der Straße. Versuchen Sie es erneut, wenn es aufgeholt hat.",
+      "Diesem Gateway fehlen die neuesten Daten der Straße. Versuchen Sie es erneut, wenn es aufgeholt hat.",
     MAIL_INTERRUPTED:
       "Die Verbindung zum Mailserver ist abgebrochen. Prüfen Sie unten den Stand jeder E-Mail und senden Sie die übrigen.",
     MAIL_LOGIN:
@@ -140,7 +140,8 @@ export const deRefusals: typeof enRefusals = {
       "Die Konten auf diesem Gateway sind veraltet. Holen Sie die aktuellen von den Nachbarn.",
     TREASURER_UNRECONCILED:
       "Eine neue SEPA-Datei könnte eine verlorene wiederholen. Importieren Sie die Kontoauszüge und bestätigen Sie das unter „Sicherung“ und „Konten der Gemeinschaft übernehmen“.",
-    TREASURER_WAITING: "Die Konten werden gerade übergeben. Versuchen Sie es nach dem nächsten Block erneut.",
+    TREASURER_WAITING:
+      "Die Konten werden gerade übergeben. Versuchen Sie es nach dem nächsten Intervall erneut.",
     MOVE_REGISTER: "Dieser Zählerstand passt nicht zu den Messwerten des Zählers.",
   },
 };

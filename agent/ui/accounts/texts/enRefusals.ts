@@ -111,9 +111,9 @@ export const enRefusals = {
       "Your street was not registered in this period. The suppliers have billed the shared energy, so buyers would pay for it twice.",
     BILL_NOT_SETTLED: "The ledger has not settled this period yet.",
     BILL_OVERLAPS: "An issued bill reaches beyond this period. Choose a period that contains it.",
-    BOOKS_BUSY: "Another change was signed first. Try again after the next block.",
+    BOOKS_BUSY: "Another change was signed first. Try again after the next interval.",
     BOOKS_GONE: "The gateway no longer has the data for that time.",
-    BOOKS_BEHIND: "This gateway does not have the street’s newest blocks. Try again when it has caught up.",
+    BOOKS_BEHIND: "This gateway does not have the street’s newest figures. Try again when it has caught up.",
     MAIL_INTERRUPTED:
       "The connection to the mail server broke. Check the state of each e-mail below, and send the rest.",
     MAIL_LOGIN: "The mail server has refused the login. Enter the user name and the password again.",
@@ -130,7 +130,7 @@ export const enRefusals = {
       "The accounts on this gateway are out of date. Fetch the current ones from the neighbours.",
     TREASURER_UNRECONCILED:
       "A new SEPA file could repeat a lost one. Import the bank’s statements, and confirm that under “Backup” and “Take over the street’s accounts”.",
-    TREASURER_WAITING: "The accounts are being handed over. Try again after the next block.",
+    TREASURER_WAITING: "The accounts are being handed over. Try again after the next interval.",
     MOVE_REGISTER: "This meter reading does not fit the meter’s own readings.",
   } as ByKey,
 };

@@ -67,7 +67,7 @@ test("no screen marks a passage as English, or formats a number without the loca
 
 test("only the wizard's folded details have a technical term", () => {
   const technical = sources
-    .filter(([path]) => !/\/(accounts|verifier)\//.test(path))
+    .filter(([path]) => !path.includes("/verifier/"))
     .flatMap(([, text]) => text.replace(/\/\*.*?\*\//gs, "").split("\n"))
     .filter((line) => !/^ *(import |\/\/|(noBlock|blocks):)/.test(line))
     .flatMap((line) => line.match(/".*?"|`.*`|>[^<{]+</g) ?? [])
