@@ -11,7 +11,7 @@ import { useAction } from "../shared/action.ts";
 import { explained } from "./messages.ts";
 
 /** If the stored admin key is damaged or has been replaced, the form asks for the key file. */
-const UNUSABLE_KEY = /^(ADMIN_)?KEY_/;
+const UNUSABLE_KEY = /^(ADMIN_|FOUNDING_)?KEY_/;
 
 /** Holds the open review. `form` wraps the review's content in the form that signs it. */
 export function useSigning<Change extends object, Review extends { readonly hash: string }>(

@@ -35,7 +35,7 @@ const WRONG_SECRET = /^(ADMIN_KEY_|PAGE_PASSWORD_WRONG|PAGE_NO_SESSION|PAGE_NOT_
 export function useAdminKey(id = "passphrase", signer: Signer = "key-file"): AdminKey {
   const [typed, setTyped] = useState(NOTHING_TYPED);
   const isHeld = heldKey(signer) !== null;
-  useLayoutEffect(() => setTyped(NOTHING_TYPED), [isHeld]);
+  useLayoutEffect(() => setTyped(NOTHING_TYPED), [isHeld, signer]);
   const sign: AdminKey["sign"] = async (send) => {
     const hold = secretsHolder();
     const key = heldKey(signer) ?? (await typedKey(typed, signer));
