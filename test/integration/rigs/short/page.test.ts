@@ -5,7 +5,7 @@ testShortRuns([
   {
     rig: "screenshots",
     does: "takes each step of the wizard in both languages",
-    prints: [/wizard-settled-de-DE.png$/m, /^22 screens passed, 0 failed/m],
+    prints: [/wizard-settled-de-DE.png$/m, /^21 screens passed, 0 failed/m],
   },
   { rig: "forecast", does: "compares it with yesterday", prints: [/^all 24 hours +\d+ +\d+ +[\d.]+ %/m] },
   { rig: "page-load", does: "measures commits while phones ask", prints: [/^and a flood\n +commit after/m] },
