@@ -1,5 +1,7 @@
 /** Tests that German pages have no English, and that households meet no technical terms. */
+
 import { fileURLToPath } from "node:url";
+import { register } from "tsx/esm/api";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { OFF_LEDGER_TEXT } from "../../../../agent/app/accounts/books/movement.ts";
@@ -29,10 +31,15 @@ const sources = all.filter(([path]) => path.startsWith("agent/ui/"));
 const tables = sources.filter(([path]) => TABLE.test(path));
 
 test("every table has the same keys in both languages, and no sentence in common", async () => {
+  // The runner does not bundle these imports, and Node 20 cannot load TypeScript itself.
+  const typescript = register({ namespace: "texts" });
   const faults: string[] = [];
   for (const [path] of tables.filter(([path]) => /\/texts(\/en\w*)?\.ts$/.test(path))) {
-    const english = await import(new URL(path, ROOT).href);
-    const german = await import(new URL(path.replace("/texts/en", "/texts/de"), ROOT).href);
+    const english = await typescript.import(new URL(path, ROOT).href, import.meta.url);
+    const german = await typescript.import(
+      new URL(path.replace("/texts/en", "/texts/de"), ROOT).href,
+      import.meta.url,
+    );
     for (const name of Object.keys(english).filter((name) => name.startsWith("en")))
       faults.push(...differences(english[name], german[name.replace("en", "de")], path));
   }
@@ -91,6 +98,8 @@ test("a rare change has a description in each language", () => {
 });
 
 test("the reasons that edso gives to payments are translated, and those of users are not", async () => {
+  // Node 20 has no navigator.
+  Object.defineProperty(globalThis, "navigator", { value: { language: "en-GB" }, configurable: true });
   const { germanReason } = await import("../../../../agent/ui/paymentReason.ts");
   assert.equal([OFF_LEDGER_TEXT, datedReason("2027-01-31", true), "Key, returned"].map(germanReason), [
     "Außerhalb des Ledgers abgerechnet",
