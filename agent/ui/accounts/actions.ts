@@ -6,7 +6,7 @@ import { boundPassphrase } from "../../api/boundPassphrase.ts";
 import type { ChangeRequest, DownloadRequest } from "../../web/accounts/accountsRequests.ts";
 import type { Download, JobRefusal, Previews, Review } from "../../web/accounts/accountsViews.ts";
 import type { AdminKey, KeyFields } from "../adminKey/useAdminKey.tsx";
-import { refreshOwner } from "../frame/session.ts";
+import { owner, refreshOwner } from "../frame/session.ts";
 import type { GatewayFault } from "../refusals.ts";
 import { startDownload } from "../shared/downloads.ts";
 import {
@@ -151,7 +151,7 @@ export class ScreenActions {
       throw new Refused(code, detail);
     }
     // The first change makes this gateway one that keeps accounts.
-    await Promise.all([refresh(), refreshOwner()]);
+    await Promise.all([refresh(), owner.value.keepsAccounts === false && refreshOwner()]);
     await onDone?.();
     if (this.open.value === open) this.open.value = null;
     this.done.value = [done];

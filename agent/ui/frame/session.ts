@@ -17,19 +17,19 @@ export const owner = signal<OwnerState>({
 });
 export const right = computed(() => owner.value.right);
 
-let changes = 0;
+let finishedActions = 0;
 
 /** Takes the state that an action has led to, such as a sign-in. */
 export function changeOwner(state: OwnerState): void {
-  changes += 1;
+  finishedActions += 1;
   owner.value = state;
 }
 
 /** Returns false if the gateway did not answer. */
 export async function refreshOwner(): Promise<boolean> {
-  const before = changes;
+  const before = finishedActions;
   const answer = await askOwnerState();
   // A slow answer must not undo a sign-in or a sign-out.
-  if (answer.kind === "done" && changes === before) owner.value = answer.value;
+  if (answer.kind === "done" && finishedActions === before) owner.value = answer.value;
   return answer.kind === "done";
 }

@@ -42,7 +42,7 @@ export function Balances({ accounts, item }: ScreenProps): VNode {
 function AllBalances({ accounts: state }: AccountsProps): VNode {
   const { kind, accounts, flats } = state;
   const shown = accounts.filter((one) => !isEarlierAccount(one, state.today));
-  const former = accounts.filter((one) => !shown.includes(one));
+  const earlier = accounts.filter((one) => !shown.includes(one));
   const vacant = flats.filter(({ account }) => account === null).map(({ name }) => name);
   return (
     <>
@@ -58,10 +58,10 @@ function AllBalances({ accounts: state }: AccountsProps): VNode {
       {shown.length > 0 && (
         <p class="quiet">{kind === "community" ? t.community.balances : t.balances.explanation}</p>
       )}
-      {former.length > 0 && (
+      {earlier.length > 0 && (
         <details>
-          <summary>{t.people.former}</summary>
-          <List accounts={former} />
+          <summary>{t.people.earlier}</summary>
+          <List accounts={earlier} />
         </details>
       )}
       {accounts.some(({ bill }) => bill !== null) && <Audit />}

@@ -14,6 +14,7 @@ import { accountText, dayText, staysText, t } from "../messages.ts";
 export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kind">): VNode {
   const { labels, hints } = t.people;
   const { values, bind, reset } = useChangeFields(own.recipient);
+  const canMoveOut = kind === "street" && own.stays.some(({ to }) => to === null);
   const entry = (id: keyof Recipient) => ({
     ...bind(id),
     label: labels[id],
@@ -24,7 +25,7 @@ export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kin
     <>
       <Head title={accountText(own.account)}>
         <LinkButton href="#/accounts/balances" text={t.back} />
-        {kind === "street" && <LinkButton href={`#/admin/move/${own.account}`} text={t.people.moveOut} />}
+        {canMoveOut && <LinkButton href={`#/admin/move/${own.account}`} text={t.people.moveOut} />}
       </Head>
       <p class="quiet">{staysText(own)}</p>
       <DetailsForm asked={{ kind: "recipient", account: own.account, recipient: values }} onDone={reset}>

@@ -87,7 +87,7 @@ export const de: Texts = {
   people: {
     move: "Umzug erfassen",
     list: "Liste importieren",
-    former: "Frühere Konten",
+    earlier: "Frühere Konten",
     vacant: (flats) => `Leerstand: ${flats}`,
     noAddress: "Noch keine Anschrift",
     byDebit: "Lastschrift",

@@ -87,7 +87,7 @@ export const en = {
   people: {
     move: "Record a move",
     list: "Import a list",
-    former: "Earlier accounts",
+    earlier: "Earlier accounts",
     vacant: (flats: string) => `Vacant: ${flats}`,
     noAddress: "No address yet",
     byDebit: "Direct debit",
