@@ -6,6 +6,12 @@ import { CODES } from "../../codes/codes.ts";
 import { ApiError } from "./apiError.ts";
 
 const DEFAULT_TIMEOUT_MS = 5_000;
+/**
+ * The timeout passes in steps, and a long computation in this process uses only one of them. With a single timer, such
+ * a computation would make a healthy agent appear unreachable.
+ */
+const TIMEOUT_STEPS = 20;
+const NO_SILENCE_LIMIT = 0;
 /** Enough for the largest block and certificate in base64, and the JSON around them. */
 const DEFAULT_MAX_RESPONSE_BYTES = 16 * 1_048_576;
 /** Four of the server's heartbeat periods. */
@@ -40,11 +46,20 @@ export async function ask(
   path: string,
   sent: RequestBody | null = null,
 ): Promise<unknown> {
-  const signal = AbortSignal.timeout(target.timeoutMs);
-  const response = await open(target, path, target.timeoutMs, signal, sent);
-  const body = await readBody(target, response);
-  if (response.statusCode !== (sent === null ? 200 : 202)) throw refusedBy(response, body);
-  return parse(body);
+  const expiry = new AbortController();
+  let stepsLeft = TIMEOUT_STEPS;
+  const timer = setInterval(() => {
+    stepsLeft -= 1;
+    if (stepsLeft === 0) expiry.abort(new Error(`no complete response within ${target.timeoutMs} ms`));
+  }, target.timeoutMs / TIMEOUT_STEPS);
+  try {
+    const response = await open(target, path, NO_SILENCE_LIMIT, expiry.signal, sent);
+    const body = await readBody(target, response);
+    if (response.statusCode !== (sent === null ? 200 : 202)) throw refusedBy(response, body);
+    return parse(body);
+  } finally {
+    clearInterval(timer);
+  }
 }
 
 /** Sends a request and resolves once the response headers have arrived. */

@@ -7,7 +7,7 @@ import { PROGRAM } from "./demoProcess.ts";
 
 /** Interrupts the demo after `use`, and returns its exit code. */
 export async function withPlayableDemo(data: string, use: (link: string) => Promise<void>) {
-  const demo = spawn(process.execPath, [PROGRAM, "demo", "--play", "--data", data], {
+  const demo = spawn(process.execPath, [PROGRAM, "demo", "--play", "--verbose", "--data", data], {
     stdio: ["ignore", "pipe", "inherit"],
   });
   const ended = once(demo, "exit");
