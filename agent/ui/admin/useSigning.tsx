@@ -10,9 +10,6 @@ import { faultOf } from "../refusals.ts";
 import { useAction } from "../shared/action.ts";
 import { explained } from "./messages.ts";
 
-/** If the stored admin key is damaged or has been replaced, the form asks for the key file. */
-const UNUSABLE_KEY = /^(ADMIN_|FOUNDING_)?KEY_/;
-
 /** Holds the open review. `form` wraps the review's content in the form that signs it. */
 export function useSigning<Change extends object, Review extends { readonly hash: string }>(
   route: "admin" | "admin/region",
@@ -22,7 +19,6 @@ export function useSigning<Change extends object, Review extends { readonly hash
   type Open = Review & { readonly change: Change };
   const action = useAction();
   const [open, setOpen] = useState<Open | null>(null);
-  const [signer, setSigner] = useState(value.signer);
   const review = async (change: Change) => {
     const answer = await act<Review>(`${route}/review`, change);
     if (answer.kind === "done") setOpen({ ...answer.value, change });
@@ -32,14 +28,19 @@ export function useSigning<Change extends object, Review extends { readonly hash
     const sign = async (key: object) => {
       const { fault } = await send(`${route}/sign`, { change, ...key });
       if (fault?.refusal?.code === "PAGE_REVIEW_OUTDATED") return (await review(change)) ?? fault;
-      if (UNUSABLE_KEY.test(fault?.refusal?.code ?? "")) setSigner("key-file");
       if (fault !== null) return explained(fault);
       setOpen(null);
       onSigned?.();
       return null;
     };
     return (
-      <SigningForm action={action} hash={hash} signer={signer} onSign={sign} onBack={() => setOpen(null)}>
+      <SigningForm
+        action={action}
+        hash={hash}
+        signer={value.signer}
+        onSign={sign}
+        onBack={() => setOpen(null)}
+      >
         {content}
       </SigningForm>
     );

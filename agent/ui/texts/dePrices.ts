@@ -190,8 +190,7 @@ export const dePrices: typeof enPrices = {
     starts: (start) => `Die neuen Preise gelten ab ${start}.`,
     kept: "Die übrigen Konditionen bleiben unverändert. Für Strom aus der Zeit davor gelten die bisherigen Preise.",
     signTitle: "Mit dem Admin-Schlüssel signieren",
-    keyText:
-      "Verwenden Sie die Schlüsseldatei, die bei der Gründung gesichert wurde. Das Gateway behält sie nicht.",
+    keyText: "Verwenden Sie die aktuelle Schlüsseldatei. Das Gateway behält sie nicht.",
     siteKey:
       "Bei einem Gebäude liegt der Admin-Schlüssel auf dem Gateway. Der Befehl „edso admin seal“ erstellt daraus eine Schlüsseldatei.",
     sign: "Signieren und senden",

@@ -180,7 +180,7 @@ export const enPrices = {
     starts: (start: string) => `The new prices start on ${start}.`,
     kept: "The street’s other terms stay as they are. Energy from before the start keeps its price.",
     signTitle: "Sign with the admin key",
-    keyText: "Use the key file that was saved when the street was created. The gateway does not keep it.",
+    keyText: "Use the street's current admin key file. The gateway does not keep it.",
     siteKey:
       "A site has its admin key on the gateway. The command “edso admin seal” creates a key file from it.",
     sign: "Sign and submit",

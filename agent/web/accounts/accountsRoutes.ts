@@ -105,7 +105,13 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
     );
   serve("/state", z.object({}), async (_, report): Promise<AccountsState> => {
     const changing = changes.progress;
-    return { ...(await host.take(report, accountsState)), changing, maxUploadBytes: host.maxUploadBytes };
+    const signer = (await host.proofs?.signer()) ?? "key-file";
+    return {
+      ...(await host.take(report, accountsState)),
+      changing,
+      signer,
+      maxUploadBytes: host.maxUploadBytes,
+    };
   });
   serve("/review", changeRequest, async (change, report): Promise<Review> => {
     const { commit: _, ...review } = await changes.plan(change, report);

@@ -21,14 +21,13 @@ import { shownName } from "../../core/membership/displayName.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
 import { refusalOf } from "./accountsError.ts";
 import type { AccountState, AccountsState } from "./accountsViews.ts";
-import { signerOn } from "./proofs.ts";
 
 /** Two years of monthly direct debits and payouts. */
 const MAX_BATCHES = 48;
 
 export async function accountsState(
   accounting: Accounting,
-): Promise<Omit<AccountsState, "changing" | "maxUploadBytes">> {
+): Promise<Omit<AccountsState, "changing" | "maxUploadBytes" | "signer">> {
   const { settings, tenants, dataDirectory } = accounting;
   const overview = await accounting.overview();
   const banks = await readBankDetails(dataDirectory);
@@ -65,7 +64,6 @@ export async function accountsState(
     currency: settings.currency,
     digits: settings.digits,
     today: todayOf(accounting),
-    signer: signerOn(dataDirectory),
     details: billingDetailsOf(settings, todayOf(accounting)),
     settingChanges: settings.changes,
     hasPricedCurrency: (await accounting.tariff()) !== null,

@@ -7,6 +7,8 @@ import { hasStoredAdminKeys } from "../../config/stored/siteFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { auditOf } from "../access/visitors.ts";
 import { type Client, clientOf } from "../clients.ts";
+import { codeOf } from "../pageError.ts";
+import type { PageModules } from "../pageModules.ts";
 import type { PageParts } from "../pageParts.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { CommitRequest } from "./accountsRequests.ts";
@@ -16,9 +18,20 @@ export type Proof =
   | { readonly kind: "none" | "password" }
   | { readonly kind: "key"; readonly admin: Identity };
 
-/** Says what confirms a signature on this gateway. */
-export function signerOn(dataDirectory: string): "password" | "key-file" {
-  return hasStoredAdminKeys(dataDirectory) ? "password" : "key-file";
+type Signer = "password" | "key-file";
+
+/** The error codes of a stored admin key that is damaged or has been replaced. */
+const UNUSABLE_KEY = /^(ADMIN_|FOUNDING_)?KEY_/;
+
+/** Says what confirms a signature on this gateway. The password is enough only if the stored key can sign. */
+export async function signerOn({ accounts, dataDirectory }: PageModules): Promise<Signer> {
+  if (!hasStoredAdminKeys(dataDirectory)) return "key-file";
+  try {
+    await accounts.storedAdmin();
+    return "password";
+  } catch (error) {
+    return UNUSABLE_KEY.test(codeOf(error)) ? "key-file" : "password";
+  }
 }
 
 export class Proofs {
@@ -67,6 +80,10 @@ export class Proofs {
     const { secrets } = this.#parts;
     await this.#assertPassword(await secrets.field(context, "password"), clientOf(context));
     return secrets.field(context, name);
+  }
+
+  signer(): Promise<Signer> {
+    return signerOn(this.#parts.modules);
   }
 
   auditOf(context: Context): Audit {

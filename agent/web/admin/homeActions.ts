@@ -112,7 +112,8 @@ export async function signHomeChange(
   });
 }
 
-async function readStreet({ admin, site, dataDirectory }: PageModules) {
+async function readStreet(modules: PageModules) {
+  const { admin, site, dataDirectory } = modules;
   const agent = admin.agent();
   const context = await site.street();
   const source = site.ledger;
@@ -133,7 +134,7 @@ async function readStreet({ admin, site, dataDirectory }: PageModules) {
     displayNames: { ...(await readInvitedNames(dataDirectory)), ...status.displayNames },
     currency: currencyOf(state),
     nowMs: Date.parse(status.now),
-    signer: signerOn(dataDirectory),
+    signer: await signerOn(modules),
   };
   return { facts, frame, status, context, sequence };
 }

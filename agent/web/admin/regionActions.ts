@@ -17,9 +17,10 @@ import type { PageParts } from "../pageParts.ts";
 import type { SignLinkRequest } from "./adminRequests.ts";
 import type { RegionPageView } from "./adminViews.ts";
 
-export async function regionPageView({ admin, site, dataDirectory }: PageModules): Promise<RegionPageView> {
+export async function regionPageView(modules: PageModules): Promise<RegionPageView> {
+  const { admin, site } = modules;
   const view = await connectionView(admin.agent(), await site.street());
-  return { ...view, signer: signerOn(dataDirectory) };
+  return { ...view, signer: await signerOn(modules) };
 }
 
 /** Returns the file with which the region's GridAdmin adds the street, and a name for it. */

@@ -2,7 +2,7 @@
 
 import "../../../agent/base/compat.ts";
 import { randomBytes } from "node:crypto";
-import { readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
@@ -44,6 +44,14 @@ function withManager(
     );
   });
 }
+
+test("the accounts ask for the key file if the stored key cannot sign", () =>
+  withManager(async ({ job }, { directory }) => {
+    assert.is((await job("state", {})).signer, "password");
+    await rm(join(directory, "grid-admin"), { recursive: true });
+    await mkdir(join(directory, "grid-admin"), { mode: 0o700 });
+    assert.is((await job("state", {})).signer, "key-file");
+  }));
 
 test("a manager gets from a move to bills, SEPA file, bank import and settled balances", () =>
   withManager(async ({ job, make, upload, file }, { past, directory }, { ask }) => {
