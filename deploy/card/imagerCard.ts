@@ -3,11 +3,12 @@
  *
  * @source RPi-Distro/pi-gen (commit 314262cb), and raspberrypi/rpi-imager, src/downloadthread.cpp (commit 72ad1179)
  */
-import { existsSync, readFileSync, statSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { readSource } from "../../agent/input/yamlSource.ts";
 import { parametersOf } from "../../firmware-config/edit/kernelParameters.ts";
 import { DeployError } from "../deployError.ts";
+import { textIfAny } from "../firstBoot/durableFile.ts";
 
 /** The folder on the card from which the first start installs edso, and which it then deletes. */
 export const CARD_FOLDER = "edso";
@@ -72,11 +73,8 @@ export function readImagerCard(path: string): ImagerCard {
  */
 export function cardText(path: string, name: string): string | undefined {
   const file = join(path, name);
-  if (!existsSync(file)) return undefined;
   try {
-    const found = statSync(file);
-    if (!found.isFile() || found.size > MAX_TEXT_BYTES) throw new Error("it is not a small text file");
-    return readFileSync(file, "utf8");
+    return textIfAny(file, MAX_TEXT_BYTES);
   } catch (error) {
     throw unsuitable(`${file} cannot be read`, (error as Error).message);
   }

@@ -8,18 +8,28 @@ import {
   readFileSync,
   renameSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { dirname } from "node:path";
 
-/** Returns the text of a file, or undefined if the file does not exist. */
-export function textIfAny(path: string): string | undefined {
+/** The largest text is the installer's page of labels, which has about 10 kB for each card. */
+const MAX_TEXT_BYTES = 32 * 1024 * 1024;
+
+/**
+ * Returns the text of a file, or undefined if the file does not exist.
+ *
+ * @throws Error if the file is larger than `maxBytes`, or is not a regular file
+ */
+export function textIfAny(path: string, maxBytes = MAX_TEXT_BYTES): string | undefined {
   try {
-    return readFileSync(path, "utf8");
+    const found = statSync(path);
+    if (found.isFile() && found.size <= maxBytes) return readFileSync(path, "utf8");
   } catch (error) {
     if (error instanceof Error && "code" in error && error.code === "ENOENT") return undefined;
     throw error;
   }
+  throw new Error(`${path} is not a text file of at most ${maxBytes} bytes`);
 }
 
 /**

@@ -5,6 +5,7 @@ import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { DeployError } from "../deployError.ts";
+import { textIfAny } from "../firstBoot/durableFile.ts";
 
 /** The folder that the installer's commands use without `--folder`. */
 export const DEFAULT_FOLDER = join(homedir(), "edso-installer");
@@ -40,7 +41,7 @@ export type CardPackage = Build & { readonly path: string; readonly updateUrl: s
  * @throws DeployError `INSTALLER_NO_PACKAGE`, `INSTALLER_FOLDER`
  */
 export async function readCardPackage(folder: string): Promise<CardPackage> {
-  const { builds, updateUrl } = await readRecord(folder);
+  const { builds, updateUrl } = readRecord(folder);
   const build = builds.at(-1);
   if (build === undefined) throw noPackage(folder);
   const path = resolve(folder, `edso_${build.version}_arm64.deb`);
@@ -57,16 +58,17 @@ export async function readCardPackage(folder: string): Promise<CardPackage> {
  *
  * @throws DeployError `INSTALLER_FOLDER`
  */
-export async function readRecord(folder: string): Promise<BuildRecord> {
+export function readRecord(folder: string): BuildRecord {
   const path = resolve(folder, RECORD);
   try {
-    const record: BuildRecord = JSON.parse(await readFile(path, "utf8"));
+    const text = textIfAny(path);
+    if (text === undefined) return { updateUrl: null, builds: [] };
+    const record: BuildRecord = JSON.parse(text);
     const { updateUrl, builds } = record;
     if ((updateUrl === null || typeof updateUrl === "string") && builds.every(isBuild)) return record;
     throw new Error("it is not a list of builds");
   } catch (error) {
-    const { code, message } = error as NodeJS.ErrnoException;
-    if (code === "ENOENT") return { updateUrl: null, builds: [] };
+    const { message } = error as Error;
     const next = "restore the file from a backup, or remove it and run `npm run package`";
     throw new DeployError("INSTALLER_FOLDER", { what: `${path} cannot be read`, why: message, next }, error);
   }

@@ -14,7 +14,7 @@ const USAGE = "npm run package -- [--folder DIR] [--url URL|none]";
 
 await runInFolder(USAGE, ["url"], async (folder, { url }) => {
   const version = validVersion(manifest.version, USAGE);
-  const earlier = await readRecord(folder);
+  const earlier = readRecord(folder);
   const record = url === undefined ? earlier : { ...earlier, updateUrl: urlOf(url) };
   const [absent] = absentKeys(folder);
   // Only a signed update can give a new key to the gateways that exist.

@@ -18,7 +18,7 @@ const USAGE = "npm run sign -- [--folder DIR] [--key-file FILE] [--version VERSI
 await runInFolder(USAGE, ["key-file", "version"], async (folder, flags) => {
   const version = validVersion(flags.version ?? manifest.version, USAGE);
   requireOwnRelease(version, manifest.version, USAGE);
-  const record = await readRecord(folder);
+  const record = readRecord(folder);
   const isChosen = flags["key-file"] !== undefined;
   if (record.builds.length === 0 && !isChosen) throw noPackage(folder);
   const path = flags["key-file"] ?? updateKeyIn(folder);

@@ -8,19 +8,11 @@ import { existsSync } from "node:fs";
 import { copyFile, mkdir, open, rm, stat, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { renameDurably } from "../../agent/files/durableFile.ts";
+import { AR_BEGIN, arHeader } from "../deb/arArchive.ts";
 import type { Installed } from "./decision.ts";
 import { tool } from "./tool.ts";
 import { UpdateError } from "./updateError.ts";
 
-/**
- * The header size of an archive member.
- *
- * @source ar(5)
- */
-const HEADER_BYTES = 60;
-const SIZE_AT = 48;
-const SIZE_DIGITS = 10;
-const BEGIN = "!<arch>\n";
 /** Matches the fields that dpkg adds to a package's own control data. */
 const NOTED = /^(Status|Conffiles|Config-Version):.*\n( .*\n)*/gm;
 /** dpkg lists these files even on a system whose `path-exclude` option kept them from being installed. */
@@ -77,26 +69,23 @@ type Member = { readonly name: string; readonly folder: string; readonly paths: 
 /** @source deb(5) */
 async function writeArchive(path: string, members: readonly Member[]): Promise<void> {
   await rm(path, { force: true });
-  await writeFile(path, `${BEGIN}${header("debian-binary", 4)}2.0\n`, { mode: 0o600 });
+  await writeFile(path, `${AR_BEGIN}${arHeader("debian-binary", 4, 0)}2.0\n`, { mode: 0o600 });
   for (const { name, folder, paths } of members) {
     const at = (await stat(path)).size;
-    await writeFile(path, header(name, 0), { flag: "a" });
+    const placeholder = arHeader(name, 0, 0);
+    await writeFile(path, placeholder, { flag: "a" });
     await pack(path, folder, paths);
-    const size = (await stat(path)).size - at - HEADER_BYTES;
+    const end = (await stat(path)).size;
+    const size = end - at - placeholder.length;
     const file = await open(path, "r+");
     try {
-      await file.write(String(size).padEnd(SIZE_DIGITS), at + SIZE_AT);
-      if (size % 2 === 1) await file.write("\n", at + HEADER_BYTES + size);
+      await file.write(arHeader(name, size, 0), at);
+      if (size % 2 === 1) await file.write("\n", end);
       await file.sync();
     } finally {
       await file.close();
     }
   }
-}
-
-function header(name: string, size: number): string {
-  const fields = [name.padEnd(16), "0".padEnd(12), "0".padEnd(6), "0".padEnd(6), "100644".padEnd(8)];
-  return `${fields.join("")}${String(size).padEnd(SIZE_DIGITS)}\`\n`;
 }
 
 /** Appends a compressed tar archive of `paths` to the file at `path`. */

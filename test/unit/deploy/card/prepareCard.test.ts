@@ -7,6 +7,7 @@ import {
   readFileSync,
   rmSync,
   statSync,
+  truncateSync,
   writeFileSync,
 } from "node:fs";
 import { join } from "node:path";
@@ -15,6 +16,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { keepLabel } from "../../../../deploy/card/label.ts";
 import { prepareCard } from "../../../../deploy/card/prepareCard.ts";
+import { readRecord } from "../../../../deploy/installer/installerFolder.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { writeImagerCard, writeInstallerFolder } from "../../../support/deploy/imagerCard.ts";
 
@@ -199,6 +201,23 @@ test("the page has each label once, and a name that Imager has remembered is rep
     // The wizard signs in with the fragment of this link.
     assert.match(readFileSync(path, "utf8"), renderSVG("http://oak-1.local/#code=AAAA-1111", { border: 4 }));
     assert.is(statSync(path).mode & 0o077, 0);
+  }));
+
+test("a page of labels or a record of builds that is far too large is refused unread", () =>
+  withCard(({ folder }) => {
+    for (const name of ["labels.html", "builds.json"]) {
+      writeFileSync(join(folder, name), "");
+      truncateSync(join(folder, name), 40 * 2 ** 20);
+    }
+    const label = { hostName: "oak-1", code: "AAAA-1111" };
+    assert.match(
+      refusalOf(() => keepLabel(folder, label, 0)),
+      /^CARD_NOT_WRITTEN: .* at most \d+ bytes$/,
+    );
+    assert.match(
+      refusalOf(() => readRecord(folder)),
+      /^INSTALLER_FOLDER: .* at most \d+ bytes$/,
+    );
   }));
 
 test("the command prints the label, and refuses a board that is unknown or that npm has kept", () =>
