@@ -13,7 +13,7 @@ BUILDER=nobody
 # Debian 13 keeps /tmp in memory, of which a Raspberry Pi has too little for the build.
 WORK_FOLDER=/var/tmp
 NEEDED_MEGABYTES=2000
-# The build takes 837 MiB. A board with 1 GB has about 900 MiB, and a Zero 2 W has 426.
+# The build takes about 850 MiB. A board with 1 GB has about 900 MiB, and a Zero 2 W has 426.
 NEEDED_MEMORY_MIB=850
 OLDEST_NODE=20.19
 # Another run of apt, such as the daily one, may hold its lock after a boot.

@@ -6,7 +6,7 @@ import { agentClient } from "../adapters/http/client.ts";
 import { watchResetRequest } from "../app/reset/watchResetRequest.ts";
 import type { PageRun, RunningPage } from "../cli/shared/dependencies.ts";
 import { CONFIG_FILE_NAME } from "../config/settings/configPath.ts";
-import { CLAIM_CODE_FILE_NAME } from "../config/stored/claimCodeFile.ts";
+import { CLAIM_CODE_FILE_NAME, LABEL_CODE_FILE_NAME } from "../config/stored/claimCodeFile.ts";
 import { isResetRequested } from "../config/stored/resetRequestFile.ts";
 import { isAgentError } from "../core/errors.ts";
 import { socketOf } from "./founding.ts";
@@ -59,7 +59,7 @@ async function finishReset(dataDirectory: string): Promise<void> {
         config,
         agent,
         openLedger,
-        spared: [CLAIM_CODE_FILE_NAME],
+        spared: [CLAIM_CODE_FILE_NAME, LABEL_CODE_FILE_NAME],
       });
     } catch (error) {
       const isBusy = isAgentError(error) && ["RESET_AGENT_RUNS", "STORE_LOCKED"].includes(error.code);

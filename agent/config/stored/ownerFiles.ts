@@ -118,14 +118,16 @@ export class OwnerFiles {
     return this.#writing(() => renewClaimCode(this.dataDirectory, this.#draw(SHORT_CODE_BYTES)));
   }
 
-  /** Replaces the setup code if it is still the one on the gateway's label. Returns true if there was a label's code. */
-  async endLabelCode(): Promise<boolean> {
+  /**
+   * Ends what the label of a prepared card has opened. Such a session also shows the code that has replaced the label's.
+   * The label's file goes last, so that an interrupted call is repeated.
+   */
+  async endLabelAccess(endSessions: () => Promise<void>): Promise<void> {
     const { dataDirectory } = this;
-    const printed = await storedClaimCode(dataDirectory, LABEL_CODE_FILE_NAME);
-    if (printed === null) return false;
-    if (printed === (await storedClaimCode(dataDirectory))) await this.renewSetupCode();
+    if ((await storedClaimCode(dataDirectory, LABEL_CODE_FILE_NAME)) === null) return;
+    await this.renewSetupCode();
+    await endSessions();
     await this.#writing(() => removeDurably(join(dataDirectory, LABEL_CODE_FILE_NAME)));
-    return true;
   }
 
   spendCode(): Promise<void> {

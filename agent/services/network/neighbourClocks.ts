@@ -52,19 +52,18 @@ export function neighbourClocks(clock: Pick<Clock, "nowMs" | "monotonicMs">): Ne
     return fresh === "unset" ? null : fresh;
   };
   // A time server that has set this clock may have set the others too, so their earlier times expire sooner.
-  const offsets = () =>
-    [...heardOf]
-      .map(([peerId, heard]) =>
-        within(Math.abs(originMs() - heard.originMs) < APART_MS ? COMPARED_MS : FRESH_MS, peerId),
-      )
-      .filter((ms) => typeof ms === "number");
+  const compared = (peerId: string) => {
+    const steppedMs = Math.abs(originMs() - (heardOf.get(peerId)?.originMs ?? 0));
+    return within(steppedMs < APART_MS ? COMPARED_MS : FRESH_MS, peerId);
+  };
+  const offsets = () => [...heardOf.keys()].map(compared).filter((ms) => typeof ms === "number");
   return {
     hear: ({ peerId, nowMs, tookMs }) => {
       if (nowMs === null || tookMs <= MAX_CLOCK_ROUND_TRIP_MS)
         heardOf.set(peerId, { shownMs: nowMs, atMs: clock.monotonicMs() - tookMs / 2, originMs: originMs() });
     },
     aheadMs,
-    compared: (peerId) => within(COMPARED_MS, peerId),
+    compared,
     ownAheadMs: () => aheadOfMedian(offsets()),
     isMedianAgreed: () => {
       const known = offsets();

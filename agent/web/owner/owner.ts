@@ -196,11 +196,11 @@ export class Owner {
     const isFirst = (await this.#files.choices()).password === null;
     const hash = (await stretched(password, salt)).toString("hex");
     // The label's code ends first, so that no power cut leaves it valid beside a password.
-    const hadLabel = await this.#files.endLabelCode();
+    await this.#files.endLabelAccess(() => this.#sessions.end(({ role }) => role === "setup"));
     await this.#files.choose({ ...others, password: { salt, hash } });
     await this.#files.spendCode();
     if (!isFirst) await this.#files.renewSetupCode();
-    await this.#sessions.end(({ role }) => role === "owner" || (role === "setup" && (!isFirst || hadLabel)));
+    await this.#sessions.end(({ role }) => role === "owner" || (role === "setup" && !isFirst));
     this.#passwordLockout = passwordLockout();
     return salt;
   }

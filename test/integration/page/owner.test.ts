@@ -60,7 +60,7 @@ test("the owner code sets a good password once, and five concurrent guesses lock
 
 for (const [gateway, label, ended] of [
   ["whose code is on its label", "0000-0000", { code: true, session: true }],
-  ["that has replaced its label's code by joining", "K7QM-2X9F", { code: false, session: true }],
+  ["that has replaced its label's code by joining", "K7QM-2X9F", { code: true, session: true }],
   ["without a label", null, { code: false, session: false }],
 ] as const)
   test(`on a gateway ${gateway}, the first password ends only what a label has opened`, () =>

@@ -56,6 +56,7 @@ test("after all clocks were set at once, the times from before do not outweigh a
   time.ownErrorMs = 0;
   hear("a", 0);
   assert.is(clocks.ownAheadMs(), 0);
+  assert.equal([clocks.compared("a"), clocks.compared("b")], [0, null]);
 });
 
 test("the median is agreed only if two neighbours have that time", () => {
