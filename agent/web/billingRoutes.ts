@@ -1,11 +1,14 @@
 /** The routes that need the billing code: a site's pages for tenants, and the accounts screens. */
 
+import { join } from "node:path";
 import type { Hono } from "hono";
 import { MAX_UPLOAD_BYTES } from "../app/accounts/accountingViews.ts";
+import { COMMUNITY_DIRECTORY } from "../config/stored/communityFile.ts";
 import { isOwner } from "./access/visitors.ts";
 import { AccountingTurns } from "./accounts/accountingTurns.ts";
 import type { AccountsHost } from "./accounts/accountsHost.ts";
 import { accountsRoutes } from "./accounts/accountsRoutes.ts";
+import { communityVersion } from "./accounts/communityVersion.ts";
 import { Proofs } from "./accounts/proofs.ts";
 import type { PageParts } from "./pageParts.ts";
 import { SiteQueries } from "./site/siteQueries.ts";
@@ -22,6 +25,8 @@ export function billingRoutes(parts: PageParts, base: string): Readonly<Record<"
     maxUploadBytes: MAX_UPLOAD_BYTES,
     proofs: new Proofs(parts),
     isOwner: (context) => isOwner(context, parts),
+    version: () =>
+      communityVersion(join(parts.modules.dataDirectory, COMMUNITY_DIRECTORY), parts.modules.clock.nowMs()),
     take: (report, act) => turns.take(report, act),
   };
   return {

@@ -23,6 +23,10 @@ const item = z.object({
   cents: z.int(),
   openCents: z.int(),
   isBilled: z.boolean().describe("False if no bill shows it yet, so that SEPA files leave it out."),
+  isReversal: z
+    .boolean()
+    .optional()
+    .describe("True if it takes back a payment that was recorded by mistake."),
   order: z.string().nullable().describe("The end-to-end id of the SEPA order that it executes or returns."),
   clearedBy: z
     .array(z.object({ id: z.string(), cents: z.int() }))

@@ -67,6 +67,9 @@ const importPreview = z.object({
   changes: z.boolean().describe("False if the files change no stored value."),
   faults: z.array(z.string()).describe("What prevents bills for the files' days after the import."),
   doubts: z.array(z.object({ kind: z.enum(DOUBTS), text: z.string() })),
+  oldBills: z
+    .array(z.int())
+    .describe("Those of `changedBills` that are too old for a later bill to make up for."),
   changedBills: z.array(z.int()).describe("The issued bills whose values the files change."),
   check: reconciliationView
     .nullable()

@@ -33,6 +33,7 @@ import {
 } from "./bills.ts";
 import { boardsView } from "./boards.ts";
 import { openItemsView } from "./books.ts";
+import { historyView } from "./booksHistory.ts";
 import { booksReviewView } from "./booksReview.ts";
 import { membersView, operatorImportView } from "./community.ts";
 import { estimateView } from "./estimate.ts";
@@ -65,6 +66,7 @@ export const OUTPUTS: Readonly<Record<string, z.ZodType>> = {
   "edso.community-import/1": operatorImportView,
   "edso.community-members/1": membersView,
   "edso.open-items/1": openItemsView,
+  "edso.books-history/1": historyView,
   "edso.books-review/1": booksReviewView,
   "edso.mail/1": mailView,
   "edso.sepa-files/1": sepaFilesView,

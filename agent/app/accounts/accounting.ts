@@ -5,13 +5,14 @@
 
 import type { Bill } from "../../api/printed/bills.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
+import type { Action } from "../../config/stored/accountsHistory.ts";
+import type { Staging } from "../../config/stored/accountsJsonFile.ts";
 import type { Tenants } from "../../config/stored/tenantsFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { PolicyTariff } from "../../core/membership/tariff.ts";
 import { DAY_MS } from "../../core/units.ts";
 import { dateAt } from "../../input/calendar.ts";
-import { LocalTime } from "../../input/localTime.ts";
 import type { Community } from "../community/community.ts";
 import type { OpenLedger, StateSource } from "../ledger/source.ts";
 import type { LedgerPlan } from "../plan.ts";
@@ -20,10 +21,12 @@ import type { BillOrder, BillsPlan } from "./bills/billsPlan.ts";
 import type { IssuedSeries } from "./bills/issuedSeries.ts";
 import type { Movement, Valuation } from "./books/movement.ts";
 import { timeOf } from "./books/movement.ts";
+import type { Commit } from "./commitChange.ts";
 import type { BillDocument } from "./document/billDocument.ts";
 import type { ImportPlan, ImportTerms } from "./payments/importPlan.ts";
 import type { OpenAccounts } from "./site/openAccounts.ts";
 import type { StreetAccounts } from "./street/streetAccounts.ts";
+import { timeInZone } from "./timeInZone.ts";
 
 /** A file that the user has uploaded, or will download. */
 export type NamedFile = { readonly name: string; readonly bytes: Uint8Array };
@@ -59,8 +62,11 @@ export type Accounting = (
   overview(): Promise<AccountsOverview>;
   /** Returns the prices on the ledger that name the currency and the time zone, if there are any. */
   tariff(): Promise<PolicyTariff | null>;
-  /** Runs `write`, which changes the stored accounts, unless another gateway keeps them. */
-  change<Result>(write: () => Promise<Result>): Promise<Result>;
+
+  /** Stores a change, unless the accounts have changed since they were read, or may not be written here. */
+  readonly change: Commit;
+  /** Runs `write`, which sends mail or stores its server, unless the accounts may not be written here. */
+  guard<Result>(write: () => Promise<Result>): Promise<Result>;
   readonly issued: IssuedSeries;
   /** Returns the movements of all accounts, also those that wait for a block. Some before `knownFromMs` may be missing. */
   movements(): Promise<{ readonly movements: readonly Movement[]; readonly knownFromMs: number }>;
@@ -76,19 +82,18 @@ export type Accounting = (
   /**
    * Plans to post payments in their order.
    *
-   * @param store saves what must be on disk before they reach the ledger
+   * @param stored what is committed before they reach the ledger
    */
-  planPayments(
-    bookings: ImportPlan["bookings"],
-    terms: ImportTerms,
-    store?: () => Promise<void>,
-  ): LedgerPlan<null>;
+  planPayments(bookings: ImportPlan["bookings"], terms: ImportTerms, stored: StoredChange): LedgerPlan<null>;
 };
+
+/** The arguments of a {@link Commit}. */
+export type StoredChange = { readonly action: Action; readonly stage?: Staging };
 
 export type CommunityAccounting = Extract<Accounting, { kind: "community" }>;
 
 export function todayOf({ settings, nowMs }: Pick<Accounting, "settings" | "nowMs">): string {
-  return dateAt(new LocalTime(settings.timeZone), nowMs());
+  return dateAt(timeInZone(settings.timeZone), nowMs());
 }
 
 /** Returns the first day whose noon is after all issued bills, or an empty string if there are none. */

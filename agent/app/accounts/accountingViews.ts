@@ -137,6 +137,7 @@ export type ImportPreview = Pick<
   readonly groups: Readonly<
     Record<RowGroup, { readonly count: number; readonly page: number; readonly rows: readonly ImportRow[] }>
   >;
+  readonly warnings: readonly string[];
   readonly bookings: number;
   readonly inCents: number;
   readonly outCents: number;

@@ -1,7 +1,9 @@
 /** Changes what only this gateway stores about the recipients of bills. */
 
 import { randomBytes } from "node:crypto";
-import { isDeepStrictEqual } from "node:util";
+import type { Action, ChangedValues, Values } from "../../config/stored/accountsHistory.ts";
+import { changedValuesOf, eraseFromHistory } from "../../config/stored/accountsHistory.ts";
+import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
 import { addBankChanges } from "../../config/stored/bankChangesFile.ts";
 import {
   type BankDetails,
@@ -9,6 +11,8 @@ import {
   NO_BANK_DETAILS,
   readBankDetails,
 } from "../../config/stored/bankDetailsFile.ts";
+import type { Member } from "../../config/stored/communityFile.ts";
+import { changeMembers } from "../../config/stored/communityFile.ts";
 import { changeTenants, type Tenant } from "../../config/stored/tenantsFile.ts";
 import { readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf } from "../../core/membership/shortCode.ts";
@@ -24,41 +28,102 @@ export type RecipientChange = {
   readonly tenant?: Partial<Tenant> | null;
   /** A result of `checkBankDetails`. */
   readonly bank?: BankDetails | null;
+  /** Only for a community. Null takes back a member that was added by mistake. */
+  readonly member?: Member | null;
 };
 
 const PAYMENT_FIELDS = ["holder", "iban", "bic", "mandateId", "mandateDate"] as const;
 
+export type RecipientsPreview = {
+  readonly redirectsMoney: boolean;
+  readonly values: readonly ChangedValues[];
+};
+
+/** @param origin the list that the changes come from, or the entry that they undo */
 export async function planRecipients(
-  { dataDirectory, change, nowMs }: Accounting,
+  accounting: Accounting,
   changes: Iterable<readonly [string, RecipientChange]>,
-): Promise<LocalPlan<{ readonly redirectsMoney: boolean }>> {
-  const tenants = new Map<SiteAccount, Partial<Tenant> | null>();
-  const banks = new Map<string, BankDetails | null>();
-  for (const [account, { tenant, bank }] of changes) {
-    if (tenant !== undefined) tenants.set(account as SiteAccount, tenant);
-    if (bank !== undefined) banks.set(account, bank);
-  }
-  const before = banks.size === 0 ? {} : await readBankDetails(dataDirectory);
-  const differs = (account: string, field: keyof BankDetails) =>
-    (banks.get(account)?.[field] ?? "") !== (before[account]?.[field] ?? "");
-  const redirected = [...banks.keys()].filter((account) =>
-    PAYMENT_FIELDS.some((field) => differs(account, field)),
+  origin: Pick<Action, "file" | "undoes"> = {},
+): Promise<LocalPlan<RecipientsPreview>> {
+  const all = [...changes];
+  const tenants = partOf(all, "tenant") as ReadonlyMap<SiteAccount, Partial<Tenant> | null>;
+  const banks = partOf(all, "bank");
+  const members = partOf(all, "member");
+  const stored = banks.size === 0 ? {} : await readBankDetails(accounting.dataDirectory);
+  const values = all.flatMap(([account, change]) =>
+    valuesChangedBy(accounting, account, change, stored[account]),
   );
-  const isChanged = [...banks].some(
-    ([account, bank]) => !isDeepStrictEqual(bank ?? NO_BANK_DETAILS, before[account] ?? NO_BANK_DETAILS),
+  const redirections = values
+    .filter(({ after }) => PAYMENT_FIELDS.some((field) => field in after))
+    .map(({ account, after }) => ({ account, atMs: accounting.nowMs(), isNewIban: "iban" in after }));
+  const erased = all.flatMap(([account, { tenant, bank }]) =>
+    tenant === null || bank === null ? account : [],
   );
-  const write = async () => {
-    if (tenants.size > 0) await changeTenants(dataDirectory, tenants, randomBytes);
-    const noted = redirected.map((account) => ({
-      account,
-      atMs: nowMs(),
-      isNewIban: differs(account, "iban"),
-    }));
-    if (noted.length > 0) await addBankChanges(dataDirectory, noted);
-    if (isChanged) await changeBankDetails(dataDirectory, banks);
+  const isErased = (account: string, field: string) =>
+    (field === "name" || field === "address" ? tenants.get(account as SiteAccount) : banks.get(account)) ===
+    null;
+  const stage = async (change: AccountsChange) => {
+    if (tenants.size > 0) await changeTenants(change, tenants, randomBytes);
+    if (redirections.length > 0) await addBankChanges(change, redirections);
+    if (banks.size > 0) await changeBankDetails(change, banks);
+    if (members.size > 0 && accounting.kind === "community")
+      changeMembers(change, accounting.community, members);
+    if (erased.length > 0) await eraseFromHistory(change, isErased);
   };
-  const commit = async () => (tenants.size > 0 || isChanged ? change(write) : undefined);
-  return { preview: { redirectsMoney: redirected.length > 0 }, commit };
+  const action: Action =
+    erased.length > 0
+      ? { kind: "erasure", accounts: erased, ...origin }
+      : { kind: "recipients", values, ...origin };
+  const hasNewCode = [...tenants].some(
+    ([account, one]) => one?.code !== undefined || !accounting.tenants[account],
+  );
+  const isChange = values.length > 0 || erased.length > 0 || hasNewCode;
+  return {
+    preview: { redirectsMoney: redirections.length > 0, values },
+    commit: async () => (isChange ? accounting.change(action, stage) : undefined),
+  };
+}
+
+/** Returns what is stored about a recipient, as the history records it. */
+export function recipientValues(
+  accounting: Accounting,
+  account: string,
+  bank: BankDetails | undefined,
+): Values {
+  const { name = "", address = "" } = accounting.tenants[account as SiteAccount] ?? {};
+  return {
+    name,
+    address,
+    ...bank,
+    ...(accounting.kind === "community" && accounting.community.members[account]),
+  };
+}
+
+function valuesChangedBy(
+  accounting: Accounting,
+  account: string,
+  { tenant, bank, member }: RecipientChange,
+  stored: BankDetails | undefined,
+): ChangedValues[] {
+  const before = recipientValues(accounting, account, stored);
+  const { code: _, ...named } = tenant ?? {};
+  const after = {
+    ...recipientValues(accounting, account, bank === undefined ? stored : (bank ?? NO_BANK_DETAILS)),
+    ...(tenant === null ? { name: "", address: "" } : named),
+    ...member,
+  };
+  const isNew = accounting.kind === "community" && accounting.community.members[account] === undefined;
+  return changedValuesOf(account, isNew ? null : before, after);
+}
+
+function partOf<Part extends keyof RecipientChange>(
+  changes: readonly (readonly [string, RecipientChange])[],
+  part: Part,
+): ReadonlyMap<string, Exclude<RecipientChange[Part], undefined>> {
+  const given = changes.filter(([, change]) => change[part] !== undefined);
+  return new Map(
+    given.map(([account, change]) => [account, change[part] as Exclude<RecipientChange[Part], undefined>]),
+  );
 }
 
 /** Gives a tenant a new code, which ends the sessions of the old one. A community's server has no `audit`. */
@@ -66,9 +131,10 @@ export async function replaceTenantCode(
   accounting: Accounting,
   account: SiteAccount,
   audit: Audit | undefined,
+  details: Partial<Tenant> = {},
 ): Promise<void> {
   const code = shortCodeOf(randomBytes(SHORT_CODE_BYTES));
-  await (await planRecipients(accounting, [[account, { tenant: { code } }]])).commit();
+  await (await planRecipients(accounting, [[account, { tenant: { ...details, code } }]])).commit();
   await audit?.({ action: "tenant-code-created", subject: account });
 }
 

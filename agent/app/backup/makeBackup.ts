@@ -2,10 +2,14 @@
 
 import { join } from "node:path";
 import type { Config } from "../../config/settings/schema.ts";
+import { readRevision } from "../../config/stored/accountsStore.ts";
 import type { BackupRecord } from "../../config/stored/backupRecordFile.ts";
+import { COMMUNITY_DIRECTORY } from "../../config/stored/communityFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
+import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
 import { height } from "../../core/units.ts";
 import type { Identity } from "../../ports/signer.ts";
+import { AppError } from "../failures/appError.ts";
 import { exportBytes } from "../ledger/exportBytes.ts";
 import type { OpenLedger } from "../ledger/source.ts";
 import { encodeContents, gatherFiles, KEYS_DIRECTORY, readContents } from "./contents.ts";
@@ -60,6 +64,7 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   await source.loadIdentity(join(dataDirectory, KEYS_DIRECTORY));
   // The state is read before the files, so that a change during the backup counts as missing from it.
   const madeAtMs = source.nowMs();
+  const entries = await newestEntries(dataDirectory);
   const state = await stateOfGateway(config);
   const neighboursAt = neighboursNoteFile(dataDirectory).read();
   const hasNeighbours = neighboursAt !== null;
@@ -71,6 +76,7 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
     async *write(passphrase, ledger) {
       const paths: string[] = [];
       const part = {
+        entries,
         first,
         dataDirectory,
         passphrase,
@@ -84,6 +90,8 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
 }
 
 type Part = {
+  /** The result of `newestEntries` before the first part was read. */
+  readonly entries: string;
   readonly first: Uint8Array;
   readonly dataDirectory: string;
   readonly passphrase: string;
@@ -92,6 +100,7 @@ type Part = {
 };
 
 async function* smallFile({
+  entries,
   first,
   dataDirectory,
   passphrase,
@@ -101,7 +110,7 @@ async function* smallFile({
   if ((await accountsPaths(dataDirectory)).length === 0) yield await seal(first, passphrase, scryptCost);
   else
     yield* sealStream(
-      encodeWithAccounts(first, dataDirectory, onFile),
+      unlessChanged(encodeWithAccounts(first, dataDirectory, onFile), dataDirectory, entries),
       passphrase,
       scryptCost,
       FORMATS.withAccounts,
@@ -110,7 +119,7 @@ async function* smallFile({
 }
 
 async function* fullFile(
-  { first, dataDirectory, passphrase, scryptCost, onFile }: Part,
+  { entries, first, dataDirectory, passphrase, scryptCost, onFile }: Part,
   { source, context, watch }: BackupLedger,
 ): AsyncGenerator<Uint8Array, number> {
   const head = await source.head();
@@ -118,6 +127,28 @@ async function* fullFile(
   const base = height(head?.base ?? 0);
   const items = exportBytes(source, context, { from: 1, to: newest, base });
   const ledger = watch?.(items, newest - base) ?? items;
-  yield* sealStream(encodeFullContents(first, dataDirectory, ledger, onFile), passphrase, scryptCost);
+  const contents = encodeFullContents(first, dataDirectory, ledger, onFile);
+  yield* sealStream(unlessChanged(contents, dataDirectory, entries), passphrase, scryptCost);
   return newest;
+}
+
+/** Completes any interrupted change of the accounts, and names their newest entries. */
+async function newestEntries(dataDirectory: string): Promise<string> {
+  const own = await readRevision(dataDirectory);
+  return `${own.number} ${(await readRevision(join(dataDirectory, COMMUNITY_DIRECTORY))).number}`;
+}
+
+/** Fails before the backup's end if the accounts have changed, because it might hold only a part of that change. */
+async function* unlessChanged(
+  contents: AsyncIterable<Uint8Array>,
+  dataDirectory: string,
+  entries: string,
+): AsyncGenerator<Uint8Array, void> {
+  yield* contents;
+  if ((await newestEntries(dataDirectory)) === entries) return;
+  throw new AppError("CLI_FILE_UNREADABLE", {
+    path: join(dataDirectory, ACCOUNTS_DIRECTORY),
+    why: "the accounts were changed during the backup",
+    fix: "make the backup again",
+  });
 }

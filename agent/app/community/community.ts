@@ -12,11 +12,14 @@ import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import { type BillSettings, readBillSettings } from "../../config/policy/billSettings.ts";
 import { formerCurrencyOn } from "../../config/policy/datedSettings.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
+import type { AccountsStore } from "../../config/stored/accountsStore.ts";
+import { openAccountsStore } from "../../config/stored/accountsStore.ts";
 import {
   type CommunityFile,
+  createCommunityFile,
   isCommunity,
+  isHandedOver,
   readCommunityFile,
-  writeCommunityFile,
 } from "../../config/stored/communityFile.ts";
 import type { OperatorImport } from "../../config/stored/communityRecords.ts";
 import { readIssuedBills } from "../../config/stored/issuedBillsFiles.ts";
@@ -29,10 +32,9 @@ import { LocalTime } from "../../input/localTime.ts";
 import { type IssuedSeries, issuedSeries } from "../accounts/bills/issuedSeries.ts";
 import { inCurrency } from "../accounts/bills/runParts.ts";
 import type { Movement } from "../accounts/books/movement.ts";
-import { versionOf } from "./changeGuard.ts";
 import { CommunityError } from "./communityError.ts";
 import { movementsOf, type PaymentLists, readPayments } from "./communityPayments.ts";
-import { readImports } from "./operatorValues.ts";
+import { importsInForce, readImports } from "./operatorValues.ts";
 
 /** The periods of bills are counted in quarter hours, on which every local midnight falls. */
 export const INTERVAL_MS = 900_000;
@@ -40,15 +42,17 @@ export const INTERVAL_MS = 900_000;
 export type Community = CommunityFile & {
   readonly id: Hash;
   readonly dataDirectory: string;
-  /** Identifies the state of the files before they were read. */
-  readonly version: string;
+  readonly store: AccountsStore;
   readonly settings: BillSettings;
   readonly time: LocalTime;
   readonly nowMs: () => number;
   /** The members' names and addresses. */
   readonly tenants: Tenants;
   readonly issued: IssuedSeries;
+  /** The imports that are in force. */
   readonly imports: readonly OperatorImport[];
+  /** Those, the withdrawn ones and the records of their withdrawal, in the order of their numbers. */
+  readonly allImports: readonly OperatorImport[];
   readonly payments: PaymentLists;
   readonly movements: readonly Movement[];
 };
@@ -72,7 +76,7 @@ export async function createCommunity(
   try {
     await makeDirectoryDurably(dataDirectory);
     await createDurably(join(dataDirectory, BILL_FILE_NAME), `currency: ${currency}\n`);
-    await writeCommunityFile(dataDirectory, { ...given, id: randomBytes(32).toString("hex"), members: {} });
+    await createCommunityFile(dataDirectory, { ...given, id: randomBytes(32).toString("hex"), members: {} });
   } catch (cause) {
     const errno = (cause as NodeJS.ErrnoException).code ?? "";
     throw new FileError("CLI_FILE_UNWRITABLE", { path: dataDirectory, errno }, cause);
@@ -85,17 +89,18 @@ export async function openCommunity(dataDirectory: string, nowMs: () => number):
     if (code === "EACCES") throw new FileError("CLI_FILE_UNREADABLE", { path: dataDirectory, errno: code });
   });
   if (!isCommunity(dataDirectory)) throw new CommunityError("COMMUNITY_MISSING", { path: dataDirectory });
-  const version = await versionOf(dataDirectory);
+  const store = await openAccountsStore(dataDirectory, nowMs);
   const file = await readCommunityFile(dataDirectory);
   const id = file.id as Hash;
   const payments = await readPayments(dataDirectory);
+  const imports = await readImports(dataDirectory);
   const time = new LocalTime(file.timeZone);
   const settings = readBillSettings(dataDirectory, { TZ: file.timeZone });
   return {
     ...file,
     id,
     dataDirectory,
-    version,
+    store,
     payments,
     movements: movementsOf(payments),
     time,
@@ -103,8 +108,14 @@ export async function openCommunity(dataDirectory: string, nowMs: () => number):
     settings: inCurrency(settings, formerCurrencyOn(settings, dateAt(time, nowMs()))),
     tenants: await readTenants(dataDirectory),
     issued: issuedSeries(dataDirectory, await readIssuedBills(dataDirectory, id), INTERVAL_MS),
-    imports: await readImports(dataDirectory),
+    imports: importsInForce(imports),
+    allImports: imports,
   };
+}
+
+/** Returns the reason for which the accounts take no change at all, or null. */
+export function whyClosed(dataDirectory: string): CommunityError | null {
+  return isHandedOver(dataDirectory) ? new CommunityError("COMMUNITY_HANDED_OVER") : null;
 }
 
 /** Lists the members' accounts in the order of their numbers. */

@@ -7,6 +7,7 @@ import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
 import { msg } from "../../input/message.ts";
+import type { StoredChange } from "../accounts/accounting.ts";
 import { type Accounting, type CommunityAccounting, todayOf } from "../accounts/accounting.ts";
 import type { AccountsOverview } from "../accounts/accountingViews.ts";
 import { billAdvice } from "../accounts/bills/billAdvice.ts";
@@ -23,14 +24,17 @@ import type { RunBill } from "../accounts/bills/planRun.ts";
 import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { dayOf } from "../accounts/books/movement.ts";
 import { byAccount } from "../accounts/books/readBooks.ts";
+import { commitTo } from "../accounts/commitChange.ts";
 import type { ImportPlan, ImportTerms } from "../accounts/payments/importPlan.ts";
+import { earlierPayments } from "../accounts/payments/importPlan.ts";
 import { payerTerms } from "../accounts/payments/payerTerms.ts";
 import { recipientAccount } from "../accounts/recipients.ts";
 import { totalOf } from "../accounts/site/tally.ts";
 import type { LedgerPlan } from "../plan.ts";
-import { changeGuard } from "./changeGuard.ts";
-import { accountsOf, type Community, INTERVAL_MS } from "./community.ts";
-import { addPayments } from "./communityPayments.ts";
+import { basisOf } from "./billBasis.ts";
+import { accountsOf, type Community, INTERVAL_MS, whyClosed } from "./community.ts";
+import { CommunityError } from "./communityError.ts";
+import { addPayments, hasEntryDate } from "./communityPayments.ts";
 import { type DaySpan, dateOfDay, dayAt, dayNumber } from "./days.ts";
 import { pricedSupplies } from "./draftMemberBill.ts";
 import { energyReader } from "./memberEnergy.ts";
@@ -43,6 +47,11 @@ const DAYS_IN_ADVANCE = 366;
 export function communityAccounting(community: Community): CommunityAccounting {
   const { dataDirectory, settings, tenants, issued, time, movements } = community;
   const documentAt = async (entry: BillEntry) => documentOf(await issued.read(entry));
+  const commit = commitTo(community.store, () => new CommunityError("COMMUNITY_BUSY"));
+  const guard: Accounting["guard"] = (write) => {
+    const refusal = whyClosed(dataDirectory);
+    return refusal === null ? write() : Promise.reject(refusal);
+  };
   const accounting: CommunityAccounting = {
     kind: "community",
     community,
@@ -56,7 +65,9 @@ export function communityAccounting(community: Community): CommunityAccounting {
     recipients: accountsOf(community),
     overview: () => overview(community),
     tariff: async () => null,
-    change: changeGuard(dataDirectory, community.version),
+
+    change: (action, stage) => guard(() => commit(action, stage)),
+    guard,
     movements: async () => ({ movements, knownFromMs: 0 }),
     periodOf: ({ from, to }) => ({
       from: firstOfDate(time, from, INTERVAL_MS),
@@ -70,7 +81,7 @@ export function communityAccounting(community: Community): CommunityAccounting {
     },
     document: async (bill) => documentOf(bill),
     importTerms: () => importTerms(community),
-    planPayments: (bookings, _, store) => paymentsPlan(accounting, bookings, store),
+    planPayments: (bookings, _, stored) => paymentsPlan(accounting, bookings, stored),
   };
   return accounting;
 }
@@ -169,7 +180,10 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
       allocation: { boughtWh, soldWh, billedBoughtWh: billedWh(false), billedSoldWh: billedWh(true) },
     },
     commit: async () => {
-      await accounting.change(() => issueBills(accounting, community.id, bills));
+      await issueBills(accounting, community.id, bills, (account) =>
+        // A bill that could not be compared must be compared by the next run.
+        run.drafted.uncompared.has(account) ? undefined : basisOf(community, account),
+      );
       return [];
     },
     bills,
@@ -190,13 +204,7 @@ async function importTerms(community: Community): Promise<ImportTerms> {
   const payers = { ...community, recipients: accountsOf(community) };
   return {
     ...(await payerTerms(payers, community.id, community.issued)),
-    earlier: community.movements.map(({ id, kind, account, date, amount }) => ({
-      id,
-      kind,
-      account,
-      date,
-      amount: -amount,
-    })),
+    earlier: earlierPayments(community.movements, (one) => hasEntryDate(community.payments, one)),
     days: [
       laterDate(dateOfDay(importedDays(community).from), -DAYS_IN_ADVANCE),
       dateAt(community.time, community.nowMs()),
@@ -207,27 +215,31 @@ async function importTerms(community: Community): Promise<ImportTerms> {
 function paymentsPlan(
   { community, change }: CommunityAccounting,
   bookings: ImportPlan["bookings"],
-  store?: () => Promise<void>,
+  { action, stage }: StoredChange,
 ): LedgerPlan<null> {
-  const { dataDirectory, issued, time, payments } = community;
+  const { issued, time, payments } = community;
+  const today = todayOf(community);
   const added = bookings.map(
-    ({ kind, account, amount, date }): CommunityPayment => ({
+    ({ kind, account, amount, date, isReversal }): CommunityPayment => ({
       // A payout that came back is a refund with the opposite sign, so that the member's credit is open again.
       kind: kind === "bounced" && amount > 0n ? "refund" : kind,
       account,
       microCoins: `${amount}`,
       date,
+      isEntryDate: date >= today,
+      ...(isReversal && { isReversal }),
       atMs: Math.max(time.instantOf(date), (issued.current(account).at(-1)?.to ?? 0) * INTERVAL_MS),
     }),
   );
   return {
     preview: null,
     stepTexts: () => added.map(({ kind, account, date }) => `${kind} of account ${account} on ${date}`),
-    commit: () =>
-      change(async () => {
-        await store?.();
-        if (added.length > 0) await addPayments(dataDirectory, payments, added);
-        return [];
-      }),
+    commit: async () => {
+      await change(action, async (staged) => {
+        await stage?.(staged);
+        if (added.length > 0) addPayments(staged, payments, added);
+      });
+      return [];
+    },
   };
 }

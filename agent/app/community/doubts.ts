@@ -53,7 +53,9 @@ export async function withAcceptedDoubts(
 async function sourcesOf(community: Community, { part, bill }: RunBill, drafted: Drafts): Promise<Source[]> {
   const changed = new Set(bill.figures.lines.map(({ forBill, wh }) => wh !== 0 && forBill));
   const sources: Source[] = [{ part, origin: bill.operator }];
-  for (const entry of community.issued.entries.filter(({ number }) => changed.has(number))) {
+  for (const entry of [...changed]
+    .flatMap((number) => (number ? (community.issued.entries[number - 1] ?? []) : []))
+    .sort((one, other) => one.number - other.number)) {
     const earlier = await issuedPart({ ...community, genesis: { intervalMs: INTERVAL_MS } }, entry);
     sources.push({ part: earlier, origin: drafted.redraft?.(earlier)?.operator });
   }

@@ -123,7 +123,7 @@ export function allEnergy(
     const days = { from: unheld[0]?.from ?? 0, to: unheld.at(-1)?.to ?? 0 };
     return unheld.length === 0
       ? []
-      : msg`metering point ${series.point} shared ${kwhText(whOf(unheld))} kWh ${spanText(days)}, but no member held it then (add it to the list, or import 0 for those days from a plain CSV)`;
+      : msg`metering point ${series.point} shared ${kwhText(whOf(unheld))} kWh ${spanText(days)}, but no member held it then (add it to the list, undo import-${unheld[0]?.source} in the history, or import 0 for those days from a plain CSV)`;
   });
   const boughtWh = whIn(points, "consumption");
   const soldWh = whIn(points, "generation");

@@ -55,6 +55,8 @@ const DIRECTIONS = {
   generation: ["generation", "production", "export", "erzeugung", "einspeisung"],
 } as const;
 const POINT = /^[A-Z0-9][A-Z0-9._-]{0,63}$/;
+/** The EDA portal gives 31.12.9999 as the last day of a point that has no end. */
+const NO_END_YEAR = "9999";
 const SHORTEST_WHOLE_POINT = 18;
 /** A spreadsheet turns a number of 18 digits into this form, and loses its last digits. */
 const ROUNDED_NUMBER = /^\d([.,]\d+)?E\+\d+$/i;
@@ -152,7 +154,13 @@ function readRow(
   const points = take("point", pointsIn(cells.point)) ?? [];
   return {
     details: Object.fromEntries(details.filter(([, value]) => value)),
-    holdings: points.map((point) => ({ point, direction, from, to: until && laterDate(until, 1), line })),
+    holdings: points.map((point) => ({
+      point,
+      direction,
+      from,
+      to: until === null || until.startsWith(NO_END_YEAR) ? null : laterDate(until, 1),
+      line,
+    })),
   };
 }
 

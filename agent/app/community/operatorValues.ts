@@ -6,9 +6,10 @@
  */
 
 import { join } from "node:path";
-import { MAX_ARCHIVE_BYTES } from "../../config/stored/accountsJsonFile.ts";
+import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
+import { MAX_ARCHIVE_BYTES, stageJson } from "../../config/stored/accountsJsonFile.ts";
 import { importRecord, type OperatorImport } from "../../config/stored/communityRecords.ts";
-import { addNumbered, readNumbered } from "../../config/stored/numberedFiles.ts";
+import { readNumbered } from "../../config/stored/numberedFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
 import { hashOf } from "../../core/hash.ts";
 import { makeDirectoryDurably, replaceDurably } from "../../files/durableFile.ts";
@@ -16,11 +17,10 @@ import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { msg } from "../../input/message.ts";
 import type { PointDirection } from "../operator/operatorFile.ts";
-import { CommunityError } from "./communityError.ts";
 import type { DailyAmount } from "./dailyAmounts.ts";
 import { type DaySpan, daysIn, overlaps } from "./days.ts";
 
-const DIRECTORY = join(ACCOUNTS_DIRECTORY, "operator");
+const DIRECTORY = `${ACCOUNTS_DIRECTORY}/operator`;
 
 /** A metering point in one direction. */
 export type Series = { readonly point: string; readonly direction: PointDirection };
@@ -86,6 +86,12 @@ export function readImports(dataDirectory: string): Promise<readonly OperatorImp
   return readNumbered(join(dataDirectory, DIRECTORY), importRecord);
 }
 
+/** Leaves out the imports that were withdrawn, and the records of their withdrawal. */
+export function importsInForce(all: readonly OperatorImport[]): readonly OperatorImport[] {
+  const withdrawn = new Set(all.flatMap(({ withdraws }) => withdraws ?? []));
+  return all.filter(({ number, withdraws }) => withdraws === undefined && !withdrawn.has(number));
+}
+
 /**
  * Reads the values of some days, and of the day before them. Those of other days may be missing or outdated.
  *
@@ -116,18 +122,14 @@ export async function readKept(dataDirectory: string, name: string, maxBytes: nu
   throw new FileError("CLI_FILE_UNREADABLE", { path, why, fix: msg`restore it from a backup` });
 }
 
-/**
- * Stores an import. Its record comes last, so an interrupted import has no effect.
- *
- * @throws CommunityError `COMMUNITY_BUSY`
- */
+/** Adds an import to a change. The files that are stored under their hashes have no effect without its record. */
 export async function addImport(
-  dataDirectory: string,
+  change: AccountsChange,
   added: Omit<OperatorImport, "changesHash">,
   original: Uint8Array,
   changes: readonly SeriesChanges[],
 ): Promise<void> {
-  const directory = join(dataDirectory, DIRECTORY);
+  const directory = join(change.dataDirectory, DIRECTORY);
   const changed = Buffer.from(JSON.stringify(changes));
   const changesHash = hashOf(changed);
   if (changed.length > MAX_ARCHIVE_BYTES)
@@ -139,6 +141,5 @@ export async function addImport(
   await makeDirectoryDurably(directory);
   await replaceDurably(join(directory, added.hash), original);
   await replaceDurably(join(directory, changesHash), changed);
-  if (!(await addNumbered(directory, added.number, { ...added, changesHash })))
-    throw new CommunityError("COMMUNITY_BUSY");
+  stageJson(change, `${DIRECTORY}/${added.number}.json`, importRecord, { ...added, changesHash }, "");
 }

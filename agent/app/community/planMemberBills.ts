@@ -12,7 +12,6 @@ import type { Period } from "../../core/ledger/reports/statement.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { msg } from "../../input/message.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
-import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
 import {
   assertNotBilledIn,
   billedTimes,
@@ -23,6 +22,7 @@ import { type Drafts, planRun, type Run, type RunRequest } from "../accounts/bil
 import { type Part, without } from "../accounts/bills/runParts.ts";
 import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
 import { byAccount } from "../accounts/books/readBooks.ts";
+import { changedBefore } from "./billBasis.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
 import { type DaySpan, dateOfDay, dayAt, spanText } from "./days.ts";
@@ -30,6 +30,7 @@ import { withAcceptedDoubts } from "./doubts.ts";
 import { daysOfPart, draftMemberBill } from "./draftMemberBill.ts";
 import { byMonth, daysBeforeBills } from "./earlierDays.ts";
 import { type AllEnergy, allEnergy, energyReader, heldDays } from "./memberEnergy.ts";
+import type { OperatorValues } from "./operatorValues.ts";
 import { readValues } from "./operatorValues.ts";
 
 export type CommunityDrafts = Drafts & {
@@ -37,6 +38,8 @@ export type CommunityDrafts = Drafts & {
   allIn(period: Period): AllEnergy;
   /** Says which energy the run cannot bill or compare with issued bills. */
   readonly warnings: Set<string>;
+  /** The accounts that have such an issued bill. */
+  readonly uncompared: ReadonlySet<string>;
 };
 
 /** A message names at most this many faults. */
@@ -77,6 +80,7 @@ export async function planMemberBills(
     adjustments: await taxedAdjustments(dataDirectory, settings),
     movementsOf: byAccount(community.movements),
     staysOf: (account: string) => (members[account]?.holdings ?? []).map(heldDays).map(periodOf),
+    changedBefore: (account: string, interval: number) => changedBefore(community, account, interval),
     draft: (parts: readonly Part[]) => drafts(community, parts, request),
   };
   const run = await planRun(source, request);
@@ -113,14 +117,10 @@ async function drafts(
   parts: readonly Part[],
   request: RunRequest,
 ): Promise<CommunityDrafts> {
-  const values = await readValues(community, neededDays(community, [request.period, ...parts]));
+  const changed = parts.flatMap(({ account, from }) => changedBefore(community, account, from));
+  const values = await readValues(community, neededDays(community, [request.period, ...parts, ...changed]));
   const energyOf = energyReader(community, values);
-  const totals = new Map<string, AllEnergy>();
-  const allIn = (period: Period) => {
-    const key = `${period.from} ${period.to}`;
-    if (!totals.has(key)) totals.set(key, allEnergy(community, values, daysOfPart(community, period)));
-    return totals.get(key) as AllEnergy;
-  };
+  const allIn = allEnergyReader(community, values);
   const details = await readBankDetails(community.dataDirectory);
   const movementsOf = byAccount(community.movements);
   const faultsOf = (part: Part) => [
@@ -128,10 +128,12 @@ async function drafts(
     ...energyOf(part.account, daysOfPart(community, part)).faults,
   ];
   const warnings = new Set<string>();
+  const uncompared = new Set<string>();
   const redraft = (part: Part) => {
     const { account } = part;
     const [fault] = faultsOf(part);
     if (fault !== undefined) {
+      uncompared.add(account);
       warnings.add(
         msg`the bills ${spanText(daysOfPart(community, part))} are not compared with the values, because ${fault}`,
       );
@@ -144,16 +146,31 @@ async function drafts(
   };
   const unbilled = parts.filter(({ issued }) => issued === null);
   assertNoFaults((await withPauses(mapPausably(unbilled, faultsOf, { every: 10 }))).flat());
-  return { bills: await withPauses(mapPausably(parts, redraft, { every: 1 })), redraft, allIn, warnings };
+  return {
+    bills: await withPauses(mapPausably(parts, redraft, { every: 1 })),
+    redraft,
+    allIn,
+    warnings,
+    uncompared,
+  };
 }
 
-/** A new bill makes up for changes in the recent ones, the first of which can begin a long time before them. */
 function neededDays(community: Community, periods: readonly Period[]): DaySpan {
-  const since = periods.reduce((first, { from }) => Math.min(first, from), Number.POSITIVE_INFINITY);
-  const recent = community.issued.entries.filter(({ to }) => (since - to) * INTERVAL_MS <= RECENT_MS);
-  return [...periods, ...recent]
-    .map((period) => daysOfPart(community, period))
-    .reduce((all, { from, to }) => ({ from: Math.min(all.from, from), to: Math.max(all.to, to) }));
+  const all = periods.reduce((one, other) => ({
+    from: intervalIndex(Math.min(one.from, other.from)),
+    to: intervalIndex(Math.max(one.to, other.to)),
+  }));
+  return daysOfPart(community, all);
+}
+
+/** Returns a function that adds up the values of all metering points, once for each period. */
+function allEnergyReader(community: Community, values: OperatorValues): CommunityDrafts["allIn"] {
+  const totals = new Map<string, AllEnergy>();
+  return (period) => {
+    const key = `${period.from} ${period.to}`;
+    if (!totals.has(key)) totals.set(key, allEnergy(community, values, daysOfPart(community, period)));
+    return totals.get(key) as AllEnergy;
+  };
 }
 
 function assertNoFaults(faults: readonly string[]): void {

@@ -1,9 +1,15 @@
 /** Plans to store a list of members, and lists the stored ones. */
 
+import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import type { MembersPreview } from "../../api/printed/community.ts";
-import { checkBankDetails, NO_BANK_DETAILS, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
-import { type Holding, type Member, writeCommunityFile } from "../../config/stored/communityFile.ts";
+import {
+  checkBankDetails,
+  NO_BANK_DETAILS,
+  readBankDetails,
+  withoutRevokedMandate,
+} from "../../config/stored/bankDetailsFile.ts";
+import type { Holding, Member } from "../../config/stored/communityFile.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import { ConfigError, type ConfigFault } from "../../input/configError.ts";
@@ -11,6 +17,7 @@ import { msg } from "../../input/message.ts";
 import { tableFault } from "../../input/tableFile.ts";
 import type { DateOrder } from "../../input/valueParsers.ts";
 import { type CommunityAccounting, type NamedFile, todayOf } from "../accounts/accounting.ts";
+import { valueChangeTexts } from "../accounts/history/valueTexts.ts";
 import { planRecipients } from "../accounts/recipients.ts";
 import type { LocalPlan } from "../plan.ts";
 import { accountsOf, type Community } from "./community.ts";
@@ -22,6 +29,8 @@ type Shown = MembersPreview["members"][number];
 export type MemberListPreview = MembersPreview & {
   readonly report: ColumnReport;
   readonly redirectsMoney: boolean;
+  /** The old and the new value of each detail that the list changes, and the mandates that stay revoked. */
+  readonly notes: readonly string[];
 };
 
 /**
@@ -36,7 +45,7 @@ export async function planMembers(
   dates?: DateOrder,
 ): Promise<LocalPlan<MemberListPreview>> {
   const { community } = accounting;
-  const { id, name, scheme, timeZone, dataDirectory, tenants } = community;
+  const { dataDirectory, tenants } = community;
   const { report, listed, faults: ofCells } = await parseMemberList(file, tenants, dates);
   const banks = await readBankDetails(dataDirectory);
   const changes = [...listed].map(([account, one]) => changeOf(community, account, one, banks[account]));
@@ -54,22 +63,16 @@ export async function planMembers(
   const recipients = await planRecipients(
     accounting,
     changes.map((one) => [one.shown.account, one]),
+    { file: basename(file.name) },
   );
-  const members = {
-    ...community.members,
-    ...Object.fromEntries(changes.map(({ shown, member }) => [shown.account, member])),
-  };
   const unlisted = accountsOf(community).filter((account) => !listed.has(account));
-  return {
-    preview: { members: changes.map(({ shown }) => shown), unlisted, report, ...recipients.preview },
-    // The names come first, so that a repeated import finds the same accounts after an interruption.
-    commit: async () => {
-      await recipients.commit();
-      await accounting.change(() =>
-        writeCommunityFile(dataDirectory, { id, name, scheme, timeZone, members }),
-      );
-    },
-  };
+  const { redirectsMoney, values } = recipients.preview;
+  const notes = [
+    ...changes.flatMap((one) => one.notes),
+    ...values.filter(({ before }) => before !== null).flatMap(valueChangeTexts),
+  ];
+  const members = changes.map(({ shown }) => shown);
+  return { preview: { members, unlisted, report, redirectsMoney, notes }, commit: recipients.commit };
 }
 
 /** Lists the members as they are stored. */
@@ -101,7 +104,8 @@ function changeOf(
   const { name: oldName, address: oldAddress = "" } = community.tenants[account] ?? {};
   const { name = "", address = oldAddress, gateway = stored?.gateway ?? null, ...typed } = listed.details;
   const member: Member = { holdings: listed.holdings.map(({ line: _, ...holding }) => holding), gateway };
-  const checked = checkBankDetails(before, typed, todayOf(community));
+  const { kept, notes } = withoutRevokedMandate(account, typed, before);
+  const checked = checkBankDetails(before, kept, todayOf(community));
   const bank = checked.kind === "accept" ? checked.value : before;
   const isSame = isDeepStrictEqual([member, name, address, bank], [stored, oldName, oldAddress, before]);
   const standing = stored === undefined ? "new" : isSame ? "same" : "changed";
@@ -122,7 +126,7 @@ function changeOf(
         msg`add a column account, with ${account} if this is the same person, or else with an unused number`,
       ),
     );
-  return { member, tenant: { name, address }, bank, shown, faults };
+  return { member, tenant: { name, address }, bank, shown, faults, notes };
 }
 
 /** Finds the listed rows whose metering point another row or a stored member holds at the same time. */

@@ -4,18 +4,24 @@
  * @source docs/reference/community.md, "Imports"
  */
 
+import { basename } from "node:path";
 import type { ImportedFile, OperatorImportPreview } from "../../api/printed/community.ts";
 import { mapPausably, type Pausable, pause, withPauses } from "../../base/pausable.ts";
 import type { OperatorImport } from "../../config/stored/communityRecords.ts";
 import { hashOf } from "../../core/hash.ts";
+import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { msg } from "../../input/message.ts";
 import type { CommunityAccounting, NamedFile } from "../accounts/accounting.ts";
+import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
+import { groupsOf } from "../accounts/bills/priceLines.ts";
+import type { Commit } from "../accounts/commitChange.ts";
 import type { Progress } from "../ledger/source.ts";
 import type { OperatorFile } from "../operator/operatorFile.ts";
 import { readOperatorFile } from "../operator/read/readOperatorFile.ts";
 import type { LocalPlan } from "../plan.ts";
 import { checkOperator } from "./checkOperator.ts";
-import { accountsOf, type Community } from "./community.ts";
+import { accountsOf, type Community, INTERVAL_MS } from "./community.ts";
+import { CommunityError } from "./communityError.ts";
 import { type DailyAmount, type DailyAmounts, dailyAdder } from "./dailyAmounts.ts";
 import { type DaySpan, dateOfDay, daysIn, overlaps } from "./days.ts";
 import { daysOfPart } from "./draftMemberBill.ts";
@@ -52,18 +58,14 @@ export async function planOperatorImport(
   given: readonly NamedFile[],
   { isForced, onProgress }: ImportOptions,
 ): Promise<LocalPlan<OperatorImportPreview>> {
-  const files: DailyFile[] = [];
-  const onRead: Progress = (done, total) =>
-    onProgress?.((READING_PERCENT * (files.length + done / total)) / given.length, 100);
   const onChecked: Progress = (done, total) =>
     onProgress?.(READING_PERCENT + ((100 - READING_PERCENT) * done) / total, 100);
-  for (const file of given)
-    files.push(await withPauses(dailyFile(community, file, await readOperatorFile(file, community, onRead))));
-  files.sort((one, other) => (one.createdMs ?? 0) - (other.createdMs ?? 0));
+  const files = await dailyFiles(community, given, onProgress);
   const span = {
     from: Math.min(...files.map(({ from }) => from)),
     to: Math.max(...files.map(({ to }) => to)),
   };
+  if (!isForced) assertOwnPoints(community, files);
   const values = await readValues(community, span);
   const steps = stepsOf(community, files, values, isForced);
   await pause();
@@ -72,25 +74,95 @@ export async function planOperatorImport(
   const energyOf = energyReader(community, values);
   await pause();
   const series = files.flatMap(({ read, isCancellation }) => (isCancellation ? [] : read));
-  const changed = new Set(steps.flatMap(({ merges }) => changedBills(community, merges)));
+  const changed = [...new Set(steps.flatMap(({ merges }) => changedBills(community, merges)))].sort(
+    (one, other) => one - other,
+  );
   const ofAccounts = await withPauses(
     mapPausably(accountsOf(community), (account) => energyOf(account, span).faults),
   );
   return {
     preview: {
-      files: steps.map(({ file, merges, repeats }) => fileView(community, file, merges, repeats)),
+      files: steps.map(({ file, merges, repeats }) =>
+        fileView(
+          community,
+          { ...file, warnings: [...file.warnings, ...otherDirections(community, file, values)] },
+          merges,
+          repeats,
+        ),
+      ),
       changes: writes.length > 0,
       faults: [...faults, ...ofAccounts.flat()],
       doubts: doubts.map(([kind, text]) => ({ kind, text })),
-      changedBills: [...changed].sort((one, other) => one - other),
+      changedBills: changed,
+      oldBills: changed.filter((number) => isTooOld(community, number)),
       ...(await checkOperator(community, series, span, ledger, onChecked)),
     },
-    commit: () =>
-      change(async () => {
-        for (const { record, file, changes } of writes)
-          await addImport(community.dataDirectory, record, file.bytes, changes);
-      }),
+    commit: () => commitImports(change, writes),
   };
+}
+
+function commitImports(change: Commit, writes: ReturnType<typeof stepsOf>): Promise<void> {
+  const names = writes.map(({ file }) => basename(file.name));
+  const file = names.length > 1 ? `${names[0]} … ${names.at(-1)}` : names[0];
+  return change(
+    { kind: "operator-files", file, imports: writes.map(({ record }) => record.number) },
+    async (staged) => {
+      for (const { record, file, changes } of writes) await addImport(staged, record, file.bytes, changes);
+    },
+  );
+}
+
+/** Reads files, and returns them in the order in which the operator made them. */
+async function dailyFiles(
+  community: Community,
+  given: readonly NamedFile[],
+  onProgress: Progress | undefined,
+): Promise<readonly DailyFile[]> {
+  const files: DailyFile[] = [];
+  const onRead: Progress = (done, total) =>
+    onProgress?.((READING_PERCENT * (files.length + done / total)) / given.length, 100);
+  for (const file of given)
+    files.push(await withPauses(dailyFile(community, file, await readOperatorFile(file, community, onRead))));
+  return files.sort((one, other) => (one.createdMs ?? 0) - (other.createdMs ?? 0));
+}
+
+/** The files of another community would prevent all bills of their days. */
+function assertOwnPoints({ members }: Community, files: readonly DailyFile[]): void {
+  const held = new Set(Object.values(members).flatMap(({ holdings }) => holdings.map(({ point }) => point)));
+  const listed = files.flatMap(({ series }) => series.map(({ point }) => point));
+  if (held.size === 0 || listed.length === 0 || listed.some((point) => held.has(point))) return;
+  if (files.every(({ isCancellation }) => isCancellation)) return;
+  throw new CommunityError("COMMUNITY_INCOMPLETE", {
+    why: msg`no metering point of the import belongs to a member, such as ${listed[0]}`,
+    fix: msg`check that the file is this community's, and add its members first`,
+  });
+}
+
+/** A new bill makes up only for the changes in the account's recent bills. */
+function isTooOld({ issued }: Community, number: number): boolean {
+  const { account, to } = issued.entries[number - 1] as BillEntry;
+  return ((issued.current(account).at(-1)?.to ?? to) - to) * INTERVAL_MS >= RECENT_MS;
+}
+
+/** Names the stored values that a file leaves in force beside its own, as after a file with swapped columns. */
+function otherDirections(community: Community, file: DailyFile, values: OperatorValues): readonly string[] {
+  // Each of these messages has only one direction.
+  if (file.layout === "sdat") return [];
+  const listed = file.series.filter(({ amounts }) => amounts.length > 0);
+  const points = new Set(listed.map(({ point }) => point));
+  const own = new Set(listed.map(({ point, direction }) => `${point} ${direction}`));
+  const staying = values.series
+    .filter(({ point, direction }) => points.has(point) && !own.has(`${point} ${direction}`))
+    .flatMap((series) => {
+      const value = values
+        .distinct(series, file)
+        .find(({ milliWh, source }) => milliWh !== 0 && source <= community.allImports.length);
+      return value ? { ...series, source: value.source } : [];
+    });
+  return groupsOf(staying, ({ source }) => `${source}`).map(
+    ([{ point, source }, ...more]) =>
+      msg`Import ${source} has the opposite direction for ${more.length + 1} of these metering points, such as ${point}, and both count. If it is wrong, undo it in the history (import-${source}).`,
+  );
 }
 
 /** Applies each file to `values`, so that the next one is compared with the result. */
@@ -112,7 +184,7 @@ function stepsOf(
       amounts.length === 0 ? [] : { point, direction, amounts },
     );
     const record = {
-      number: imports.length + 1,
+      number: community.allImports.length + imports.length - community.imports.length + 1,
       name,
       hash,
       createdMs,

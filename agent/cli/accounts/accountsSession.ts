@@ -18,6 +18,7 @@ import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { LedgerPlan } from "../../app/plan.ts";
 import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import { readBillSettings } from "../../config/policy/billSettings.ts";
+import { openAccountsStore } from "../../config/stored/accountsStore.ts";
 import { isCommunity } from "../../config/stored/communityFile.ts";
 import { equalBytes } from "../../core/bytes.ts";
 import { holderOf } from "../../core/ledger/state/successions.ts";
@@ -61,6 +62,7 @@ export function withAccountsSession(
   const { terminal, env, nowMs } = dependencies;
   const { dataDirectory } = placesOf(flags, dependencies);
   return withLedger(flags, "agent-first", dependencies, async (source, context) => {
+    const store = await openAccountsStore(dataDirectory, nowMs);
     const tariff = await siteTariff(source, context);
     const settings = readBillSettings(dataDirectory, env, tariff);
     if (tariff !== null && tariff.timeZone !== settings.timeZone)
@@ -73,7 +75,7 @@ export function withAccountsSession(
     const read = await readSiteAccounts(keeper, flags, terminal);
     for (const { id, what } of queue.refused)
       terminal.error(`edso: change ${id} had no effect; see \`edso changes\`: ${escapeControls(what)}\n`);
-    const open = await openAccounts(read, queue, { keeper, agent, settings, nowMs });
+    const open = await openAccounts(read, queue, { keeper, store, agent, settings, nowMs });
     const site = { ...open, byCashier: flags.cashierKeys !== undefined };
     const signer = async () => {
       if (source.kind !== "agent") await agent.status();

@@ -1,5 +1,6 @@
 /** `edso sepa details`: shows, changes and imports the bank details of the recipients of bills. */
 
+import { basename } from "node:path";
 import { Command, Option } from "commander";
 import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
 import { planRecipients, type RecipientChange, recipientAccount } from "../../app/accounts/recipients.ts";
@@ -26,6 +27,7 @@ import { printColumns } from "../shared/terminal/printColumns.ts";
 import { figureTable } from "../shared/terminal/text.ts";
 import { withSession } from "./accountsSession.ts";
 import { datesOption } from "./optionValues.ts";
+import { warn } from "./session.ts";
 
 type Flags = GatewayFlags &
   Partial<BankDetails> & { readonly file?: string; readonly dates?: DateOrder; readonly forget?: boolean };
@@ -83,8 +85,9 @@ async function details(
   accounting: Accounting,
   number: string | undefined,
   flags: Flags,
-  { terminal }: CliDependencies,
+  dependencies: CliDependencies,
 ): Promise<void> {
+  const { terminal } = dependencies;
   const { dataDirectory, recipients: accounts } = accounting;
   const before = await readBankDetails(dataDirectory);
   const today = todayOf(accounting);
@@ -93,12 +96,13 @@ async function details(
     const known = { accounts: new Set(accounts), before, today, order: flags.dates };
     const list = parseBankDetailsList(flags.file, await readList(flags.file), known);
     printColumns(terminal, list);
+    warn({ flags: {}, dependencies }, list.notes);
     for (const [account, bank] of list.details) changes.set(account, { bank });
   } else if (number !== undefined) {
     const account = recipientAccount(accounting, number);
     changes.set(account, { bank: flags.forget ? null : typedDetails(before[account], flags, today) });
   }
-  await (await planRecipients(accounting, changes)).commit();
+  await (await planRecipients(accounting, changes, { file: flags.file && basename(flags.file) })).commit();
   const isList = number === undefined && flags.file === undefined;
   terminal.out(
     detailsTable(

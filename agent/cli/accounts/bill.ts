@@ -19,6 +19,7 @@ type Flags = AccountsFlags &
     readonly out?: string;
     readonly draft?: boolean;
     readonly correct?: boolean;
+    readonly replace?: boolean;
     readonly accept?: readonly Doubt[];
   };
 
@@ -31,6 +32,7 @@ export function billCommand(dependencies: CliDependencies): Command {
     .option("--out <dir>", "directory to write the bills to")
     .option("--draft", "create unnumbered drafts and sign nothing")
     .option("--correct", "issue corrected bills to replace outdated ones")
+    .option("--replace", "like --correct, and also replace bills whose issuer, IBAN or texts have changed")
     .addOption(
       new Option("--accept <doubts...>", "bill a community's values although they are doubtful").choices(
         DOUBTS,
@@ -57,7 +59,8 @@ async function bill(session: Session, named: readonly string[], flags: Flags): P
   const plan = await accounting.planBills({
     named: all ? undefined : named,
     period: periodOptions(session, flags),
-    corrects: flags.correct === true,
+    corrects: flags.correct === true || flags.replace === true,
+    replaces: flags.replace,
     accepted: flags.accept,
     mayOmitIssuer: true,
     mayBeUnregistered: true,

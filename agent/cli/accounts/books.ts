@@ -1,8 +1,9 @@
-/** `edso books`: the open items of the accounts, adjustments, the journal, and a review of earlier bills. */
+/** `edso books`: the open items of the accounts, adjustments, the history, the journal, and a review of earlier bills. */
 
 import { Command } from "commander";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { adjustCommand } from "./booksAdjust.ts";
+import { historyCommand, undoCommand } from "./booksHistory.ts";
 import { itemsCommand } from "./booksItems.ts";
 import { journalCommand } from "./booksJournal.ts";
 import { reviewCommand } from "./booksReview.ts";
@@ -11,6 +12,8 @@ export function booksCommand(dependencies: CliDependencies): Command {
   return new Command()
     .addCommand(itemsCommand(dependencies))
     .addCommand(adjustCommand(dependencies))
+    .addCommand(historyCommand(dependencies))
+    .addCommand(undoCommand(dependencies))
     .addCommand(journalCommand(dependencies))
     .addCommand(reviewCommand(dependencies));
 }

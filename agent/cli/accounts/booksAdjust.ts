@@ -68,7 +68,7 @@ async function adjust(session: Session, named: string, flags: Flags): Promise<vo
   ]);
   await confirm(session, "Put this on the next bill?");
   await commit();
-  printLines(session, ["stored; to take it back, enter the opposite amount"]);
+  printLines(session, ["stored; `edso books undo` takes it back"]);
 }
 
 function asUsageError(error: unknown): never {

@@ -77,12 +77,13 @@ function accountLines(session: Session, view: AccountItemsView, isWhole: boolean
   return [partyText(session, account), ...table, ...notes.map((note) => `note: ${note}`), ""];
 }
 
-function nameOf({ kind, bill, cents }: OpenItem): string {
+function nameOf({ kind, bill, cents, isReversal }: OpenItem): string {
+  if (isReversal) return "reversal";
   return kind === "refund" && cents < 0 ? "returned payout" : `${NAMES[kind]} ${bill ?? ""}`.trim();
 }
 
 function noteOf(
-  { bill, dueDate, openCents, isBilled, order, clearedBy }: OpenItem,
+  { id, kind, bill, dueDate, openCents, isBilled, order, clearedBy }: OpenItem,
   all: readonly OpenItem[],
 ): string {
   if (bill !== null) return openCents > 0 && dueDate !== null ? `due ${dueDate}` : "";
@@ -93,6 +94,7 @@ function noteOf(
     order !== null && `order ${order.slice(order.indexOf("-") + 1)}`,
     bills.length > 0 && `for ${bills.join(", ")}`,
     openCents !== 0 && !isBilled && "on no bill yet",
+    kind !== "brought-forward" && id,
   ];
   return notes.filter(Boolean).join(", ");
 }

@@ -33,7 +33,7 @@ function findingLines(
   { kind, account, what, changes, commands }: Finding,
 ): readonly string[] {
   return [
-    `${partyText(session, account)}: ${kind}`,
+    `${account === "" ? "bank" : partyText(session, account)}: ${kind}`,
     `  ${what}`,
     ...changes.map((entry) => `  add to \`changes\` in ${BILL_FILE_NAME}: ${entry}`),
     ...commands.map((command) => `  run: \`${command}\``),

@@ -9,6 +9,7 @@ import { type ImportFlags, withImportOptions } from "../bankImport/importOptions
 import { reviewImport } from "../bankImport/reviewImport.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { isConfirmed } from "../shared/terminal/confirm.ts";
 import { print } from "../shared/terminal/print.ts";
 import {
   accountsSubcommand,
@@ -18,7 +19,7 @@ import {
   withSession,
 } from "./accountsSession.ts";
 import { CASHIER_KEYS } from "./optionValues.ts";
-import { type AccountsFlags, confirm, partyText, printLines, type Session } from "./session.ts";
+import { type AccountsFlags, confirm, partyText, printLines, type Session, warn } from "./session.ts";
 
 type Flags = AccountsFlags & ImportFlags & SubmitFlags;
 
@@ -61,7 +62,10 @@ async function pay(session: Session, path: string, flags: Flags): Promise<void> 
     ]);
   const isLocal = accounting.kind === "community" && plan.preview.bookings.length > 0;
   if (isLocal) await confirm(session, "Record these payments?");
-  const submitted = await plan.commit(session.signer);
+  // Without a payment nothing is signed, but the rows still count in the journal.
+  const hasOnlyRows = plan.isChange && plan.preview.bookings.length === 0;
+  const isDeclined = hasOnlyRows && !(await keepsRows(session, flags));
+  const submitted = isDeclined ? [] : await plan.commit(session.signer);
   const result = { ...stepsView(plan.stepTexts(), submitted), import: view };
   if (accounting.kind === "community")
     return print(flags, dependencies, result, () =>
@@ -74,4 +78,16 @@ async function pay(session: Session, path: string, flags: Flags): Promise<void> 
   ]);
   await untilApplied(accounting.street, submitted);
   print(flags, dependencies, result, ({ sequences }) => `recorded (transaction ${sequences.join(", ")})\n`);
+}
+
+async function keepsRows(session: Session, flags: Flags): Promise<boolean> {
+  const { terminal } = session.dependencies;
+  const question = "No row is a new payment. Keep the rows for the journal?";
+  const isAnswered = flags.yes === true || flags.expect !== undefined;
+  if (isAnswered || (terminal.isAttended && !flags.json && (await isConfirmed(terminal, question, flags))))
+    return true;
+  warn(session, [
+    "the file was not stored; if it is of this bank account, add --yes to keep its rows for the journal",
+  ]);
+  return false;
 }

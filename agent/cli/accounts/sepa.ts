@@ -65,7 +65,12 @@ function createCommand(kind: SepaBatch["kind"], description: string, dependencie
         if (batch !== null && flags.out !== undefined) {
           await writePrivateFiles(flags.out, []);
           await commit();
-          file = await writeBatch(flags.out, batch);
+          file = await writeBatch(flags.out, batch).catch((error: unknown) => {
+            warn({ flags: {}, dependencies }, [
+              `the orders are recorded as SEPA file ${batch.number}; write it again with \`edso sepa files ${batch.number} --out DIR\``,
+            ]);
+            throw error;
+          });
         }
         const view: SepaPlanView = {
           schema: "edso.sepa-plan/1",

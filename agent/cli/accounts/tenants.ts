@@ -89,10 +89,15 @@ async function change(session: AccountsSession, account: SiteAccount, flags: Fla
       "set its name with `issuer` in bill.yaml; sign in with the owner's password to see its account",
     );
   const wanted = flags.forget ? { tenant: null, bank: null } : { tenant: tenantOptions(flags) };
-  await (await planRecipients(session.accounting, [[account, wanted]])).commit();
   const { dataDirectory } = session.accounting;
-  if (flags.newCode)
-    await replaceTenantCode(session.accounting, account, commandAudit(dataDirectory, session.dependencies));
+  if (flags.newCode && wanted.tenant !== null)
+    await replaceTenantCode(
+      session.accounting,
+      account,
+      commandAudit(dataDirectory, session.dependencies),
+      wanted.tenant,
+    );
+  else await (await planRecipients(session.accounting, [[account, wanted]])).commit();
   const { [account]: tenant } = await readTenants(dataDirectory);
   printLines(
     session,

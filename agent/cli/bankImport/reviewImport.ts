@@ -3,10 +3,10 @@
 import type { BankImportView } from "../../api/printed/bankImport.ts";
 import type { Accounting } from "../../app/accounts/accounting.ts";
 import { MAX_STATEMENT_BYTES } from "../../app/accounts/bank/statement.ts";
+import type { BankImportPlan } from "../../app/accounts/payments/bankImport.ts";
 import type { ImportPlan, ImportTerms, PlannedRow } from "../../app/accounts/payments/importPlan.ts";
 import { checkDigest } from "../../app/accounts/payments/planImport.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
-import type { LedgerPlan } from "../../app/plan.ts";
 import { type Answers, SKIP } from "../../config/stored/bankImportsFile.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { readInputFile } from "../../files/inputFile.ts";
@@ -36,7 +36,7 @@ export type ImportRequest = {
   readonly accountText: ImportStyle["accountText"];
 };
 
-export type ReviewedImport = { readonly plan: LedgerPlan<ImportPlan>; readonly view: BankImportView };
+export type ReviewedImport = { readonly plan: BankImportPlan; readonly view: BankImportView };
 
 type Asking = { readonly terminal: Terminal; readonly terms: ImportTerms };
 
@@ -75,6 +75,7 @@ export async function reviewImport(request: ImportRequest): Promise<ReviewedImpo
   if (flags.expect !== undefined) checkDigest(plan, flags.expect);
   if (flags.json === true) show(remainderLines(plan, style));
   else show([...bookingTable(plan, style), ...remainderLines(plan, style), summaryLine(plan, style)]);
+  for (const warning of planned.warnings) terminal.error(`edso: warning: ${escapeControls(warning)}\n`);
   if (flags.preview === true && flags.json !== true)
     show([
       `this was a preview; to record exactly these payments, replace --preview with --expect ${plan.digest}`,

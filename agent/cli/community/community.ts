@@ -90,6 +90,7 @@ async function members(session: CommunitySession, path: string | undefined, flag
   const { members, unlisted } = plan?.preview ?? (await storedMembers(accounting.community));
   if (plan) printColumns(dependencies.terminal, plan.preview.report);
   printLines(session, memberLines({ members, unlisted }, plan !== null));
+  warn(session, plan?.preview.notes ?? []);
   if (plan && members.some(({ standing }) => standing !== "same")) {
     await confirm(session, "Store these members?");
     await plan.commit();

@@ -32,7 +32,8 @@ export function memberLines({ members, unlisted }: MembersPreview, isImport: boo
 }
 
 export function importLines(preview: OperatorImportPreview, settings: BillSettings): readonly string[] {
-  const { files, changes, faults, doubts, changedBills, check, notes } = preview;
+  const { files, changes, faults, doubts, oldBills, check, notes } = preview;
+  const changedBills = preview.changedBills.filter((number) => !oldBills.includes(number));
   return [
     ...files.flatMap(fileLines),
     ...(check === null ? [] : checkLines(check, settings)),
@@ -41,6 +42,8 @@ export function importLines(preview: OperatorImportPreview, settings: BillSettin
     ...doubts.map(({ kind, text }) => `doubtful: ${text}; bills need --accept ${kind}`),
     changedBills.length > 0 &&
       `note: the values of bill ${changedBills.join(", ")} change; \`edso bill --correct\` replaces them, and otherwise the next bill makes up for it`,
+    oldBills.length > 0 &&
+      `warning: the values of bill ${oldBills.join(", ")} change, and no later bill makes up for that; replace them with \`edso bill --correct\``,
     !changes && "no stored value changes, so there is nothing to import",
   ].filter((line) => line !== false);
 }

@@ -31,6 +31,7 @@ import {
   withMeteringPointMeters,
 } from "../../config/settings/meteringPointsInConfig.ts";
 import type { Config } from "../../config/settings/schema.ts";
+import { changeAccounts } from "../../config/stored/accountsStore.ts";
 import { changeBillTexts } from "../../config/stored/billTextsFile.ts";
 import { readOwnStreet, saveDirectory } from "../../config/stored/directoryFiles.ts";
 import { readIssuedBills } from "../../config/stored/issuedBillsFiles.ts";
@@ -129,7 +130,10 @@ async function importList(
     const place = await placeForPoints(dataDirectory, next.context, head);
     await enrol({ ...next, ...place, gateway, flags, config, admin, listed, retire }, dependencies);
   });
-  if (list && !flags.dryRun) await changeBillTexts(dataDirectory, { points: list.writtenNames });
+  if (list && !flags.dryRun)
+    await changeAccounts(dataDirectory, dependencies.nowMs, { kind: "flats" }, (change) =>
+      changeBillTexts(change, { points: list.writtenNames }),
+    );
 }
 
 async function enrol(asked: Import, dependencies: MeterDependencies): Promise<void> {

@@ -3,8 +3,8 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { type Document, parseDocument, type YAMLSeq } from "yaml";
-import { replaceDurably } from "../../files/durableFile.ts";
 import { readBounded } from "../../input/boundedFile.ts";
+import type { Staging } from "../stored/accountsJsonFile.ts";
 import { BILL_FILE_NAME } from "./billFileName.ts";
 import { type BillSettings, parseBillSettings } from "./billSettings.ts";
 
@@ -54,7 +54,7 @@ export function planBillingDetails(
   before: BillSettings,
   details: BillingDetails,
   { today, firstUnbilled, tariff }: Circumstances,
-): () => Promise<void> {
+): Staging {
   const path = join(dataDirectory, BILL_FILE_NAME);
   const document = parseDocument(existsSync(path) ? readBounded(path, "CONFIG") : "");
   const old = billingDetailsOf(before, today);
@@ -73,10 +73,10 @@ export function planBillingDetails(
     const place = ["changes", changeOn(document, details.currencyFrom)];
     for (const name of ["formerCurrency", "exchangeRate"] as const) put(document, place, name, details[name]);
   }
-  if (document.contents === null) return async () => {};
+  if (document.contents === null) return () => {};
   const text = document.toString();
   parseBillSettings(text, path, tariff);
-  return () => replaceDurably(path, text);
+  return (change) => change.files.set(BILL_FILE_NAME, text);
 }
 
 function valueIn(settings: Partial<BillSettings["changes"][number]>, name: (typeof DATED_DETAILS)[number]) {

@@ -94,5 +94,5 @@ export async function readKnownRevisions(dataDirectory: string): Promise<KnownRe
 }
 
 export function writeKnownRevisions(dataDirectory: string, known: KnownRevisions): Promise<void> {
-  return writeAccountsJson(join(dataDirectory, REVISIONS_FILE), known, "move it aside");
+  return writeAccountsJson(join(dataDirectory, REVISIONS_FILE), revisionsFile, known);
 }

@@ -2,7 +2,8 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { readAccountsJson, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/adjustments.json`;
@@ -42,9 +43,8 @@ export async function readAdjustments(dataDirectory: string): Promise<readonly A
   return (await readAccountsJson(join(dataDirectory, FILE), schema, without)).adjustments;
 }
 
-/** Stores an adjustment durably, under a number that is higher than all others. */
-export async function addAdjustment(dataDirectory: string, added: Omit<Adjustment, "number">): Promise<void> {
-  const before = await readAdjustments(dataDirectory);
-  const adjustments = [...before, { number: (before.at(-1)?.number ?? 0) + 1, ...added }];
-  await writeAccountsJson(join(dataDirectory, FILE), { adjustments }, "delete the oldest entries");
+/** Adds an adjustment, whose number must be higher than all others. */
+export async function addAdjustment(change: AccountsChange, added: Adjustment): Promise<void> {
+  const adjustments = [...(await readAdjustments(change.dataDirectory)), added];
+  stageJson(change, FILE, schema, { adjustments }, "delete the oldest entries");
 }

@@ -6,7 +6,8 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { readAccountsJson, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/bank-changes.json`;
@@ -19,13 +20,14 @@ export const ISSUER = "issuer";
 const change = z.object({ account: z.string(), atMs: z.int(), isNewIban: z.boolean() });
 export type BankChange = Readonly<z.infer<typeof change>>;
 
+const schema = z.object({ changes: z.array(change).default([]) });
+
 /** Returns the changes, oldest first. @throws FileError `CLI_FILE_UNREADABLE` */
 export async function readBankChanges(dataDirectory: string): Promise<readonly BankChange[]> {
-  const schema = z.object({ changes: z.array(change).default([]) });
   return (await readAccountsJson(join(dataDirectory, FILE), schema, "and check all IBANs")).changes;
 }
 
-export async function addBankChanges(dataDirectory: string, added: readonly BankChange[]): Promise<void> {
-  const changes = [...(await readBankChanges(dataDirectory)), ...added].slice(-MAX_CHANGES);
-  await writeAccountsJson(join(dataDirectory, FILE), { changes }, "move it aside");
+export async function addBankChanges(to: AccountsChange, added: readonly BankChange[]): Promise<void> {
+  const changes = [...(await readBankChanges(to.dataDirectory)), ...added].slice(-MAX_CHANGES);
+  stageJson(to, FILE, schema, { changes }, "move it aside");
 }

@@ -3,12 +3,12 @@
  * file and in backups, and never on the ledger.
  */
 
-import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { compactIdentifier, isBic, isIban, isMandateId } from "../../input/bankIdentifiers.ts";
 import { msg } from "../../input/message.ts";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 import { changedTaxFields, taxChecks, taxFields, withoutTaxNumbers } from "./taxStatus.ts";
 import { ACCOUNTS_DIRECTORY, TENANT_TEXT } from "./tenantsFile.ts";
 
@@ -18,6 +18,7 @@ export const BANK_DETAILS_FILE = `${ACCOUNTS_DIRECTORY}/bank-details.json`;
 const MAX_EMAIL_CHARACTERS = 254;
 const EMAIL = /^[^\s\p{C}@<>(),;:"\\]+@[^\s\p{C}@<>(),;:"\\]+\.[^\s\p{C}@<>(),;:"\\]+$/u;
 
+const MAX_REVOKED_MANDATES = 8;
 const optional = z.string().default("");
 const details = z.object({
   holder: optional,
@@ -26,6 +27,8 @@ const details = z.object({
   mandateId: optional,
   mandateDate: optional,
   email: optional,
+  /** The reference and the date of each mandate that was revoked, so that an old list cannot bring it back. */
+  revokedMandates: z.array(z.string()).optional(),
   ...taxFields.shape,
 });
 
@@ -42,6 +45,11 @@ export type CheckedBankDetails =
   | { readonly kind: "reject"; readonly field: keyof BankDetails; readonly why: string };
 
 export const NO_BANK_DETAILS: BankDetails = details.parse({});
+
+const schema = z.record(
+  z.string(),
+  details.refine((one) => checkBankDetails(one, {}, "9999").kind === "accept"),
+);
 
 export function isEmailAddress(text: string): boolean {
   return text.length <= MAX_EMAIL_CHARACTERS && EMAIL.test(text);
@@ -84,10 +92,39 @@ export function checkBankDetails(
     ["email", email === "" || isEmailAddress(email), msg`the e-mail address is not valid`],
     ...taxChecks(before, tax),
   ];
+
   const failed = checks.find(([, isValid]) => !isValid);
-  return failed === undefined
-    ? { kind: "accept", value: { holder, iban, bic, mandateId, mandateDate, email, ...tax } }
-    : { kind: "reject", field: failed[0], why: failed[2] };
+  if (failed !== undefined) return { kind: "reject", field: failed[0], why: failed[2] };
+  return {
+    kind: "accept",
+    value: withRevocations({ holder, iban, bic, mandateId, mandateDate, email, ...tax }, before),
+  };
+}
+
+/** A revoked mandate that is typed again is no longer revoked. */
+function withRevocations(now: BankDetails, before = NO_BANK_DETAILS): BankDetails {
+  const isRevoked = before.mandateId !== "" && now.mandateId === "";
+  const revokedMandates = [...(before.revokedMandates ?? []), ...(isRevoked ? [mandateKey(before)] : [])]
+    .filter((one) => one !== mandateKey(now))
+    .slice(-MAX_REVOKED_MANDATES);
+  return revokedMandates.length === 0 ? now : { ...now, revokedMandates };
+}
+
+/** Leaves a mandate that was revoked out of the details from a list, and says so. */
+export function withoutRevokedMandate(
+  account: string,
+  listed: Partial<BankDetails>,
+  before: BankDetails | undefined,
+): { readonly kept: Partial<BankDetails>; readonly notes: readonly string[] } {
+  const { mandateId = "", mandateDate = "", ...others } = listed;
+  if (!before?.revokedMandates?.includes(mandateKey({ mandateId, mandateDate })))
+    return { kept: listed, notes: [] };
+  const note = msg`account ${account}: the mandate ${mandateId} in the list was revoked, and stays revoked`;
+  return { kept: others, notes: [note] };
+}
+
+function mandateKey({ mandateId, mandateDate }: Pick<BankDetails, "mandateId" | "mandateDate">): string {
+  return `${mandateId.trim()} ${mandateDate}`;
 }
 
 /**
@@ -96,30 +133,33 @@ export function checkBankDetails(
  * @throws FileError `CLI_FILE_UNREADABLE` if the file is damaged, so that it is never overwritten as empty
  */
 export function readBankDetails(dataDirectory: string): Promise<BankDetailsByAccount> {
-  const valid = details.refine((one) => checkBankDetails(one, {}, "9999").kind === "accept");
   const path = join(dataDirectory, BANK_DETAILS_FILE);
-  return readAccountsJson(path, z.record(z.string(), valid), "and enter the bank details again");
+  return readAccountsJson(path, schema, "and enter the bank details again");
 }
 
 /**
- * Replaces the details of some recipients and returns all details as stored.
+ * Replaces the details of some recipients.
  *
  * @param changes results of {@link checkBankDetails} by account; null removes all but the tax statuses
  * @throws FileError `CLI_FILE_UNWRITABLE` if the file would become too large to read back
  */
 export async function changeBankDetails(
-  dataDirectory: string,
+  change: AccountsChange,
   changes: ReadonlyMap<string, BankDetails | null>,
-): Promise<BankDetailsByAccount> {
-  const path = join(dataDirectory, BANK_DETAILS_FILE);
-  const before = await readBankDetails(dataDirectory);
+): Promise<void> {
+  const before = await readBankDetails(change.dataDirectory);
   const all = Object.fromEntries(
     [...new Map([...Object.entries(before), ...changes])].flatMap(([account, changed]) => {
       const one = changed ?? { ...NO_BANK_DETAILS, ...withoutTaxNumbers(before[account] ?? NO_BANK_DETAILS) };
       return Object.values(one).some(Boolean) ? [[account, one]] : [];
     }),
   );
-  if (!existsSync(path) && Object.keys(all).length === 0) return all;
-  await writeAccountsJson(path, all, "remove the bank details of former recipients");
-  return all;
+  stageJson(
+    change,
+    BANK_DETAILS_FILE,
+    schema,
+    all,
+    "remove the bank details of former recipients",
+    settingsFileLimit(change),
+  );
 }

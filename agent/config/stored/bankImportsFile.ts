@@ -7,7 +7,8 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 export const BANK_IMPORTS_FILE = `${ACCOUNTS_DIRECTORY}/bank-imports.json`;
@@ -85,21 +86,35 @@ export function readBankImports(dataDirectory: string): Promise<BankImports> {
  * import always knows to which account a row went.
  */
 export async function keepBankImport(
-  dataDirectory: string,
+  change: AccountsChange,
   { layout, mapping }: { readonly layout: string | null; readonly mapping: ColumnMapping | null },
   answers: Answers,
 ): Promise<void> {
   const mappings = layout === null || mapping === null ? {} : { [layout]: mapping };
   if (Object.keys({ ...mappings, ...answers }).length === 0) return;
-  const path = join(dataDirectory, BANK_IMPORTS_FILE);
-  const kept = await readBankImports(dataDirectory);
+  const kept = await readBankImports(change.dataDirectory);
   const changed: BankImports = {
     mappings: newest({ ...kept.mappings, ...mappings }, MAX_KEPT.mappings),
     answers: newest({ ...kept.answers, ...answers }, MAX_KEPT.answers),
   };
-  await writeAccountsJson(path, changed, "move it aside and map the columns again");
+  stageJson(
+    change,
+    BANK_IMPORTS_FILE,
+    schema,
+    changed,
+    "move it aside and map the columns again",
+    settingsFileLimit(change),
+  );
 }
 
 function newest<Value>(entries: Readonly<Record<string, Value>>, count: number): Record<string, Value> {
   return Object.fromEntries(Object.entries(entries).slice(-count));
+}
+
+/** Forgets the answers for some rows, so that a later import asks again. */
+export async function forgetAnswers(change: AccountsChange, rows: readonly string[]): Promise<void> {
+  const kept = await readBankImports(change.dataDirectory);
+  const forgotten = new Set(rows);
+  const answers = Object.fromEntries(Object.entries(kept.answers).filter(([row]) => !forgotten.has(row)));
+  if (rows.length > 0) stageJson(change, BANK_IMPORTS_FILE, schema, { ...kept, answers }, "");
 }

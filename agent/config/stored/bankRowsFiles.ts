@@ -5,11 +5,11 @@
  * @source docs/reference/accounts.md, "Files"
  */
 
-import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
-import { MAX_ARCHIVE_BYTES, readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bank-rows`;
@@ -23,6 +23,12 @@ const bankRow = z.object({
   account: z.string().nullable(),
   /** The end-to-end id of the order that the row executes or returns. */
   order: z.string().nullable(),
+  /** An end-to-end id in the row that has a reference of these accounts, but is in none of their SEPA files. */
+  unknownOrder: z.string().optional(),
+  /** The account that the row was recorded for before a correction. */
+  formerAccount: z.string().optional(),
+  /** The entry of the history that added the row. */
+  entry: z.int().optional(),
 });
 
 export type BankRow = Readonly<z.infer<typeof bankRow>>;
@@ -30,38 +36,43 @@ export type BankRow = Readonly<z.infer<typeof bankRow>>;
 const schema = z.object({ rows: z.array(bankRow).default([]) });
 
 /**
- * Reads all rows, oldest year first.
+ * Reads the rows from the year of a day on, oldest year first.
  *
  * @throws FileError `CLI_FILE_UNREADABLE` if a file is damaged
  */
-export async function readBankRows(dataDirectory: string): Promise<readonly BankRow[]> {
+export async function readBankRows(dataDirectory: string, fromDay = ""): Promise<readonly BankRow[]> {
   const directory = join(dataDirectory, DIRECTORY);
-  const names = existsSync(directory) ? (await readdir(directory)).filter((name) => NAME.test(name)) : [];
+  const names = (await namesIn(directory)).filter((name) => NAME.test(name) && name >= yearOf(fromDay));
   const years = await Promise.all(names.sort().map((name) => readYear(join(directory, name))));
   return years.flat();
 }
 
-/** Adds the rows of one statement. A row that an overlapping statement also had is stored once. */
-export async function keepBankRows(dataDirectory: string, rows: readonly BankRow[]): Promise<void> {
-  for (const year of new Set(rows.map(({ date }) => date.slice(0, 4)))) {
-    const path = join(dataDirectory, DIRECTORY, `${year}.json`);
-    const before = await readYear(path);
-    const after = merged(
-      before,
-      rows.filter(({ date }) => date.startsWith(year)),
-    );
-    if (JSON.stringify(before) !== JSON.stringify(after))
-      await writeAccountsJson(path, { rows: after }, "move it aside", MAX_ARCHIVE_BYTES);
+/** Replaces stored rows by `after`. Both lists have all rows of their years. */
+export function changeBankRows(
+  change: AccountsChange,
+  before: readonly BankRow[],
+  after: readonly BankRow[],
+): void {
+  for (const year of new Set([...before, ...after].map(({ date }) => yearOf(date)))) {
+    const ofYear = (rows: readonly BankRow[]) => rows.filter(({ date }) => date.startsWith(year));
+    if (!isDeepStrictEqual(ofYear(before), ofYear(after)))
+      stageJson(change, `${DIRECTORY}/${year}.json`, schema, { rows: ofYear(after) }, "move it aside");
   }
 }
 
-async function readYear(path: string): Promise<readonly BankRow[]> {
-  return (await readAccountsJson(path, schema, "and import that year's statements again", MAX_ARCHIVE_BYTES))
-    .rows;
+function yearOf(day: string): string {
+  return day.slice(0, "2027".length);
 }
 
-/** Each new row completes a stored one of its day and amount that does not contradict it, and is otherwise added. */
-function merged(before: readonly BankRow[], added: readonly BankRow[]): readonly BankRow[] {
+async function readYear(path: string): Promise<readonly BankRow[]> {
+  return (await readAccountsJson(path, schema, "and import that year's statements again")).rows;
+}
+
+/**
+ * Adds the rows of a statement. Each completes a stored one of its day and amount that does not contradict it, so a row
+ * that an overlapping statement also had is stored once. The others follow the stored ones.
+ */
+export function withBankRows(before: readonly BankRow[], added: readonly BankRow[]): readonly BankRow[] {
   const all = [...before];
   const unused = new Map<string, number[]>();
   const keyOf = ({ date, cents }: BankRow) => `${date} ${cents}`;
@@ -79,9 +90,10 @@ function merged(before: readonly BankRow[], added: readonly BankRow[]): readonly
       const found = places.findIndex((at) => isSame(all[at] as BankRow, row));
       if (found < 0) return true;
       const [at = 0] = places.splice(found, 1);
-      const { account, order, feeCents } = all[at] as BankRow;
+      const { account, order, feeCents, ...stored } = all[at] as BankRow;
       all[at] = {
         ...row,
+        ...stored,
         feeCents: feeCents || row.feeCents,
         account: account ?? row.account,
         order: order ?? row.order,

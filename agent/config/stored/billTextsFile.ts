@@ -5,7 +5,8 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 export const BILL_TEXTS_FILE = `${ACCOUNTS_DIRECTORY}/bill-texts.json`;
@@ -13,7 +14,7 @@ export const BILL_TEXTS_FILE = `${ACCOUNTS_DIRECTORY}/bill-texts.json`;
 const texts = z.record(z.string(), z.string()).default({});
 const schema = z.object({ points: texts, bookings: texts });
 
-/** The listed names by the name of the metering point, and the texts by the result of `bookingKey`. */
+/** The listed names by the name of the metering point, and the texts by the result of `bookingKeys`. */
 export type BillTexts = Readonly<Record<keyof z.infer<typeof schema>, Readonly<Record<string, string>>>>;
 
 /**
@@ -30,18 +31,14 @@ export function readBillTexts(dataDirectory: string): Promise<BillTexts> {
  *
  * @throws FileError `CLI_FILE_UNWRITABLE` if the file would become too large to read back
  */
-export async function changeBillTexts(dataDirectory: string, changes: Partial<BillTexts>): Promise<void> {
-  const path = join(dataDirectory, BILL_TEXTS_FILE);
-  const before = await readBillTexts(dataDirectory);
+export async function changeBillTexts(change: AccountsChange, changes: Partial<BillTexts>): Promise<void> {
+  const before = await readBillTexts(change.dataDirectory);
   const merged = (part: keyof BillTexts) =>
     Object.fromEntries(
       Object.entries({ ...before[part], ...changes[part] }).filter(([, text]) => text !== ""),
     );
   const after = { points: merged("points"), bookings: merged("bookings") };
   if (JSON.stringify(after) === JSON.stringify(before)) return;
-  await writeAccountsJson(
-    path,
-    after,
-    "delete the oldest lines under `bookings`; issued bills keep their texts",
-  );
+  const fix = "delete the oldest lines under `bookings`; issued bills keep their texts";
+  stageJson(change, BILL_TEXTS_FILE, schema, after, fix, settingsFileLimit(change));
 }

@@ -10,7 +10,8 @@ import * as z from "zod";
 import { isTenant } from "../../core/market/siteAccount.ts";
 import { isTimeZone } from "../../input/localTime.ts";
 import { CONFIG_FILE_NAME } from "../settings/configPath.ts";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { readAccountsJson, stageJson, writeAccountsJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/community.json`;
@@ -27,7 +28,8 @@ const holding = z.object({
   direction: z.enum(["consumption", "generation"]).nullable(),
   /** The first day, and the day after the last. Null means that there is no such limit. */
   from: z.iso.date().nullable(),
-  to: z.iso.date().nullable(),
+  // Release 0.3.0 stored a last day of 9999-12-31, which means no end, in this form.
+  to: z.preprocess((day) => (day === "+010000-01" ? null : day), z.iso.date().nullable()),
 });
 
 /** The time during which a member takes part with a metering point. */
@@ -75,6 +77,24 @@ export function readCommunityFile(dataDirectory: string): Promise<CommunityFile>
   return readAccountsJson(join(dataDirectory, FILE), schema, "only if you give up these accounts");
 }
 
-export function writeCommunityFile(dataDirectory: string, file: CommunityFile): Promise<void> {
-  return writeAccountsJson(join(dataDirectory, FILE), file, "divide the members among two communities");
+export function createCommunityFile(dataDirectory: string, file: CommunityFile): Promise<void> {
+  return writeAccountsJson(join(dataDirectory, FILE), schema, file);
+}
+
+/** Adds or replaces members. Null removes one. */
+export function changeMembers(
+  change: AccountsChange,
+  { id, name, scheme, timeZone, members: before }: CommunityFile,
+  changes: ReadonlyMap<string, Member | null>,
+): void {
+  const members = Object.fromEntries(
+    [...new Map([...Object.entries(before), ...changes])].filter(([, one]) => one !== null),
+  );
+  stageJson(
+    change,
+    FILE,
+    schema,
+    { id, name, scheme, timeZone, members },
+    "divide the members among two communities",
+  );
 }

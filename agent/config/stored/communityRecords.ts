@@ -11,6 +11,10 @@ const payment = z.object({
   date: z.iso.date(),
   /** The time that decides which bill lists it. It is later than `date` if that day was already billed. */
   atMs: z.int(),
+  /** True if it was recorded on the day of `date`, so that the bank's day may be earlier. */
+  isEntryDate: z.boolean().optional(),
+  /** Marks a payment that takes back a mistake. */
+  isReversal: z.literal(true).optional(),
 });
 export type CommunityPayment = Readonly<z.infer<typeof payment>>;
 
@@ -28,5 +32,7 @@ export const importRecord = z.object({
   /** The days that the file touches, counted from 1970. */
   from: z.int(),
   to: z.int(),
+  /** The imports that no longer count. This record then has no file, and its changes restore the earlier values. */
+  withdraws: z.array(z.int()).optional(),
 });
 export type OperatorImport = Readonly<z.infer<typeof importRecord>>;

@@ -1,13 +1,11 @@
 /**
  * Stores the list of the bills that a street's treasurer has issued. A site keeps this list on its ledger.
  *
- * Each run of `edso bill` creates one file, which is named after its first bill number and is never replaced.
- * A run therefore issues all of its bills or none, and two runs cannot use the same number.
+ * Each file lists consecutive bills, is named after the first of them, and is never replaced.
  *
  * @source docs/reference/accounts.md, "Files"
  */
 
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
 import { type Hash, ZERO_HASH } from "../../core/hash.ts";
@@ -17,12 +15,14 @@ import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { MAX_ARCHIVE_BYTES, namesIn, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
-const DIRECTORY = join(ACCOUNTS_DIRECTORY, "bills");
+const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bills`;
 const FILE_NAME = /^issued-(\d+)\.json$/;
-/** Enough for 5,000 bills in one run. */
-const MAX_FILE_BYTES = 1_048_576;
+/** Release 0.3.0 reads lists of up to 1 MiB. It wrote larger ones, which must open too. */
+const BILLS_PER_FILE = 4_000;
 
 /** Stands for each bill whose number was used in accounts that are lost. It belongs to no household. */
 const LOST_BILL = { account: HOUSE, from: 0, to: 0, hash: ZERO_HASH, corrects: null };
@@ -39,10 +39,14 @@ const issuedFile = z.object({
         to: z.int().min(0),
         hash: z.string().regex(/^[0-9a-f]{64}$/),
         corrects: z.int().nullable(),
+        basis: z.string().optional(),
       }),
     )
     .min(1),
 });
+
+/** `basis` identifies the inputs with which a community's bill and those before it were compared. */
+export type IssuedEntry = BillEntry & { readonly basis?: string | undefined };
 
 /**
  * Reads all issued bills in the order of their numbers.
@@ -55,19 +59,13 @@ export async function readIssuedBills(
   dataDirectory: string,
   chainId: Hash | null,
 ): Promise<readonly BillEntry[]> {
-  const names = await readdir(join(dataDirectory, DIRECTORY)).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === "ENOENT") return [];
-    throw new FileError("CLI_FILE_UNREADABLE", {
-      path: join(dataDirectory, DIRECTORY),
-      errno: cause.code ?? "",
-    });
-  });
+  const names = await namesIn(join(dataDirectory, DIRECTORY));
   const firsts = names.flatMap((name) => FILE_NAME.exec(name)?.[1] ?? []).map(Number);
   const issued: BillEntry[] = [];
   for (const first of firsts.sort((one, other) => one - other)) {
     const path = pathOf(dataDirectory, Math.min(first, issued.length + 1));
     if (first > issued.length + 1) throw unusable(path, "is missing");
-    const { data } = issuedFile.or(lostFile).safeParse(jsonOf(await readInputFile(path, MAX_FILE_BYTES)));
+    const { data } = issuedFile.or(lostFile).safeParse(jsonOf(await readInputFile(path, MAX_ARCHIVE_BYTES)));
     if (data === undefined) throw unusable(path, "is damaged");
     if (chainId !== null && data.chainId !== chainId)
       throw unusable(path, "lists the bills of another street");
@@ -85,18 +83,12 @@ export async function readIssuedBills(
   return issued;
 }
 
-/**
- * Records bills with consecutive numbers as issued.
- *
- * @returns false if another run has already used the first number
- */
-export async function addIssuedBills(
-  dataDirectory: string,
-  chainId: Hash,
-  bills: readonly [BillEntry, ...BillEntry[]],
-): Promise<boolean> {
-  await makeDirectoryDurably(join(dataDirectory, DIRECTORY));
-  return createDurably(pathOf(dataDirectory, bills[0].number), `${JSON.stringify({ chainId, bills })}\n`);
+/** Records bills with consecutive numbers as issued. */
+export function addIssuedBills(change: AccountsChange, chainId: Hash, issued: readonly IssuedEntry[]): void {
+  for (let at = 0; at < issued.length; at += BILLS_PER_FILE) {
+    const bills = issued.slice(at, at + BILLS_PER_FILE);
+    stageJson(change, `${DIRECTORY}/issued-${bills[0]?.number}.json`, issuedFile, { chainId, bills }, "");
+  }
 }
 
 /** Records that the next numbers, `first` to `lostUpTo`, were used for bills that are lost. */

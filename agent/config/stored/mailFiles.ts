@@ -6,7 +6,6 @@
  */
 
 import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import * as z from "zod";
 import {
@@ -16,7 +15,7 @@ import {
   replaceDurably,
 } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import { namesIn, readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
 import { isEmailAddress } from "./bankDetailsFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
@@ -94,8 +93,8 @@ export async function writeMailServer(
   const serverPath = join(dataDirectory, SERVER_FILE);
   const passwordPath = join(dataDirectory, PASSWORD_FILE);
   if (server === null || password === null) await removeDurably(passwordPath);
-  else await writeAccountsJson(passwordPath, { server: loginOf(server), password }, "");
-  if (server !== null) await writeAccountsJson(serverPath, server, "");
+  else await writeAccountsJson(passwordPath, passwordFile, { server: loginOf(server), password });
+  if (server !== null) await writeAccountsJson(serverPath, mailServer, server);
   else if (existsSync(serverPath)) await removeDurably(serverPath);
 }
 
@@ -108,11 +107,7 @@ export async function lastMailAttempts(
   dataDirectory: string,
   nowMs: number,
 ): Promise<(key: string) => Promise<(MailRecord & MailAttempt) | null>> {
-  const path = join(dataDirectory, RECORDS_DIRECTORY);
-  const names = await readdir(path).catch((cause: NodeJS.ErrnoException) => {
-    if (cause.code === "ENOENT") return [];
-    throw new FileError("CLI_FILE_UNREADABLE", { path, errno: cause.code ?? "" }, cause);
-  });
+  const names = await namesIn(join(dataDirectory, RECORDS_DIRECTORY));
   const attempts = new Map<string, number>();
   for (const [, key = "", attempt] of names.map((name) => RECORD_NAME.exec(name) ?? []))
     attempts.set(key, Math.max(attempts.get(key) ?? 0, Number(attempt)));

@@ -1,15 +1,10 @@
-/**
- * Stores a series of JSON records that only grows. Each record is a file that is named after its number and is never
- * replaced, so two writers that have read the same series cannot both add to it.
- */
+/** Reads a series of JSON records that only grows. Each record is a file that is named after its number. */
 
 import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type * as z from "zod";
-import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
-import { MAX_ARCHIVE_BYTES, readAccountsJson } from "./accountsJsonFile.ts";
+import { namesIn, readAccountsJson } from "./accountsJsonFile.ts";
 
 /**
  * Reads the records from number 1 to the highest.
@@ -18,7 +13,7 @@ import { MAX_ARCHIVE_BYTES, readAccountsJson } from "./accountsJsonFile.ts";
  * @throws FileError `CLI_FILE_UNREADABLE` if a record is damaged or missing
  */
 export async function readNumbered<Value>(directory: string, schema: z.ZodType<Value>): Promise<Value[]> {
-  const names = existsSync(directory) ? await readdir(directory) : [];
+  const names = await namesIn(directory);
   const count = names.filter((name) => /^[1-9]\d*\.json$/.test(name)).length;
   const records: Value[] = [];
   for (let number = 1; number <= count; number += 1) {
@@ -26,13 +21,7 @@ export async function readNumbered<Value>(directory: string, schema: z.ZodType<V
     const fix = "restore it from a backup";
     if (!existsSync(path))
       throw new FileError("CLI_FILE_UNREADABLE", { path, why: `${path} is missing`, fix });
-    records.push(await readAccountsJson(path, schema, "together with all later ones", MAX_ARCHIVE_BYTES));
+    records.push(await readAccountsJson(path, schema, "together with all later ones"));
   }
   return records;
-}
-
-/** Adds a record durably. Returns false if another writer has used its number. */
-export async function addNumbered(directory: string, number: number, record: object): Promise<boolean> {
-  await makeDirectoryDurably(directory);
-  return createDurably(join(directory, `${number}.json`), `${JSON.stringify(record)}\n`);
 }

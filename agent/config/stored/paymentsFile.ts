@@ -8,7 +8,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
-import { MAX_ARCHIVE_BYTES, readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/payments.json`;
@@ -35,9 +35,9 @@ const archive = z.object({
 export async function readPaymentsFile(dataDirectory: string): Promise<z.output<typeof archive> | null> {
   const path = join(dataDirectory, FILE);
   if (!existsSync(path)) return null;
-  return readAccountsJson(path, archive, "to read the payments from the blocks", MAX_ARCHIVE_BYTES);
+  return readAccountsJson(path, archive, "to read the payments from the blocks");
 }
 
 export function writePaymentsFile(dataDirectory: string, content: z.input<typeof archive>): Promise<void> {
-  return writeAccountsJson(join(dataDirectory, FILE), content, "", MAX_ARCHIVE_BYTES);
+  return writeAccountsJson(join(dataDirectory, FILE), archive, content);
 }

@@ -12,7 +12,8 @@ import {
   type ShortCode,
   shortCodeOf,
 } from "../../core/membership/shortCode.ts";
-import { readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 
 /**
  * The subdirectory of the data directory that holds this file, issued bills and the daily summaries of the
@@ -32,6 +33,8 @@ const tenant = z.object({
   code: z.string().refine((code) => readShortCode(code) === code),
 });
 
+const schema = z.record(z.string().refine(isTenant), tenant);
+
 /** A tenant's name, address and tenant code. The code gives access to the account in the site's web UI. */
 export type Tenant = Readonly<z.infer<typeof tenant>> & { readonly code: ShortCode };
 export type Tenants = Readonly<Partial<Record<SiteAccount, Tenant>>>;
@@ -43,7 +46,6 @@ export type Tenants = Readonly<Partial<Record<SiteAccount, Tenant>>>;
  *   overwritten
  */
 export async function readTenants(dataDirectory: string): Promise<Tenants> {
-  const schema = z.record(z.string().refine(isTenant), tenant);
   return (await readAccountsJson(
     join(dataDirectory, TENANTS_FILE),
     schema,
@@ -52,19 +54,18 @@ export async function readTenants(dataDirectory: string): Promise<Tenants> {
 }
 
 /**
- * Applies changes to the tenants file and returns all tenants as stored.
+ * Applies changes to the tenants file.
  *
  * @param changes the changes by account; null removes a tenant
  * @param draw returns random bytes for the tenant codes of new tenants
  * @throws FileError `CLI_FILE_UNWRITABLE` if the file would become too large to read back
  */
 export async function changeTenants(
-  dataDirectory: string,
+  to: AccountsChange,
   changes: ReadonlyMap<SiteAccount, Partial<Tenant> | null>,
   draw: (count: number) => Uint8Array,
-): Promise<Tenants> {
-  const path = join(dataDirectory, TENANTS_FILE);
-  const tenants = { ...(await readTenants(dataDirectory)) };
+): Promise<void> {
+  const tenants = { ...(await readTenants(to.dataDirectory)) };
   for (const [account, change] of changes) {
     if (change === null) delete tenants[account];
     else
@@ -76,6 +77,6 @@ export async function changeTenants(
         ...change,
       };
   }
-  await writeAccountsJson(path, tenants, "remove former tenants with `edso site tenant ACCOUNT --forget`");
-  return tenants;
+  const fix = "remove former tenants with `edso site tenant ACCOUNT --forget`";
+  stageJson(to, TENANTS_FILE, schema, tenants, fix, settingsFileLimit(to));
 }

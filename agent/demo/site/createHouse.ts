@@ -18,6 +18,7 @@ import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import type { ConfigInput } from "../../config/settings/schema.ts";
 import { GENESIS_FILE_NAME } from "../../config/settings/selfContainedConfig.ts";
 import { renderConfig } from "../../config/settings/template.ts";
+import { changeAccounts } from "../../config/stored/accountsStore.ts";
 import { changeBillTexts } from "../../config/stored/billTextsFile.ts";
 import { DEFAULT_AREA, DEFAULT_RATING_W } from "../../config/stored/newGateway.ts";
 import { SITE_ADMIN_KEYS } from "../../config/stored/siteFiles.ts";
@@ -114,7 +115,12 @@ export async function createHouse(
   await writeFile(join(dataDirectory, BILL_FILE_NAME), `${BILL_YAML}timeZone: ${timeZone}\n`);
   await writeHouseConfig(dataDirectory, meters);
   const listed = Array.from({ length: flats }, (_, place) => [flatName(place), `Flat ${place + 1}`]);
-  await changeBillTexts(dataDirectory, { points: Object.fromEntries(listed) });
+  await changeAccounts(
+    dataDirectory,
+    () => 0,
+    { kind: "flats" },
+    (change) => changeBillTexts(change, { points: Object.fromEntries(listed) }),
+  );
   const context = ledgerContext(genesis, nodeVerifier().verify);
   const store = await openStore(join(dataDirectory, "ledger"));
   const past = new HistoryGateway({ context, store, admin, meters, gateway: randomNonceSigner(keys.ledger) });

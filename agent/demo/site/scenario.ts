@@ -13,6 +13,7 @@ import type { Bookkeeper } from "../../app/accounts/site/bookkeeper.ts";
 import { type SiteAccounts, withSteps } from "../../app/accounts/site/siteAccounts.ts";
 import { usageOf } from "../../app/accounts/site/usage.ts";
 import { readBillSettings } from "../../config/policy/billSettings.ts";
+import { changeAccounts } from "../../config/stored/accountsStore.ts";
 import { changeTenants } from "../../config/stored/tenantsFile.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { costOf, worthOf } from "../../core/market/settle.ts";
@@ -171,7 +172,12 @@ async function move(scenario: Scenario, moves: readonly Tenancy[], message: stri
           { name: `Tenant ${accountNumber(account)}`, address: "1 Example Street, 12345 Exampletown" },
         ] as const,
     );
-  await changeTenants(keeper.place.dataDirectory, new Map(named), randomBytes);
+  await changeAccounts(
+    keeper.place.dataDirectory,
+    () => 0,
+    { kind: "flats" },
+    (change) => changeTenants(change, new Map(named), randomBytes),
+  );
   queueSteps(scenario, await planMoves(keeper, await currentAccounts(scenario), moves));
   return message;
 }

@@ -46,6 +46,16 @@ export function useChangeFields<Id extends string>(defaults: Readonly<Record<Id,
   return { ...fields, bind };
 }
 
+/** Returns the values that the user has changed, so that saving an old tab cannot undo a change from elsewhere. */
+export function changedOf<Values extends Readonly<Record<string, string>>>(
+  values: Values,
+  shown: Values,
+): Partial<Values> {
+  return Object.fromEntries(
+    Object.entries(values).filter(([id, value]) => value !== shown[id]),
+  ) as Partial<Values>;
+}
+
 export function ChangeForm({ submitText, onSubmit, children }: FormProps): VNode {
   return (
     <Form action={QUEUED} onSubmit={onSubmit}>

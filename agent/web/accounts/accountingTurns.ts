@@ -5,6 +5,7 @@ import { openAccounts } from "../../app/accounts/site/openAccounts.ts";
 import { siteAccounting } from "../../app/accounts/site/siteAccounting.ts";
 import { readQueue } from "../../app/admin/readQueue.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
+import { openAccountsStore } from "../../config/stored/accountsStore.ts";
 import { COMMUNITY_DIRECTORY, isCommunity, isHandedOver } from "../../config/stored/communityFile.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { PageModules } from "../pageModules.ts";
@@ -39,6 +40,7 @@ export class AccountingTurns {
 
   async #open(keeper: Bookkeeper, settings: BillSettings): Promise<Accounting | ReadProgress> {
     const { dataDirectory, accounts, clock, logger } = this.#modules;
+    const store = await openAccountsStore(dataDirectory, clock.nowMs);
     const agent = accounts.agent();
     const queue = await readQueue(agent, dataDirectory);
     const read = await readForAWhile(keeper).catch((error) =>
@@ -49,7 +51,9 @@ export class AccountingTurns {
     for (const { id, sequence } of queue.refused)
       if (!this.#logged.has(id)) logger.warn("page.accounts.lost", { sequence });
     this.#logged = new Set(queue.refused.map(({ id }) => id));
-    return siteAccounting(await openAccounts(read, queue, { keeper, agent, settings, nowMs: clock.nowMs }));
+    return siteAccounting(
+      await openAccounts(read, queue, { keeper, store, agent, settings, nowMs: clock.nowMs }),
+    );
   }
 
   /** A community that the gateway keeps takes the place of the street's accounts. */

@@ -16,6 +16,8 @@ export type AccountsHost = {
   /** Null if nothing is signed and no session crosses a network, so that a change needs no further proof. */
   readonly proofs: Proofs | null;
   isOwner(context: Context): Promise<boolean>;
+  /** Returns a text that changes whenever the screens' state may, or null if a ledger changes it all the time. */
+  version(): Promise<string | null>;
   /** Runs `act` with the current accounts, after all earlier jobs. */
   take<Result>(report: Report, act: (accounting: Accounting) => Promise<Result>): Promise<Result>;
 };

@@ -16,56 +16,40 @@ const page = z.int().min(0).optional();
 /** The base64 form of a key file. */
 const MAX_KEY_CHARACTERS = 16_000;
 const MAX_REPEATED_MAILS = 5_000;
+const MAX_HISTORY_ENTRIES = 10_000;
 
 function texts<const Name extends string>(...names: readonly Name[]) {
   return z.strictObject(Object.fromEntries(names.map((name) => [name, text])) as Record<Name, typeof text>);
 }
 
-/** Fields that a request may leave out, which keeps their stored values. */
+/** Fields that a request may leave out, which keeps their stored values. A form sends only those that it changes. */
 function optionalTexts<const Name extends string>(...names: readonly Name[]) {
   const optional = text.exactOptional();
   return Object.fromEntries(names.map((name) => [name, optional])) as Record<Name, typeof optional>;
 }
 
-const recipient = texts(
-  "name",
-  "address",
-  "email",
-  "holder",
-  "iban",
-  "bic",
-  "mandateId",
-  "mandateDate",
-).extend(optionalTexts("taxStatus", "taxNumber", "taxFrom"));
+const recipient = z.strictObject({
+  ...optionalTexts("name", "address", "email", "holder", "iban", "bic", "mandateId", "mandateDate"),
+  ...optionalTexts("taxStatus", "taxNumber", "taxFrom"),
+});
 export type Recipient = Required<z.infer<typeof recipient>>;
 
-const details = texts(
-  "issuer",
-  "notes",
-  "footer",
-  "language",
-  "currency",
-  "taxPercent",
-  "dueDays",
-  "iban",
-  "bic",
-  "accountHolder",
-  "creditorId",
-).extend({
+const details = z.strictObject({
+  ...optionalTexts("issuer", "notes", "footer", "language", "currency", "taxPercent", "dueDays"),
+  ...optionalTexts("iban", "bic", "accountHolder", "creditorId", "buyerPrice", "sellerPrice"),
   ...optionalTexts("taxNumber", "taxExemption", "memberFee", "street", "postcode", "town", "country"),
-  ...optionalTexts(
-    "changeFrom",
-    "formerCurrency",
-    "exchangeRate",
-    "currencyFrom",
-    "buyerPrice",
-    "sellerPrice",
-  ),
+  ...optionalTexts("changeFrom", "formerCurrency", "exchangeRate", "currencyFrom"),
 });
 
 /** A change that is reviewed before it is made. `upload` is the id that the upload of a file has returned. */
 export const changeRequest = z.discriminatedUnion("kind", [
-  z.object({ kind: z.literal("bills"), days, corrects: z.boolean(), accepted }),
+  z.object({
+    kind: z.literal("bills"),
+    days,
+    corrects: z.boolean(),
+    replaces: z.boolean().optional(),
+    accepted,
+  }),
   z.object({
     kind: z.literal("import"),
     upload: key,
@@ -101,6 +85,7 @@ export const changeRequest = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("late-credit"), account: key, bill: z.int().min(1) }),
   /** Sends the bills of these days by e-mail, or the reminders if there are none. */
   z.object({ kind: z.literal("mail"), days: days.nullable(), again: z.array(key).max(MAX_REPEATED_MAILS) }),
+  z.object({ kind: z.literal("undo"), target: key, to: key.optional() }),
   z.object({ kind: z.literal("recipient"), account: key, recipient }),
   z.object({ kind: z.literal("details"), details }),
 ]);
@@ -126,11 +111,19 @@ export const mailServerRequest = z.object({
 });
 
 export const accountRequest = z.object({ account: key });
+export const historyRequest = z.object({ count: z.int().min(1).max(MAX_HISTORY_ENTRIES) });
 export const batchRequest = z.object({ id: key });
 
 export const downloadRequest = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("bill"), number: z.int().min(1) }),
-  z.object({ kind: z.literal("drafts"), days, corrects: z.boolean(), accepted, account: key.optional() }),
+  z.object({
+    kind: z.literal("drafts"),
+    days,
+    corrects: z.boolean(),
+    replaces: z.boolean().optional(),
+    accepted,
+    account: key.optional(),
+  }),
   z.object({ kind: z.enum(["pdf", "zip", "bookkeeping"]), days }),
   z.object({ kind: z.literal("sepa"), id: key }),
   z.object({ kind: z.literal("journal") }),

@@ -9,6 +9,7 @@ import * as z from "zod";
 import type { NamedFile } from "../../app/accounts/accounting.ts";
 import { accountItemsViews } from "../../app/accounts/books/readBooks.ts";
 import { reviewBooks } from "../../app/accounts/books/reviewBooks.ts";
+import { listHistory } from "../../app/accounts/history/listHistory.ts";
 import { changeMailServer } from "../../app/accounts/mail/mailServer.ts";
 import { replaceTenantCode } from "../../app/accounts/recipients.ts";
 import { cancelSepaFile } from "../../app/accounts/sepa/sepaFile.ts";
@@ -23,6 +24,7 @@ import {
   changeRequest,
   commitRequest,
   downloadRequest,
+  historyRequest,
   mailServerRequest,
 } from "./accountsRequests.ts";
 import { accountsState, existingAccount } from "./accountsState.ts";
@@ -103,16 +105,8 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
         context.json(await jobs.start((report, id) => work(asked, report, id))),
       ),
     );
-  serve("/state", z.object({}), async (_, report): Promise<AccountsState> => {
-    const changing = changes.progress;
-    const signer = (await host.proofs?.signer()) ?? "key-file";
-    return {
-      ...(await host.take(report, accountsState)),
-      changing,
-      signer,
-      maxUploadBytes: host.maxUploadBytes,
-    };
-  });
+  const stateOf = stateReader(host, changes);
+  serve("/state", z.object({}), (_, report) => stateOf(report));
   serve("/review", changeRequest, async (change, report): Promise<Review> => {
     const { commit: _, ...review } = await changes.plan(change, report);
     return review;
@@ -127,12 +121,30 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
   serve("/items", accountRequest, ({ account }, report) =>
     host.take(report, async (open) => (await accountItemsViews(open, [existingAccount(open, account)]))[0]),
   );
+  serve("/history", historyRequest, ({ count }, report) =>
+    host.take(report, (open) => listHistory(open, count)),
+  );
   serve("/findings", z.object({}), (_, report) => host.take(report, reviewBooks));
   serve("/sepa-cancel", batchRequest, ({ id }, report) =>
     host.take(report, async (open) => void (await cancelSepaFile(open, id))),
   );
   serve("/mail-test", z.object({}), (_, report) => testMail(host, report));
   serveCommit(app, jobs, changes);
+}
+
+/** Open screens ask for the state twice a minute, so it is kept for as long as the host's version stays the same. */
+function stateReader(host: AccountsHost, changes: Changes): (report: Report) => Promise<AccountsState> {
+  let kept: { readonly version: string; readonly state: Awaited<ReturnType<typeof accountsState>> } | null =
+    null;
+  return async (report) => {
+    const changing = changes.progress;
+    const signer = (await host.proofs?.signer()) ?? "key-file";
+    const version = await host.version();
+    const state = kept?.version === version ? kept.state : await host.take(report, accountsState);
+    // Damage is described in the language of the request, and may be repaired within a folder.
+    kept = version === null || state.damage.length > 0 ? null : { version, state };
+    return { ...state, changing, signer, maxUploadBytes: host.maxUploadBytes };
+  };
 }
 
 /** The mail server receives every bill, so a change of it needs the owner's password. */

@@ -3,14 +3,14 @@
 import type { SepaBatch } from "../../api/printed/sepa.ts";
 import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
 import { openSum } from "../../app/accounts/books/openItems.ts";
-import { type AccountBooks, readBooks } from "../../app/accounts/books/readBooks.ts";
+import { type AccountBooks, byAccount, readOpenBooks } from "../../app/accounts/books/readBooks.ts";
 import { undeliveredBills } from "../../app/accounts/delivery/undelivered.ts";
 import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { mailServerView } from "../../app/accounts/mail/mailServer.ts";
 import { readBatches } from "../../app/accounts/sepa/batchFiles.ts";
 import { lacksConfirmation, whyNotCurrent } from "../../app/accounts/street/treasurer.ts";
-import { whyClosed } from "../../app/community/changeGuard.ts";
+import { whyClosed } from "../../app/community/community.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
 import { NO_BANK_DETAILS, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
@@ -41,13 +41,13 @@ export async function accountsState(
     damage.push(...[(await whyNotCurrent(accounting.street).catch(orNone)) ?? []].flat());
   if (accounting.kind === "community") damage.push(...[whyClosed(dataDirectory) ?? []].flat());
   const batches = await readBatches(dataDirectory).catch(orNone);
-  const books = await readBooks(accounting, undefined, batches).catch(orNone);
+  const books = byAccount(await readOpenBooks(accounting, undefined, batches).catch(orNone));
   const [mailServer = null] = await mailServerView(dataDirectory).then((one) => [one], orNone);
   const names = accounting.kind === "street" ? readDisplayNames(dataDirectory) : {};
   const accounts = overview.accounts.map((one): AccountState => {
     const { name = "", address = "", code } = tenants[one.account as SiteAccount] ?? {};
-    const { earlierTax = [], ...bank } = banks[one.account] ?? NO_BANK_DETAILS;
-    const own = books.find(({ account }) => account === one.account);
+    const { earlierTax = [], revokedMandates: _, ...bank } = banks[one.account] ?? NO_BANK_DETAILS;
+    const [own] = books(one.account);
     return {
       ...one,
       stays: one.stays.map((stay) => ({ ...stay, point: shownName(stay.point, names) })),

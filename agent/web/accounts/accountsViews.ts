@@ -87,12 +87,13 @@ export type Previews = {
   readonly move: MovesPreview;
   readonly moves: MovesPreview;
   readonly "move-out": MoveOutPreview;
-  readonly members: MembersPreview & { readonly report: ColumnReport };
+  readonly members: MembersPreview & { readonly report: ColumnReport; readonly notes: readonly string[] };
   readonly "operator-file": OperatorImportPreview;
   readonly sepa: SepaPreview;
   readonly adjustment: AdjustmentPreview;
   readonly "late-credit": AdjustmentPreview;
   readonly mail: MailPlan["preview"];
+  readonly undo: readonly string[];
   readonly recipient: null;
   readonly details: null;
 };

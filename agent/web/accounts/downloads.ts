@@ -95,9 +95,7 @@ async function billsOf(
   if (asked.kind === "bill") return [(await accounting.bill(asked.number)) ?? []].flat();
   const period = accounting.periodOf(asked.days);
   if (asked.kind !== "drafts") return accounting.issuedBills(period);
-  const drafts = asDrafts(
-    await accounting.planBills({ period, corrects: asked.corrects, accepted: asked.accepted }),
-  );
+  const drafts = asDrafts(await accounting.planBills({ ...asked, period }));
   const own = drafts.filter(({ standing, bill }) => standing === "new" && bill.account === asked.account);
   return Promise.all(own.map(({ bill }) => accounting.document(bill)));
 }

@@ -10,7 +10,7 @@ import {
 import { BANK_CHARGES } from "../../app/accounts/bank/statement.ts";
 import { centsOf } from "../../app/accounts/bills/figures.ts";
 import { openBankImport } from "../../app/accounts/payments/bankImport.ts";
-import type { PlannedRow } from "../../app/accounts/payments/importPlan.ts";
+import type { ImportPlan, PlannedRow } from "../../app/accounts/payments/importPlan.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { msg } from "../../input/message.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
@@ -35,7 +35,11 @@ export async function planBankImport(
     options,
     (done, total) => report(done, 2 * total),
   );
-  const { preview: planned, commit } = await plan(answers, (done, total) => report(total + done, 2 * total));
+  const {
+    preview: planned,
+    commit,
+    warnings,
+  } = await plan(answers, (done, total) => report(total + done, 2 * total));
   const { rows, bookings, digest } = planned;
   const group = (wanted: RowGroup) => {
     const all = rows.filter((row) => groupOf(row) === wanted);
@@ -43,11 +47,7 @@ export async function planBankImport(
     const shown = all.slice(page * ROWS_PER_PAGE, (page + 1) * ROWS_PER_PAGE);
     return { count: all.length, page, rows: shown.map((row) => rowView(row, settings)) };
   };
-  const total = (sign: bigint) =>
-    centsOf(
-      bookings.reduce((sum, { amount }) => (amount * sign > 0n ? sum + amount * sign : sum), 0n),
-      settings,
-    );
+
   const { format, columns, isBalanceChecked, guessedEncoding, mapping: applied } = statement;
   const preview: ImportPreview = {
     format,
@@ -61,12 +61,18 @@ export async function planBankImport(
       recorded: group("recorded"),
       skipped: group("skipped"),
     },
+    warnings,
     bookings: bookings.length,
-    inCents: total(1n),
-    outCents: total(-1n),
+    inCents: centsOf(movedBy(planned, 1n), settings),
+    outCents: centsOf(movedBy(planned, -1n), settings),
     unanswered: rows.filter(({ kind }) => kind === "question").length,
   };
   return { preview, digest, signs: true, needsPassword: false, commit };
+}
+
+/** Adds up the bookings with one sign. */
+function movedBy({ bookings }: ImportPlan, sign: bigint): bigint {
+  return bookings.reduce((sum, { amount }) => (amount * sign > 0n ? sum + amount * sign : sum), 0n);
 }
 
 function groupOf(row: PlannedRow): RowGroup {

@@ -6,6 +6,7 @@ import { centsOf } from "../../app/accounts/bills/figures.ts";
 import { planLateCredit } from "../../app/accounts/books/lateCredits.ts";
 import { type AdjustmentRequest, planAdjustment } from "../../app/accounts/books/planAdjustment.ts";
 import { EntryError, entered } from "../../app/accounts/entryError.ts";
+import { planUndo } from "../../app/accounts/history/planUndo.ts";
 import { parseMoveList } from "../../app/accounts/moves/moveList.ts";
 import { planTenancies } from "../../app/accounts/moves/planMoves.ts";
 import { typedMove } from "../../app/accounts/moves/typedMove.ts";
@@ -67,14 +68,13 @@ export async function planChange(
     case "sepa":
       return reviewed(await sepaPlan(accounting, change), false);
     case "adjustment":
-      return reviewed(
-        { ...(await planAdjustment(accounting, typedAdjustment(accounting, change))), needsPassword: true },
-        false,
-      );
+      return reviewed(await adjustmentPlan(accounting, change), false);
     case "late-credit":
       return reviewed(await lateCreditPlan(accounting, change), false);
     case "mail":
       return reviewed(await mailPlan(accounting, change, sources), false);
+    case "undo":
+      return undoReview(accounting, change);
     case "recipient":
       return reviewed(await planRecipient(accounting, change), false);
     case "details":
@@ -100,10 +100,32 @@ function notOffered(): never {
 
 async function billsPlan(
   accounting: Accounting,
-  { days, corrects, accepted }: Extract<ChangeRequest, { kind: "bills" }>,
+  { days, corrects, replaces, accepted }: Extract<ChangeRequest, { kind: "bills" }>,
 ) {
-  const plan = await accounting.planBills({ period: accounting.periodOf(days), corrects, accepted });
+  const plan = await accounting.planBills({
+    period: accounting.periodOf(days),
+    corrects,
+    replaces,
+    accepted,
+  });
   return missingSettings(accounting.settings).length === 0 ? plan : { ...plan, commit: notOffered };
+}
+
+/** What signs nothing can still bring back an IBAN or a credit, and so needs the password. */
+async function undoReview(
+  accounting: Accounting,
+  change: Extract<ChangeRequest, { kind: "undo" }>,
+): Promise<PlannedChange> {
+  const to = change.to === undefined ? undefined : existingAccount(accounting, change.to);
+  const plan = await planUndo(accounting, { target: change.target, to });
+  return reviewOf(change, { ...plan, needsPassword: !plan.movesMoney }, plan.movesMoney);
+}
+
+async function adjustmentPlan(
+  accounting: Accounting,
+  change: Extract<ChangeRequest, { kind: "adjustment" }>,
+): Promise<AnyPlan> {
+  return { ...(await planAdjustment(accounting, typedAdjustment(accounting, change))), needsPassword: true };
 }
 
 function lateCreditPlan(

@@ -17,6 +17,9 @@ import {
   DATED_DETAILS,
   planBillingDetails,
 } from "../../config/policy/billingDetails.ts";
+import type { Action } from "../../config/stored/accountsHistory.ts";
+import { changedValuesOf } from "../../config/stored/accountsHistory.ts";
+import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
 import { addBankChanges, ISSUER } from "../../config/stored/bankChangesFile.ts";
 import { checkBankDetails, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { ConfigError } from "../../input/configError.ts";
@@ -40,8 +43,8 @@ export async function planRecipient(
 ): Promise<DetailsPlan> {
   const account = existingAccount(accounting, typed);
   const tenant = {
-    name: entered("name", parseTenantText(name)),
-    address: entered("address", parseTenantText(address)),
+    ...(name !== undefined && { name: entered("name", parseTenantText(name)) }),
+    ...(address !== undefined && { address: entered("address", parseTenantText(address)) }),
   };
   const before = (await readBankDetails(accounting.dataDirectory))[account];
   const checked = checkBankDetails(before, bank, todayOf(accounting));
@@ -73,14 +76,13 @@ export async function planDetails(
   try {
     const write = planBillingDetails(dataDirectory, settings, details, { today, firstUnbilled, tariff });
     const isRedirected = BANK_DETAILS.some((name) => details[name] !== old[name]);
-    const noteAndWrite = async () => {
+    const stage = async (change: AccountsChange) => {
       if (isRedirected)
-        await addBankChanges(dataDirectory, [
-          { account: ISSUER, atMs: accounting.nowMs(), isNewIban: false },
-        ]);
-      await write();
+        await addBankChanges(change, [{ account: ISSUER, atMs: accounting.nowMs(), isNewIban: false }]);
+      write(change);
     };
-    return { preview: null, needsPassword: true, commit: () => accounting.change(noteAndWrite) };
+    const action: Action = { kind: "settings", values: [...changedValuesOf(ISSUER, old, details)] };
+    return { preview: null, needsPassword: true, commit: () => accounting.change(action, stage) };
   } catch (error) {
     const [fault] = error instanceof ConfigError ? error.faults : [];
     if (fault === undefined) throw error;

@@ -17,6 +17,7 @@ import { endSession, sessionOf, startSession } from "../access/cookies.ts";
 import { Sessions } from "../access/sessions.ts";
 import type { AccountsHost } from "../accounts/accountsHost.ts";
 import { accountsRoutes } from "../accounts/accountsRoutes.ts";
+import { communityVersion } from "../accounts/communityVersion.ts";
 import { recogniseProxy } from "../clients.ts";
 import {
   answerError,
@@ -59,6 +60,7 @@ export async function serveCommunity(
     maxUploadBytes: MAX_OPERATOR_FILE_BYTES,
     proofs: null,
     isOwner,
+    version: () => communityVersion(dataDirectory, nowMs()),
     take: (_, act) =>
       turns.take(async () => act(communityAccounting(await openCommunity(dataDirectory, nowMs)))),
   };

@@ -71,7 +71,9 @@ test("bills, corrections, returns, fees and unassigned rows add up to the open i
     assert.not.match(Object.keys(balances).join(), /Unbilled|Opening|Transfers/);
     assert.equal(hledger(journal, "tags").trim().split("\n"), [
       "bill",
+      "first-day",
       "item",
+      "last-day",
       "order",
       "replaced-by",
       "replaces",

@@ -6,7 +6,8 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
 import type { SepaPlanView } from "../../../agent/api/printed/sepa.ts";
-import { saveBatch } from "../../../agent/app/accounts/sepa/batchFiles.ts";
+import { commitTo } from "../../../agent/app/accounts/commitChange.ts";
+import { openAccountsStore } from "../../../agent/config/stored/accountsStore.ts";
 import { HOUR_MS, withBilledHouse } from "../../support/accounts/billedHouse.ts";
 import { failsWith } from "../../support/base/failure.ts";
 
@@ -40,12 +41,13 @@ test("a bill counts whole days and later payments, and is collected once", () =>
     );
     assert.is(await code("sepa details 1 --iban AT611904300234573202"), "CLI_USAGE");
     await ok("sepa details 1 --iban AT611904300234573201 --mandate-id M-1 --mandate-date 2025-03-01");
+    const staleCommit = commitTo(await openAccountsStore(directory, () => 0));
     const { batch } = await debits();
     assert.equal(
       batch?.orders.map(({ cents }) => cents),
       [figures.dueCents - 50],
     );
-    await failsWith(() => saveBatch(directory, batch!), "SEPA_BUSY");
+    await failsWith(() => staleCommit({ kind: "sepa", number: 1, accounts: [] }), "SEPA_BUSY");
     await ok("site tenant 1 --name Other");
     assert.is((await bill(" --correct")).bill.corrects, 1);
     const rows = (await readFile(join(out, "bookkeeping.csv"), "utf8"))

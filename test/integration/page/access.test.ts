@@ -8,7 +8,6 @@ import * as assert from "uvu/assert";
 import { appendAudit, readAudit } from "../../../agent/app/access/auditFiles.ts";
 import { ownClaimCode } from "../../../agent/config/stored/claimCodeFile.ts";
 import { writeMailServer } from "../../../agent/config/stored/mailFiles.ts";
-import { changeTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import type { SiteAccount } from "../../../agent/core/market/siteAccount.ts";
 import { recoveryCodeOf } from "../../../agent/core/membership/shortCode.ts";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
@@ -71,8 +70,8 @@ test("after any series of actions and restarts, exactly the right copies of cook
   withTemporaryDirectory(async (directory) => {
     const draw = drawFrom(propertySeed("access"));
     const newTenantCode = async () => {
-      await changeTenants(directory, new Map([[ACCOUNT, null]]), randomBytes);
-      return (await changeTenants(directory, new Map([[ACCOUNT, {}]]), randomBytes))[ACCOUNT]!.code;
+      await storeTenants(directory, new Map([[ACCOUNT, null]]));
+      return (await storeTenants(directory, new Map([[ACCOUNT, {}]])))[ACCOUNT]!.code;
     };
     let password = PASSWORD;
     let recoveryCode = "";
@@ -186,7 +185,7 @@ test("a secret is valid once, and only for the request for which it was encrypte
       (await owner.ask(url, "owner")).body.wordKey,
     );
     assert.is(await codeOf("owner/password", { ...change, password: chosen }), "PAGE_PASSWORD_WRONG");
-    const tenants = await changeTenants(directory, new Map([[ACCOUNT, {}]]), randomBytes);
+    const tenants = await storeTenants(directory, new Map([[ACCOUNT, {}]]));
     const tenant = await owner.sealed(
       url,
       "site/sign-in",

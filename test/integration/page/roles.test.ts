@@ -4,7 +4,6 @@ import { randomBytes } from "node:crypto";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
-import { changeTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import type { SiteAccount } from "../../../agent/core/market/siteAccount.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { Browser, ownerCommand, PASSWORD } from "../../support/web/accessWorld.ts";
@@ -100,7 +99,7 @@ async function headersOf(role: Role, url: string, directory: string): Promise<Re
     await browser.send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
   }
   if (role === "tenant") {
-    const tenants = await changeTenants(directory, new Map([["0001" as SiteAccount, {}]]), randomBytes);
+    const tenants = await storeTenants(directory, new Map([["0001" as SiteAccount, {}]]));
     await browser.send(url, "site/sign-in", { password: Object.values(tenants)[0]!.code }, { account: "1" });
   }
   if (role !== "light" && role !== "device" && role !== "look" && role !== "change")

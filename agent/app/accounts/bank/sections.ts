@@ -4,6 +4,7 @@ import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
+import type { Balances } from "./statement.ts";
 import {
   commonCurrency,
   MAX_STATEMENT_ROWS,
@@ -67,8 +68,25 @@ export function* joinSections(
     layout: null,
     mapping: null,
     isBalanceChecked: sections.every(({ opening, closing }) => opening !== null && closing !== null),
+    balances: balancesOf(sections),
     rows,
   };
+}
+
+/** Joins the statements that continue each other, so that a month of daily ones is stored once. */
+function balancesOf(sections: readonly Section[]): readonly Balances[] {
+  const all: Balances[] = [];
+  for (const { ownAccount, opening, closing, rows } of sections) {
+    const days = rows.flatMap(({ status, date }) => (status.kind === "final" && date) || []).sort();
+    const [first] = days;
+    if (opening === null || closing === null || first === undefined) continue;
+    const last = days.at(-1) ?? first;
+    const before = all.at(-1);
+    if (before?.ownAccount === ownAccount && before.closing === opening && before.last <= first)
+      all[all.length - 1] = { ...before, last, closing };
+    else all.push({ ownAccount, first, last, opening, closing });
+  }
+  return all;
 }
 
 function checkBalances(name: string, { line, opening, closing, rows }: Section): void {

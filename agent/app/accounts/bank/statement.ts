@@ -65,6 +65,15 @@ export type StatementRow = {
   readonly originalAmount: bigint | null;
 };
 
+/** An account's balances before the row of the day `first`, and after that of `last`. */
+export type Balances = {
+  readonly ownAccount: string;
+  readonly first: string;
+  readonly last: string;
+  readonly opening: bigint;
+  readonly closing: bigint;
+};
+
 export type Statement = {
   /** The file's name, for messages. */
   readonly name: string;
@@ -83,6 +92,8 @@ export type Statement = {
   readonly mapping: ColumnMapping | null;
   /** True if the file has opening and closing balances. A file whose rows contradict them is refused. */
   readonly isBalanceChecked: boolean;
+  /** The balances around each unbroken series of rows. A table has none. */
+  readonly balances?: readonly Balances[];
   readonly rows: readonly StatementRow[];
 };
 

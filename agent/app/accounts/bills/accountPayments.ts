@@ -55,10 +55,15 @@ export function accountMovements(siteAccounts: SiteAccounts, account: SiteAccoun
   );
 }
 
-/** Returns the key under which the text of a new posting is stored. It tells equal postings apart by their order. */
-export function bookingKey(siteAccounts: SiteAccounts, booking: Booking): string {
-  const key = fieldsOf(booking);
-  return `${key} ${eventsOf(siteAccounts, "book").filter((one) => fieldsOf(one) === key).length}`;
+/** Returns the keys under which the texts of new postings are stored. They tell equal postings apart by their order. */
+export function bookingKeys(siteAccounts: SiteAccounts, added: readonly Booking[]): readonly string[] {
+  const counts = new Map<string, number>();
+  const keys = [...eventsOf(siteAccounts, "book"), ...added].map(fieldsOf).map((fields) => {
+    const count = counts.get(fields) ?? 0;
+    counts.set(fields, count + 1);
+    return `${fields} ${count}`;
+  });
+  return keys.slice(keys.length - added.length);
 }
 
 function fieldsOf({ at, reason, from, to, amount }: Booking): string {

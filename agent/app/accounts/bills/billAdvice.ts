@@ -3,25 +3,35 @@
 import { isDeepStrictEqual } from "node:util";
 import { BILL_FILE_NAME } from "../../../config/policy/billFileName.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { type BankDetailsByAccount, readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
+import { readBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import { DAY_MS } from "../../../core/units.ts";
-import { dateAt } from "../../../input/calendar.ts";
+import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
+import { todayOf } from "../accounting.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { BillingError } from "../billingError.ts";
+import { gapText, rowOfLaterBill, statementGaps, unknownOrderText } from "../books/bankAgreement.ts";
 import { lateCreditsOf } from "../books/lateCredits.ts";
+import { linkOrders } from "../books/linkOrders.ts";
 import { timeOf } from "../books/movement.ts";
-import { readBooks } from "../books/readBooks.ts";
+import type { AccountRecords } from "../books/openItems.ts";
+import { readRecordsWithoutBills } from "../books/readBooks.ts";
 import { countFindings } from "../books/reviewBooks.ts";
 import { qrBillWarnings } from "../document/swissQrBill.ts";
 import { type Payee, payeeOfBill } from "../payee.ts";
 import { counterWarnings } from "./counterWarnings.ts";
+import type { KeptDetail } from "./decideBill.ts";
 import { isOwnLine } from "./lineOrigin.ts";
 import type { Run, RunBill } from "./planRun.ts";
 import { groupsOf } from "./priceLines.ts";
 import { firstDayOf, periodSettings, ratesFor } from "./runParts.ts";
 import { hasStatusChange, taxWarnings } from "./taxDetails.ts";
+
+/** Three monthly statements. */
+const RECENT_DAYS = 100;
 
 export async function billAdvice(
   accounting: Accounting,
@@ -38,6 +48,7 @@ export async function billAdvice(
     payee: await payeeOf(accounting, planned),
     warnings: [
       ...(counters?.warnings ?? []),
+      ...(await bankWarnings(accounting)),
       ...(await reminders(accounting)),
       ...(await waitingDebits(accounting, planned)),
       ...(await otherRates(accounting, planned)),
@@ -51,6 +62,20 @@ async function payeeOf({ issued }: Accounting, planned: readonly RunBill[]): Pro
   const first = planned.find(({ standing, bill }) => standing === "new" && bill.terms?.iban);
   const last = issued.entries.at(-1);
   return first ? payeeOfBill(first.bill, last && (await issued.load(last))) : null;
+}
+
+/** Only the recent statements matter for new bills. `edso books review` checks all of them. */
+async function bankWarnings(accounting: Accounting): Promise<readonly string[]> {
+  const { dataDirectory, settings, issued } = accounting;
+  const statements = await readBankBalances(dataDirectory);
+  const since = laterDate(todayOf(accounting), -RECENT_DAYS);
+  const recent = statements.filter(({ last }) => last >= since);
+  const rows = await readBankRows(dataDirectory, since);
+  const later = rowOfLaterBill(rows, issued.entries.at(-1)?.number ?? 0);
+  return [
+    ...(later ? [unknownOrderText(later)] : []),
+    ...statementGaps(recent, rows).map((gap) => gapText(gap, settings)),
+  ];
 }
 
 async function reminders(accounting: Accounting): Promise<readonly string[]> {
@@ -70,12 +95,15 @@ async function waitingDebits(
   const billed = planned.flatMap(({ standing, bill }) =>
     standing === "new" && bill.follows !== undefined ? bill.account : [],
   );
-  const books = await readBooks(accounting, [...new Set(billed)]).catch((error) =>
-    error instanceof BillingError ? [] : Promise.reject(error),
+  if (billed.length === 0) return [];
+  const recordsOf = await readRecordsWithoutBills(accounting).catch((error) =>
+    error instanceof BillingError ? null : Promise.reject(error),
   );
-  const accounts = books.flatMap(({ account, orders }) =>
-    orders.some(({ state, batch }) => state === "waiting" && batch.kind === "debit") ? account : [],
-  );
+  const isWaiting = ({ orders, movements, bankRows, knownFromMs }: Omit<AccountRecords, "bills">) =>
+    linkOrders(orders, movements, bankRows, knownFromMs).orders.some(
+      ({ state, batch }) => state === "waiting" && batch.kind === "debit",
+    );
+  const accounts = [...new Set(billed)].filter((account) => recordsOf && isWaiting(recordsOf(account)));
   return accounts.length === 0
     ? []
     : [
@@ -126,9 +154,24 @@ async function billWarnings(dataDirectory: string, planned: readonly RunBill[]):
       ...ofTax,
       ...ofCodes,
       ...carried,
+      ...keptDetails(planned),
       ...planned.flatMap((one) => changesWithin(one, recipients)),
     ]),
   ];
+}
+
+/** Says what a correction leaves as it is, although the settings have changed. */
+function keptDetails(planned: readonly RunBill[]): readonly string[] {
+  const numbersWith = (kept: KeptDetail) =>
+    planned.flatMap(({ keeps, bill }) => (keeps?.includes(kept) ? bill.number : []));
+  const details = numbersWith("details").join(", ");
+  const rates = numbersWith("rates").join(", ");
+  return [
+    details &&
+      msg`bill ${details} keeps its issuer, bank details and texts; replace it to change them (--replace)`,
+    rates &&
+      msg`bill ${rates} keeps its prices and tax rates; to correct them, give the change its first day in ${BILL_FILE_NAME}`,
+  ].filter(Boolean);
 }
 
 /** An issued bill cannot be divided, so it has the settings of its first day throughout. */

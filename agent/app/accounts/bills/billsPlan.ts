@@ -22,6 +22,8 @@ export type BillOrder = {
   readonly named?: readonly string[] | undefined;
   /** Whether to replace outdated bills. */
   readonly corrects: boolean;
+  /** Whether other details of the issuer make a bill outdated. */
+  readonly replaces?: boolean | undefined;
   /** Whether a site may issue bills that name no issuer or no currency. A street never does. */
   readonly mayOmitIssuer?: boolean;
   /** Whether a street may bill a time in which it was not registered. */

@@ -1,13 +1,13 @@
 /** Issues the bills of a street or a community, which no ledger records. */
 
 import type { Bill, BillsView } from "../../../api/printed/bills.ts";
+import type { Action } from "../../../config/stored/accountsHistory.ts";
 import { addIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
 import type { Hash } from "../../../core/hash.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { Accounting } from "../accounting.ts";
-import { TreasuryError } from "../street/treasuryError.ts";
 import { billHash, saveBill } from "./billFiles.ts";
 import { assertIssuable } from "./billsPlan.ts";
 
@@ -17,18 +17,29 @@ import { assertIssuable } from "./billsPlan.ts";
  * @throws TreasuryError `BILL_NO_ISSUER`, `BILL_NUMBER_TAKEN`
  */
 export async function issueBills(
-  accounting: Pick<Accounting, "dataDirectory" | "settings" | "intervalMs">,
+  accounting: Accounting,
   chainId: Hash,
   planned: BillsView["bills"],
+  basisOf: (account: string) => string | undefined = () => undefined,
 ): Promise<void> {
   const { dataDirectory, intervalMs } = accounting;
   const bills = planned.filter(({ standing }) => standing === "new").map(({ bill }) => bill);
-  const [first, ...rest] = bills.map((bill) => entryOf(bill, intervalMs));
-  if (first === undefined) return;
+  if (bills.length === 0) return;
   assertIssuable(accounting);
-  for (const bill of bills) await saveBill(dataDirectory, bill);
-  if (!(await addIssuedBills(dataDirectory, chainId, [first, ...rest])))
-    throw new TreasuryError("BILL_NUMBER_TAKEN", { number: first.number });
+  await accounting.change(billsAction(bills), async (change) => {
+    // A bill's file has no effect until a list names it.
+    for (const bill of bills) await saveBill(dataDirectory, bill);
+    addIssuedBills(
+      change,
+      chainId,
+      bills.map((bill) => ({ ...entryOf(bill, intervalMs), basis: basisOf(bill.account) })),
+    );
+  });
+}
+
+/** Describes new bills with consecutive numbers for the history. */
+export function billsAction(bills: readonly Bill[]): Action {
+  return { kind: "bills", first: bills[0]?.number ?? 0, last: bills.at(-1)?.number ?? 0 };
 }
 
 function entryOf(bill: Bill, intervalMs: number): BillEntry {

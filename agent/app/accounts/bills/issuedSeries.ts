@@ -2,8 +2,10 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
+import type { IssuedEntry } from "../../../config/stored/issuedBillsFiles.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
+import type { IntervalIndex } from "../../../core/units.ts";
 import { DAY_MS } from "../../../core/units.ts";
 import { billLostError, loadBill } from "./billFiles.ts";
 import { groupsOf } from "./priceLines.ts";
@@ -13,9 +15,11 @@ export const RECENT_MS = 400 * DAY_MS;
 
 export type IssuedSeries = {
   /** All bills in the order of their numbers. */
-  readonly entries: readonly BillEntry[];
+  readonly entries: readonly IssuedEntry[];
+  /** The intervals at which any bill begins or ends, in order. */
+  readonly boundaries: readonly IntervalIndex[];
   /** Returns an account's bills that no correction has replaced, in chronological order. */
-  current(account: string): readonly BillEntry[];
+  current(account: string): readonly IssuedEntry[];
   /** Returns the current bills that lie within a period. */
   within(period: Period): readonly BillEntry[];
   /** Reads a bill once. Returns null if its file is lost. */
@@ -63,15 +67,32 @@ export function issuedSeries(
     }
     return bills;
   };
+
+  const boundaries = [...new Set(entries.flatMap(({ from, to }) => [from, to]))].sort(
+    (one, other) => one - other,
+  );
+  return {
+    entries,
+    boundaries,
+    current,
+    within,
+    load,
+    read,
+    recent,
+    unbilled: (all) => unbilledOf(all, { current, load }),
+  };
+}
+
+async function unbilledOf<One extends Adjustment>(
+  adjustments: readonly One[],
+  { current, load }: Pick<IssuedSeries, "current" | "load">,
+): Promise<readonly One[]> {
   const isBilled = async ({ account, afterBill, number }: Adjustment) => {
     for (const entry of current(account).filter((one) => one.number > afterBill))
       if ((await load(entry))?.figures.lines.some((line) => line.adjustment?.number === number)) return true;
     return false;
   };
-  const unbilled = async <One extends Adjustment>(adjustments: readonly One[]) => {
-    const left: One[] = [];
-    for (const one of adjustments) if (!(await isBilled(one))) left.push(one);
-    return left;
-  };
-  return { entries, current, within, load, read, recent, unbilled };
+  const left: One[] = [];
+  for (const one of adjustments) if (!(await isBilled(one))) left.push(one);
+  return left;
 }

@@ -21,13 +21,14 @@ import { bookingOf, moveBookings } from "../site/balances.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
 import { ALL_TIME, eventsOf, type SiteAccounts, staysIn, withSteps } from "../site/siteAccounts.ts";
 import { beginsClockChangeDay, type PeriodUsage, sumOfKinds, usageOf } from "../site/usage.ts";
-import { accountMovements, bookingKey } from "./accountPayments.ts";
+import { accountMovements, bookingKeys } from "./accountPayments.ts";
 import { isUnchanged } from "./billChanges.ts";
 import { billHash } from "./billFiles.ts";
 import { currenciesOf } from "./currencies.ts";
 import { type DraftSources, draftBill } from "./draftBill.ts";
 import { centsOf, ENERGY_KINDS, figuresOf } from "./figures.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
+import type { RunBill } from "./planRun.ts";
 import { type Drafts, planRun, type Run, type RunRequest } from "./planRun.ts";
 import { groupsOf } from "./priceLines.ts";
 import type { Calendar } from "./runParts.ts";
@@ -73,17 +74,7 @@ export async function planBills(
   };
   const run = await planRun(source, request);
   const added = run.bills.filter(({ standing }) => standing === "new");
-  const entries = added.map(({ bill, part: { account, from, to } }): AccountStep => {
-    return {
-      kind: "bill",
-      number: bill.number ?? 0,
-      account,
-      from,
-      to,
-      hash: billHash(bill),
-      corrects: bill.corrects,
-    };
-  });
+  const entries = added.map(stepOf);
   const newest = new Map(added.map((one) => [one.part.account, one]));
   const postings = [...newest]
     .filter(
@@ -93,11 +84,26 @@ export async function planBills(
     .flatMap(({ account, amount }) =>
       bookingOf("other", [account as SiteAccount, HOUSE], amount, siteAccounts.state.nextInterval),
     );
-  const keys = postings.flatMap((step) => (step.kind === "book" ? bookingKey(siteAccounts, step) : []));
+  const keys = bookingKeys(
+    siteAccounts,
+    postings.filter((step) => step.kind === "book"),
+  );
   return {
     ...run,
     steps: [...run.drafted.steps, ...entries, ...postings],
     texts: Object.fromEntries(keys.map((key) => [key, OFF_LEDGER_TEXT])),
+  };
+}
+
+function stepOf({ bill, part: { account, from, to } }: RunBill): AccountStep {
+  return {
+    kind: "bill",
+    number: bill.number ?? 0,
+    account,
+    from,
+    to,
+    hash: billHash(bill),
+    corrects: bill.corrects,
   };
 }
 

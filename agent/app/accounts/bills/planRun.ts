@@ -5,8 +5,11 @@
  * @source docs/reference/bills.md, "Periods"
  */
 
+import { isDeepStrictEqual } from "node:util";
 import type { Bill, BillsView } from "../../../api/printed/bills.ts";
 import { pause } from "../../../base/pausable.ts";
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { settingsOn } from "../../../config/policy/datedSettings.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
@@ -14,14 +17,17 @@ import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import type { Movement, Valuation } from "../books/movement.ts";
-import { asCorrection, isUnchanged } from "./billChanges.ts";
+import { isOfEarlierRelease } from "../books/reviewAdvice.ts";
 import { billLostError, nullIfLost } from "./billFiles.ts";
 import { chainBill } from "./chainBill.ts";
+import type { BillCircumstances, KeptDetail } from "./decideBill.ts";
+import { decideBill, hasOtherDetails } from "./decideBill.ts";
 import { type Earlier, lateChanges } from "./lateChanges.ts";
 import { adjustmentLine, feeLines, type Line } from "./ownLines.ts";
 import {
   alignedPeriod,
   type Calendar,
+  firstDayOf,
   issuedPart,
   type Part,
   partsOf,
@@ -34,6 +40,8 @@ export type RunRequest = {
   readonly period: Period;
   /** Whether to replace the bills that no longer match the ledger, their period's settings or the recipient. */
   readonly corrects: boolean;
+  /** Whether `corrects` also replaces the bills whose issuer, bank details or texts have changed. */
+  readonly replaces?: boolean | undefined;
   readonly nowMs: number;
 };
 
@@ -62,10 +70,15 @@ export type BillSource<Drafted extends Drafts> = Calendar &
     readonly earlier?: readonly Period[];
     /** Returns the times before an interval that are billed from another source, or not at all. */
     excludedBefore?(interval: number): readonly Period[];
+    /** Returns the earlier bills that must be computed again, if no ledger's balance shows whether any has changed. */
+    changedBefore?(account: string, interval: number): readonly BillEntry[];
     draft(parts: readonly Part[], period: Period): Promise<Drafted>;
   };
 
-export type RunBill = BillsView["bills"][number] & { readonly part: Part };
+export type RunBill = BillsView["bills"][number] & {
+  readonly part: Part;
+  readonly keeps?: readonly KeptDetail[];
+};
 
 export type Run<Drafted> = {
   readonly bills: readonly RunBill[];
@@ -136,7 +149,7 @@ function periodsBeforeFirstBill(
 ): readonly Period[] {
   const end = Math.min(period.from, issued.current(account)[0]?.from ?? period.from);
   const stays = staysOf?.(account) ?? [];
-  const billedTo = issued.entries.reduce((last, { to }) => Math.max(last, to), 0);
+  const billedTo = issued.boundaries.at(-1) ?? 0;
   const time = { from: intervalIndex(0), to: intervalIndex(Math.min(end, billedTo)) };
   return dividedAtBills(issued, time)
     .slice(1)
@@ -144,9 +157,8 @@ function periodsBeforeFirstBill(
 }
 
 /** Divides a time that an account has no bill for, so that each earlier run can still be repeated and corrected. */
-function dividedAtBills({ entries }: Calendar["issued"], { from, to }: Period): readonly Period[] {
-  const within = entries.flatMap((entry) => [entry.from, entry.to]).filter((end) => from < end && end < to);
-  const starts = from < to ? [from, ...new Set(within)].sort((one, other) => one - other) : [];
+function dividedAtBills({ boundaries }: Calendar["issued"], { from, to }: Period): readonly Period[] {
+  const starts = from < to ? [from, ...boundaries.filter((end) => from < end && end < to)] : [];
   return starts.map((start, at) => ({ from: start, to: starts[at + 1] ?? to }));
 }
 
@@ -169,45 +181,60 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
   let number = source.lastNumber;
   for (const [index, part] of parts.entries()) {
     await pause();
-    const { account, issued, kept } = part;
+    const { account, kept } = part;
     const draft = await completed(part, drafted.bills[index] ?? null, pass);
-    const isSameCurrency = [null, draft?.style.currency].includes(kept?.style.currency);
-    const holds =
-      kept !== null &&
-      draft !== null &&
-      isSameCurrency &&
-      isUnchanged(kept, draft) &&
-      !hasFormerIban(part, draft, source);
-    // After a new bill for an earlier time, the later ones must open with its balance, or they would charge it again.
-    const corrects =
-      request.corrects ||
-      (planned.has(account) &&
-        account !== HOUSE &&
-        kept !== null &&
-        kept.figures.openingCents !== draft?.figures.openingCents);
-    if (issued !== null && (holds || !corrects || draft === null)) {
-      if (kept === null) throw billLostError(issued);
-      bills.push({ standing: holds ? "issued" : "outdated", bill: kept, part });
-    } else if (draft !== null && (issued !== null || isWorthBilling(draft, isFollowed(part, source)))) {
-      number += 1;
-      const bill = {
-        ...(kept ? asCorrection(draft, kept) : draft),
-        number,
-        corrects: issued?.number ?? null,
-      };
-      bills.push({ standing: "new", bill, part });
-      planned.set(account, (planned.get(account) ?? new Map()).set(part.from, bill));
-      if (account !== HOUSE && bill.figures.dueMicroCoins !== kept?.figures.dueMicroCoins)
-        pass.more.push(...source.issued.current(account).filter(({ from }) => from >= part.to));
+    const decision = decideBill(part, draft, circumstancesOf(part, pass));
+    switch (decision.kind) {
+      case "skip":
+        break;
+      case "lost":
+        throw billLostError(decision.entry);
+      case "outdated":
+        bills.push({ standing: "outdated", bill: decision.bill, part });
+        break;
+      case "keep": {
+        const keeps =
+          request.corrects && draft !== null ? keptDetailsOf(decision.bill, draft, source.settings) : [];
+        bills.push({ standing: "issued", bill: decision.bill, part, keeps });
+        break;
+      }
+      case "issue":
+      case "correct": {
+        number += 1;
+        const bill = { ...decision.bill, number, corrects: part.issued?.number ?? null };
+        bills.push({ standing: "new", bill, part });
+        planned.set(account, (planned.get(account) ?? new Map()).set(part.from, bill));
+        if (account !== HOUSE && bill.figures.dueMicroCoins !== kept?.figures.dueMicroCoins)
+          pass.more.push(...source.issued.current(account).filter(({ from }) => from >= part.to));
+        break;
+      }
+      default:
+        decision satisfies never;
     }
   }
   return bills;
 }
 
-/** Returns true if the part's bill directs the recipient's payments to an IBAN that the settings have replaced. */
-function hasFormerIban({ account, issued, kept }: Part, draft: Bill, source: Pass["source"]): boolean {
-  if (!source.paysToNewestBill || !kept?.terms?.iban || kept.terms.iban === draft.terms?.iban) return false;
-  return source.issued.current(account).every(({ number }) => number <= (issued?.number ?? 0));
+function circumstancesOf(part: Part, { source, request, planned }: Pass): BillCircumstances {
+  const { account, issued, from } = part;
+  const isNewest = source.issued.current(account).every(({ number }) => number <= (issued?.number ?? 0));
+  return {
+    corrects: request.corrects,
+    replaces: request.replaces === true && from < request.period.to,
+    followsNewBill: planned.has(account) && account !== HOUSE,
+    isFollowed: isFollowed(part, source),
+    directsPayments: source.paysToNewestBill === true && isNewest,
+  };
+}
+
+function keptDetailsOf(kept: Bill, draft: Bill, settings: BillSettings): readonly KeptDetail[] {
+  const hasOtherRates =
+    !isOfEarlierRelease(kept) &&
+    !isDeepStrictEqual(draft.rates, ratesFor(settingsOn(settings, firstDayOf(kept))));
+  return [
+    ...(hasOtherDetails(kept, draft) ? ["details" as const] : []),
+    ...(hasOtherRates ? ["rates" as const] : []),
+  ];
 }
 
 /** Adds what the ledger does not have. Without the blocks, an issued bill can only get a new recipient. */
@@ -275,14 +302,18 @@ function earlierBills({ account, from }: Part, { source, planned, drafted }: Pas
   const entryOf = (bill: Bill): BillEntry | undefined =>
     issued.current(account).find(({ number }) => number === bill.number);
   const added = planned.get(account) ?? new Map<number, Bill>();
+  const changed = source.changedBefore?.(account, from);
   return {
     bills: async () => {
       const kept = issued.current(account).filter((entry) => entry.from < from && !added.has(entry.from));
-      const stored = await issued.recent(kept).catch(nullIfLost);
+      const stored = await issued
+        .recent(changed?.length === 0 && added.size === 0 ? kept.slice(-1) : kept)
+        .catch(nullIfLost);
       return [...(stored ?? []), ...added.values()].sort((one, other) => startOf(one) - startOf(other));
     },
     redraft: async (bill) => {
       const entry = entryOf(bill);
+      if (entry && changed?.includes(entry) === false) return null;
       const part = entry && drafted.redraft && (await issuedPart(source, entry));
       const now = part && drafted.redraft?.(part);
       return part && now ? [...now.figures.lines, ...feeLines(now, part.settings)] : null;
@@ -302,19 +333,6 @@ function adjustmentLines(part: Part, draft: Bill, { source, unbilled }: Pass): r
   if (issued === null && isFollowed(part, source)) return [];
   const own = [...unbilled].filter((one) => one.account === account && unbilled.delete(one));
   return own.map((one) => adjustmentLine(one, draft, source));
-}
-
-/**
- * A household that has left gets no further bill for paying the last one, but does if a balance remains. A balance in
- * a former currency needs a bill in the new one before it can be collected. A time before an issued bill needs
- * charges of its own, because that bill or the next one shows everything else.
- */
-function isWorthBilling({ figures, isStreet, ledger, converted }: Bill, isFollowed: boolean): boolean {
-  const { lines, payments, stays, meters, dueCents } = figures;
-  if (isFollowed) return meters.length > 0 || lines.some(({ forBill }) => forBill === undefined);
-  const hasPayments =
-    payments.length > 0 && ((ledger !== undefined && !isStreet) || stays.length > 0 || dueCents !== 0);
-  return lines.length > 0 || meters.length > 0 || hasPayments || (converted !== undefined && dueCents !== 0);
 }
 
 function isFollowed({ account, to }: Part, { issued }: Calendar): boolean {

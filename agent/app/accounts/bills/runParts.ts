@@ -15,12 +15,13 @@ import type { GenesisBody } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { DAY_MS, type IntervalIndex, intervalIndex } from "../../../core/units.ts";
 import { dateAt, firstOfDate } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
+import type { LocalTime } from "../../../input/localTime.ts";
 import { msg } from "../../../input/message.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
 import { BillingError } from "../billingError.ts";
 import { dayOf, timeOf } from "../books/movement.ts";
 import { localText } from "../site/siteAccounts.ts";
+import { timeInZone } from "../timeInZone.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
 
 /** The time for which one account gets one bill. `kept` is the bill that `issued` names, unless it is lost. */
@@ -147,7 +148,7 @@ async function alignedBoundary(calendar: Calendar, at: IntervalIndex): Promise<I
     const bill = await issued.load(entry);
     if (bill !== null && firstOfDate(timeOf(bill), date, intervalMs) === end) return end;
   }
-  return firstOfDate(new LocalTime(zoneOfDay(calendar, at)), date, intervalMs);
+  return firstOfDate(timeInZone(zoneOfDay(calendar, at)), date, intervalMs);
 }
 
 async function newParts(

@@ -11,8 +11,8 @@ import type { BankDetails, BankDetailsByAccount } from "../../../config/stored/b
 import { taxChangeDays, taxStatusOn } from "../../../config/stored/taxStatus.ts";
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
 import { msg } from "../../../input/message.ts";
+import { timeInZone } from "../timeInZone.ts";
 
 type Supplied = Pick<Figures, "fromMs" | "toMs" | "stays">;
 type StatedBill = Bill & { readonly taxDetails: TaxDetails };
@@ -124,7 +124,7 @@ function sells({ figures }: Bill): boolean {
 
 /** Returns the first and the last day at whose noon the recipient was supplied, which a change of time zone does not move. */
 function daysOf({ stays, ...period }: Supplied, timeZone: string): readonly [string, string] {
-  const time = new LocalTime(timeZone);
+  const time = timeInZone(timeZone);
   const spans = stays.length > 0 ? stays : [period];
   const from = Math.min(...spans.map(({ fromMs }) => fromMs));
   const to = Math.max(...spans.map(({ toMs }) => toMs));

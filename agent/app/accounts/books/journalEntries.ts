@@ -12,11 +12,14 @@ import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
 import { microCoinsPerCent, SALE_KINDS } from "../bills/figures.ts";
+import { groupsOf } from "../bills/priceLines.ts";
+import { firstDayOf } from "../bills/runParts.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { totalOf } from "../site/tally.ts";
+import { byBankAccount, statementGaps } from "./bankAgreement.ts";
 import { isReturn, type Links, linkOrders } from "./linkOrders.ts";
 import { matchBankRows } from "./matchBankRows.ts";
-import { dayOf, type Movement, timeOf, unlistedMovements } from "./movement.ts";
+import { dayOf, isReversal, type Movement, timeOf, unlistedMovements } from "./movement.ts";
 import { type ItemTerms, openSum } from "./openItems.ts";
 import { type AccountHistory, closingOn, type History, openingGaps } from "./readHistory.ts";
 
@@ -78,6 +81,7 @@ export function* journalEntries(history: History, unit: Unit): Pausable<Journal>
     ...(yield* mapPausably(accounts, (one) => accountEntries(one, rows, terms), { every: 1 })).flat(),
     ...bankRows.filter((row) => !matched.has(row)).map((row) => suspenseEntry(row, terms)),
   ];
+  entries.push(...balanceEntries(history, entries, terms));
   for (const { from } of conversionsOf(terms.settings).filter((one) => one.from <= terms.today))
     entries.push(...conversionEntries(accounts, entries, from, terms));
   return {
@@ -149,7 +153,12 @@ function billEntry(bill: Bill, terms: Terms): JournalEntry {
     date: dateAt(timeOf(bill), bill.issuedMs),
     title: `${cents < 0 ? "Credit note" : "Bill"} ${number}`,
     party: account,
-    tags: { bill: number, replaces: corrects },
+    tags: {
+      bill: number,
+      replaces: corrects,
+      "first-day": firstDayOf(bill),
+      "last-day": dateAt(timeOf(bill), figures.toMs - 1),
+    },
     postings: balanced([[receivable(account), cents], ...supplies], ROUNDING, unit, style),
   };
 }
@@ -171,7 +180,9 @@ function movementEntry(
   terms: Terms,
 ): JournalEntry {
   const { id, kind, account, amount, date, text } = movement;
-  const [title, other] = MOVEMENTS[kind];
+  const isMistake = [...links.undone].some((pair) => isReversal(pair[0]) && pair.includes(movement));
+  const [title, usual] = MOVEMENTS[kind];
+  const other = isMistake ? SUSPENSE : usual;
   const unit = terms.unitOn(date);
   const cents = terms.round(amount, unit);
   // Without an order, whatever the bank took beyond the movement is its fee.
@@ -184,7 +195,7 @@ function movementEntry(
   ];
   return {
     date: row?.date ?? date,
-    title: isReturn(movement) && amount < 0n ? "Returned payout" : title,
+    title: isReversal(movement) ? "Reversal" : isReturn(movement) && amount < 0n ? "Returned payout" : title,
     party: account,
     note: text?.replace(date, "").replace(/^, /, ""),
     tags: {
@@ -204,6 +215,56 @@ function suspenseEntry({ date, cents, feeCents, account, order }: BankRow, terms
   ];
   const postings = balanced(amounts, SUSPENSE, terms.unitOn(date));
   return { date, title: "Unassigned bank row", party: account, tags: { order }, postings };
+}
+
+/** Posts what the bank's balances include beyond the other entries: each account's opening balance, and each gap. */
+function balanceEntries(
+  { statements, bankRows }: History,
+  others: readonly JournalEntry[],
+  terms: Terms,
+): readonly JournalEntry[] {
+  const bookedIn = (isWithin: (date: string) => boolean, date: string) => {
+    const postings = others.flatMap((entry) => (isWithin(entry.date) ? entry.postings : []));
+    return terms.round(
+      totalOf(postings, ({ account, amount }) => (account === BANK ? amount : 0n)),
+      terms.unitOn(date),
+    );
+  };
+  const entryOf = (title: string, date: string, cents: number, other: string): JournalEntry => ({
+    date,
+    title,
+    party: null,
+    tags: {},
+    postings: balanced([[BANK, cents]], other, terms.unitOn(date)),
+  });
+  const openings = byBankAccount(statements).map(([{ first, last, openingCents, closingCents }], at) => {
+    // Only the oldest account can have rows from before its first statement with balances.
+    const cents = at === 0 ? closingCents - rowCentsUpTo(last, bankRows, terms) : openingCents;
+    return entryOf("Opening balance of the bank", first, cents, "Equity:Opening balances");
+  });
+  const gaps = statementGaps(statements, bankRows).map(({ before, after }) => {
+    const booked = bookedIn((date) => date > before.last && date <= after.last, after.last);
+    return entryOf(
+      "Missing statement",
+      after.first,
+      after.closingCents - before.closingCents - booked,
+      SUSPENSE,
+    );
+  });
+  return [...openings, ...gaps].filter(({ postings }) => postings.length > 0);
+}
+
+/** Adds up the rows up to a day in that day's currency. The bank converts a balance, and not each row. */
+function rowCentsUpTo(day: string, rows: readonly BankRow[], terms: Terms): number {
+  const byCurrency = groupsOf(
+    rows.filter(({ date }) => date <= day),
+    ({ date }) => `${terms.unitOn(date).currency}`,
+  );
+  return byCurrency.reduce((sum, same) => {
+    const [{ date }] = same;
+    const amount = BigInt(centsIn(same)) * microCoinsPerCent(terms.unitOn(date));
+    return sum + terms.round(converted(terms.settings, amount, date, day), terms.unitOn(day));
+  }, 0);
 }
 
 /** Converts the balances of the bank and the recipients on the first day of a new currency. */

@@ -7,6 +7,7 @@
 import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import type { Movement } from "./movement.ts";
+import { reversedBy, withoutReversed } from "./movement.ts";
 
 export type RecordedOrder = SepaOrder & { readonly batch: SepaBatch };
 
@@ -19,7 +20,7 @@ export type LinkedOrder = RecordedOrder & {
 
 export type Links = {
   readonly orders: readonly LinkedOrder[];
-  /** The movement that each return undoes. */
+  /** The movement that each return or reversal undoes. */
   readonly undone: ReadonlyMap<Movement, Movement>;
 };
 
@@ -42,10 +43,12 @@ export function isReturn({ kind, amount }: Movement): boolean {
  */
 export function linkOrders(
   orders: readonly RecordedOrder[],
-  movements: readonly Movement[],
+  all: readonly Movement[],
   rows: readonly BankRow[],
   knownFromMs: number,
 ): Links {
+  // An order whose payment is reversed waits again, so that no file repeats it.
+  const movements = withoutReversed(all);
   const free = new Set(movements);
   const take = (fits: (one: Movement) => boolean, which: "find" | "findLast" = "find") => {
     const found = [...free][which](fits) ?? null;
@@ -70,7 +73,7 @@ export function linkOrders(
   const undone = undoneBy(movements, linked);
   const returnOf = new Map([...undone].map(([back, original]) => [original, back]));
   return {
-    undone,
+    undone: new Map([...reversedBy(all), ...undone]),
     orders: linked.map(({ order, payment, returned: stated }) => {
       const returned = stated ?? (payment && returnOf.get(payment)) ?? null;
       const unpaid = order.isCancelled

@@ -8,14 +8,10 @@ import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import type { Movement } from "./movement.ts";
+import { isMoney, withoutReversed } from "./movement.ts";
 
 /** A payment that is entered by hand may be dated up to this many days before the bank books it. */
 const MAX_DAYS_EARLY = 10;
-
-/** Returns true for a movement in which money reaches or leaves the bank account. */
-export function isMoney({ kind }: Movement): boolean {
-  return kind !== "transfer" && kind !== "credit";
-}
 
 /**
  * Pairs movements with rows, the most certain pairs first.
@@ -28,7 +24,9 @@ export function matchBankRows(
   centsOf: (movement: Movement) => number,
 ): ReadonlyMap<Movement, BankRow> {
   const matched = new Map<Movement, BankRow>();
-  const money = movements.filter(isMoney).sort((one, other) => one.date.localeCompare(other.date));
+  const money = withoutReversed(movements)
+    .filter(isMoney)
+    .sort((one, other) => one.date.localeCompare(other.date));
   const isOwn = (one: Movement, row: BankRow) => one.account === (row.account ?? one.account);
   const amountOf = (row: BankRow) => `${-row.cents - row.feeCents}`;
   let left = rows;

@@ -8,11 +8,16 @@ import type { Bill } from "../../../api/printed/bills.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
+import type { LocalTime } from "../../../input/localTime.ts";
+import { groupsOf } from "../bills/priceLines.ts";
 import type { BillPayment } from "../document/billDocument.ts";
+import { timeInZone } from "../timeInZone.ts";
 
 /** The text of a posting that brings the ledger in line with the bills. It is no payment, so no bill lists it. */
 export const OFF_LEDGER_TEXT = "Billed outside the ledger";
+
+/** Ends the text of a movement that takes back one that was recorded by mistake. */
+export const REVERSAL_TEXT = "entry reversed";
 
 /** A payment, a return, a refund, or a transfer or credit that moves no money. */
 export type Movement = Omit<BillPayment, "cents"> & {
@@ -33,15 +38,44 @@ export type Valuation = {
   round(amount: bigint, style: Pick<Bill["style"], "digits">): number;
 };
 
-const TIMES = new Map<string, LocalTime>();
-
 export function isOffLedger({ text }: Pick<Movement, "text">): boolean {
   return text === OFF_LEDGER_TEXT;
 }
 
+export function isReversal({ text }: Pick<Movement, "text">): boolean {
+  return text?.endsWith(REVERSAL_TEXT) === true;
+}
+
+/** Returns the movement that each reversal takes back. It has the same account and day, and the opposite amount. */
+export function reversedBy(movements: readonly Movement[]): ReadonlyMap<Movement, Movement> {
+  const reversed = new Map<Movement, Movement>();
+  const reversals = movements.filter(isReversal);
+  if (reversals.length === 0) return reversed;
+  const keyOf = ({ account, date, amount }: Movement) => `${account} ${date} ${amount}`;
+  const others = movements.filter((one) => !isReversal(one) && isMoney(one));
+  const candidates = new Map(groupsOf(others, keyOf).map((same) => [keyOf(same[0]), [...same]]));
+  for (const reversal of reversals) {
+    // The oldest comes first, because a payment may be recorded again after its reversal.
+    const original = candidates.get(keyOf({ ...reversal, amount: -reversal.amount }))?.shift();
+    if (original !== undefined) reversed.set(reversal, original);
+  }
+  return reversed;
+}
+
+/** Leaves out the reversals and what they take back, because no bank has moved either. */
+export function withoutReversed(movements: readonly Movement[]): readonly Movement[] {
+  const pairs = new Set([...reversedBy(movements)].flat());
+  return pairs.size === 0 ? movements : movements.filter((one) => !pairs.has(one));
+}
+
+/** Returns true for a movement in which money reaches or leaves the bank account. */
+export function isMoney({ kind }: Movement): boolean {
+  return kind !== "transfer" && kind !== "credit";
+}
+
 /** Returns the local time of a bill's own time zone. */
 export function timeOf({ style: { timeZone } }: Pick<Bill, "style">): LocalTime {
-  return TIMES.get(timeZone) ?? (TIMES.set(timeZone, new LocalTime(timeZone)).get(timeZone) as LocalTime);
+  return timeInZone(timeZone);
 }
 
 /** Returns a day of a bill's period, or next to it, on which its currency applied. */

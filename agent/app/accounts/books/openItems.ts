@@ -17,6 +17,7 @@ import {
   asPayment,
   dayOf,
   isOffLedger,
+  isReversal,
   type Movement,
   takeListed,
   timeOf,
@@ -76,8 +77,12 @@ export function openItemsOf(records: AccountRecords, terms: ItemTerms): AccountI
   const documents = documentItems(bills, movements, closed, terms);
   clearAll(documents, money, later, links);
   const items = [...documents, ...money.values()].sort((one, other) => one.date.localeCompare(other.date));
+  // A reversal opens something again only if the newest bill had counted what it takes back.
+  const wasCounted = (original?: Movement) =>
+    original === undefined || !later.has(original) || shown.has(original);
+  const reopens = (one: Movement) => (isReversal(one) ? wasCounted(links.undone.get(one)) : isReturn(one));
   const returns = [...money].flatMap(([one, item]) =>
-    later.has(one) && isReturn(one) && !shown.has(one) ? item : [],
+    later.has(one) && !shown.has(one) && reopens(one) ? item : [],
   );
   return {
     account,
@@ -146,6 +151,7 @@ function movementItem(movement: Movement, cents: number, isBilled: boolean, { or
     date,
     isBilled,
     cents,
+    ...(isReversal(movement) && { isReversal: true }),
     order:
       orders.find(({ payment, returned }) => movement === payment || movement === returned)?.endToEndId ??
       null,

@@ -6,7 +6,8 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { settingsOn } from "../../../config/policy/datedSettings.ts";
-import { addAdjustment } from "../../../config/stored/adjustmentsFile.ts";
+import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
+import { addAdjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { taxChangeDays } from "../../../config/stored/taxStatus.ts";
 import { TENANT_TEXT } from "../../../config/stored/tenantsFile.ts";
@@ -86,8 +87,20 @@ export async function planAdjustment(
       );
   return {
     preview: { account, cents: centsOf(amount, settings), taxPercent },
-    commit: () => accounting.change(() => addAdjustment(dataDirectory, adjustment)),
+    commit: () => commitAdjustment(accounting, adjustment),
   };
+}
+
+/** Stores an adjustment under the next number. */
+export async function commitAdjustment(
+  accounting: Accounting,
+  added: Omit<Adjustment, "number">,
+  undoes?: number,
+): Promise<void> {
+  const number = ((await readAdjustments(accounting.dataDirectory)).at(-1)?.number ?? 0) + 1;
+  await accounting.change({ kind: "adjustment", number, undoes }, (change) =>
+    addAdjustment(change, { ...added, number }),
+  );
 }
 
 async function assertCorrectable(

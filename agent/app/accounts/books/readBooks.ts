@@ -2,15 +2,19 @@
 
 import type { AccountItemsView } from "../../../api/printed/books.ts";
 import type { SepaBatch } from "../../../api/printed/sepa.ts";
-import { mapPausably, withPauses } from "../../../base/pausable.ts";
-import { converted } from "../../../config/policy/datedSettings.ts";
+import { mapPausably, pause, withPauses } from "../../../base/pausable.ts";
+import { conversionsOf, converted } from "../../../config/policy/datedSettings.ts";
 import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { readBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
+import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import { readBatches } from "../sepa/batchFiles.ts";
 import { type AccountItems, type AccountRecords, type ItemTerms, openItemsOf, openSum } from "./openItems.ts";
+
+/** A bill is usually paid after the next one's period has begun, so two suffice for an account that pays in time. */
+const NEWEST_BILLS = 2;
 
 /** The items of an account. `isComplete` is false if payments since its newest bill may be unknown. */
 export type AccountBooks = AccountItems & { readonly isComplete: boolean };
@@ -62,6 +66,36 @@ export async function readBooks(
   const terms = { ...accounting, today: todayOf(accounting), digits: accounting.settings.digits };
   const all = await readRecords(accounting, ...rest);
   return withPauses(mapPausably(all, (records) => booksOf(records, terms), { every: 10 }));
+}
+
+/**
+ * Like {@link readBooks}, for a caller that needs only what is open. A bill's closing balance includes everything
+ * before it, so older bills are read only for an account that still has an amount open from their time.
+ */
+export async function readOpenBooks(
+  accounting: Accounting,
+  accounts: readonly string[] = accounting.recipients,
+  batches?: readonly SepaBatch[],
+): Promise<readonly AccountBooks[]> {
+  const { issued } = accounting;
+  const terms = { ...accounting, today: todayOf(accounting), digits: accounting.settings.digits };
+  const recordsOf = await readRecordsWithoutBills(accounting, batches);
+  const books: AccountBooks[] = [];
+  for (const account of accounts) {
+    await pause();
+    const booksFrom = async (entries: readonly BillEntry[]) =>
+      booksOf({ ...recordsOf(account), bills: await issued.recent(entries) }, terms);
+    const current = issued.current(account);
+    const newest = await booksFrom(current.slice(-NEWEST_BILLS));
+    const isOlderOpen = newest.items.some(
+      ({ kind, openCents }) => kind === "brought-forward" && openCents !== 0,
+    );
+    // Each amount in a former currency is rounded on its own, so the sum depends on the list.
+    const needsAll =
+      current.length > NEWEST_BILLS && (isOlderOpen || conversionsOf(accounting.settings).length > 0);
+    books.push(needsAll ? await booksFrom(current) : newest);
+  }
+  return books;
 }
 
 export function booksOf(records: AccountRecords, terms: ItemTerms): AccountBooks {

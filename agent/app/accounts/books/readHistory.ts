@@ -3,6 +3,8 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import { pause } from "../../../base/pausable.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
+import type { StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
+import { readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { type BankRow, readBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
@@ -34,6 +36,7 @@ export type AccountHistory = Omit<AccountRecords, "bills"> & {
 export type History = {
   readonly accounts: readonly AccountHistory[];
   readonly bankRows: readonly BankRow[];
+  readonly statements: readonly StatedBalances[];
   readonly terms: ItemTerms;
 };
 
@@ -61,7 +64,12 @@ export async function readHistory(accounting: Accounting): Promise<History> {
       movements: [...prunedMovements(series, known, terms), ...known],
     });
   }
-  return { accounts, terms, bankRows: await readBankRows(dataDirectory) };
+  return {
+    accounts,
+    terms,
+    bankRows: await readBankRows(dataDirectory),
+    statements: await readBankBalances(dataDirectory),
+  };
 }
 
 /** Returns the gaps that are not 0. `previous` is null for the first bill, and after a lost one. */

@@ -20,6 +20,10 @@ export function amountText(cents: number, { digits }: { readonly digits: number 
   return (Math.abs(cents) / 10 ** digits).toFixed(digits);
 }
 
+export function signedAmountText(cents: number, unit: { readonly digits: number }): string {
+  return `${cents < 0 ? "-" : ""}${amountText(cents, unit)}`;
+}
+
 /** Returns the command that corrects an account's bills from the first to the last, and bills the time between. */
 export function correctCommand(first: Bill, last = first): string {
   const from = timeText(timeOf(first), first.figures.fromMs);

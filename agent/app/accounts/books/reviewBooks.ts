@@ -14,6 +14,7 @@ import { DAY_MS } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
 import { currenciesOf } from "../bills/currencies.ts";
+import { gapText, rowOfLaterBill, statementGaps, unknownOrderText } from "./bankAgreement.ts";
 import { matchBankRows } from "./matchBankRows.ts";
 import { timeOf } from "./movement.ts";
 import { type History, readHistory } from "./readHistory.ts";
@@ -64,7 +65,30 @@ export async function reviewBooks(accounting: Accounting): Promise<Finding[]> {
       cents: Math.abs(fault.cents),
     }));
   };
-  return (await withPauses(mapPausably(accounts, findingsOf, { every: 1 }))).flat();
+  const ofAccounts = await withPauses(mapPausably(accounts, findingsOf, { every: 1 }));
+  return [...bankFindings(accounting, history), ...ofAccounts.flat()];
+}
+
+/** These findings belong to no account. */
+function bankFindings({ settings, issued }: Accounting, { statements, bankRows }: History): Finding[] {
+  const later = rowOfLaterBill(bankRows, issued.entries.at(-1)?.number ?? 0);
+  const findingOf = (kind: Finding["kind"], cents: number, what: string): Finding => ({
+    kind,
+    account: "",
+    name: "",
+    bill: null,
+    cents: Math.abs(cents),
+    currency: settings.currency,
+    what,
+    changes: [],
+    commands: [],
+  });
+  return [
+    ...(later ? [findingOf("old-copy", later.cents, unknownOrderText(later))] : []),
+    ...statementGaps(statements, bankRows).map((gap) =>
+      findingOf("missing-statement", gap.cents, gapText(gap, settings)),
+    ),
+  ];
 }
 
 /** Counts the findings to remind a treasurer of. It reads only one bill, unless an earlier release issued recent ones. */
@@ -74,7 +98,9 @@ export async function countFindings(accounting: Accounting): Promise<number> {
     ({ account, to }) => to * intervalMs > nowMs() - REMINDER_MS && recipients.includes(account),
   );
   const bill = first && (await issued.load(first));
-  return bill && isOfEarlierRelease(bill) ? (await reviewBooks(accounting)).length : 0;
+  return bill && isOfEarlierRelease(bill)
+    ? (await reviewBooks(accounting)).filter(({ account }) => account !== "").length
+    : 0;
 }
 
 /** Returns the day after the last on which an earlier release may have run, or an empty text if it billed nothing. */

@@ -11,8 +11,7 @@ import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { isReturn, type LinkedOrder } from "./linkOrders.ts";
-import { isMoney } from "./matchBankRows.ts";
-import { type Movement, timeOf } from "./movement.ts";
+import { isMoney, type Movement, timeOf, withoutReversed } from "./movement.ts";
 import { type AccountItems, type ItemTerms, openSum } from "./openItems.ts";
 import type { AccountHistory } from "./readHistory.ts";
 import {
@@ -40,7 +39,8 @@ const MAX_WAITING_DAYS = 62;
 /** A repeated file is executed, and a payout comes back, within this many days of the order. */
 const MAX_DAYS_AFTER_ORDER = 62;
 
-export function reviewPayments(history: AccountHistory, facts: PaymentFacts): readonly Fault[] {
+export function reviewPayments(all: AccountHistory, facts: PaymentFacts): readonly Fault[] {
+  const history = { ...all, movements: withoutReversed(all.movements) };
   return [
     ...wrongReturns(history, facts),
     ...repeatedPayments(history, facts),

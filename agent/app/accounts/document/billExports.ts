@@ -3,9 +3,9 @@
 import type { BankDetailsByAccount } from "../../../config/stored/bankDetailsFile.ts";
 import { type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
 import { dateAt } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
 import { msg } from "../../../input/message.ts";
 import type { Progress } from "../../ledger/source.ts";
+import { timeInZone } from "../timeInZone.ts";
 import { type BillDocument, openCents } from "./billDocument.ts";
 import { billArticle, billsPage } from "./billHtml.ts";
 import { bookkeepingCsv, centsCell } from "./bookkeepingCsv.ts";
@@ -65,7 +65,7 @@ export async function billExports(
 
 /** Returns the name of a bill's files without the extension, such as `0031-bill-17`. */
 export function billFileName({ account, number, fromMs, style }: BillDocument): string {
-  return `${account}-${number === null ? `draft-${dateAt(new LocalTime(style.timeZone), fromMs)}` : `bill-${number}`}`;
+  return `${account}-${number === null ? `draft-${dateAt(timeInZone(style.timeZone), fromMs)}` : `bill-${number}`}`;
 }
 
 /** Returns the separator that spreadsheets expect in a bill's language. */

@@ -4,6 +4,7 @@
  */
 
 import { type BillMessages, billMessages } from "../bills/billMessages.ts";
+import { REVERSAL_TEXT } from "../books/movement.ts";
 import {
   type BillDocument,
   type BillLine,
@@ -143,10 +144,20 @@ export function paymentRows(payments: readonly BillPayment[], w: BillMessages): 
     [
       early.length > 0 && { cells: [`${early.length} × ${w.kinds.payment}`, "…", w.money(-centsIn(early))] },
       ...payments.slice(early.length).map(({ atMs, kind, cents, text }) => ({
-        cells: [text ? `${w.kinds[kind]}: ${text}` : w.kinds[kind], w.dateOf(atMs), w.money(-cents)],
+        cells: [paymentName({ kind, text }, w), w.dateOf(atMs), w.money(-cents)],
       })),
     ],
   );
+}
+
+function paymentName(
+  { kind, text }: Pick<BillPayment, "kind"> & { readonly text: string | undefined },
+  w: BillMessages,
+): string {
+  const [name, note] = text?.endsWith(REVERSAL_TEXT)
+    ? [w.reversal, text.replace(REVERSAL_TEXT, "").replace(/, $/, "")]
+    : [w.kinds[kind], text];
+  return note ? `${name}: ${note}` : name;
 }
 
 /** Builds the table of everything that differs between a replaced bill and its correction. */

@@ -6,9 +6,9 @@
 
 import { type CsvCell, type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
 import { dateAt } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
 import type { Accounting } from "../accounting.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
+import { timeInZone } from "../timeInZone.ts";
 import { type BillDocument, isCreditNote, taxEntries, taxRoundingCents } from "./billDocument.ts";
 
 const HEADINGS = [
@@ -58,7 +58,7 @@ export async function replacedBills(
 
 /** Returns a bill's date and the first and last day of its period, in its own time zone. */
 export function datesOf({ issuedMs, fromMs, toMs, style }: BillDocument): readonly string[] {
-  const time = new LocalTime(style.timeZone);
+  const time = timeInZone(style.timeZone);
   return [issuedMs, fromMs, toMs - 1].map((atMs) => dateAt(time, atMs));
 }
 

@@ -5,7 +5,7 @@ import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { sepaAreaOf } from "../../../input/bankIdentifiers.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
+import { timeInZone } from "../timeInZone.ts";
 import { qrBillAddress } from "./swissQrBill.ts";
 
 /** The recipient can recognise the account by this many characters, and nobody else can use it. */
@@ -26,7 +26,7 @@ export function paymentTermsOf(
     settings.currency === "EUR" && [iban, recipient?.iban].every((one) => sepaAreaOf(one ?? "") === "eea");
   return {
     reference,
-    dueDate: laterDate(dateAt(new LocalTime(settings.timeZone), nowMs), settings.dueDays),
+    dueDate: laterDate(dateAt(timeInZone(settings.timeZone), nowMs), settings.dueDays),
     holder: accountHolderOf(settings),
     iban,
     bic,

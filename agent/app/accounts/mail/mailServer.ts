@@ -60,7 +60,7 @@ export async function mailLogin(
  * @throws EntryError `ENTRY_INVALID`; MailError `MAIL_PASSWORD_NEEDED`
  */
 export async function changeMailServer(
-  { dataDirectory, change }: Accounting,
+  { dataDirectory, guard }: Accounting,
   typed: TypedMailServer | null,
   password: string,
 ): Promise<MailServer | null> {
@@ -68,7 +68,7 @@ export async function changeMailServer(
   if (server?.user === "" && password !== "")
     throw new EntryError("ENTRY_INVALID", { field: "user", why: msg`a password needs a user name` });
   const kept = server && (await passwordFor(dataDirectory, server, password));
-  await change(() => writeMailServer(dataDirectory, server, kept));
+  await guard(() => writeMailServer(dataDirectory, server, kept));
   return server;
 }
 

@@ -164,7 +164,7 @@ async function sendPlanned(
     }
   };
   // A failure comes out only afterwards, so that the records written before it get their revision.
-  const failures = await accounting.change(() =>
+  const failures = await accounting.guard(() =>
     sendAll().then(
       () => [],
       (error: unknown) => [error],

@@ -4,16 +4,16 @@
  * @source docs/guides/moves.md, "Record a move in a building"
  */
 
-import { randomBytes } from "node:crypto";
-import { changeTenants } from "../../../config/stored/tenantsFile.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import type { Tenancy } from "../../../core/site/tenancy.ts";
 import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 import { BillingError } from "../billingError.ts";
+import { planRecipients } from "../recipients.ts";
 import { moveBookings } from "../site/balances.ts";
 import type { Bookkeeper } from "../site/bookkeeper.ts";
 import { type OpenAccounts, planSteps, type StepsPlan } from "../site/openAccounts.ts";
+import { siteAccounting } from "../site/siteAccounting.ts";
 import { eventsOf, pointName, type SiteAccounts, withSteps } from "../site/siteAccounts.ts";
 import { type MovesDescription, previewMoves } from "./movePreview.ts";
 import type { Move } from "./typedMove.ts";
@@ -27,7 +27,8 @@ export async function planTenancies(
   const steps = await planMoves(keeper, siteAccounts, moves);
   const preview = previewMoves(siteAccounts, steps, moves, tenants);
   if (!("value" in preview)) return preview;
-  const store = () => changeTenants(keeper.place.dataDirectory, preview.value.named, randomBytes);
+  const named = [...preview.value.named].map(([account, tenant]) => [account, { tenant }] as const);
+  const { commit: store } = await planRecipients(siteAccounting(site), named);
   return { value: planSteps(site, steps, preview.value, store) };
 }
 

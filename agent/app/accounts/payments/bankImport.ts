@@ -1,27 +1,38 @@
 /** Imports a bank file. Load this module on demand, because it brings the XML parser. */
 
+import { basename } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { withPauses } from "../../../base/pausable.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { type Conversion, conversionsOf } from "../../../config/policy/datedSettings.ts";
 import { type Answers, keepBankImport, readBankImports } from "../../../config/stored/bankImportsFile.ts";
-import { keepBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
 import type { Progress } from "../../ledger/source.ts";
 import type { LedgerPlan } from "../../plan.ts";
-import type { Accounting, NamedFile } from "../accounting.ts";
+import type { Accounting, NamedFile, StoredChange } from "../accounting.ts";
 import { readStatement } from "../bank/readStatement.ts";
 import type { Statement } from "../bank/statement.ts";
 import { BillingError } from "../billingError.ts";
 import { readBatches } from "../sepa/batchFiles.ts";
+import type { BankRecordsPlan } from "./bankRecords.ts";
+import { planBankRecords, readBankRecords } from "./bankRecords.ts";
 import type { ImportPlan, ImportTerms } from "./importPlan.ts";
+import { recordedBookings } from "./importPlan.ts";
 import { planImport } from "./planImport.ts";
+
+export type BankImportPlan = LedgerPlan<ImportPlan> & {
+  /** What the statement proves about the accounts, beyond its payments. */
+  readonly warnings: readonly string[];
+  /** False if the import would store nothing, so that its commit does nothing. */
+  readonly isChange: boolean;
+};
 
 export type BankImport = {
   readonly statement: Statement;
   readonly terms: ImportTerms;
   /** Plans the import. Its commit also keeps the mapping of the columns and the answers for later imports. */
-  plan(answers: Answers, onProgress?: Progress): Promise<LedgerPlan<ImportPlan>>;
+  plan(answers: Answers, onProgress?: Progress): Promise<BankImportPlan>;
 };
 
 /** Reads a bank file once, so that its import can be planned with different answers. */
@@ -41,21 +52,60 @@ export async function openBankImport(
     keptMappings: kept.mappings,
   });
   const statement = await withPauses(reading, onProgress);
-  const terms = inCurrencyOf(statement, current, accounting.settings);
   // Without the records, an import skips collective bookings and asks about fees. `edso sepa` reports the damage.
   const batches = await readBatches(dataDirectory).catch((error: unknown) =>
     error instanceof BillingError ? [] : Promise.reject(error),
   );
+  const stored = await readBankRecords(dataDirectory, statement, current.days[1]);
+  const terms: ImportTerms = {
+    ...inCurrencyOf(statement, current, accounting.settings),
+
+    bankRows: stored.rows,
+    batches,
+    keptAnswers: kept.answers,
+  };
+  const hasNewMapping =
+    statement.mapping !== null &&
+    !isDeepStrictEqual(statement.mapping, kept.mappings[statement.layout ?? ""]);
   const plan: BankImport["plan"] = async (answers, onPlanned) => {
-    const planning = planImport(statement, { ...terms, batches, answers, keptAnswers: kept.answers });
-    const preview = await withPauses(planning, onPlanned);
-    const keep = async () => {
-      await keepBankImport(dataDirectory, statement, answers);
-      await keepBankRows(dataDirectory, preview.bankRows);
+    const preview = await withPauses(planImport(statement, { ...terms, answers }), onPlanned);
+    const records = planBankRecords(stored, statement, preview.bankRows, terms);
+    const planned = accounting.planPayments(
+      preview.bookings,
+      terms,
+      storedChange(statement, preview, answers, records),
+    );
+    const isChange =
+      records.isChange || hasNewMapping || preview.bookings.length + Object.keys(answers).length > 0;
+    return {
+      ...planned,
+      preview,
+      warnings: records.warnings,
+      isChange,
+      ...(!isChange && { commit: async () => [] }),
     };
-    return { ...accounting.planPayments(preview.bookings, terms, keep), preview };
   };
   return { statement, terms, plan };
+}
+
+function storedChange(
+  statement: Statement,
+  { bookings }: ImportPlan,
+  answers: Answers,
+  records: BankRecordsPlan,
+): StoredChange {
+  return {
+    action: {
+      kind: "bank-file",
+      file: basename(statement.name),
+      bookings: recordedBookings(bookings),
+      rows: Object.keys(answers),
+    },
+    stage: async (change) => {
+      await keepBankImport(change, statement, answers);
+      records.stage(change);
+    },
+  };
 }
 
 /** A payment is in the currency of its day, so a statement that names a currency may cover only that currency's time. */

@@ -6,8 +6,11 @@
  */
 
 import type { SepaBatch } from "../../../api/printed/sepa.ts";
+import type { RecordedBooking } from "../../../config/stored/accountsHistory.ts";
 import type { Answers } from "../../../config/stored/bankImportsFile.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
+import type { Movement } from "../books/movement.ts";
+import { isMoney, isOffLedger, withoutReversed } from "../books/movement.ts";
 import type { Unposted } from "../books/offLedger.ts";
 
 /** The highest difference that is taken for a bank's fee: 15 units of the currency. Fees are usually below 10. */
@@ -59,6 +62,8 @@ export type ImportTerms = {
   readonly unposted?: readonly Unposted[];
   /** The recorded SEPA files. */
   readonly batches?: readonly SepaBatch[];
+  /** The stored rows of the years that the statement may overlap. */
+  readonly bankRows?: readonly BankRow[];
   /** The user's answers in this import. */
   readonly answers?: Answers | undefined;
   /** The answers of earlier imports. */
@@ -76,6 +81,8 @@ export type PaymentBooking = {
   readonly fee: bigint;
   /** For a bounced payment, the id of the earlier payment or of the row in this plan that it reverses. */
   readonly reverses: string | null;
+  /** Marks a `bounced` booking that takes back a mistake, and that no bank has made. */
+  readonly isReversal?: true;
 };
 
 export type BookReason = "account-column" | "reference" | "account-number" | "answer";
@@ -134,3 +141,28 @@ export type ImportPlan = {
   /** A hash of `bookings`. Plan again before signing, and sign only if the digest is the one that was shown. */
   readonly digest: string;
 };
+
+/** Describes bookings for the history. */
+export function recordedBookings(
+  bookings: readonly Pick<PaymentBooking, "kind" | "account" | "date" | "amount">[],
+): RecordedBooking[] {
+  return bookings.map(({ kind, account, date, amount }) => ({
+    kind,
+    account,
+    date,
+    microCoins: `${amount}`,
+  }));
+}
+
+/** Returns the payments that an import must not record again. */
+export function earlierPayments(
+  movements: readonly Movement[],
+  isEntryDate: (movement: Movement) => boolean,
+): readonly EarlierPayment[] {
+  return withoutReversed(movements)
+    .filter((one) => isMoney(one) && !isOffLedger(one))
+    .map((one) => {
+      const { id, kind, account, date, amount } = one;
+      return { id, kind, account, date, amount: -amount, isEntryDate: isEntryDate(one) };
+    });
+}

@@ -8,6 +8,7 @@ import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import type { StatementRow } from "../bank/statement.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
+import type { PayerAccount } from "./importPlan.ts";
 import { MAX_FEE, type QuestionReason } from "./importPlan.ts";
 
 export const MICRO_PER_CENT = 10_000n;
@@ -49,6 +50,13 @@ export function orderRows(
       ? [{ ...row, doubt: "collective-booking" }]
       : parts;
   };
+}
+
+/** Returns the end-to-end id in a row, if it has the form that edso gives an order of this account. */
+export function orderIdIn(row: StatementRow, { references }: PayerAccount): string | undefined {
+  return textOf(row)
+    .match(ORDER_ID)
+    ?.find((id) => references.some((one) => id.startsWith(`${one}-`)));
 }
 
 /** Banks break their texts anywhere, so an identifier is also looked for without the spaces. */

@@ -8,7 +8,7 @@ import { laterDate } from "../../../input/calendar.ts";
 import type { EarlierPayment } from "./importPlan.ts";
 
 /** A payment's value date and booking date can differ by a long weekend. */
-const NEARBY_DAYS = 4;
+export const NEARBY_DAYS = 4;
 /** A payment may be entered by hand this long after the bank booked it. */
 const ENTRY_DAYS = 45;
 

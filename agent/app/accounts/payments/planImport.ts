@@ -17,6 +17,7 @@ import { centsOf } from "../bills/figures.ts";
 import { type Decision, type DecisionFacts, decideRow, statedOriginal } from "./decideRow.ts";
 import { type ImportPlan, type ImportTerms, MAX_FEE, type PlannedRow } from "./importPlan.ts";
 import { candidatesOf } from "./matchAccount.ts";
+import { orderIdIn } from "./orderRows.ts";
 import {
   inPostingOrder,
   reversiblePayments,
@@ -41,6 +42,7 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
   const accounts = new Map(terms.accounts.map((account) => [account.id, account]));
   const kept = Object.entries(terms.keptAnswers ?? {}).filter(([, to]) => to === SKIP || accounts.has(to));
   const answers = { given: new Map(Object.entries(terms.answers ?? {})), kept: new Map(kept) };
+  followCorrections(open, answers.kept, terms);
   const facts: DecisionFacts = {
     accounts,
     unclaimed: unclaimedPayments(terms.earlier),
@@ -68,8 +70,40 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
   const rows = yield* mapPausably(screened, (row) =>
     plannedRow(row, row.kind === "open" ? decisions.get(row) : undefined),
   );
-  const bankRows = yield* mapPausably([...decisions], ([row, decision]) => bankRowOf(row, decision, terms));
+  const moved = [...decisions].filter(([row, decision]) => !isSkippedDuplicate(row, decision, facts, terms));
+  const bankRows = yield* mapPausably(moved, ([row, decision]) => bankRowOf(row, decision, terms, accounts));
   return { rows, bookings, bankRows, digest: digestOf(bookings) };
+}
+
+/** Answers the rows whose payment was moved or reversed, so that an overlapping statement cannot repeat the mistake. */
+function followCorrections(open: readonly OpenRow[], kept: Map<string, string>, terms: ImportTerms): void {
+  const answered = new Set<OpenRow>();
+  for (const { date, cents, account, formerAccount } of terms.bankRows ?? []) {
+    if (formerAccount === undefined) continue;
+    const same = open.filter(
+      (row) => row.date === date && centsOf(row.amount, terms) === cents && !answered.has(row),
+    );
+    const row =
+      same.find(({ id }) => kept.get(id) === formerAccount) ??
+      same.find(({ match }) => candidatesOf(match).includes(formerAccount));
+    if (row === undefined) continue;
+    answered.add(row);
+    kept.set(row.id, account ?? SKIP);
+  }
+}
+
+/** Returns true for another form of a row that is stored. A payment that was typed has no row yet, and gets this one. */
+function isSkippedDuplicate(
+  row: OpenRow,
+  decision: Decision,
+  facts: DecisionFacts,
+  { bankRows = [] }: ImportTerms,
+): boolean {
+  const isSkipped = decision.kind === "skipped" && decision.reason === "answer";
+  const unanswered = isSkipped ? decideRow(row, undefined, facts) : decision;
+  if (unanswered.kind !== "question" || unanswered.reason !== "possible-duplicate") return false;
+  // The note names the earlier payment's account and day.
+  return bankRows.some(({ account, date }) => unanswered.note === `${account}, ${date}`);
 }
 
 /**
@@ -166,13 +200,27 @@ function plannedRow(screened: OpenRow | SetAsideRow, decision: Decision | undefi
   };
 }
 
-function bankRowOf(open: OpenRow, decision: Decision, terms: ImportTerms): BankRow {
+function bankRowOf(
+  open: OpenRow,
+  decision: Decision,
+  terms: ImportTerms,
+  accounts: DecisionFacts["accounts"],
+): BankRow {
   const { date, amount, row } = open;
   const booking = decision.kind === "book" ? decision.booking : null;
   const account = decision.kind === "already-booked" ? decision.account : (booking?.account ?? null);
   const fee = booking?.fee ?? (account === null ? 0n : -amount - (statedOriginal(open) ?? -amount));
   const order = row.order?.account === account ? row.order.endToEndId : null;
-  return { date, cents: centsOf(amount, terms), feeCents: centsOf(fee, terms), account, order };
+  const payer = accounts.get(account ?? candidatesOf(open.match)[0] ?? "");
+  const unknownOrder = row.order === undefined && payer && orderIdIn(row, payer);
+  return {
+    date,
+    cents: centsOf(amount, terms),
+    feeCents: centsOf(fee, terms),
+    account,
+    order,
+    ...(unknownOrder && { unknownOrder }),
+  };
 }
 
 function digestOf(bookings: ImportPlan["bookings"]): string {

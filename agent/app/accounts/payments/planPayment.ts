@@ -9,6 +9,7 @@ import type { PaymentPreview } from "../accountingViews.ts";
 import { centsOf, microCoinsPerCent } from "../bills/figures.ts";
 import { EntryError, entered } from "../entryError.ts";
 import type { ImportTerms, PaymentBooking } from "./importPlan.ts";
+import { recordedBookings } from "./importPlan.ts";
 
 /** `amount` is in micro-coins, and is positive for money that was received. */
 export type TypedPayment = Pick<PaymentBooking, "account" | "date" | "amount">;
@@ -38,6 +39,7 @@ export async function planPayment(
   const { commit } = accounting.planPayments(
     [{ ...payment, id: "typed", kind, fee: 0n, reverses: null }],
     terms,
+    { action: { kind: "payments", bookings: recordedBookings([{ ...payment, kind }]) } },
   );
   return { preview: { account, date, cents: centsOf(amount, settings), repeats }, commit };
 }

@@ -11,17 +11,20 @@ import { dateAt } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { Parsed } from "../../../input/valueParsers.ts";
 import { policyOfInterval } from "../../ledger/reader/policies.ts";
-import { bookingKey } from "../bills/accountPayments.ts";
+import type { StoredChange } from "../accounting.ts";
+import { bookingKeys } from "../bills/accountPayments.ts";
 import { invoiceBookings, supplierReceived } from "../bills/invoice.ts";
 import { issuedSeries } from "../bills/issuedSeries.ts";
 import { siteCalendar } from "../bills/planBills.ts";
 import { alignedPeriod } from "../bills/runParts.ts";
+import { commitTo } from "../commitChange.ts";
 import { siteLateExcess } from "../lateExcess.ts";
 import { balancesBefore, moveBookings } from "../site/balances.ts";
 import { type OpenAccounts, planSteps, type StepsPlan } from "../site/openAccounts.ts";
 import { ALL_TIME, eventsOf, type SiteAccounts } from "../site/siteAccounts.ts";
 import { settledWhole } from "../site/typedValues.ts";
 import { usageOf } from "../site/usage.ts";
+import { recordedBookings } from "./importPlan.ts";
 import { checkPayment, type PaymentCheck } from "./planPayment.ts";
 import { noonOf, sitePaymentTerms } from "./sitePayments.ts";
 
@@ -35,7 +38,7 @@ export type Transfer = Pick<Booking, "from" | "to"> & {
 
 /** Plans a transfer between any two accounts. The preview is null unless money enters or leaves the site. */
 export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<StepsPlan<PaymentCheck | null>> {
-  const { siteAccounts, keeper, settings } = site;
+  const { siteAccounts, settings } = site;
   const { from, to, date, text } = transfer;
   const amount = transfer.amount === "rest" ? restOf(siteAccounts, transfer) : transfer.amount;
   if (amount <= 0n || from === to)
@@ -52,9 +55,19 @@ export function planTransfer(site: OpenAccounts, transfer: Transfer): Parsed<Ste
     ...(transfer.amount === "rest" && !site.byCashier ? moveBookings(siteAccounts) : []),
     { kind: "book", ...booking },
   ];
-  const store = () =>
-    changeBillTexts(keeper.place.dataDirectory, { bookings: { [bookingKey(siteAccounts, booking)]: text } });
-  return { value: planSteps(site, steps, reason === "other" ? null : checked.value, store) };
+  const [key = ""] = bookingKeys(siteAccounts, [booking]);
+  const stored: StoredChange = {
+    action: {
+      kind: "payments",
+      bookings: recordedBookings(reason === "other" ? [] : [{ ...payment, kind: reason }]),
+    },
+    stage: (change) => changeBillTexts(change, { bookings: { [key]: text } }),
+  };
+  return {
+    value: planSteps(site, steps, reason === "other" ? null : checked.value, () =>
+      commitTo(site.store)(stored.action, stored.stage),
+    ),
+  };
 }
 
 /**

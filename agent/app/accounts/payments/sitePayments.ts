@@ -1,12 +1,16 @@
 /** Connects the import of payments to a site's accounts. */
 
-import { isSiteAccount, isTenant, type SiteAccount } from "../../../core/market/siteAccount.ts";
+import type { BillTexts } from "../../../config/stored/billTextsFile.ts";
+import { readBillTexts } from "../../../config/stored/billTextsFile.ts";
+import { isTenant, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
-import { type AccountStep, bookingPostings, CASH } from "../../../core/site/accountSteps.ts";
+import { type AccountStep, CASH } from "../../../core/site/accountSteps.ts";
 import type { IntervalIndex } from "../../../core/units.ts";
 import { dateAt, intervalFrom, laterDate } from "../../../input/calendar.ts";
 import { todayOf } from "../accounting.ts";
+import { accountMovements, bookingKeys } from "../bills/accountPayments.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
+import { REVERSAL_TEXT } from "../books/movement.ts";
 import { bookingOf } from "../site/balances.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
 import {
@@ -17,7 +21,8 @@ import {
   type SiteAccounts,
   settledPart,
 } from "../site/siteAccounts.ts";
-import type { EarlierPayment, ImportTerms, PaymentBooking } from "./importPlan.ts";
+import type { ImportPlan, ImportTerms, PaymentBooking } from "./importPlan.ts";
+import { earlierPayments } from "./importPlan.ts";
 import { payerTerms } from "./payerTerms.ts";
 
 /**
@@ -31,14 +36,22 @@ export async function siteImportTerms(site: OpenAccounts, issued: IssuedSeries):
   const payers = { ...site, ...keeper.place, recipients: accountsOf(siteAccounts).filter(isTenant) };
   return {
     ...(await payerTerms(payers, chainIdOf(siteAccounts.genesis), issued)),
-    ...sitePaymentTerms(site),
+    ...sitePaymentTerms(site, await readBillTexts(keeper.place.dataDirectory)),
   };
 }
 
 /** Returns the payments that the ledger already has, and the days that a new one may have. */
-export function sitePaymentTerms(site: OpenAccounts): Pick<ImportTerms, "earlier" | "days"> {
+export function sitePaymentTerms(
+  site: OpenAccounts,
+  texts?: BillTexts,
+): Pick<ImportTerms, "earlier" | "days"> {
+  const dayOfBlock = blockDays(site.siteAccounts);
+  const movementsOf = (account: SiteAccount) => accountMovements(site.siteAccounts, account, texts);
   return {
-    earlier: earlierPayments(site.siteAccounts),
+    earlier: earlierPayments(
+      accountsOf(site.siteAccounts).flatMap(movementsOf),
+      ({ date, height }) => date >= dayOfBlock(height),
+    ),
     days: [earliestPaymentDate(site.siteAccounts), todayOf(site)],
   };
 }
@@ -80,30 +93,31 @@ export function noonOf({ time, genesis }: SiteAccounts, date: string): IntervalI
   return intervalFrom(time.instantOf(`${date} 12:00`), genesis.intervalMs);
 }
 
-function earlierPayments(siteAccounts: SiteAccounts): readonly EarlierPayment[] {
+/** Returns the texts that mark the postings of reversals. */
+export function reversalTexts(
+  siteAccounts: SiteAccounts,
+  bookings: ImportPlan["bookings"],
+): BillTexts["bookings"] {
+  const steps = paymentSteps(
+    siteAccounts,
+    bookings.filter(({ isReversal }) => isReversal),
+  );
+  const keys = bookingKeys(
+    siteAccounts,
+    steps.filter((step) => step.kind === "book"),
+  );
+  return Object.fromEntries(keys.map((key) => [key, REVERSAL_TEXT]));
+}
+
+/** Returns a function that finds the day of a block. A block that does not exist yet has the first unsettled day. */
+function blockDays(siteAccounts: SiteAccounts): (height: number) => string {
   const { time, genesis, state } = siteAccounts;
   const summaries = daysIn(siteAccounts, ALL_TIME);
-  const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
-  const bookings = eventsOf(siteAccounts, "book").filter(({ from, to }) => from === CASH || to === CASH);
-  const dates = new Map([...new Set(bookings.map(({ at }) => at))].map((at) => [at, dayOf(at)]));
-  const blockDays = new Map(
-    [...new Set(bookings.map(({ height }) => height))].map((height) => [
-      height,
-      dayOf(summaries.find(({ last }) => last >= height)?.from ?? state.nextInterval),
-    ]),
+  const heights = new Set(eventsOf(siteAccounts, "book").map(({ height }) => height));
+  const startOf = (height: number) =>
+    summaries.find(({ last }) => last >= height)?.from ?? state.nextInterval;
+  const days = new Map(
+    [...heights].map((height) => [height, dateAt(time, startOf(height) * genesis.intervalMs)]),
   );
-  return bookings.flatMap((booking, index) => {
-    const date = dates.get(booking.at) ?? "";
-    const isEntryDate = date >= (blockDays.get(booking.height) ?? "");
-    return bookingPostings(booking)
-      .filter(({ account }) => isSiteAccount(account))
-      .map(({ account, amount }) => ({
-        id: `${index}`,
-        kind: booking.reason,
-        account,
-        date,
-        isEntryDate,
-        amount,
-      }));
-  });
+  return (height) => days.get(height) ?? "";
 }

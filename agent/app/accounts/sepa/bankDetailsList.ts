@@ -4,6 +4,7 @@ import {
   type BankDetails,
   type BankDetailsByAccount,
   checkBankDetails,
+  withoutRevokedMandate,
 } from "../../../config/stored/bankDetailsFile.ts";
 import { readSiteAccount } from "../../../core/market/siteAccount.ts";
 import type { ColumnReport } from "../../../input/columnReport.ts";
@@ -25,7 +26,10 @@ export const BANK_HEADINGS = {
   taxFrom: ["tax status from", "steuerstatus ab"],
 } as const;
 
-export type BankDetailsList = ColumnReport & { readonly details: ReadonlyMap<string, BankDetails> };
+export type BankDetailsList = ColumnReport & {
+  readonly notes: readonly string[];
+  readonly details: ReadonlyMap<string, BankDetails>;
+};
 
 /** What the rows are checked against. `today` is the local date. */
 export type KnownRecipients = {
@@ -53,6 +57,7 @@ export function parseBankDetailsList(
   );
   const dayIn = (cell: string) => (cell === "" ? { value: "" } : readDate(cell));
   const details = new Map<string, BankDetails>();
+  const notes: string[] = [];
   const faults = [] as ConfigFault[];
   for (const { line, cells, written } of rows) {
     const fault = (column: string, message: string, fix: string) =>
@@ -70,11 +75,13 @@ export function parseBankDetailsList(
       const change = Object.entries({ ...typed, mandateDate: date.value, taxFrom: from.value }).filter(
         ([, value]) => value !== "",
       );
-      const checked = checkBankDetails(known.before[account], Object.fromEntries(change), known.today);
+      const listed = withoutRevokedMandate(account, Object.fromEntries(change), known.before[account]);
+      notes.push(...listed.notes);
+      const checked = checkBankDetails(known.before[account], listed.kept, known.today);
       if (checked.kind === "accept") details.set(account, checked.value);
       else fault(checked.field, msg`is refused: ${checked.why}`, msg`correct the cell`);
     }
   }
   if (faults.length > 0) throw new ConfigError("TABLE_INVALID", name, faults);
-  return { ...report, details };
+  return { ...report, details, notes };
 }

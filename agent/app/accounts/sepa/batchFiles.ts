@@ -1,16 +1,17 @@
 /** Keeps a record of every SEPA file that was created, so that no amount is collected or paid out twice. */
 
-import { existsSync } from "node:fs";
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import * as z from "zod";
 import type { SepaBatch } from "../../../api/printed/sepa.ts";
+import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts";
+import { namesIn, stageJson } from "../../../config/stored/accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import { hashOf } from "../../../core/hash.ts";
-import { createDurably, makeDirectoryDurably, replaceDurably } from "../../../files/durableFile.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
 import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 
+const DIRECTORY = `${ACCOUNTS_DIRECTORY}/sepa`;
 const NAME = /^\d+\.json$/;
 /** Large enough for an order for each of the most accounts that a site can have. */
 const MAX_BATCH_BYTES = 4_194_304;
@@ -24,7 +25,7 @@ export async function readBatches(dataDirectory: string): Promise<readonly SepaB
   const count = await countBatches(dataDirectory);
   const batches: SepaBatch[] = [];
   for (let number = 1; number <= count; number += 1) {
-    const path = pathOf(dataDirectory, number);
+    const path = join(dataDirectory, pathOf(number));
     const saved = await readInputFile(path, MAX_BATCH_BYTES)
       .then((bytes) => JSON.parse(Buffer.from(bytes).toString()))
       .catch(() => null);
@@ -36,19 +37,20 @@ export async function readBatches(dataDirectory: string): Promise<readonly SepaB
 }
 
 export async function countBatches(dataDirectory: string): Promise<number> {
-  const directory = directoryOf(dataDirectory);
-  return existsSync(directory) ? (await readdir(directory)).filter((name) => NAME.test(name)).length : 0;
+  return (await namesIn(join(dataDirectory, DIRECTORY))).filter((name) => NAME.test(name)).length;
 }
 
-/**
- * Records a new batch durably. Call it before the file is handed out.
- *
- * @throws BillingError `SEPA_BUSY` if another batch was recorded since this one was planned
- */
-export async function saveBatch(dataDirectory: string, batch: SepaBatch): Promise<void> {
-  await makeDirectoryDurably(directoryOf(dataDirectory));
-  if (!(await createDurably(pathOf(dataDirectory, batch.number), textOf(batch))))
-    throw new BillingError("SEPA_BUSY", { why: msg`file ${batch.number} has just been created` });
+/** Records a new or a changed batch. Commit it before the file is handed out. */
+export function stageBatch(change: AccountsChange, batch: SepaBatch): void {
+  const fix = msg`name fewer accounts`;
+  stageJson(
+    change,
+    pathOf(batch.number),
+    z.object(),
+    { batch, checksum: checksumOf(batch) },
+    fix,
+    MAX_BATCH_BYTES,
+  );
 }
 
 /**
@@ -64,18 +66,12 @@ export function batchNamed(batches: readonly SepaBatch[], name: string): SepaBat
 }
 
 /**
- * Records that the bank will not execute orders of a batch, so that the next batch can contain them again.
+ * Marks orders that the bank will not execute, so that the next batch can contain them again.
  *
- * @param name the batch's number or message id
  * @param accounts whose orders to cancel; all orders if it is empty
  * @throws BillingError `SEPA_FILE_UNKNOWN`
  */
-export async function cancelBatch(
-  dataDirectory: string,
-  name: string,
-  accounts: readonly string[] = [],
-): Promise<SepaBatch> {
-  const batch = batchNamed(await readBatches(dataDirectory), name);
+export function withCancelled(batch: SepaBatch, accounts: readonly string[]): SepaBatch {
   const absent = accounts.find((account) => batch.orders.every((order) => order.account !== account));
   if (absent !== undefined)
     throw new BillingError("SEPA_FILE_UNKNOWN", {
@@ -84,22 +80,14 @@ export async function cancelBatch(
   const orders = batch.orders.map((order) =>
     accounts.length === 0 || accounts.includes(order.account) ? { ...order, isCancelled: true } : order,
   );
-  await replaceDurably(pathOf(dataDirectory, batch.number), textOf({ ...batch, orders }));
-  return { ...batch, orders };
-}
 
-function textOf(batch: SepaBatch): string {
-  return `${JSON.stringify({ batch, checksum: checksumOf(batch) })}\n`;
+  return { ...batch, orders };
 }
 
 function checksumOf(batch: SepaBatch): string {
   return hashOf(Buffer.from(JSON.stringify(batch)));
 }
 
-function directoryOf(dataDirectory: string): string {
-  return join(dataDirectory, ACCOUNTS_DIRECTORY, "sepa");
-}
-
-function pathOf(dataDirectory: string, number: number): string {
-  return join(directoryOf(dataDirectory), `${number}.json`);
+function pathOf(number: number): string {
+  return `${DIRECTORY}/${number}.json`;
 }

@@ -105,7 +105,7 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
   const held = planning.retry ? 0 : heldBack(claim, kind);
   const cents = open - centsIn(waiting) - held;
   const details = bankDetails[account] ?? NO_BANK_DETAILS;
-  const returned = msg`the bank has returned an order, so ${(held / 100).toFixed(2)} is open again`;
+  const returned = msg`the bank has returned an order, or a payment was reversed, so ${(held / 100).toFixed(2)} is open again`;
   const obstacle: Obstacle | null = !claim.isComplete
     ? {
         reason: "unsupported",

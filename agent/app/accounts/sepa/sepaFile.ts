@@ -13,15 +13,15 @@ import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { DAY_MS } from "../../../core/units.ts";
 import { readSmallFile } from "../../../files/smallFile.ts";
 import { dateAt } from "../../../input/calendar.ts";
-import { LocalTime } from "../../../input/localTime.ts";
 import { msg } from "../../../input/message.ts";
 import type { LocalPlan } from "../../plan.ts";
 import type { Accounting, NamedFile } from "../accounting.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
 import { documentOf } from "../bills/documentOf.ts";
-import { readBooks } from "../books/readBooks.ts";
+import { readOpenBooks } from "../books/readBooks.ts";
 import { type Payee, payeeAfter } from "../payee.ts";
-import { cancelBatch, readBatches, saveBatch } from "./batchFiles.ts";
+import { timeInZone } from "../timeInZone.ts";
+import { batchNamed, readBatches, stageBatch, withCancelled } from "./batchFiles.ts";
 import { planSepa, type SepaPlan, type SepaRequest } from "./planSepa.ts";
 import { sepaXml } from "./sepaXml.ts";
 
@@ -50,7 +50,7 @@ export async function planSepaFile(
   const { dataDirectory, settings } = accounting;
   const bankDetails = await readBankDetails(dataDirectory);
   const batches = await readBatches(dataDirectory);
-  const books = await readBooks(
+  const books = await readOpenBooks(
     accounting,
     accounts.length === 0 ? undefined : [...new Set(accounts)].sort(),
     batches,
@@ -73,7 +73,10 @@ export async function planSepaFile(
   };
   const commit = async () => {
     const { batch } = preview;
-    if (batch !== null) await accounting.change(() => saveBatch(dataDirectory, batch));
+    if (batch !== null)
+      await accounting.change({ kind: "sepa", number: batch.number, accounts: [] }, (change) =>
+        stageBatch(change, batch),
+      );
   };
   return { preview, commit };
 }
@@ -89,8 +92,12 @@ export async function cancelSepaFile(
   accounts: readonly string[] = [],
 ): Promise<readonly string[]> {
   // A lost bill must not prevent the cancellation.
-  const books = await readBooks(accounting).catch(nullIfLost);
-  const { id, orders } = await accounting.change(() => cancelBatch(accounting.dataDirectory, name, accounts));
+  const books = await readOpenBooks(accounting).catch(nullIfLost);
+  const cancelled = withCancelled(batchNamed(await readBatches(accounting.dataDirectory), name), accounts);
+  const { id, number, orders } = cancelled;
+  await accounting.change({ kind: "sepa-cancel", number, accounts: [...accounts] }, (change) =>
+    stageBatch(change, cancelled),
+  );
   return (books ?? [])
     .flatMap((one) => one.orders)
     .filter(({ batch, state, isCancelled }) => batch.id === id && state === "booked" && !isCancelled)
@@ -132,7 +139,7 @@ async function changedIbans(
     const last = lastUsed.get(account);
     const isRecent = unchecked !== null || (change && nowMs() - change.atMs < RECENT_MS);
     const isNew = last === undefined ? isRecent : last !== party.iban;
-    return isNew ? { account, day: dateAt(new LocalTime(settings.timeZone), change?.atMs ?? nowMs()) } : [];
+    return isNew ? { account, day: dateAt(timeInZone(settings.timeZone), change?.atMs ?? nowMs()) } : [];
   });
 }
 

@@ -6,6 +6,7 @@
 import type { LocalApi } from "../../../api/endpoints.ts";
 import type { TransactionView } from "../../../api/governance.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import type { AccountsStore } from "../../../config/stored/accountsStore.ts";
 import { readTenants, type Tenants } from "../../../config/stored/tenantsFile.ts";
 import type { TransactionContent } from "../../../core/ledger/state/transaction.ts";
 import { currencyOf } from "../../../core/market/policy.ts";
@@ -21,6 +22,7 @@ import { pointName, type SiteAccounts, withSteps } from "./siteAccounts.ts";
 /** A site's accounts, with everything that a change to them needs. */
 export type OpenAccounts = {
   readonly keeper: Bookkeeper;
+  readonly store: AccountsStore;
   readonly agent: SubmittingAgent & Pick<LocalApi, "status" | "dso" | "charter" | "changes">;
   /** True if the cashier signs instead of the GridAdmin. */
   readonly byCashier?: boolean;
@@ -42,7 +44,13 @@ export type OpenAccounts = {
 export async function openAccounts(
   read: SiteAccounts,
   queue: AdminQueue,
-  { keeper, agent, settings, nowMs }: Pick<OpenAccounts, "keeper" | "agent" | "settings" | "nowMs">,
+  {
+    keeper,
+    store,
+    agent,
+    settings,
+    nowMs,
+  }: Pick<OpenAccounts, "keeper" | "store" | "agent" | "settings" | "nowMs">,
 ): Promise<OpenAccounts> {
   const { waiting, nextSequence } = queueAfter(read.state, queue.waiting);
   const withPending = withSteps(
@@ -54,7 +62,17 @@ export async function openAccounts(
     withPending.tenancies.filter((one) => !read.tenancies.includes(one)).map(({ from }) => from),
   );
   const tenants = await readTenants(keeper.place.dataDirectory);
-  return { keeper, agent, refused: queue.refused, siteAccounts, nextSequence, settings, tenants, nowMs };
+  return {
+    keeper,
+    store,
+    agent,
+    refused: queue.refused,
+    siteAccounts,
+    nextSequence,
+    settings,
+    tenants,
+    nowMs,
+  };
 }
 
 export type StepsPlan<Preview> = LedgerPlan<Preview> & { readonly steps: readonly AccountStep[] };

@@ -13,7 +13,7 @@ import { dateAt, firstOfDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { untilDecided } from "../../admin/awaitOutcome.ts";
 import { listChanges, refusedTexts } from "../../admin/readQueue.ts";
-import type { Accounting } from "../accounting.ts";
+import type { Accounting, Days, StoredChange } from "../accounting.ts";
 import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
 import { BillingError } from "../billingError.ts";
 import { accountMovements } from "../bills/accountPayments.ts";
@@ -29,14 +29,16 @@ import {
 } from "../bills/billsPlan.ts";
 import { centsOf } from "../bills/figures.ts";
 import { crossCheck } from "../bills/invoice.ts";
+import { billsAction } from "../bills/issueBills.ts";
 import { type IssuedSeries, issuedSeries } from "../bills/issuedSeries.ts";
 import { flatsOf, overviewOf } from "../bills/overview.ts";
 import { planBills, siteCalendar } from "../bills/planBills.ts";
 import { alignedPeriod, type Part } from "../bills/runParts.ts";
 import { loadBillDocument, siteDocumentOf } from "../bills/siteDocuments.ts";
+import { commitTo } from "../commitChange.ts";
 import { separatorOf } from "../document/billExports.ts";
 import type { ImportPlan } from "../payments/importPlan.ts";
-import { paymentSteps, siteImportTerms } from "../payments/sitePayments.ts";
+import { paymentSteps, reversalTexts, siteImportTerms } from "../payments/sitePayments.ts";
 import { siteTariff } from "./bookkeeper.ts";
 import { type OpenAccounts, planSteps } from "./openAccounts.ts";
 import { ALL_TIME, accountsOf, eventsOf, pointName, type SiteAccounts, settledPart } from "./siteAccounts.ts";
@@ -45,7 +47,7 @@ import { knownAccount, settledWhole } from "./typedValues.ts";
 export function siteAccounting(site: OpenAccounts): Accounting {
   const { keeper, siteAccounts, settings, tenants } = site;
   const { dataDirectory } = keeper.place;
-  const { time, genesis, since } = siteAccounts;
+  const { genesis } = siteAccounts;
   const document = (bill: Bill) => siteDocumentOf(dataDirectory, siteAccounts, bill);
   const recipients = accountsOf(siteAccounts).filter(isTenant);
   const entries = eventsOf(siteAccounts, "bill");
@@ -67,12 +69,11 @@ export function siteAccounting(site: OpenAccounts): Accounting {
     nowMs: site.nowMs,
     overview: async () => overview(site),
     tariff: () => siteTariff(keeper.ledger, keeper.place.context),
-    change: (write) => write(),
+
+    change: commitTo(site.store),
+    guard: (write) => write(),
     movements: () => siteMovements(site, recipients),
-    periodOf: ({ from, to }) => ({
-      from: intervalIndex(Math.max(since, firstOfDate(time, from, genesis.intervalMs))),
-      to: firstOfDate(time, to, genesis.intervalMs),
-    }),
+    periodOf: (days) => periodOf(site, days),
     planBills: (order) => billsPlan(site, signed, order),
     issuedBills: async (period) => {
       const wanted = signed.within(await alignedPeriod(await siteCalendar(site, issued), period));
@@ -87,7 +88,14 @@ export function siteAccounting(site: OpenAccounts): Accounting {
         : null;
     },
     importTerms: () => siteImportTerms(site, signed),
-    planPayments: (bookings, _, store) => paymentsPlan(site, bookings, store),
+    planPayments: (bookings, _, stored) => paymentsPlan(site, bookings, stored),
+  };
+}
+
+function periodOf({ siteAccounts: { time, genesis, since } }: OpenAccounts, { from, to }: Days): Period {
+  return {
+    from: intervalIndex(Math.max(since, firstOfDate(time, from, genesis.intervalMs))),
+    to: firstOfDate(time, to, genesis.intervalMs),
   };
 }
 
@@ -103,11 +111,14 @@ async function siteMovements(
 function paymentsPlan(
   site: OpenAccounts,
   bookings: ImportPlan["bookings"],
-  store?: () => Promise<void>,
+  { action, stage }: StoredChange,
 ): ReturnType<Accounting["planPayments"]> {
   return planSteps(site, paymentSteps(site.siteAccounts, bookings), null, async () => {
     if (site.byCashier) assertOnlyPayments(bookings);
-    await store?.();
+    await commitTo(site.store)(action, async (change) => {
+      await stage?.(change);
+      await changeBillTexts(change, { bookings: reversalTexts(site.siteAccounts, bookings) });
+    });
   });
 }
 
@@ -145,6 +156,7 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
     accounts,
     period,
     corrects: order.corrects,
+    replaces: order.replaces,
     nowMs: site.nowMs(),
   });
   const { steps, texts, drafted } = run;
@@ -159,9 +171,12 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
   };
   const { commit } = planSteps(site, steps, preview, async () => {
     if (!order.mayOmitIssuer) assertIssuable(site);
-    for (const { standing, bill } of bills)
-      if (standing === "new") await saveBill(keeper.place.dataDirectory, bill);
-    await changeBillTexts(keeper.place.dataDirectory, { bookings: texts });
+    const added = bills.flatMap(({ standing, bill }) => (standing === "new" ? bill : []));
+    if (added.length === 0) return;
+    await commitTo(site.store)(billsAction(added), async (change) => {
+      for (const bill of added) await saveBill(keeper.place.dataDirectory, bill);
+      await changeBillTexts(change, { bookings: texts });
+    });
   });
   const itemsOf = ({ account, from, to }: Part) => drafted.usageIn({ from, to }).of(account).items;
   const onLedger: BillsPlan["onLedger"] = {

@@ -10,7 +10,7 @@ import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
 import type { LedgerPlan } from "../../plan.ts";
-import type { Accounting, Days } from "../accounting.ts";
+import type { Accounting, Days, StoredChange } from "../accounting.ts";
 import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
 import { billAdvice } from "../bills/billAdvice.ts";
 import { type BillOrder, type BillsPlan, ledgerFigures, summariseBills } from "../bills/billsPlan.ts";
@@ -27,7 +27,7 @@ import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAc
 import { offLedgerContent, paymentContents, streetImportTerms } from "./streetImport.ts";
 import { owedCents, roundOwed } from "./streetPayments.ts";
 import { assertCurrent, submitPlanned } from "./submitPlanned.ts";
-import { asTreasurer, lacksConfirmation, whyNotCurrent } from "./treasurer.ts";
+import { asTreasurer, commitInStreet, lacksConfirmation, whyNotCurrent } from "./treasurer.ts";
 
 export function streetAccounting(street: StreetAccounts): Accounting {
   const { modules, settings, tenants, genesis } = street;
@@ -46,7 +46,9 @@ export function streetAccounting(street: StreetAccounts): Accounting {
     nowMs: modules.nowMs,
     overview: async () => streetOverview(street, issued),
     tariff: async () => tariffInForce(street.state),
-    change: (write) => asTreasurer(street, write),
+
+    change: (action, stage) => asTreasurer(street, () => commitInStreet(street)(action, stage)),
+    guard: (write) => asTreasurer(street, write),
     movements: async () => {
       await warnUnlessCurrent(street);
       return streetMovements(street);
@@ -67,9 +69,9 @@ export function streetAccounting(street: StreetAccounts): Accounting {
     },
     document: async (bill) => documentOf(bill),
     importTerms: () => assertCurrent(street).then(() => streetImportTerms(street, issued, modules.nowMs())),
-    planPayments: (bookings, { unposted = [] }, store) => {
+    planPayments: (bookings, { unposted = [] }, stored) => {
       const further = bookings.length === 0 ? [] : unposted.map((one) => offLedgerContent(street, one));
-      return paymentsPlan(street, [...paymentContents(street, bookings), ...further], store);
+      return paymentsPlan(street, [...paymentContents(street, bookings), ...further], stored);
     },
   };
 }
@@ -147,10 +149,7 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
       warnings: [...run.lateWarnings, ...advice.warnings],
     },
     commit: async () => {
-      if (bills.some(({ standing }) => standing === "new"))
-        await asTreasurer(street, () =>
-          issueBills(streetAccounting(street), chainIdOf(street.genesis), bills),
-        );
+      await issueBills(streetAccounting(street), chainIdOf(street.genesis), bills);
       return [];
     },
     bills,
@@ -161,7 +160,7 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
 function paymentsPlan(
   street: StreetAccounts,
   contents: readonly TransactionContent[],
-  store?: () => Promise<void>,
+  { action, stage }: StoredChange,
 ): LedgerPlan<null> {
   const nameOf = (member: string) => householdOf(street, member).name;
   return {
@@ -170,7 +169,7 @@ function paymentsPlan(
     commit: async (signer) => {
       const keys = contents.length === 0 ? null : await signer();
       return asTreasurer(street, async () => {
-        await store?.();
+        await commitInStreet(street)(action, stage);
         return keys === null ? [] : submitPlanned(street, contents, keys);
       });
     },

@@ -3,6 +3,8 @@
 import type { LocalApi } from "../../../api/endpoints.ts";
 import { type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
 import type { Environment } from "../../../config/settings/environment.ts";
+import type { AccountsStore } from "../../../config/stored/accountsStore.ts";
+import { openAccountsStore } from "../../../config/stored/accountsStore.ts";
 import { readIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
 import { readTenants, type Tenants } from "../../../config/stored/tenantsFile.ts";
 import { householdBalance } from "../../../core/ledger/reports/archive.ts";
@@ -41,6 +43,7 @@ export type StreetModules = {
 
 export type StreetAccounts = {
   readonly modules: StreetModules;
+  readonly store: AccountsStore;
   readonly ledger: LedgerStates;
   readonly genesis: GenesisBody;
   /** The state after the newest block. */
@@ -83,11 +86,13 @@ export async function readStreetAccounts(modules: StreetModules): Promise<Street
 /** Like {@link readStreetAccounts}, but leaves out the transactions that are waiting for a block. */
 export async function readSettledAccounts(modules: ReadAccounts["modules"]): Promise<ReadAccounts> {
   const { context, dataDirectory, env } = modules;
+  const store = await openAccountsStore(dataDirectory, modules.nowMs);
   const ledger = await headAndBase(billingLedger(modules.ledger, context));
   const { head: state } = ledger;
   const settings = readBillSettings(dataDirectory, env, tariffInForce(state));
   return {
     modules,
+    store,
     ledger,
     genesis: context.genesis,
     state,

@@ -6,10 +6,11 @@ import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { DAY_MS, microCoins } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { IssuedSeries } from "../bills/issuedSeries.ts";
-import { OFF_LEDGER_TEXT } from "../books/movement.ts";
+import { OFF_LEDGER_TEXT, REVERSAL_TEXT } from "../books/movement.ts";
 import { type Unposted, unpostedAmounts } from "../books/offLedger.ts";
 import { byAccount } from "../books/readBooks.ts";
 import type { ImportPlan, ImportTerms } from "../payments/importPlan.ts";
+import { earlierPayments } from "../payments/importPlan.ts";
 import { payerTerms } from "../payments/payerTerms.ts";
 import { allPayments } from "./paymentsArchive.ts";
 import { householdOf, type StreetAccounts } from "./streetAccounts.ts";
@@ -34,21 +35,12 @@ export async function streetImportTerms(
   };
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
   const { payments, knownFrom } = await allPayments(street);
-  const posted = payments.filter(({ kind, reason }) => kind !== "credit" && reason !== OFF_LEDGER_TEXT);
-  const movementsOf = byAccount(payments.map((payment) => movementOf(street, payment)));
+  const movements = payments.map((payment) => movementOf(street, payment));
+  const movementsOf = byAccount(movements);
   return {
     ...(await payerTerms(payers, chainIdOf(genesis), issued)),
     unposted: await unpostedAmounts(issued, payers.recipients, movementsOf, street.settings),
-    earlier: posted.map(({ sequence, kind, account, amount, date, interval }) => {
-      return {
-        id: `${sequence}`,
-        kind,
-        account,
-        amount,
-        date: date ?? dayOf(interval),
-        isEntryDate: date === null || date >= dayOf(interval),
-      };
-    }),
+    earlier: earlierPayments(movements, ({ date, atMs }) => date >= dateAt(time, atMs)),
     // A payment from before the known ones is not accepted, because it may already have been recorded.
     days: [
       knownFrom === 0
@@ -73,7 +65,7 @@ export function paymentContents(
   const reversible = new Map(open.map(({ sequence }) => [`${sequence}`, sequence]));
   for (const { content } of street.waiting)
     if (content.kind === "payment") reversible.delete(`${content.booksBack}`);
-  return bookings.map(({ id, kind, account, date, amount, reverses }, index) => {
+  return bookings.map(({ id, kind, account, date, amount, reverses, isReversal }, index) => {
     const booksBack = reversible.get(reverses ?? "") ?? null;
     reversible.delete(reverses ?? "");
     if (booksBack === null) reversible.set(id, street.nextSequence + index);
@@ -81,7 +73,7 @@ export function paymentContents(
       kind: "payment",
       account: householdOf(street, account).member,
       amount: microCoins(amount),
-      reason: datedReason(date, kind === "bounced"),
+      reason: isReversal ? `${date}, ${REVERSAL_TEXT}` : datedReason(date, kind === "bounced"),
       booksBack,
     };
   });

@@ -12,6 +12,7 @@ import { dateAt, isDate } from "../../../input/calendar.ts";
 import { adminTransactionsBetween, type PostedTransaction } from "../../ledger/adminTransactions.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import type { Movement } from "../books/movement.ts";
+import { REVERSAL_TEXT } from "../books/movement.ts";
 import type { BillPayment } from "../document/billDocument.ts";
 import { openingState, type ReadAccounts } from "./streetAccounts.ts";
 
@@ -56,7 +57,8 @@ export async function paymentsFrom(street: ReadAccounts, from: number): Promise<
         const reason = payment?.reason ?? "";
         if (account === undefined) return [];
         const [, date = "", rest] = DATED_REASON.exec(reason) ?? [];
-        const kind = payment ? kindOf(amount, payment.booksBack !== null || rest === RETURNED) : "credit";
+        const isBack = rest === RETURNED || rest === REVERSAL_TEXT;
+        const kind = payment ? kindOf(amount, payment.booksBack !== null || isBack) : "credit";
         return [{ kind, sequence, account, interval, amount, reason, date: isDate(date) ? date : null }];
       }),
     );

@@ -18,7 +18,6 @@ import {
   REVISIONS_FILE,
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
-import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import { waitingHandoverFile } from "../../../config/stored/waitingHandoverFile.ts";
 import { isAgentError } from "../../../core/errors.ts";
 import { isInForce } from "../../../core/ledger/state/protocolVersion.ts";
@@ -26,6 +25,8 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { removeDurably } from "../../../files/durableFile.ts";
 import { msg } from "../../../input/message.ts";
+import type { Commit } from "../commitChange.ts";
+import { busyError, commitTo } from "../commitChange.ts";
 import { StoredAccounts } from "../treasury/storedAccounts.ts";
 import type { StreetAccounts } from "./streetAccounts.ts";
 import { TreasuryError } from "./treasuryError.ts";
@@ -58,7 +59,7 @@ export async function asTreasurer<Result>(
   // This comes first, so that the agent claims the accounts even if a power cut follows the write.
   const isFirst = !hasKnownRevisions(dataDirectory);
   if (isFirst) await stored.remember();
-  const result = await withoutUnknownDebits(stored, write).catch(async (error: unknown) => {
+  const result = await write().catch(async (error: unknown) => {
     if (isFirst) await removeDurably(join(dataDirectory, REVISIONS_FILE));
     throw error;
   });
@@ -68,6 +69,20 @@ export async function asTreasurer<Result>(
     );
   if (standing.self !== null) await recordWrite(street);
   return result;
+}
+
+/** Returns the commit for use within {@link asTreasurer}. It refuses a SEPA file while lost ones may have its orders. */
+export function commitInStreet({ store }: StreetAccounts): Commit {
+  const commit = commitTo(store, (action) =>
+    action.kind === "bills"
+      ? new TreasuryError("BILL_NUMBER_TAKEN", { number: action.first })
+      : busyError(action),
+  );
+  return async (action, stage) => {
+    if (action.kind === "sepa" && existsSync(join(store.dataDirectory, UNRECONCILED_FILE)))
+      throw new TreasuryError("TREASURER_UNRECONCILED");
+    await commit(action, stage);
+  };
 }
 
 /** Returns true if the households' gateways are not asking them to pay, because the GridAdmin has not signed. */
@@ -152,19 +167,4 @@ async function refusalOf(
   if (await storedAccountsOf(street).continues(newest)) return null;
   const why = msg`the ledger has revision ${newest.number}, with bills up to ${newest.lastBill} and SEPA files up to ${newest.lastSepaFile}`;
   return self === null ? other : new TreasuryError("TREASURER_OUTDATED", { why });
-}
-
-/** Takes back a new SEPA file while lost ones may have the same orders. No caller hands it out before this returns. */
-async function withoutUnknownDebits<Result>(
-  stored: StoredAccounts,
-  write: () => Promise<Result>,
-): Promise<Result> {
-  const path = join(stored.directory, UNRECONCILED_FILE);
-  if (!existsSync(path)) return write();
-  const before = await stored.numbers();
-  const result = await write();
-  const { lastSepaFile } = await stored.numbers();
-  if (lastSepaFile === before.lastSepaFile) return result;
-  await removeDurably(join(stored.directory, ACCOUNTS_DIRECTORY, "sepa", `${lastSepaFile}.json`));
-  throw new TreasuryError("TREASURER_UNRECONCILED");
 }

@@ -1,15 +1,37 @@
 /** Prepares the revisions that the treasurer's agent signs. */
 
-import { readKnownRevisions } from "../../../config/stored/accountsFiles.ts";
+import { hasKnownRevisions, readKnownRevisions } from "../../../config/stored/accountsFiles.ts";
+import { readRevision } from "../../../config/stored/accountsStore.ts";
 import type { TreasuryIo } from "../../../ports/treasury.ts";
 import { type CopyStore, hasCopy, packCopy } from "./copy.ts";
 import { digestOf, type StoredAccounts } from "./storedAccounts.ts";
+
+/** Comparing all files about once a day finds a bill that was edited in place, and a copy that was lost. */
+const MAX_SKIPPED_BLOCKS = 96;
 
 /**
  * Returns the function that prepares the next revision. It notes a revision on disk before the agent can sign it, so
  * that after a power cut the ledger never has a revision which this directory does not know.
  */
 export function revisionsOf(accounts: StoredAccounts, store: CopyStore): TreasuryIo["nextRevision"] {
+  const compare = comparerOf(accounts, store);
+  let unchanged: { readonly key: string; skipped: number } | null = null;
+  return async (asked) => {
+    const key = `${(await readRevision(accounts.directory)).text} ${JSON.stringify(asked)}`;
+    if (unchanged?.key === key && unchanged.skipped < MAX_SKIPPED_BLOCKS) {
+      unchanged.skipped += 1;
+      return null;
+    }
+    unchanged = null;
+    const revision = await compare(asked);
+    // Without its secret, a gateway compares nothing, and gets the secret without a new revision of the files.
+    if (revision === null && hasKnownRevisions(accounts.directory)) unchanged = { key, skipped: 0 };
+    return revision;
+  };
+}
+
+/** Compares every file with the newest revision. */
+function comparerOf(accounts: StoredAccounts, store: CopyStore): TreasuryIo["nextRevision"] {
   let isTooLarge = false;
   return async ({ newest, readers, isNumbersOnly }) => {
     const known = await readKnownRevisions(accounts.directory);

@@ -16,6 +16,7 @@ import {
   UNCHECKED_IBANS_FILE,
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
+import { changeAccounts } from "../../../config/stored/accountsStore.ts";
 import { skipBillNumbers } from "../../../config/stored/issuedBillsFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
@@ -29,7 +30,7 @@ import {
 import { dateAt } from "../../../input/calendar.ts";
 import type { RecordPacking } from "../../../ports/records.ts";
 import type { Identity } from "../../../ports/signer.ts";
-import { saveBatch } from "../sepa/batchFiles.ts";
+import { stageBatch } from "../sepa/batchFiles.ts";
 import type { StreetAccounts } from "../street/streetAccounts.ts";
 import { submitPlanned } from "../street/submitPlanned.ts";
 import { asTreasurer, storedAccountsOf } from "../street/treasurer.ts";
@@ -269,6 +270,14 @@ async function skipLostNumbers(street: StreetAccounts, has: Numbers, last: Numbe
   const createdMs = street.modules.nowMs();
   const lost = { createdMs, createdOn: dateAt(street.time, createdMs), creditorId: null, orders: [] };
   const issuer = { name: "", iban: "", bic: null };
-  for (let number = has.lastSepaFile + 1; number <= last.lastSepaFile; number += 1)
-    await saveBatch(directory, { number, id: `lost-${number}`, kind: "debit", issuer, ...lost });
+  if (last.lastSepaFile <= has.lastSepaFile) return;
+  await changeAccounts(
+    directory,
+    street.modules.nowMs,
+    { kind: "sepa-cancel", number: last.lastSepaFile, accounts: [] },
+    (change) => {
+      for (let number = has.lastSepaFile + 1; number <= last.lastSepaFile; number += 1)
+        stageBatch(change, { number, id: `lost-${number}`, kind: "debit", issuer, ...lost });
+    },
+  );
 }

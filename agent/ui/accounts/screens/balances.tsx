@@ -18,6 +18,7 @@ import { isEarlierAccount } from "../earlier.ts";
 import { accountText, dayText, lastDayText, money, monthText, staysText, t } from "../messages.ts";
 import { Audit } from "./audit.tsx";
 import { wholeMonths } from "./billPeriods.ts";
+import { History, Undo } from "./history.tsx";
 import { Items } from "./items.tsx";
 import { Mail } from "./mail.tsx";
 import { MemberList } from "./members.tsx";
@@ -27,6 +28,8 @@ import { Person } from "./person.tsx";
 /** `balances/ACCOUNT` shows an account's bills and payments, and `people/ACCOUNT` its details. */
 export function Balances({ accounts, item }: ScreenProps): VNode {
   const { kind } = accounts;
+  if (routeParts()[1] === "history") return <History />;
+  if (routeParts()[1] === "undo") return <Undo accounts={accounts} item={item} />;
   if (item === "reminders") return <Mail accounts={accounts} days={null} />;
   if (item === "move" && kind === "site") return <MoveForm accounts={accounts} />;
   if (item === "list" && kind !== "street") return kind === "site" ? <MoveList /> : <MemberList />;
@@ -50,6 +53,7 @@ function AllBalances({ accounts: state }: AccountsProps): VNode {
         {kind === "site" && <LinkButton href="#/accounts/people/move" text={t.people.move} />}
         {kind !== "street" && <LinkButton href="#/accounts/people/list" text={t.people.list} />}
         {kind === "site" && <LinkButton href="/site" text={t.balances.energy} />}
+        <LinkButton href="#/accounts/history" text={t.history.title} />
       </Head>
       <ToDo {...state} />
       <Totals accounts={accounts} />

@@ -90,6 +90,9 @@ function Preview({ onDone, ...props }: PreviewProps & { onDone(): void }): VNode
         {isBalanceChecked && ` ${t.bank.balanceChecked}`}
       </p>
       {guessedEncoding !== null && <p class="quiet">{t.columns.encoding(guessedEncoding)}</p>}
+      {preview.warnings.map((warning) => (
+        <p class="notice">{warning}</p>
+      ))}
       <dl class="figures">
         <Figure name={t.bank.moneyIn} value={money(preview.inCents)} />
         <Figure name={t.bank.moneyOut} value={money(preview.outCents)} />

@@ -118,7 +118,7 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
   if (bills.length === 0) return <p class="quiet">{t.bills.none}</p>;
   const count = (wanted: Bill["standing"]) => bills.filter(({ standing }) => standing === wanted).length;
   const drafts = count("new");
-  const onDone = () => replan(actions, open, { ...open.change, corrects: false });
+  const onDone = () => replan(actions, open, { ...open.change, corrects: false, replaces: false });
   return (
     <>
       {open.preview.payee && <PayeeNote {...open.preview.payee} />}
@@ -138,6 +138,7 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
           <CorrectButton onClick={() => actions.review({ ...open.change, corrects: true })} />
         </div>
       )}
+      {count("issued") > 0 && !open.change.replaces && <ReplaceButton {...open} />}
       {drafts > 0 &&
         (accounts.canIssue ? (
           <Confirmation
@@ -190,7 +191,7 @@ function Notes(open: OpenReview<"bills">): VNode {
   );
 }
 
-function BillTable({ preview, change: { days, corrects, accepted } }: OpenReview<"bills">): VNode {
+function BillTable({ preview, change: { days, corrects, replaces, accepted } }: OpenReview<"bills">): VNode {
   const actions = useContext(Actions);
   const headings = t.bills.columns;
   const name = (bill: Bill) => (
@@ -202,7 +203,9 @@ function BillTable({ preview, change: { days, corrects, accepted } }: OpenReview
     if (standing === "waiting") return null;
     const save = () =>
       actions.download(
-        standing === "new" ? { kind: "drafts", days, corrects, accepted, account } : { kind: "bill", number },
+        standing === "new"
+          ? { kind: "drafts", days, corrects, replaces, accepted, account }
+          : { kind: "bill", number },
       );
     return (
       <button type="button" class="link" onClick={save} aria-label={`PDF, ${accountText(account)}`}>
@@ -223,6 +226,21 @@ function BillTable({ preview, change: { days, corrects, accepted } }: OpenReview
     numberColumn(headings.file, file),
   ];
   return <Table isList columns={columns} rows={preview.bills} />;
+}
+
+function ReplaceButton({ change }: OpenReview<"bills">): VNode {
+  const actions = useContext(Actions);
+  return (
+    <p>
+      <button
+        type="button"
+        class="link"
+        onClick={() => actions.review({ ...change, corrects: true, replaces: true })}
+      >
+        {t.bills.replace}
+      </button>
+    </p>
+  );
 }
 
 function CorrectButton({ onClick }: { onClick(): void }): VNode {

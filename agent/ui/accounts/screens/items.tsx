@@ -48,7 +48,7 @@ function Overview({
     openCents > 0 && dueDate !== null && dueDate < today;
   const name = (item: OpenItem) => (
     <Noted note={noteOf(item, items, isOverdue(item))} isBad={isOverdue(item)}>
-      {nameOf(item)}
+      {nameOf(item)} {canUndo(item, items) && <a href={`#/accounts/undo/${item.id}`}>{t.history.undo}</a>}
     </Noted>
   );
   const columns: readonly Column<OpenItem>[] = [
@@ -137,7 +137,14 @@ function Adjustment({ account, days, onDone }: AdjustmentProps): VNode {
   );
 }
 
-function nameOf({ kind, bill, cents }: OpenItem): string {
+function canUndo({ id, kind }: OpenItem, all: readonly OpenItem[]): boolean {
+  const isInPair = (one: OpenItem) =>
+    one.isReversal && (one.id === id || one.clearedBy.some((other) => other.id === id));
+  return ["payment", "bounced", "refund"].includes(kind) && !all.some(isInPair);
+}
+
+function nameOf({ kind, bill, cents, isReversal }: OpenItem): string {
+  if (isReversal) return t.history.reversal;
   return `${t.items.kinds[kind === "refund" && cents < 0 ? "returned-payout" : kind]} ${bill ?? ""}`.trim();
 }
 

@@ -27,6 +27,11 @@ export function MemberList(): VNode {
         <section>
           <h2>{t.moves.toRecord}</h2>
           <Table isList columns={memberColumns()} rows={open.preview.members} />
+          {open.preview.notes.map((note) => (
+            <p class="notice">
+              <bdi>{note}</bdi>
+            </p>
+          ))}
           {open.preview.unlisted.length > 0 && (
             <p class="quiet">{texts.unlisted(open.preview.unlisted.join(", "))}</p>
           )}

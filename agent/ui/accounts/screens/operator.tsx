@@ -43,7 +43,8 @@ export function Operator({ accounts: { settled } }: ScreenProps): VNode {
 
 function Preview({ open, onDone }: { readonly open: OpenReview<"operator-file">; onDone(): void }): VNode {
   const actions = useContext(Actions);
-  const { files, changes, faults, doubts, changedBills, check, notes } = open.preview;
+  const { files, changes, faults, doubts, oldBills, check, notes } = open.preview;
+  const changedBills = open.preview.changedBills.filter((number) => !oldBills.includes(number));
   const texts = t.community.operator;
   const canForce =
     !open.change.isForced && files.some(({ keptDays, repeats }) => keptDays > 0 || repeats !== null);
@@ -61,6 +62,7 @@ function Preview({ open, onDone }: { readonly open: OpenReview<"operator-file">;
       {notes.length > 0 && <Findings title={t.community.check.notes} lines={notes} />}
       {faults.length > 0 && <Findings title={texts.faults} lines={faults} isBad />}
       {doubts.length > 0 && <Findings title={texts.doubts} lines={doubts.map(({ text }) => text)} />}
+      {oldBills.length > 0 && <p class="notice bad">{texts.oldBills(oldBills.join(", "))}</p>}
       {changedBills.length > 0 && <p class="notice">{texts.changedBills(changedBills.join(", "))}</p>}
       {changes ? (
         <Confirmation open={open} text={texts.store} done={texts.done} onDone={onDone} />

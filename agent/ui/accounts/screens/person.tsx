@@ -8,12 +8,19 @@ import { Field, type FieldProps, Select } from "../../shared/fields.tsx";
 import { Button, LinkButton } from "../../shared/form.tsx";
 import { Actions } from "../actions.ts";
 import { Head } from "../components.tsx";
-import { DetailsForm, useChangeFields } from "../forms.tsx";
+import { changedOf, DetailsForm, useChangeFields } from "../forms.tsx";
 import { accountText, dayText, staysText, t } from "../messages.ts";
 
 export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kind">): VNode {
   const { labels, hints } = t.people;
   const { values, bind, reset } = useChangeFields(own.recipient);
+  const changed = changedOf(values, own.recipient);
+  // A new IBAN or tax status without its companion would clear the one that the form shows.
+  const recipient = {
+    ...changed,
+    ...("iban" in changed && { bic: values.bic }),
+    ...("taxStatus" in changed && { taxFrom: values.taxFrom }),
+  };
   const canMoveOut = kind === "street" && own.stays.some(({ to }) => to === null);
   const entry = (id: keyof Recipient) => ({
     ...bind(id),
@@ -28,7 +35,7 @@ export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kin
         {canMoveOut && <LinkButton href={`#/admin/move/${own.account}`} text={t.people.moveOut} />}
       </Head>
       <p class="quiet">{staysText(own)}</p>
-      <DetailsForm asked={{ kind: "recipient", account: own.account, recipient: values }} onDone={reset}>
+      <DetailsForm asked={{ kind: "recipient", account: own.account, recipient }} onDone={reset}>
         <div class="fields">
           <Field {...entry("name")} />
           <Field {...entry("email")} type="email" />

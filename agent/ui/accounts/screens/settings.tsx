@@ -9,7 +9,7 @@ import { LinkButton } from "../../shared/form.tsx";
 import { number } from "../../shared/format.ts";
 import { Actions } from "../actions.ts";
 import { Head, type ScreenProps } from "../components.tsx";
-import { DetailsForm, useChangeFields } from "../forms.tsx";
+import { changedOf, DetailsForm, useChangeFields } from "../forms.tsx";
 import { dayText, t } from "../messages.ts";
 import { MailServer } from "./mailServer.tsx";
 
@@ -48,7 +48,7 @@ function BillSettings({ accounts }: Pick<ScreenProps, "accounts">): VNode {
         <LinkButton href="#/accounts/settings/mail" text={t.mail.server.title} />
       </Head>
       <p class="quiet">{t.settings.billsText}</p>
-      <DetailsForm asked={{ kind: "details", details }} onDone={reset}>
+      <DetailsForm asked={{ kind: "details", details: changedOf(details, accounts.details) }} onDone={reset}>
         <IssuerFields entry={entry} accounts={accounts} />
         {accounts.kind === "community" && <PriceFields entry={entry} />}
         <RateFields entry={entry} />

@@ -223,6 +223,7 @@ export const de: Texts = {
     outdated: (bills) =>
       `Bei ${count(bills, "ausgestellten Rechnung", "ausgestellten Rechnungen")} haben sich Zahlen, Empfänger oder IBAN geändert.`,
     correct: "Vorschau der Korrekturen",
+    replace: "Rechnungen mit geänderten Angaben ersetzen",
     issue: (bills) => `${count(bills, "Rechnung", "Rechnungen")} ausstellen`,
     issued: (bills) => `Sie haben ${count(bills, "Rechnung", "Rechnungen")} ausgestellt.`,
     downloads: {

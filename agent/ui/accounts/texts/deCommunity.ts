@@ -66,6 +66,8 @@ export const deCommunity: typeof enCommunity = {
     warnings: "Hinweise zur Datei",
     faults: "Das verhindert Rechnungen für diese Tage",
     doubts: "Das müssen Sie akzeptieren, bevor Sie Rechnungen ausstellen",
+    oldBills: (numbers) =>
+      `Diese Rechnungen sind so alt, dass keine spätere ihre geänderten Werte ausgleicht: ${numbers}. Korrigieren Sie sie unter „Rechnungen“.`,
     changedBills: (numbers) =>
       `Die Werte dieser ausgestellten Rechnungen ändern sich: ${numbers}. Sie können sie unter Rechnungen korrigieren. Sonst gleicht die nächste Rechnung die Differenz aus.`,
     nothing: "Die Datei ändert keinen gespeicherten Wert.",

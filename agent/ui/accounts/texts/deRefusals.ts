@@ -87,6 +87,7 @@ export const deRefusals: typeof enRefusals = {
     FOUNDING_KEY_FORMER: "Dieser Schlüssel wurde durch einen neueren ersetzt.",
     COMMUNITY_BILLED_TWICE:
       "Dieser Zeitraum ist schon abgerechnet, nach den eigenen Zählern der Haushalte oder nach den Werten des Netzbetreibers. Wählen Sie einen anderen Zeitraum.",
+    HISTORY_NOT_UNDONE: "Das lässt sich nicht rückgängig machen.",
     COMMUNITY_BUSY: "Die Konten wurden inzwischen geändert. Wiederholen Sie Ihre Änderung.",
     COMMUNITY_DOUBTFUL: "Die Werte des Netzbetreibers für diesen Zeitraum sind zweifelhaft.",
     COMMUNITY_HANDED_OVER:

@@ -198,6 +198,7 @@ export const en = {
     outdated: (bills: number) =>
       `The figures, the recipient or the IBAN of ${count(bills, "issued bill")} have changed.`,
     correct: "Preview the corrections",
+    replace: "Replace bills whose details have changed",
     issue: (bills: number) => `Issue ${count(bills, "bill")}`,
     issued: (bills: number) => `You have issued ${count(bills, "bill")}.`,
     downloads: { pdf: "One PDF to print", zip: "ZIP with a PDF for each", bookkeeping: "Bookkeeping export" },

@@ -63,6 +63,8 @@ export const enCommunity = {
     warnings: "Notes on the file",
     faults: "This prevents bills for these days",
     doubts: "You will have to accept this before you issue bills",
+    oldBills: (numbers: string) =>
+      `These bills are too old for a later one to make up for their changed values: ${numbers}. Correct them under Bills.`,
     changedBills: (numbers: string) =>
       `The values of these issued bills change: ${numbers}. You can correct them under Bills. Otherwise the next bill makes up for the difference.`,
     nothing: "The file changes no stored value.",

@@ -85,6 +85,7 @@ export const enRefusals = {
     FOUNDING_KEY_FORMER: "This key has been replaced by a newer one.",
     COMMUNITY_BILLED_TWICE:
       "This period already has bills, from the homes’ own meters or from the grid operator’s figures. Choose another period.",
+    HISTORY_NOT_UNDONE: "This cannot be undone.",
     COMMUNITY_BUSY: "The accounts were changed in the meantime. Make your change again.",
     COMMUNITY_DOUBTFUL: "The grid operator’s values for this period are doubtful.",
     COMMUNITY_HANDED_OVER:

@@ -1,8 +1,10 @@
 /** The German messages of the accounts, and the formats of their values. */
+
 import { plainHeading } from "../../../input/tableFile.ts";
 import { deAccounts } from "./deAccounts.ts";
 import { deCommunity } from "./deCommunity.ts";
 import { deFiles } from "./deFiles.ts";
+import { deHistory } from "./deHistory.ts";
 
 /** The name of a required column must be a heading that the list accepts. */
 // biome-ignore format: the columns of one kind of file are in one line
@@ -27,7 +29,7 @@ const TERMS = new Map(Object.entries({
 
 export const de = {
   /** The texts by their English templates, in which `{0}` stands for the first value. */
-  messages: new Map(Object.entries({ ...deAccounts, ...deCommunity, ...deFiles })),
+  messages: new Map(Object.entries({ ...deAccounts, ...deCommunity, ...deFiles, ...deHistory })),
   /** A text names a format after the number of a value, as in `{0:day}`. */
   formats: {
     number: (decimal: string) => decimal.replace(".", ","),

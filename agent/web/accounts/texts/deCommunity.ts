@@ -20,7 +20,6 @@ export const deCommunity = {
   "{0} has no values {1}": "{0} hat {1} keine Werte",
   "{0} lacks values for {1} {2}": "für {0} fehlen Werte für {1:term} {2}",
   "{0} has only a total {1}, which cannot be divided between two bills": "{0} hat {1} nur eine Summe, die sich nicht auf zwei Rechnungen aufteilen lässt",
-  "metering point {0} shared {1} kWh {2}, but no member held it then (add it to the list, or import 0 for those days from a plain CSV)": "Zählpunkt {0} hat {2} insgesamt {1:number} kWh geteilt, gehörte in dieser Zeit aber keinem Mitglied (nehmen Sie ihn in die Mitgliederliste auf, oder importieren Sie für diese Tage den Wert 0 aus einer einfachen CSV-Datei)",
   "the values of {0} of the metering points are provisional": "für {0} der Zählpunkte gibt es nur vorläufige Werte",
   "the members bought {0} kWh, but sold {1} kWh": "die Mitglieder bezogen {0:number} kWh, lieferten aber {1:number} kWh",
   "on {0} days, first on {1}": "an {0} Tagen, zuerst am {1:day}",
@@ -157,4 +156,10 @@ export const deCommunity = {
   "brings the shares of {0} to {1} %": "erhöht die Anteile für {0} auf {1:number} %",
   "lower them to 100 % or less": "senken Sie sie auf höchstens 100 %",
   "the community": "die Gemeinschaft",
+  "metering point {0} shared {1} kWh {2}, but no member held it then (add it to the list, undo import-{3} in the history, or import 0 for those days from a plain CSV)": "Zählpunkt {0} hat {2} insgesamt {1:number} kWh geteilt, gehörte in dieser Zeit aber keinem Mitglied (nehmen Sie ihn in die Mitgliederliste auf, machen Sie Import {3} unter „Änderungen“ rückgängig, oder importieren Sie für diese Tage den Wert 0 aus einer einfachen CSV-Datei)",
+  "no metering point of the import belongs to a member, such as {0}": "kein Zählpunkt des Imports gehört einem Mitglied, zum Beispiel {0}",
+  "check that the file is this community's, and add its members first": "prüfen Sie, ob die Datei zu dieser Gemeinschaft gehört, und erfassen Sie zuerst die Mitglieder",
+  "Import {0} has the opposite direction for {1} of these metering points, such as {2}, and both count. If it is wrong, undo it in the history (import-{3}).": "Import {0} hat für {1} dieser Zählpunkte die Gegenrichtung, zum Beispiel für {2}, und beide zählen. Falls er falsch ist, machen Sie ihn unter „Änderungen“ rückgängig.",
+  "the values of {0} {1} no longer count": "die Werte aus {0} {1} zählen nicht mehr",
+  "bills for these days stay as they are; import the right values, and correct the bills": "die Rechnungen für diese Tage bleiben unverändert; importieren Sie die richtigen Werte, und korrigieren Sie die Rechnungen",
 };

@@ -11,6 +11,10 @@ type Line = Bill["figures"]["lines"][number];
 export class Audit {
   /** The payments that the treasurer has imported. */
   readonly imported = new Set<Payment>();
+  /** The imported payments that are recorded for another party, until the treasurer moves them. */
+  readonly misassigned = new Map<Payment, Party>();
+  /** The typed payments that never happened, until the treasurer reverses them. */
+  readonly invented = new Set<Pick<Payment, "party" | "date" | "cents">>();
   readonly #bills = new Map<number, Bill>();
   readonly #oracle: Oracle;
   readonly #bank: Bank;
@@ -97,12 +101,13 @@ export class Audit {
   /** Returns what a party's bills leave open after the imported payments, and after any others that `counts` selects. */
   openCents(party: Party, currency: string, counts = (_: Payment) => false): number {
     const paid = this.#bank.payments.filter(
-      (one) => one.party === party && (this.imported.has(one) || counts(one)),
+      (one) => (this.misassigned.get(one) ?? one.party) === party && (this.imported.has(one) || counts(one)),
     );
+    const invented = [...this.invented].filter((one) => one.party === party);
     const billed = this.billsOf(party.account).map((bill) =>
       amountOf(bill, bill.figures.totalCents + (bill.figures.balanceRoundingCents ?? 0)),
     );
-    return totalIn(currency, [...billed, ...this.#negated(paid)]) / MICRO_PER_CENT;
+    return totalIn(currency, [...billed, ...this.#negated([...paid, ...invented])]) / MICRO_PER_CENT;
   }
 
   /** An advance or a payout that no closing balance includes yet leads to an order only with the next bill. */
@@ -121,7 +126,7 @@ export class Audit {
     return this.#oracle.charges.filter((charge) => charge.account === account && charge.interval < end);
   }
 
-  #negated(payments: readonly Payment[]): readonly Amount[] {
+  #negated(payments: readonly Pick<Payment, "date" | "cents">[]): readonly Amount[] {
     return payments.map(({ date, cents }) => this.#bank.amountOf({ date, cents: -cents }));
   }
 

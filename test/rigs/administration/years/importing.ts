@@ -4,6 +4,7 @@ import { join } from "node:path";
 import type { BankImportView } from "../../../../agent/api/printed/bankImport.ts";
 import type { Payment } from "./bank.ts";
 import { addDays } from "./calendar.ts";
+import { mayErr, misassign, undoNewest } from "./mistakes.ts";
 import { MICRO_PER_CENT } from "./oracle.ts";
 import { termsOn } from "./plan.ts";
 import { decimal, FORMATS } from "./statements.ts";
@@ -31,9 +32,21 @@ export async function importStatement(world: World): Promise<void> {
     const run = await command(world, ["pay", path, "--json", ...signing(world), ...options]);
     return run && withTruth((run.json().import as BankImportView).rows, payments);
   };
-  const preview = await pay("--preview");
-  const answers = [...(preview ?? [])].flatMap(([row, truth]) => answerTo(world, row, truth));
-  const rows = preview && (await pay(...answers.flatMap((answer) => ["--answer", answer])));
+  const answered = async (answer: typeof answerTo) => {
+    const preview = await pay("--preview");
+    const answers = [...(preview ?? [])].flatMap(([row, truth]) => answer(world, row, truth));
+    return { answers, rows: preview && (await pay(...answers.flatMap((one) => ["--answer", one]))) };
+  };
+  if (
+    mayErr(world) &&
+    world.mistakeDraw.chance(0.15) &&
+    payments.some((one) => !world.audit.imported.has(one))
+  ) {
+    world.onEvent("withdrawn import", today);
+    await answered(answerTo);
+    await undoNewest(world);
+  }
+  const { answers, rows } = await answered(carelessAnswerTo);
   if (rows === null) return;
   checkImport(world, rows, payments);
   for (const answer of answers) world.onEvent("answer", answer);
@@ -73,6 +86,14 @@ function answerTo({ audit }: World, row: Row, truth: Payment | undefined): reado
   return row.outcome === "skipped" ? [] : [`${row.id}=skip`];
 }
 
+/** Sometimes gives a new transfer to the wrong party. */
+function carelessAnswerTo(world: World, row: Row, truth: Payment | undefined): readonly string[] {
+  const isAtRisk =
+    truth?.kind === "transfer" && !world.audit.imported.has(truth) && row.outcome !== "already-booked";
+  const wrong = isAtRisk && mayErr(world) && world.mistakeDraw.chance(0.15) && misassign(world, truth);
+  return wrong ? [`${row.id}=${wrong.account}`] : answerTo(world, row, truth);
+}
+
 /** The import must record exactly the payments that are new, each for its account and without the bank's fee. */
 function checkImport(
   { audit, report }: World,
@@ -85,7 +106,7 @@ function checkImport(
     const isRight =
       truth !== undefined &&
       missing.delete(truth) &&
-      row.accounts[0] === truth.party.account &&
+      row.accounts[0] === (audit.misassigned.get(truth) ?? truth.party).account &&
       Number(row.booking?.microCoins) === truth.cents * MICRO_PER_CENT;
     if (!isRight)
       report(

@@ -3,6 +3,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { ibanOf } from "./bank.ts";
 import { addDays, FIRST_DAY } from "./calendar.ts";
+import { undoNewest } from "./mistakes.ts";
 import type { Party } from "./oracle.ts";
 import { termsOn } from "./plan.ts";
 import { command, type World } from "./world.ts";
@@ -51,11 +52,21 @@ export class Operator {
     }
     const path = join(world.directory, `operator-${to}.csv`);
     await writeFile(path, `${lines.join("\n")}\n`);
+    if (mayErr && plan.has("mistakes") && world.mistakeDraw.chance(0.2)) await importSwapped(world, lines);
     const repeated = this.#previousFile !== null && draw.chance(0.2) ? [this.#previousFile] : [];
     for (const file of [path, ...repeated]) await command(world, ["community", "import", file, "--yes"]);
     if (this.#provisional.length > 0) world.onEvent("provisional values", to);
     this.#previousFile = path;
   }
+}
+
+/** Imports a file whose columns are swapped, and withdraws it. */
+async function importSwapped(world: World, [, ...rows]: readonly string[]): Promise<void> {
+  const path = join(world.directory, "swapped.csv");
+  await writeFile(path, `${["point,from,to,sold,bought,quality", ...rows].join("\n")}\n`);
+  await command(world, ["community", "import", path, "--yes"]);
+  await undoNewest(world);
+  world.onEvent("mistake importSwapped", "");
 }
 
 /** Imports a list with some parties. It has the last day of a party once the treasurer knows it. */

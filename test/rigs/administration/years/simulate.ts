@@ -6,6 +6,7 @@ import { addDays, FIRST_DAY } from "./calendar.ts";
 import type { Check, Finding } from "./findings.ts";
 import { backUp, handOver, replaceCard } from "./handover.ts";
 import { importStatement } from "./importing.ts";
+import { liveWithMistakes } from "./mistakes.ts";
 import { type Event, startOf } from "./plan.ts";
 import { announce, move, welcome, writeBillSettings } from "./settings.ts";
 import { decimal } from "./statements.ts";
@@ -48,6 +49,7 @@ async function liveDay(world: World, day: string): Promise<void> {
   if (await ledger.prune()) world.onEvent("pruning", day);
   if (day.endsWith("-20")) world.bank.chargeFee(day);
   await welcome(world);
+  await liveWithMistakes(world);
   for (const event of plan.events.filter(({ on }) => on === day)) {
     world.onEvent(
       event.kind === "announce" ? `change of ${event.terms.change}` : `event ${event.kind}`,

@@ -15,6 +15,7 @@ import type { Finding, Report } from "./findings.ts";
 import { ADMIN, genesisOf, loadIdentity, sitePoints, writeGateway, writeKeys } from "./founding.ts";
 import { Homes } from "./homes.ts";
 import { Ledger, verify } from "./ledger.ts";
+import type { Pending } from "./mistakes.ts";
 import { Operator } from "./operator.ts";
 import { Oracle, type Party } from "./oracle.ts";
 import { drawPlan, type Feature, HOMES, type Kind, OFFICERS, type Plan } from "./plan.ts";
@@ -34,6 +35,8 @@ export type Options = {
 
 export type World = Options & {
   readonly draw: Draw;
+  readonly mistakeDraw: Draw;
+  readonly pending: Pending[];
   readonly plan: Plan;
   readonly parties: readonly Party[];
   readonly oracle: Oracle;
@@ -84,6 +87,8 @@ export async function createWorld(options: Options): Promise<World> {
   const world: World = {
     ...options,
     draw,
+    mistakeDraw: drawFrom(2 ** 31 - seed),
+    pending: [],
     plan,
     parties,
     oracle,

@@ -8,8 +8,7 @@ import { linkOrders } from "../../../../../../agent/app/accounts/books/linkOrder
 import type { Movement } from "../../../../../../agent/app/accounts/books/movement.ts";
 import { openItemsOf, openSum } from "../../../../../../agent/app/accounts/books/openItems.ts";
 import { centsIn, openCents } from "../../../../../../agent/app/accounts/document/billDocument.ts";
-import { keepBankRows, readBankRows } from "../../../../../../agent/config/stored/bankRowsFiles.ts";
-import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+import { withBankRows } from "../../../../../../agent/config/stored/bankRowsFiles.ts";
 import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const TERMS = { settings: { changes: [] }, round: centsOf, today: "2027-03-01", digits: 2 };
@@ -126,17 +125,16 @@ test("a payout that comes back is not taken for the payment of the repeated orde
   );
 });
 
-test("overlapping statements store each row once, with the most that any of them says", () =>
-  withTemporaryDirectory(async (directory) => {
-    const unknown = { ...row(null, 500), account: null };
-    await keepBankRows(directory, [unknown, unknown, row("one", 1_000)]);
-    await keepBankRows(directory, [row(null, 1_000), unknown, row(null, 500), row(null, 500, "2028-01-01")]);
-    assert.equal(await readBankRows(directory), [
-      unknown,
-      row(null, 500),
-      row("one", 1_000),
-      row(null, 500, "2028-01-01"),
-    ]);
-  }));
+test("overlapping statements store each row once, with the most that any of them says", () => {
+  const unknown = { ...row(null, 500), account: null };
+  const first = [unknown, unknown, row("one", 1_000)];
+  const later = [row(null, 1_000), unknown, row(null, 500), row(null, 500, "2028-01-01")];
+  assert.equal([first, first, later].reduce(withBankRows, []), [
+    unknown,
+    row(null, 500),
+    row("one", 1_000),
+    row(null, 500, "2028-01-01"),
+  ]);
+});
 
 test.run();

@@ -1,0 +1,96 @@
+/**
+ * Decides what a run does with one account's part of a period.
+ *
+ * @source docs/reference/bills.md, "Periods"
+ */
+
+import type { Bill } from "../../../api/printed/bills.ts";
+import type { BillEntry } from "../../../core/site/accountSteps.ts";
+import { isOfEarlierRelease } from "../books/reviewAdvice.ts";
+import { asCorrection, isUnchanged } from "./billChanges.ts";
+import type { Part } from "./runParts.ts";
+
+export type BillDecision =
+  /** The issued bill is still right. */
+  | { readonly kind: "keep"; readonly bill: Bill }
+  /** It is no longer right, but the run may not or cannot correct it. */
+  | { readonly kind: "outdated"; readonly bill: Bill }
+  /** Its file is lost, and the run may not or cannot correct it. */
+  | { readonly kind: "lost"; readonly entry: BillEntry }
+  /** A new bill takes its place. */
+  | { readonly kind: "correct"; readonly bill: Bill }
+  /** The part gets its first bill. */
+  | { readonly kind: "issue"; readonly bill: Bill }
+  /** The part has no bill, and needs none. */
+  | { readonly kind: "skip" };
+
+export type BillCircumstances = {
+  /** The user has asked to correct outdated bills. */
+  readonly corrects: boolean;
+  /** The user has asked that other details of the issuer also make this bill outdated. */
+  readonly replaces: boolean;
+  /** The run has a new bill for an earlier time of this account. */
+  readonly followsNewBill: boolean;
+  /** The account has an issued bill for a later time. */
+  readonly isFollowed: boolean;
+  /** Recipients pay all that is open to the IBAN on this bill. */
+  readonly directsPayments: boolean;
+};
+
+/** What an issued bill keeps although the settings now say otherwise. */
+export type KeptDetail = "details" | "rates";
+
+/** @param draft the part's bill as it would be today, or null if the gateway no longer has its time */
+export function decideBill(
+  { issued, kept }: Part,
+  draft: Bill | null,
+  circumstances: BillCircumstances,
+): BillDecision {
+  if (issued === null)
+    return draft !== null && isWorthBilling(draft, circumstances.isFollowed)
+      ? { kind: "issue", bill: draft }
+      : { kind: "skip" };
+  if (kept === null)
+    return draft !== null && circumstances.corrects
+      ? { kind: "correct", bill: draft }
+      : { kind: "lost", entry: issued };
+  if (draft === null) return { kind: "outdated", bill: kept };
+  if (isStillRight(kept, draft, circumstances)) return { kind: "keep", bill: kept };
+  // After a new bill for an earlier time, the later ones must open with its balance, or they would charge it again.
+  const opensWrongly =
+    circumstances.followsNewBill && kept.figures.openingCents !== draft.figures.openingCents;
+  return circumstances.corrects || opensWrongly
+    ? { kind: "correct", bill: asCorrection(draft, kept) }
+    : { kind: "outdated", bill: kept };
+}
+
+/** Returns true if a bill has another issuer, language, text or way of paying than it would get today. */
+export function hasOtherDetails(kept: Bill, draft: Bill): boolean {
+  const detailsOf = ({ letter: { issuer, notes, footer }, style, terms, taxDetails }: Bill) =>
+    JSON.stringify([
+      [issuer, notes, footer, style.language],
+      [terms?.holder, terms?.iban, terms?.bic, terms?.directDebit],
+      [taxDetails?.issuerNumber, taxDetails?.issuerAddress, taxDetails?.exemption],
+    ]);
+  // A bill of release 0.2.0 records fewer details, which does not make it wrong.
+  return !isOfEarlierRelease(kept) && detailsOf(kept) !== detailsOf(draft);
+}
+
+function isStillRight(kept: Bill, draft: Bill, { replaces, directsPayments }: BillCircumstances): boolean {
+  if (kept.style.currency !== null && kept.style.currency !== draft.style.currency) return false;
+  if (directsPayments && kept.terms?.iban && kept.terms.iban !== draft.terms?.iban) return false;
+  return isUnchanged(kept, draft) && !(replaces && hasOtherDetails(kept, draft));
+}
+
+/**
+ * A household that has left gets no further bill for paying the last one, but does if a balance remains. A balance in
+ * a former currency needs a bill in the new one before it can be collected. A time before an issued bill needs
+ * charges of its own, because that bill or the next one shows everything else.
+ */
+function isWorthBilling({ figures, isStreet, ledger, converted }: Bill, isFollowed: boolean): boolean {
+  const { lines, payments, stays, meters, dueCents } = figures;
+  if (isFollowed) return meters.length > 0 || lines.some(({ forBill }) => forBill === undefined);
+  const hasPayments =
+    payments.length > 0 && ((ledger !== undefined && !isStreet) || stays.length > 0 || dueCents !== 0);
+  return lines.length > 0 || meters.length > 0 || hasPayments || (converted !== undefined && dueCents !== 0);
+}

@@ -1,0 +1,89 @@
+/** Words what an entry of the history has done. */
+
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import type { Action, RecordedBooking } from "../../../config/stored/accountsHistory.ts";
+import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
+import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
+import { msg } from "../../../input/message.ts";
+import type { Accounting } from "../accounting.ts";
+import { centsOf } from "../bills/figures.ts";
+import { amountText } from "../books/reviewAdvice.ts";
+import { settingChangeTexts, valueChangeTexts } from "./valueTexts.ts";
+
+type Unit = Pick<BillSettings, "digits">;
+
+/** Says what was done. */
+export function actionText(action: Action): string {
+  switch (action.kind) {
+    case "recipients":
+      return action.file ? msg`imported the list ${action.file}` : msg`changed the details of recipients`;
+    case "settings":
+      return msg`changed the billing details`;
+    case "erasure":
+      return msg`erased details of account ${action.accounts.join(", ")}`;
+    case "flats":
+      return msg`imported the names of the flats`;
+    case "adjustment":
+      return msg`entered an adjustment`;
+    case "bills":
+      return action.first === action.last
+        ? msg`issued bill ${action.first}`
+        : msg`issued the bills ${action.first} to ${action.last}`;
+    case "sepa":
+      return msg`created SEPA file ${action.number}`;
+    case "sepa-cancel":
+      return msg`cancelled orders of SEPA file ${action.number}`;
+    case "operator-files":
+      return msg`imported ${action.file} as import ${action.imports.join(", ")}`;
+    case "withdrawal":
+      return msg`withdrew import ${action.imports.join(", ")}`;
+    case "payments":
+      return msg`recorded a payment or a transfer`;
+    case "bank-file":
+      return msg`imported the bank file ${action.file}`;
+    case "reversal":
+      return msg`corrected payments`;
+    default:
+      return action satisfies never;
+  }
+}
+
+/** Returns a sentence for each value or payment of a change. */
+export async function detailTexts(
+  { dataDirectory, settings }: Accounting,
+  action: Action,
+): Promise<readonly string[]> {
+  if (action.kind === "recipients") return action.values.flatMap(valueChangeTexts);
+  if (action.kind === "settings") return action.values.flatMap(settingChangeTexts);
+  if (action.kind === "reversal") return reversalLines(action, settings);
+  if (action.kind === "sepa-cancel") return action.accounts.map((one) => msg`account ${one}`);
+  if (action.kind !== "adjustment")
+    return "bookings" in action ? action.bookings.map((one) => bookingText(one, settings)) : [];
+  const own = (await readAdjustments(dataDirectory)).filter(({ number }) => number === action.number);
+  return own.map((one) => adjustmentText(one, settings));
+}
+
+export function reversalLines(
+  { file, reversed, bookings }: Extract<Action, { kind: "reversal" }>,
+  unit: Unit,
+): readonly string[] {
+  return [
+    ...(file === undefined ? [] : [msg`withdrawn: the rows of ${file}`]),
+    ...reversed.map((one) => msg`reversed: ${bookingText(one, unit)}`),
+    ...bookings.map((one) => msg`recorded: ${bookingText(one, unit)}`),
+  ];
+}
+
+export function adjustmentText({ account, microCoins, text }: Adjustment, unit: Unit): string {
+  const cents = centsOf(BigInt(microCoins), unit);
+  return cents < 0
+    ? msg`a credit of ${amountText(cents, unit)} on the next bill of account ${account}: ${text}`
+    : msg`a charge of ${amountText(cents, unit)} on the next bill of account ${account}: ${text}`;
+}
+
+function bookingText({ account, date, microCoins }: RecordedBooking, unit: Unit): string {
+  const cents = centsOf(BigInt(microCoins), unit);
+  return cents > 0
+    ? msg`${amountText(cents, unit)} from account ${account} on ${date}`
+    : msg`${amountText(cents, unit)} to account ${account} on ${date}`;
+}

@@ -1,0 +1,127 @@
+/**
+ * Plans to take back payments that were recorded by mistake, and to record others in their place.
+ *
+ * @source docs/reference/accounts.md, "History"
+ */
+
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import type { Action } from "../../../config/stored/accountsHistory.ts";
+import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts";
+import { changeBankBalances, readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
+import { forgetAnswers } from "../../../config/stored/bankImportsFile.ts";
+import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
+import { changeBankRows, readBankRows } from "../../../config/stored/bankRowsFiles.ts";
+import { msg } from "../../../input/message.ts";
+import type { LedgerPlan } from "../../plan.ts";
+import type { Accounting } from "../accounting.ts";
+import { centsOf } from "../bills/figures.ts";
+import { isReturn, linkOrders } from "../books/linkOrders.ts";
+import type { Movement } from "../books/movement.ts";
+import { readRecordsWithoutBills } from "../books/readBooks.ts";
+import type { ImportPlan, PaymentBooking } from "../payments/importPlan.ts";
+import { recordedBookings } from "../payments/importPlan.ts";
+import { reversalLines } from "./entryTexts.ts";
+import { notUndone } from "./historyError.ts";
+
+export type Reversal = {
+  readonly reversed: readonly Movement[];
+  readonly booked: readonly Pick<PaymentBooking, "kind" | "account" | "date" | "amount">[];
+  readonly undoes?: number | undefined;
+  /** The import whose rows, balances and answers are withdrawn too. */
+  readonly withdrawn?: { readonly file: string; readonly rows: readonly string[] } | undefined;
+};
+
+/** @throws HistoryError `HISTORY_NOT_UNDONE` if the bank has returned one of the payments */
+export async function planReversal(
+  accounting: Accounting,
+  reversal: Reversal,
+): Promise<LedgerPlan<readonly string[]>> {
+  const { reversed, booked, undoes, withdrawn } = reversal;
+  await assertNotReturned(accounting, reversed);
+  const bookings: ImportPlan["bookings"] = [
+    ...reversed.map(({ id, account, date, amount }) => {
+      return {
+        id: `reversal-${id}`,
+        kind: "bounced",
+        account,
+        date,
+        amount,
+        fee: 0n,
+        reverses: id,
+        isReversal: true,
+      } as const;
+    }),
+    ...booked.map((one, at) => ({ ...one, id: `booking-${at}`, fee: 0n, reverses: null })),
+  ];
+  const action: Action = {
+    kind: "reversal",
+    reversed: recordedBookings(reversed.map(bookingOfMovement)),
+    bookings: recordedBookings(booked),
+    undoes,
+    file: withdrawn?.file,
+  };
+  const stage = async (change: AccountsChange) => {
+    const rows = await readBankRows(change.dataDirectory);
+    const kept = withdrawn ? rows.filter(({ entry }) => entry !== undoes) : rows;
+    changeBankRows(change, rows, correctedRows(kept, reversal, accounting.settings));
+    if (withdrawn === undefined) return;
+    changeBankBalances(
+      change,
+      (await readBankBalances(change.dataDirectory)).filter(({ entry }) => entry !== undoes),
+    );
+    await forgetAnswers(change, withdrawn.rows);
+  };
+  const plan = accounting.planPayments(bookings, await accounting.importTerms(), { action, stage });
+  return { ...plan, preview: reversalLines(action, accounting.settings) };
+}
+
+/** Returns the booking that would record a movement again. */
+export function bookingOfMovement(movement: Movement): Reversal["booked"][number] {
+  const { account, date, amount } = movement;
+  return {
+    kind: isReturn(movement) ? "bounced" : amount < 0n ? "payment" : "refund",
+    account,
+    date,
+    amount: -amount,
+  };
+}
+
+async function assertNotReturned(accounting: Accounting, reversed: readonly Movement[]): Promise<void> {
+  const recordsOf = await readRecordsWithoutBills(accounting);
+  const ids = new Set(reversed.map(({ id }) => id));
+  for (const account of new Set(reversed.map((one) => one.account))) {
+    const { orders, movements, bankRows, knownFromMs } = recordsOf(account);
+    for (const [back, original] of linkOrders(orders, movements, bankRows, knownFromMs).undone)
+      if (ids.has(original.id) && !ids.has(back.id))
+        throw notUndone(
+          msg`the payment of account ${account} was returned on ${back.date}`,
+          msg`undo the return first`,
+        );
+  }
+}
+
+/** A row stays, because the bank has booked it, but belongs to the new account or to none. */
+function correctedRows(
+  stored: readonly BankRow[],
+  { reversed, booked, withdrawn }: Reversal,
+  settings: BillSettings,
+): readonly BankRow[] {
+  const rows = [...stored];
+  const correct = (
+    { date, amount }: Reversal["booked"][number],
+    isMeant: (row: BankRow) => boolean,
+    account: string | null,
+  ) => {
+    const at = rows.findIndex(
+      (row) => row.date === date && row.cents + row.feeCents === centsOf(amount, settings) && isMeant(row),
+    );
+    const row = rows[at];
+    if (row === undefined) return;
+    const formerAccount = withdrawn ? undefined : (row.formerAccount ?? row.account ?? undefined);
+    rows[at] = { ...row, account, formerAccount };
+  };
+  for (const one of reversed) correct(bookingOfMovement(one), (row) => row.account === one.account, null);
+  for (const one of booked)
+    correct(one, (row) => row.account === null && row.formerAccount !== undefined, one.account);
+  return rows;
+}

@@ -1,0 +1,197 @@
+/**
+ * Plans the change that takes back an entry of the history, a payment or an import. It never changes a document.
+ *
+ * @source docs/reference/accounts.md, "History"
+ */
+
+import type { Action, HistoryEntry } from "../../../config/stored/accountsHistory.ts";
+import { entryNumbers, readEntry } from "../../../config/stored/accountsHistory.ts";
+import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
+import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
+import { readBankRows } from "../../../config/stored/bankRowsFiles.ts";
+import { msg } from "../../../input/message.ts";
+import type { LocalPlan, Plan } from "../../plan.ts";
+import type { Accounting } from "../accounting.ts";
+import { billMessages } from "../bills/billMessages.ts";
+import { centsOf } from "../bills/figures.ts";
+import type { Movement } from "../books/movement.ts";
+import { isMoney, isOffLedger, withoutReversed } from "../books/movement.ts";
+import { commitAdjustment } from "../books/planAdjustment.ts";
+import { adjustmentText } from "./entryTexts.ts";
+import { notUndone } from "./historyError.ts";
+import type { Reversal } from "./planReversal.ts";
+import { bookingOfMovement, planReversal } from "./planReversal.ts";
+import { areReversed, hasTakenEffect, inForce } from "./recordedPayments.ts";
+import { planRestoredRecipients } from "./restoreRecipients.ts";
+
+export type UndoRequest = {
+  /** The number of an entry, the id of a payment among the open items, or `import-N`. */
+  readonly target: string;
+  /** The account that gets the payment instead. */
+  readonly to?: string | undefined;
+};
+
+/** The preview has a sentence for each effect. `movesMoney` is true if a ledger must record payments. */
+export type UndoPlan = Plan<readonly string[]> & { readonly movesMoney: boolean };
+
+/** @throws HistoryError `HISTORY_NOT_UNDONE` */
+export async function planUndo(accounting: Accounting, { target, to }: UndoRequest): Promise<UndoPlan> {
+  const [, imported] = /^import-(\d+)$/.exec(target) ?? [];
+  if (!/^\d+$/.test(target) && imported === undefined) return undoPayment(accounting, target, to);
+  const entry = imported === undefined ? await entryInForce(accounting, Number(target)) : null;
+  if (to !== undefined) return movePayment(accounting, entry, to);
+  return entry === null ? withdrawImports(accounting, [Number(imported)]) : undoEntry(accounting, entry);
+}
+
+/** Returns why no entry of this kind can be undone, or null. */
+export function whyFinal(action: Action): string | null {
+  switch (action.kind) {
+    case "bills":
+      return msg`an issued bill never changes, so correct or replace it`;
+    case "sepa":
+      return msg`the bank may have this SEPA file, so cancel it only if the bank will not execute it`;
+    case "sepa-cancel":
+      return msg`a later SEPA file may have these orders, so create them again`;
+    case "settings":
+      return msg`change the billing details again`;
+    case "erasure":
+    case "flats":
+      return msg`enter the details again`;
+    case "withdrawal":
+      return msg`import the file again`;
+    case "reversal":
+      return action.file === undefined ? null : msg`import the file again`;
+    default:
+      return null;
+  }
+}
+
+async function undoEntry(accounting: Accounting, { number, action }: HistoryEntry): Promise<UndoPlan> {
+  const why = whyFinal(action);
+  if (why !== null) throw notUndone(why);
+  switch (action.kind) {
+    case "recipients":
+      return local(await planRestoredRecipients(accounting, action.values, number));
+    case "adjustment":
+      return local(await undoAdjustment(accounting, action.number, number));
+    case "operator-files":
+      return withdrawImports(accounting, action.imports, number);
+    case "bank-file": {
+      const withdrawn = { file: action.file ?? "", rows: action.rows };
+      // A payment that was moved since is reversed on the account that has it now.
+      const rows = (await readBankRows(accounting.dataDirectory)).filter(
+        (row) => row.entry === number && row.formerAccount,
+      );
+      const moved = action.bookings.map((one) => {
+        const cents = centsOf(BigInt(one.microCoins), accounting.settings);
+        const at = rows.findIndex(
+          (row) =>
+            row.formerAccount === one.account && row.date === one.date && row.cents + row.feeCents === cents,
+        );
+        return at < 0 ? one : { ...one, account: rows.splice(at, 1)[0]?.account ?? "" };
+      });
+      return reverse(accounting, {
+        reversed: await inForce(accounting, moved),
+        booked: [],
+        undoes: number,
+        withdrawn,
+      });
+    }
+    case "payments":
+    case "reversal": {
+      const reversed = await inForce(accounting, action.bookings);
+      const again = action.kind === "reversal" ? action.reversed : [];
+      const isMissing = reversed.length < action.bookings.length || !(await areReversed(accounting, again));
+      if (isMissing || reversed.length + again.length === 0)
+        throw notUndone(msg`its payments are no longer recorded in this form`);
+      const booked = again.map(({ microCoins, ...one }) => ({ ...one, amount: BigInt(microCoins) }));
+      return reverse(accounting, { reversed, booked, undoes: number });
+    }
+    default:
+      throw new RangeError(action.kind);
+  }
+}
+
+/** An undo whose transactions never reached the ledger does not count, so that it can be repeated. */
+async function entryInForce(accounting: Accounting, number: number): Promise<HistoryEntry> {
+  const { dataDirectory } = accounting;
+  const numbers = await entryNumbers(dataDirectory);
+  if (!numbers.includes(number)) throw notUndone(msg`the history has no entry ${number}`);
+  for (const later of numbers.filter((one) => one > number)) {
+    const { action } = await readEntry(dataDirectory, later);
+    if (
+      action.undoes === number &&
+      (action.kind !== "reversal" || (await hasTakenEffect(accounting, action)))
+    )
+      throw notUndone(msg`entry ${later} has already undone entry ${number}`);
+  }
+  return readEntry(dataDirectory, number);
+}
+
+async function undoPayment(accounting: Accounting, id: string, to: string | undefined): Promise<UndoPlan> {
+  const { movements } = await accounting.movements();
+  const found = withoutReversed(movements).find(
+    (one) => `${one.kind}-${one.id}` === id && isMoney(one) && !isOffLedger(one),
+  );
+  if (found === undefined) throw notUndone(msg`there is no payment ${id}, or it is already reversed`);
+  return reverse(accounting, { reversed: [found], booked: movedTo(found, to) });
+}
+
+async function movePayment(
+  accounting: Accounting,
+  entry: HistoryEntry | null,
+  to: string,
+): Promise<UndoPlan> {
+  const bookings = entry !== null && "bookings" in entry.action ? entry.action.bookings : [];
+  const [found] = bookings.length === 1 ? await inForce(accounting, bookings) : [];
+  if (found === undefined)
+    throw notUndone(msg`only a single payment can be moved`, msg`choose it among the account's items`);
+  return reverse(accounting, { reversed: [found], booked: movedTo(found, to) });
+}
+
+function movedTo(movement: Movement, account: string | undefined): Reversal["booked"] {
+  if (account === movement.account)
+    throw notUndone(msg`the payment is already recorded for account ${account}`);
+  return account === undefined ? [] : [{ ...bookingOfMovement(movement), account }];
+}
+
+async function reverse(accounting: Accounting, reversal: Reversal): Promise<UndoPlan> {
+  const { preview, commit } = await planReversal(accounting, reversal);
+  return { preview, commit, movesMoney: reversal.reversed.length + reversal.booked.length > 0 };
+}
+
+async function withdrawImports(
+  accounting: Accounting,
+  imports: readonly number[],
+  undoes?: number,
+): Promise<UndoPlan> {
+  if (accounting.kind !== "community") throw notUndone(msg`no such import is in force`);
+  return local(
+    await (await import("../../community/planWithdrawal.ts")).planWithdrawal(accounting, imports, undoes),
+  );
+}
+
+/** The opposite adjustment keeps the day, and so the currency and the tax rate, of the first. */
+async function undoAdjustment(
+  accounting: Accounting,
+  number: number,
+  undoes: number,
+): Promise<LocalPlan<readonly string[]>> {
+  const found = (await readAdjustments(accounting.dataDirectory)).find((one) => one.number === number);
+  if (found === undefined) throw notUndone(msg`adjustment ${number} is no longer stored`);
+  const opposite: Adjustment = {
+    ...found,
+
+    afterBill: accounting.issued.entries.at(-1)?.number ?? 0,
+    microCoins: `${-BigInt(found.microCoins)}`,
+    text: `${billMessages(accounting.settings).reversal}: ${found.text}`,
+  };
+  return {
+    preview: [adjustmentText(opposite, accounting.settings)],
+    commit: () => commitAdjustment(accounting, opposite, undoes),
+  };
+}
+
+function local({ preview, commit }: LocalPlan<readonly string[]>): UndoPlan {
+  return { preview, movesMoney: false, commit: () => commit().then(() => []) };
+}

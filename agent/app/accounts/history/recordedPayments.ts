@@ -1,0 +1,42 @@
+/** Finds the movements that an entry of the history has recorded. A ledger may have refused them after the entry. */
+
+import type { Action, RecordedBooking } from "../../../config/stored/accountsHistory.ts";
+import type { Accounting } from "../accounting.ts";
+import { groupsOf } from "../bills/priceLines.ts";
+import type { Movement } from "../books/movement.ts";
+import { isMoney, reversedBy, withoutReversed } from "../books/movement.ts";
+
+/** Returns the movement of each booking that is recorded and not reversed. */
+export async function inForce(
+  accounting: Accounting,
+  bookings: readonly RecordedBooking[],
+): Promise<readonly Movement[]> {
+  return matching(withoutReversed((await accounting.movements()).movements), bookings);
+}
+
+export async function areReversed(
+  accounting: Accounting,
+  bookings: readonly RecordedBooking[],
+): Promise<boolean> {
+  const reversed = [...reversedBy((await accounting.movements()).movements).values()];
+  return matching(reversed, bookings).length === bookings.length;
+}
+
+/** Returns false if the transactions of a reversal are not on the ledger. */
+export async function hasTakenEffect(
+  accounting: Accounting,
+  { reversed, bookings }: Extract<Action, { kind: "reversal" }>,
+): Promise<boolean> {
+  const { movements } = await accounting.movements();
+  return (
+    (await areReversed(accounting, reversed)) && matching(movements, bookings).length === bookings.length
+  );
+}
+
+function matching(movements: readonly Movement[], bookings: readonly RecordedBooking[]): readonly Movement[] {
+  const keyOf = ({ account, date, amount }: Movement) => `${account} ${date} ${-amount}`;
+  const left = new Map(groupsOf(movements.filter(isMoney), keyOf).map((same) => [keyOf(same[0]), [...same]]));
+  return bookings.flatMap(
+    ({ account, date, microCoins }) => left.get(`${account} ${date} ${microCoins}`)?.shift() ?? [],
+  );
+}

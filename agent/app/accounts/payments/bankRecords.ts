@@ -1,0 +1,108 @@
+/** What an import stores beside its payments: the statement's rows and balances, and what they prove. */
+
+import { isDeepStrictEqual } from "node:util";
+import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts";
+import type { StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
+import { changeBankBalances, readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
+import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
+import { changeBankRows, readBankRows, withBankRows } from "../../../config/stored/bankRowsFiles.ts";
+import { isIban } from "../../../input/bankIdentifiers.ts";
+import { laterDate } from "../../../input/calendar.ts";
+import { msg } from "../../../input/message.ts";
+import type { Statement } from "../bank/statement.ts";
+import { centsOf } from "../bills/figures.ts";
+import { gapText, statementGaps, unknownOrderText } from "../books/bankAgreement.ts";
+import type { ImportTerms } from "./importPlan.ts";
+import { NEARBY_DAYS } from "./paymentHistory.ts";
+import { isSameAccount } from "./screenRows.ts";
+
+/** `rows` has the stored rows of all years that the statement may overlap or continue. */
+export type BankRecords = { readonly rows: readonly BankRow[]; readonly balances: readonly StatedBalances[] };
+
+export type BankRecordsPlan = {
+  readonly warnings: readonly string[];
+  readonly isChange: boolean;
+  stage(change: AccountsChange): void;
+};
+
+/** @throws FileError `CLI_FILE_UNREADABLE` */
+export async function readBankRecords(
+  dataDirectory: string,
+  { rows }: Statement,
+  today: string,
+): Promise<BankRecords> {
+  const balances = await readBankBalances(dataDirectory);
+  const first = rows.reduce((day, { date }) => (date !== null && date < day ? date : day), today);
+  const previous = balances
+    .flatMap(({ last }) => (last < first ? last : []))
+    .sort()
+    .at(-1);
+  return { balances, rows: await readBankRows(dataDirectory, laterDate(previous ?? first, -NEARBY_DAYS)) };
+}
+
+export function planBankRecords(
+  stored: BankRecords,
+  statement: Statement,
+  added: readonly BankRow[],
+  terms: ImportTerms,
+): BankRecordsPlan {
+  const rows = withBankRows(stored.rows, added);
+  const stated = newBalances(statement, terms, stored.balances);
+  const gaps = statementGaps([...stored.balances, ...stated], rows).filter(
+    ({ before, after }) => stated.includes(before) || stated.includes(after),
+  );
+  // The orders of a SEPA file that is known to be lost prove nothing new.
+  const hasLostFiles = terms.batches?.some(({ orders }) => orders.length === 0);
+  const unknown = hasLostFiles ? undefined : added.find((row) => row.unknownOrder);
+  return {
+    warnings: [
+      ...foreignAccounts(stated, stored.balances, terms).map(
+        (iban) =>
+          msg`the earlier statements are not of the account ${iban}; check that it belongs to these accounts`,
+      ),
+      ...gaps.map((gap) => gapText(gap, terms)),
+      ...(unknown ? [unknownOrderText(unknown)] : []),
+    ],
+    isChange: stated.length > 0 || !isDeepStrictEqual(rows, stored.rows),
+    stage: (change) => {
+      const marked = <One>(one: One) => ({ ...one, entry: change.number });
+      changeBankRows(
+        change,
+        stored.rows,
+        rows.map((row, at) => (at < stored.rows.length ? row : marked(row))),
+      );
+      if (stated.length > 0) changeBankBalances(change, [...stored.balances, ...stated.map(marked)]);
+    },
+  };
+}
+
+/** Returns the statement's balances that are not stored yet. Those from before the accounts began are left out. */
+function newBalances(
+  { balances = [], currency }: Statement,
+  terms: ImportTerms,
+  stored: readonly StatedBalances[],
+): readonly StatedBalances[] {
+  const known = [terms.ownIban ?? [], terms.formerIbans ?? []].flat();
+  return balances
+    .filter(({ last }) => last >= terms.days[0])
+    .map(({ ownAccount, first, last, opening, closing }) => ({
+      iban: known.find((iban) => isSameAccount(ownAccount, iban)) ?? (isIban(ownAccount) ? ownAccount : null),
+      currency,
+      first,
+      last,
+      openingCents: centsOf(opening, terms),
+      closingCents: centsOf(closing, terms),
+    }))
+    .filter((one) => !stored.some(({ entry: _, ...other }) => isDeepStrictEqual(one, other)));
+}
+
+/** With an IBAN in the settings, the statement of another account is refused instead. */
+function foreignAccounts(
+  stated: readonly StatedBalances[],
+  stored: readonly StatedBalances[],
+  { ownIban }: ImportTerms,
+): readonly string[] {
+  const known = new Set(stored.flatMap(({ iban }) => iban ?? []));
+  const named = new Set(stated.flatMap(({ iban }) => iban ?? []));
+  return ownIban === null && known.size > 0 ? [...named].filter((iban) => !known.has(iban)) : [];
+}

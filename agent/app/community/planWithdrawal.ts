@@ -1,0 +1,65 @@
+/**
+ * Plans to withdraw imports of the operator's files, so that the values from before them count again.
+ *
+ * @source docs/reference/accounts.md, "History"
+ */
+
+import { hashOf } from "../../core/hash.ts";
+import { msg } from "../../input/message.ts";
+import type { CommunityAccounting } from "../accounts/accounting.ts";
+import { notUndone } from "../accounts/history/historyError.ts";
+import type { LocalPlan } from "../plan.ts";
+import { overlaps, spanText } from "./days.ts";
+import { daysOfPart } from "./draftMemberBill.ts";
+import type { SeriesChanges } from "./operatorValues.ts";
+import { addImport, readValues } from "./operatorValues.ts";
+
+/** @throws HistoryError `HISTORY_NOT_UNDONE` if none of the imports is in force */
+export async function planWithdrawal(
+  { community, change }: CommunityAccounting,
+  numbers: readonly number[],
+  undoes: number | undefined,
+): Promise<LocalPlan<readonly string[]>> {
+  const withdrawn = community.imports.filter(({ number }) => numbers.includes(number));
+  if (withdrawn.length === 0) throw notUndone(msg`no such import is in force`);
+  const span = {
+    from: Math.min(...withdrawn.map(({ from }) => from)),
+    to: Math.max(...withdrawn.map(({ to }) => to)),
+  };
+  const before = await readValues(community, span);
+  const after = await readValues(
+    { ...community, imports: community.imports.filter((one) => !withdrawn.includes(one)) },
+    span,
+  );
+  // Release 0.3.0 knows no withdrawal, and gets the same values from these changes.
+  const changes = before.series.map((series): SeriesChanges => {
+    const restored = after
+      .distinct(series, span)
+      .map((one) => [one.from, one.to, one.milliWh, one.quality, one.createdMs] as const);
+    return { ...series, amounts: [[span.from, span.to, null, 0, null], ...restored] };
+  });
+  const withdraws = withdrawn.map(({ number }) => number);
+  const empty = new Uint8Array();
+  const record = {
+    number: community.allImports.length + 1,
+    name: "",
+    hash: hashOf(empty),
+    createdMs: null,
+    importedMs: community.nowMs(),
+    ...span,
+    withdraws,
+  };
+  const isBilled = community.issued.entries.some((entry) => overlaps(daysOfPart(community, entry), span));
+  return {
+    preview: [
+      ...withdrawn.map(({ name, ...days }) => msg`the values of ${name} ${spanText(days)} no longer count`),
+      ...(isBilled
+        ? [msg`bills for these days stay as they are; import the right values, and correct the bills`]
+        : []),
+    ],
+    commit: () =>
+      change({ kind: "withdrawal", imports: withdraws, undoes }, (staged) =>
+        addImport(staged, record, empty, changes),
+      ),
+  };
+}

@@ -1,0 +1,68 @@
+/** `edso books history` and `edso books undo`: show the changes of the accounts, and take one back. */
+
+import { Command } from "commander";
+import type { HistoryView } from "../../api/printed/booksHistory.ts";
+import { listHistory } from "../../app/accounts/history/listHistory.ts";
+import { planUndo } from "../../app/accounts/history/planUndo.ts";
+import { LocalTime } from "../../input/localTime.ts";
+import { withAdminKey } from "../admin/adminKey.ts";
+import type { CliDependencies } from "../shared/dependencies.ts";
+import { withGateway } from "../shared/options/gatewayFlags.ts";
+import { wholeNumber } from "../shared/options/values.ts";
+import { print } from "../shared/terminal/print.ts";
+import { withSession } from "./accountsSession.ts";
+import { namedAccount } from "./optionValues.ts";
+import type { AccountsFlags } from "./session.ts";
+import { confirm, printLines } from "./session.ts";
+
+const DEFAULT_COUNT = "20";
+
+export function historyCommand(dependencies: CliDependencies): Command {
+  return withGateway(new Command("history"))
+    .description("show the changes of the accounts, newest first")
+    .option("--count <number>", "number of entries to show", DEFAULT_COUNT)
+    .option("--json", "print as JSON")
+    .action((flags: AccountsFlags & { readonly count: string }) => {
+      const count = wholeNumber("--count", flags.count, 1, Number.MAX_SAFE_INTEGER);
+      return withSession(flags, dependencies, async (session) => {
+        const view = await listHistory(session.accounting, count);
+        printLines(session, historyLines(view, new LocalTime(session.accounting.settings.timeZone)));
+        print(flags, dependencies, view, () => "");
+      });
+    });
+}
+
+export function undoCommand(dependencies: CliDependencies): Command {
+  return withAdminKey(withGateway(new Command("undo")))
+    .description("take back an entry of the history, or a payment")
+    .argument("<entry>", "number from `books history`, or id of a payment from `books items ACCOUNT`")
+    .option("--to <account>", "record the payment for this account instead")
+    .option("--yes", "do not ask for confirmation")
+    .action((target: string, flags: AccountsFlags & { readonly to?: string }) =>
+      withSession(flags, dependencies, async (session) => {
+        const { accounting } = session;
+        const to = flags.to === undefined ? undefined : namedAccount(session, flags.to);
+        const { preview, commit, movesMoney } = await planUndo(accounting, { target, to });
+        printLines(session, preview);
+        // A signature has its own question.
+        if (!movesMoney || accounting.kind === "community") await confirm(session, "Make this change?");
+        const submitted = await commit(session.signer);
+        printLines(session, [submitted.length === 0 ? "stored" : "signed; `edso changes` shows the outcome"]);
+      }),
+    );
+}
+
+function historyLines({ entries, hasMore }: HistoryView, time: LocalTime): readonly string[] {
+  if (entries.length === 0) return ["the history has no entries"];
+  return [
+    ...entries.flatMap(({ number, at, what, details, undoes, undoneBy }) => [
+      [
+        `${number}  ${time.textOf(Date.parse(at))}  ${what}`,
+        ...(undoes === null ? [] : [`undoes ${undoes}`]),
+        ...(undoneBy === null ? [] : [`undone by ${undoneBy}`]),
+      ].join("; "),
+      ...details.map((line) => `    ${line}`),
+    ]),
+    ...(hasMore ? ["--count shows earlier entries"] : []),
+  ];
+}

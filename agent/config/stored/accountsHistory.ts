@@ -1,0 +1,115 @@
+/**
+ * The history of the accounts, which has one numbered entry for each change. Only the erasure of a recipient's
+ * personal data ever rewrites an entry.
+ *
+ * @source docs/reference/accounts.md, "History"
+ */
+
+import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import * as z from "zod";
+import type { AccountsChange } from "./accountsJsonFile.ts";
+import { namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
+
+export const HISTORY_DIRECTORY = `${ACCOUNTS_DIRECTORY}/history`;
+
+const values = z.record(z.string(), z.unknown());
+export type Values = Readonly<z.infer<typeof values>>;
+
+/** The values that a change has replaced. `before` is null for a member that it has added. */
+const changedValues = z.object({
+  account: z.string(),
+  before: values.nullable(),
+  after: values,
+});
+export type ChangedValues = z.infer<typeof changedValues>;
+
+/** `microCoins` is positive for money that came in. */
+const booking = z.object({
+  kind: z.enum(["payment", "bounced", "refund"]),
+  account: z.string(),
+  date: z.iso.date(),
+  microCoins: z.string().regex(/^-?\d+$/),
+});
+export type RecordedBooking = z.infer<typeof booking>;
+
+const action = z
+  .discriminatedUnion("kind", [
+    z.object({ kind: z.enum(["recipients", "settings"]), values: z.array(changedValues) }),
+    z.object({ kind: z.literal("erasure"), accounts: z.array(z.string()) }),
+    z.object({ kind: z.literal("flats") }),
+    z.object({ kind: z.literal("adjustment"), number: z.int() }),
+    z.object({ kind: z.literal("bills"), first: z.int(), last: z.int() }),
+    z.object({ kind: z.enum(["sepa", "sepa-cancel"]), number: z.int(), accounts: z.array(z.string()) }),
+    z.object({ kind: z.enum(["operator-files", "withdrawal"]), imports: z.array(z.int()) }),
+    z.object({ kind: z.literal("payments"), bookings: z.array(booking) }),
+    /** `rows` has the ids of the rows that the user has answered. */
+    z.object({ kind: z.literal("bank-file"), bookings: z.array(booking), rows: z.array(z.string()) }),
+    z.object({ kind: z.literal("reversal"), reversed: z.array(booking), bookings: z.array(booking) }),
+  ])
+  .and(z.object({ file: z.string().optional(), undoes: z.int().optional() }));
+/** What a change does. `file` names what was imported, and `undoes` is the number of an earlier entry. */
+export type Action = z.infer<typeof action>;
+
+export const historyEntry = z.object({
+  number: z.int(),
+  atMs: z.int(),
+  action,
+  /** The folder in which the new contents of `paths` waited for this entry. */
+  attempt: z.string(),
+  paths: z.array(z.string()),
+});
+export type HistoryEntry = z.infer<typeof historyEntry>;
+
+export function entryPath(number: number): string {
+  return `${HISTORY_DIRECTORY}/${number}.json`;
+}
+
+/** Returns the numbers of all entries, newest first. @throws FileError `CLI_FILE_UNREADABLE` */
+export async function entryNumbers(dataDirectory: string): Promise<readonly number[]> {
+  const names = await namesIn(join(dataDirectory, HISTORY_DIRECTORY));
+  return names
+    .flatMap((name) => Number(/^(\d+)\.json$/.exec(name)?.[1]) || [])
+    .sort((one, other) => other - one);
+}
+
+/** @throws FileError `CLI_FILE_UNREADABLE` */
+export function readEntry(dataDirectory: string, number: number): Promise<HistoryEntry> {
+  return readAccountsJson(join(dataDirectory, entryPath(number)), historyEntry, "and do without this entry");
+}
+
+/** Returns the values that differ, or nothing if none does. A missing text equals an empty one. */
+export function changedValuesOf(account: string, before: Values | null, after: Values): ChangedValues[] {
+  const fields = Object.keys({ ...before, ...after }).filter(
+    (field) => !isDeepStrictEqual(before?.[field] ?? "", after[field] ?? ""),
+  );
+  const picked = (values: Values) => Object.fromEntries(fields.map((field) => [field, values[field] ?? ""]));
+  return fields.length === 0 ? [] : [{ account, before: before && picked(before), after: picked(after) }];
+}
+
+/** Removes values from all entries. @throws FileError */
+export async function eraseFromHistory(
+  change: AccountsChange,
+  isErased: (account: string, field: string) => boolean,
+): Promise<void> {
+  const without = (account: string, values: Values) =>
+    Object.fromEntries(Object.entries(values).filter(([field]) => !isErased(account, field)));
+  for (const number of await entryNumbers(change.dataDirectory)) {
+    const entry = await readEntry(change.dataDirectory, number);
+    if (entry.action.kind !== "recipients") continue;
+    const values = entry.action.values.map(({ account, before, after }) => ({
+      account,
+      before: before && without(account, before),
+      after: without(account, after),
+    }));
+    if (!isDeepStrictEqual(values, entry.action.values))
+      stageJson(
+        change,
+        entryPath(number),
+        historyEntry,
+        { ...entry, action: { ...entry.action, values } },
+        "",
+      );
+  }
+}

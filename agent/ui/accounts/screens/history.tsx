@@ -1,0 +1,106 @@
+/** The screens that list the changes of the accounts, and that take back one of them or a payment. */
+
+import type { VNode } from "preact";
+import { useContext, useEffect, useState } from "preact/hooks";
+import type { HistoryView } from "../../../api/printed/booksHistory.ts";
+import { Select } from "../../shared/fields.tsx";
+import { Button, LinkButton } from "../../shared/form.tsx";
+import { type Column, Table } from "../../shared/table.tsx";
+import { Actions, job } from "../actions.ts";
+import { accountOptions, Head, Noted, type ScreenProps } from "../components.tsx";
+import { Confirmation, DetailsForm } from "../forms.tsx";
+import { instantText, t } from "../messages.ts";
+
+type Entry = HistoryView["entries"][number];
+
+const PAGE_ENTRIES = 20;
+/** Longer lists of details are folded away. */
+const SHOWN_DETAILS = 4;
+
+export function History(): VNode {
+  const actions = useContext(Actions);
+  const [count, setCount] = useState(PAGE_ENTRIES);
+  const [view, setView] = useState<HistoryView | null>(null);
+  const load = async () => setView((await job<HistoryView>("history", { count })).result);
+  useEffect(() => actions.run(load), [count]);
+  return (
+    <>
+      <Head title={t.history.title} />
+      <p class="quiet">{view?.entries.length === 0 ? t.history.none : t.history.text}</p>
+      {view && view.entries.length > 0 && <Table isList columns={entryColumns()} rows={view.entries} />}
+      {view?.hasMore && (
+        <p class="buttons">
+          <Button onClick={() => setCount(2 * count)}>{t.history.earlier}</Button>
+        </p>
+      )}
+    </>
+  );
+}
+
+/** The item is the number of an entry, or the id of a payment, which can also go to another account. */
+export function Undo({ accounts, item: target }: ScreenProps): VNode {
+  const actions = useContext(Actions);
+  const open = actions.reviewOf("undo");
+  const [to, setTo] = useState("");
+  useEffect(() => actions.review({ kind: "undo", target, ...(to !== "" && { to }) }), [to]);
+  const onDone = () => location.replace("#/accounts/history");
+  const options = [["", t.history.nobody] as const, ...accountOptions(accounts)];
+  return (
+    <>
+      <Head title={t.history.undo}>
+        <LinkButton href="#/accounts/history" text={t.history.title} />
+      </Head>
+      {!/^\d+$/.test(target) && (
+        <Select id="to" label={t.history.moveTo} options={options} value={to} onChange={setTo} />
+      )}
+      {open && <Lines lines={open.preview} />}
+      {open?.needsPassword && <DetailsForm asked={open.change} hint={t.history.password} onDone={onDone} />}
+      {open && !open.needsPassword && (
+        <Confirmation open={open} text={t.history.undo} done={t.saved} onDone={onDone} />
+      )}
+    </>
+  );
+}
+
+function entryColumns(): readonly Column<Entry>[] {
+  const { columns, undoes, undoneBy } = t.history;
+  const change = (entry: Entry) => (
+    <>
+      <Noted
+        note={[entry.undoes && undoes(entry.undoes), entry.undoneBy && undoneBy(entry.undoneBy)]
+          .filter(Boolean)
+          .join(" · ")}
+      >
+        <bdi>{`${entry.number} · ${entry.what}`}</bdi>
+      </Noted>
+      <Lines lines={entry.details} />
+    </>
+  );
+  const undo = ({ number, canUndo }: Entry) =>
+    canUndo && (
+      <a href={`#/accounts/undo/${number}`} aria-label={`${t.history.undo} ${number}`}>
+        {t.history.undo}
+      </a>
+    );
+  return [
+    { heading: columns.change, cell: change },
+    { heading: columns.time, cell: ({ at }) => instantText(at) },
+    { heading: t.history.undo, cell: undo },
+  ];
+}
+
+function Lines({ lines }: { readonly lines: readonly string[] }): VNode {
+  const shown = lines.map((line) => (
+    <div class="point">
+      <bdi>{line}</bdi>
+    </div>
+  ));
+  return lines.length <= SHOWN_DETAILS ? (
+    <div>{shown}</div>
+  ) : (
+    <details>
+      <summary>{t.history.details(lines.length)}</summary>
+      {shown}
+    </details>
+  );
+}

@@ -1,0 +1,154 @@
+/** The treasurer's mistakes. Each is corrected through the history, at once or after further bills and statements. */
+import { writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { OpenItemsView } from "../../../../agent/api/printed/books.ts";
+import type { HistoryView } from "../../../../agent/api/printed/booksHistory.ts";
+import type { Payment } from "./bank.ts";
+import { addDays } from "./calendar.ts";
+import type { Party } from "./oracle.ts";
+import { termsOn } from "./plan.ts";
+import { decimal } from "./statements.ts";
+import { attempt, command, signing, type World } from "./world.ts";
+
+/** A mistake that the treasurer will notice on a later day. */
+export type Pending = { readonly on: string; correct(): Promise<unknown> };
+
+const OTHER_IBAN = "AT611904300234573201";
+
+/** Corrects the mistakes that are due, and sometimes makes a new one. */
+export async function liveWithMistakes(world: World): Promise<void> {
+  const { pending, today, mistakeDraw: draw } = world;
+  for (const one of pending.filter(({ on }) => on <= today)) {
+    pending.splice(pending.indexOf(one), 1);
+    await one.correct();
+  }
+  const party = draw.one(
+    world.parties.filter((one) => one.to === null && world.audit.billsOf(one.account).length > 0),
+  );
+  if (party === undefined || !today.endsWith("-08") || !mayErr(world)) return;
+  const mistake = draw.one([
+    typeFalsePayment,
+    importOtherFile,
+    adjustWrongly,
+    typeWrongIban,
+    adjustInTwoTabs,
+  ]);
+  world.onEvent(`mistake ${mistake?.name}`, party.account);
+  await mistake?.(world, party);
+}
+
+/** The oracle cannot follow a mistake into another currency, and the last months only settle. */
+export function mayErr({ plan, today }: World): boolean {
+  return (
+    plan.has("mistakes") && today < addDays(plan.calmFrom, -45) && termsOn(plan, today).currency === "EUR"
+  );
+}
+
+/** Chooses a wrong party for a transfer, and has the payment moved some days later. */
+export function misassign(world: World, payment: Payment): Party | undefined {
+  const { audit, parties, mistakeDraw: draw } = world;
+  const wrong = draw.one(
+    parties.filter(
+      (one) => one !== payment.party && one.to === null && audit.billsOf(one.account).length > 0,
+    ),
+  );
+  if (wrong === undefined) return undefined;
+  audit.misassigned.set(payment, wrong);
+  world.onEvent("mistake misassign", wrong.account);
+  later(world, async () => {
+    await undoPayment(world, wrong, payment, "--to", payment.party.account);
+    audit.misassigned.delete(payment);
+  });
+  return wrong;
+}
+
+/** Undoes the newest entry of the history. */
+export async function undoNewest(world: World): Promise<void> {
+  await undo(world, `${await newestEntry(world)}`);
+}
+
+async function typeFalsePayment(world: World, party: Party): Promise<void> {
+  const { kind, today: date, audit } = world;
+  const payment = { party, date, cents: world.mistakeDraw.whole(100, 9_000) };
+  const amount = decimal(payment.cents);
+  const words = {
+    community: ["community", "payment", party.account, "--paid-in", amount],
+    street: ["admin", "payment", "--account", party.account, "--paid-in", amount, "--reason", date],
+    site: ["site", "book", amount, "--from", "cash", "--to", party.account, "--on", date],
+  };
+  await command(world, [...words[kind], ...signing(world)]);
+  audit.invented.add(payment);
+  later(world, async () => {
+    await undoPayment(world, party, payment);
+    audit.invented.delete(payment);
+  });
+}
+
+async function importOtherFile(world: World): Promise<void> {
+  const path = join(world.directory, "private.csv");
+  await writeFile(
+    path,
+    `Booking date;Name;Description;Amount\n${addDays(world.today, -1)};Employer;Salary;2400.00\n`,
+  );
+  await command(world, ["pay", path, ...signing(world)]);
+  const entry = await newestEntry(world);
+  later(world, () => undo(world, `${entry}`));
+}
+
+async function adjustWrongly(world: World, { account }: Party): Promise<void> {
+  await command(world, ["books", "adjust", account, "--charge", "500", "--text", "Typing error", "--yes"]);
+  await undoNewest(world);
+}
+
+async function typeWrongIban(world: World, { account }: Party): Promise<void> {
+  await command(world, ["sepa", "details", account, "--iban", OTHER_IBAN]);
+  await undoNewest(world);
+}
+
+/** Either credit may be refused, but the next bill must have each one that was acknowledged. */
+async function adjustInTwoTabs(world: World, party: Party): Promise<void> {
+  const credit = async (cents: number) => {
+    const { exit } = await attempt(world, [
+      "books",
+      "adjust",
+      party.account,
+      "--credit",
+      decimal(cents),
+      "--text",
+      "As agreed",
+      "--yes",
+    ]);
+    if (exit === 0) world.oracle.adjust(party, world.periods.at(-1)?.to ?? "", -cents);
+    return exit;
+  };
+  const exits = await Promise.all([credit(100), credit(200)]);
+  if (!exits.includes(0)) world.report("command", "both of two simultaneous changes were refused");
+}
+
+function later(world: World, correct: Pending["correct"]): void {
+  world.pending.push({ on: addDays(world.today, world.mistakeDraw.whole(1, 40)), correct });
+}
+
+async function undoPayment(
+  world: World,
+  { account }: Party,
+  { date, cents }: Pick<Payment, "date" | "cents">,
+  ...options: readonly string[]
+): Promise<void> {
+  const view = (await command(world, ["books", "items", account, "--json"]))?.json() as
+    | OpenItemsView
+    | undefined;
+  const item = view?.accounts[0]?.items.findLast(
+    (one) => one.kind === "payment" && one.date === date && one.cents === -cents,
+  );
+  await undo(world, item?.id ?? "none", ...options);
+}
+
+function undo(world: World, ...words: readonly string[]): Promise<unknown> {
+  return command(world, ["books", "undo", ...words, ...signing(world)]);
+}
+
+async function newestEntry(world: World): Promise<number | undefined> {
+  const run = await command(world, ["books", "history", "--count", "1", "--json"]);
+  return (run?.json() as HistoryView | undefined)?.entries[0]?.number;
+}
