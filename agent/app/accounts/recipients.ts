@@ -1,8 +1,13 @@
 /** Changes what only this gateway stores about the recipients of bills. */
 
 import { randomBytes } from "node:crypto";
-import type { Action, ChangedValues, Values } from "../../config/stored/accountsHistory.ts";
-import { changedValuesOf, eraseFromHistory } from "../../config/stored/accountsHistory.ts";
+import {
+  type Action,
+  type ChangedValues,
+  changedValuesOf,
+  eraseFromHistory,
+  type Values,
+} from "../../config/stored/accountsHistory.ts";
 import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
 import { addBankChanges } from "../../config/stored/bankChangesFile.ts";
 import {
@@ -11,8 +16,7 @@ import {
   NO_BANK_DETAILS,
   readBankDetails,
 } from "../../config/stored/bankDetailsFile.ts";
-import type { Member } from "../../config/stored/communityFile.ts";
-import { changeMembers } from "../../config/stored/communityFile.ts";
+import { changeMembers, type Member } from "../../config/stored/communityFile.ts";
 import { changeTenants, type Tenant } from "../../config/stored/tenantsFile.ts";
 import { readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { SHORT_CODE_BYTES, shortCodeOf } from "../../core/membership/shortCode.ts";
@@ -56,12 +60,11 @@ export async function planRecipients(
   const redirections = values
     .filter(({ after }) => PAYMENT_FIELDS.some((field) => field in after))
     .map(({ account, after }) => ({ account, atMs: accounting.nowMs(), isNewIban: "iban" in after }));
-  const erased = all.flatMap(([account, { tenant, bank }]) =>
-    tenant === null || bank === null ? account : [],
-  );
-  const isErased = (account: string, field: string) =>
-    (field === "name" || field === "address" ? tenants.get(account as SiteAccount) : banks.get(account)) ===
-    null;
+  const erased = all.filter(([, { tenant, bank }]) => tenant === null || bank === null).map(([one]) => one);
+  const isErased = (account: string, field: string) => {
+    if (field === "name" || field === "address") return tenants.get(account as SiteAccount) === null;
+    return (field === "holdings" || field === "gateway" ? members : banks).get(account) === null;
+  };
   const stage = async (change: AccountsChange) => {
     if (tenants.size > 0) await changeTenants(change, tenants, randomBytes);
     if (redirections.length > 0) await addBankChanges(change, redirections);
@@ -70,10 +73,7 @@ export async function planRecipients(
       changeMembers(change, accounting.community, members);
     if (erased.length > 0) await eraseFromHistory(change, isErased);
   };
-  const action: Action =
-    erased.length > 0
-      ? { kind: "erasure", accounts: erased, ...origin }
-      : { kind: "recipients", values, ...origin };
+  const action = { ...actionOf(values, erased), ...origin };
   const hasNewCode = [...tenants].some(
     ([account, one]) => one?.code !== undefined || !accounting.tenants[account],
   );
@@ -96,6 +96,15 @@ export function recipientValues(
     address,
     ...bank,
     ...(accounting.kind === "community" && accounting.community.members[account]),
+  };
+}
+
+function actionOf(values: ChangedValues[], erased: string[]): Action {
+  if (erased.length === 0) return { kind: "recipients", values };
+  return {
+    kind: "erasure",
+    accounts: erased,
+    values: values.filter(({ account }) => !erased.includes(account)),
   };
 }
 

@@ -7,8 +7,7 @@ import { hashOf } from "../../core/hash.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { DAY_MS } from "../../core/units.ts";
 import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
-import type { Community } from "./community.ts";
-import { INTERVAL_MS } from "./community.ts";
+import { type Community, INTERVAL_MS } from "./community.ts";
 import { dayAt } from "./days.ts";
 
 const HASH_DIGITS = 16;

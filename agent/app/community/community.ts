@@ -12,8 +12,7 @@ import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import { type BillSettings, readBillSettings } from "../../config/policy/billSettings.ts";
 import { formerCurrencyOn } from "../../config/policy/datedSettings.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
-import type { AccountsStore } from "../../config/stored/accountsStore.ts";
-import { openAccountsStore } from "../../config/stored/accountsStore.ts";
+import { type AccountsStore, openAccountsStore } from "../../config/stored/accountsStore.ts";
 import {
   type CommunityFile,
   createCommunityFile,

@@ -7,8 +7,12 @@ import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
 import { msg } from "../../input/message.ts";
-import type { StoredChange } from "../accounts/accounting.ts";
-import { type Accounting, type CommunityAccounting, todayOf } from "../accounts/accounting.ts";
+import {
+  type Accounting,
+  type CommunityAccounting,
+  type StoredChange,
+  todayOf,
+} from "../accounts/accounting.ts";
 import type { AccountsOverview } from "../accounts/accountingViews.ts";
 import { billAdvice } from "../accounts/bills/billAdvice.ts";
 import {
@@ -25,8 +29,7 @@ import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { dayOf } from "../accounts/books/movement.ts";
 import { byAccount } from "../accounts/books/readBooks.ts";
 import { commitTo } from "../accounts/commitChange.ts";
-import type { ImportPlan, ImportTerms } from "../accounts/payments/importPlan.ts";
-import { earlierPayments } from "../accounts/payments/importPlan.ts";
+import { earlierPayments, type ImportPlan, type ImportTerms } from "../accounts/payments/importPlan.ts";
 import { payerTerms } from "../accounts/payments/payerTerms.ts";
 import { recipientAccount } from "../accounts/recipients.ts";
 import { totalOf } from "../accounts/site/tally.ts";
@@ -48,9 +51,11 @@ export function communityAccounting(community: Community): CommunityAccounting {
   const { dataDirectory, settings, tenants, issued, time, movements } = community;
   const documentAt = async (entry: BillEntry) => documentOf(await issued.read(entry));
   const commit = commitTo(community.store, () => new CommunityError("COMMUNITY_BUSY"));
-  const guard: Accounting["guard"] = (write) => {
+  const guard: Accounting["guard"] = async (write) => {
     const refusal = whyClosed(dataDirectory);
-    return refusal === null ? write() : Promise.reject(refusal);
+    if (refusal !== null) throw refusal;
+    if (!(await community.store.isCurrent())) throw new CommunityError("COMMUNITY_BUSY");
+    return write();
   };
   const accounting: CommunityAccounting = {
     kind: "community",

@@ -1,14 +1,12 @@
 /** Stores the payments of a community's members. They exist only in these files and in backups. */
 
 import { join } from "node:path";
-import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
-import { stageJson } from "../../config/stored/accountsJsonFile.ts";
+import { type AccountsChange, stageJson } from "../../config/stored/accountsJsonFile.ts";
 import { type CommunityPayment, paymentList } from "../../config/stored/communityRecords.ts";
 import { readNumbered } from "../../config/stored/numberedFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
 import { msg } from "../../input/message.ts";
-import type { Movement } from "../accounts/books/movement.ts";
-import { REVERSAL_TEXT } from "../accounts/books/movement.ts";
+import { type Movement, REVERSAL_TEXT } from "../accounts/books/movement.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/payments`;
 

@@ -16,6 +16,8 @@ export type Merge = SeriesChanges & {
   readonly added: readonly DailyAmount[];
   readonly replacing: readonly DailyAmount[];
   readonly replaced: readonly Value[];
+  /** The values that equal the stored ones. A file that is stored keeps them too, so that they outlast a withdrawal. */
+  readonly confirmed: SeriesChanges["amounts"];
   /** The days on which a different value, or a cancellation, stays in force. */
   readonly kept: readonly DaySpan[];
 };
@@ -34,6 +36,7 @@ export function merged(
   const added = [] as DailyAmount[];
   const replacing = [] as DailyAmount[];
   const replaced = new Set<Value>();
+  const equal = [] as DailyAmount[];
   for (const amount of series.amounts) {
     const stored = values.distinct(series, amount);
     const [only] = stored;
@@ -50,7 +53,7 @@ export function merged(
     else if (!isSameEnergy || only.quality !== amount.quality || amount.createdMs !== null) {
       replacing.push(amount);
       for (const value of stored) replaced.add(value);
-    }
+    } else equal.push({ ...amount, createdMs: only.createdMs });
   }
   const covered = new Set(replacing.flatMap(daysIn));
   const cut = [...replaced].find((value) => daysIn(value).some((day) => !covered.has(day)));
@@ -59,10 +62,17 @@ export function merged(
       why: msg`metering point ${point} has a total ${spanText(cut)}, and ${file.name} would replace only a part of it`,
       fix: msg`import a file that covers all of these days`,
     });
-  const amounts = [...added, ...replacing].map(
-    ({ from, to, milliWh, quality, createdMs }) => [from, to, milliWh, quality, createdMs] as const,
-  );
-  return { point, direction, amounts, added, replacing, replaced: [...replaced], kept };
+  const amounts = asChanges([...added, ...replacing]);
+  return {
+    point,
+    direction,
+    amounts,
+    added,
+    replacing,
+    replaced: [...replaced],
+    kept,
+    confirmed: asChanges(equal),
+  };
 }
 
 /** A cancellation is also stored for days without a value, because their older values may be imported later. */
@@ -80,7 +90,13 @@ export function cancelled(
     .of(series, span)
     .flatMap((value, at) => (value ? [] : { from: span.from + at, to: span.from + at + 1 }));
   const amounts = [...replaced, ...empty].map(({ from, to }) => [from, to, null, 0, file.createdMs] as const);
-  return { point, direction, amounts, added: [], replacing: [], replaced, kept };
+  return { point, direction, amounts, added: [], replacing: [], replaced, kept, confirmed: [] };
+}
+
+export function asChanges(amounts: readonly DailyAmount[]): SeriesChanges["amounts"] {
+  return amounts.map(
+    ({ from, to, milliWh, quality, createdMs }) => [from, to, milliWh, quality, createdMs] as const,
+  );
 }
 
 /** Without both dates, the order of the imports decides. */

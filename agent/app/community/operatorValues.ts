@@ -6,8 +6,7 @@
  */
 
 import { join } from "node:path";
-import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
-import { MAX_ARCHIVE_BYTES, stageJson } from "../../config/stored/accountsJsonFile.ts";
+import { type AccountsChange, MAX_ARCHIVE_BYTES, stageJson } from "../../config/stored/accountsJsonFile.ts";
 import { importRecord, type OperatorImport } from "../../config/stored/communityRecords.ts";
 import { readNumbered } from "../../config/stored/numberedFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";

@@ -9,6 +9,7 @@ import { mapPausably, withPauses } from "../../base/pausable.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
+import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { msg } from "../../input/message.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
@@ -19,6 +20,7 @@ import {
   readOtherBills,
 } from "../accounts/bills/otherSource.ts";
 import { type Drafts, planRun, type Run, type RunRequest } from "../accounts/bills/planRun.ts";
+import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { type Part, without } from "../accounts/bills/runParts.ts";
 import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
 import { byAccount } from "../accounts/books/readBooks.ts";
@@ -30,8 +32,7 @@ import { withAcceptedDoubts } from "./doubts.ts";
 import { daysOfPart, draftMemberBill } from "./draftMemberBill.ts";
 import { byMonth, daysBeforeBills } from "./earlierDays.ts";
 import { type AllEnergy, allEnergy, energyReader, heldDays } from "./memberEnergy.ts";
-import type { OperatorValues } from "./operatorValues.ts";
-import { readValues } from "./operatorValues.ts";
+import { type OperatorValues, readValues } from "./operatorValues.ts";
 
 export type CommunityDrafts = Drafts & {
   /** Returns the values of all metering points in a part, or in the run's period. */
@@ -128,7 +129,7 @@ async function drafts(
     ...energyOf(part.account, daysOfPart(community, part)).faults,
   ];
   const warnings = new Set<string>();
-  const uncompared = new Set<string>();
+  const uncompared = await withLostBills(community, changed);
   const redraft = (part: Part) => {
     const { account } = part;
     const [fault] = faultsOf(part);
@@ -153,6 +154,15 @@ async function drafts(
     warnings,
     uncompared,
   };
+}
+
+/** Returns the accounts in which a lost bill keeps a run from reaching a changed one. */
+async function withLostBills({ issued }: Community, changed: readonly BillEntry[]): Promise<Set<string>> {
+  const accounts = new Set<string>();
+  for (const [{ account, from }] of groupsOf(changed, (entry) => entry.account))
+    for (const entry of issued.current(account).filter((one) => one.from >= from))
+      if ((await issued.load(entry)) === null) accounts.add(account);
+  return accounts;
 }
 
 function neededDays(community: Community, periods: readonly Period[]): DaySpan {

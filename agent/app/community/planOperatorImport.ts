@@ -180,9 +180,14 @@ function stepsOf(
       repeats === null || isForced
         ? file.series.map((one) => (file.isCancellation ? cancelled : merged)(file, one, values, isForced))
         : [];
-    const changes = merges.flatMap(({ point, direction, amounts }) =>
-      amounts.length === 0 ? [] : { point, direction, amounts },
-    );
+    const isStored = merges.some(({ amounts }) => amounts.length > 0);
+    const changes = (isStored ? merges : [])
+      .map(({ point, direction, amounts, confirmed }) => ({
+        point,
+        direction,
+        amounts: [...amounts, ...confirmed],
+      }))
+      .filter(({ amounts }) => amounts.length > 0);
     const record = {
       number: community.allImports.length + imports.length - community.imports.length + 1,
       name,

@@ -4,15 +4,17 @@
  * @source docs/reference/accounts.md, "History"
  */
 
+import type { OperatorImport } from "../../config/stored/communityRecords.ts";
 import { hashOf } from "../../core/hash.ts";
 import { msg } from "../../input/message.ts";
 import type { CommunityAccounting } from "../accounts/accounting.ts";
 import { notUndone } from "../accounts/history/historyError.ts";
 import type { LocalPlan } from "../plan.ts";
-import { overlaps, spanText } from "./days.ts";
+import type { Community } from "./community.ts";
+import { type DaySpan, overlaps, spanText } from "./days.ts";
 import { daysOfPart } from "./draftMemberBill.ts";
-import type { SeriesChanges } from "./operatorValues.ts";
-import { addImport, readValues } from "./operatorValues.ts";
+import { asChanges } from "./mergeSeries.ts";
+import { addImport, readValues, type SeriesChanges } from "./operatorValues.ts";
 
 /** @throws HistoryError `HISTORY_NOT_UNDONE` if none of the imports is in force */
 export async function planWithdrawal(
@@ -33,9 +35,7 @@ export async function planWithdrawal(
   );
   // Release 0.3.0 knows no withdrawal, and gets the same values from these changes.
   const changes = before.series.map((series): SeriesChanges => {
-    const restored = after
-      .distinct(series, span)
-      .map((one) => [one.from, one.to, one.milliWh, one.quality, one.createdMs] as const);
+    const restored = asChanges(after.distinct(series, span));
     return { ...series, amounts: [[span.from, span.to, null, 0, null], ...restored] };
   });
   const withdraws = withdrawn.map(({ number }) => number);
@@ -49,17 +49,34 @@ export async function planWithdrawal(
     ...span,
     withdraws,
   };
-  const isBilled = community.issued.entries.some((entry) => overlaps(daysOfPart(community, entry), span));
   return {
-    preview: [
-      ...withdrawn.map(({ name, ...days }) => msg`the values of ${name} ${spanText(days)} no longer count`),
-      ...(isBilled
-        ? [msg`bills for these days stay as they are; import the right values, and correct the bills`]
-        : []),
-    ],
+    preview: effectsOf(community, withdrawn, span),
     commit: () =>
       change({ kind: "withdrawal", imports: withdraws, undoes }, (staged) =>
         addImport(staged, record, empty, changes),
       ),
   };
+}
+
+function effectsOf(
+  community: Community,
+  withdrawn: readonly OperatorImport[],
+  span: DaySpan,
+): readonly string[] {
+  const isBilled = community.issued.entries.some((entry) => overlaps(daysOfPart(community, entry), span));
+  const last = Math.max(...withdrawn.map(({ number }) => number));
+  // Release 0.3.0 stored only those values of an undated file that differed from the withdrawn ones.
+  const later = community.imports.filter(
+    (one) => one.number > last && one.createdMs === null && overlaps(one, span),
+  );
+  return [
+    ...withdrawn.map(({ name, ...days }) => msg`the values of ${name} ${spanText(days)} no longer count`),
+    ...later.map(
+      ({ number }) =>
+        msg`import ${number} has some of these days; if it is from an earlier release, import its file again with --force`,
+    ),
+    ...(isBilled
+      ? [msg`bills for these days stay as they are; import the right values, and correct the bills`]
+      : []),
+  ];
 }

@@ -12,8 +12,7 @@ import { wholeNumber } from "../shared/options/values.ts";
 import { print } from "../shared/terminal/print.ts";
 import { withSession } from "./accountsSession.ts";
 import { namedAccount } from "./optionValues.ts";
-import type { AccountsFlags } from "./session.ts";
-import { confirm, printLines } from "./session.ts";
+import { type AccountsFlags, confirm, printLines } from "./session.ts";
 
 const DEFAULT_COUNT = "20";
 

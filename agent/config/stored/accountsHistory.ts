@@ -6,10 +6,8 @@
  */
 
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 export const HISTORY_DIRECTORY = `${ACCOUNTS_DIRECTORY}/history`;
@@ -37,15 +35,21 @@ export type RecordedBooking = z.infer<typeof booking>;
 const action = z
   .discriminatedUnion("kind", [
     z.object({ kind: z.enum(["recipients", "settings"]), values: z.array(changedValues) }),
-    z.object({ kind: z.literal("erasure"), accounts: z.array(z.string()) }),
+    z.object({ kind: z.literal("erasure"), accounts: z.array(z.string()), values: z.array(changedValues) }),
     z.object({ kind: z.literal("flats") }),
     z.object({ kind: z.literal("adjustment"), number: z.int() }),
     z.object({ kind: z.literal("bills"), first: z.int(), last: z.int() }),
     z.object({ kind: z.enum(["sepa", "sepa-cancel"]), number: z.int(), accounts: z.array(z.string()) }),
     z.object({ kind: z.enum(["operator-files", "withdrawal"]), imports: z.array(z.int()) }),
     z.object({ kind: z.literal("payments"), bookings: z.array(booking) }),
-    /** `rows` has the ids of the rows that the user has answered. */
-    z.object({ kind: z.literal("bank-file"), bookings: z.array(booking), rows: z.array(z.string()) }),
+    z.object({
+      kind: z.literal("bank-file"),
+      bookings: z.array(booking),
+      /** The ids of the rows that the user has answered. */
+      rows: z.array(z.string()),
+      /** The earlier entries whose rows this file has too. */
+      overlaps: z.array(z.int()),
+    }),
     z.object({ kind: z.literal("reversal"), reversed: z.array(booking), bookings: z.array(booking) }),
   ])
   .and(z.object({ file: z.string().optional(), undoes: z.int().optional() }));
@@ -56,9 +60,10 @@ export const historyEntry = z.object({
   number: z.int(),
   atMs: z.int(),
   action,
-  /** The folder in which the new contents of `paths` waited for this entry. */
+  /** The folder in which the new contents of `files` waited for this entry. */
   attempt: z.string(),
-  paths: z.array(z.string()),
+  /** `replaces` is the hash of what the file held before, or null if it was missing. */
+  files: z.array(z.object({ path: z.string(), replaces: z.string().nullable() })),
 });
 export type HistoryEntry = z.infer<typeof historyEntry>;
 
@@ -79,10 +84,18 @@ export function readEntry(dataDirectory: string, number: number): Promise<Histor
   return readAccountsJson(join(dataDirectory, entryPath(number)), historyEntry, "and do without this entry");
 }
 
+/** Returns the entries after one, newest first. @throws FileError `CLI_FILE_UNREADABLE` */
+export async function entriesAfter(dataDirectory: string, number: number): Promise<readonly HistoryEntry[]> {
+  const entries: HistoryEntry[] = [];
+  for (const later of await entryNumbers(dataDirectory))
+    if (later > number) entries.push(await readEntry(dataDirectory, later));
+  return entries;
+}
+
 /** Returns the values that differ, or nothing if none does. A missing text equals an empty one. */
 export function changedValuesOf(account: string, before: Values | null, after: Values): ChangedValues[] {
   const fields = Object.keys({ ...before, ...after }).filter(
-    (field) => !isDeepStrictEqual(before?.[field] ?? "", after[field] ?? ""),
+    (field) => JSON.stringify(before?.[field] ?? "") !== JSON.stringify(after[field] ?? ""),
   );
   const picked = (values: Values) => Object.fromEntries(fields.map((field) => [field, values[field] ?? ""]));
   return fields.length === 0 ? [] : [{ account, before: before && picked(before), after: picked(after) }];
@@ -97,13 +110,13 @@ export async function eraseFromHistory(
     Object.fromEntries(Object.entries(values).filter(([field]) => !isErased(account, field)));
   for (const number of await entryNumbers(change.dataDirectory)) {
     const entry = await readEntry(change.dataDirectory, number);
-    if (entry.action.kind !== "recipients") continue;
+    if (entry.action.kind !== "recipients" && entry.action.kind !== "erasure") continue;
     const values = entry.action.values.map(({ account, before, after }) => ({
       account,
       before: before && without(account, before),
       after: without(account, after),
     }));
-    if (!isDeepStrictEqual(values, entry.action.values))
+    if (JSON.stringify(values) !== JSON.stringify(entry.action.values))
       stageJson(
         change,
         entryPath(number),

@@ -47,12 +47,13 @@ export async function readAccountsJson<Value>(
 /**
  * Returns the text of a file, after reading it back.
  *
+ * @param schema null for a file that its reader checks by a checksum
  * @param fix says how to make the file smaller
  * @throws FileError `CLI_FILE_UNWRITABLE` if the text is too large or breaks the schema
  */
 export function readableJson(
   path: string,
-  schema: z.ZodType,
+  schema: z.ZodType | null,
   value: object,
   fix: string,
   maxBytes = MAX_ARCHIVE_BYTES,
@@ -60,7 +61,7 @@ export function readableJson(
   const text = `${JSON.stringify(value)}\n`;
   if (Buffer.byteLength(text) > maxBytes)
     throw new FileError("CLI_FILE_UNWRITABLE", { path, why: `${path} has reached its maximum size`, fix });
-  const [issue] = schema.safeParse(JSON.parse(text)).error?.issues ?? [];
+  const [issue] = schema?.safeParse(JSON.parse(text)).error?.issues ?? [];
   if (issue === undefined) return text;
   const why = `${path} cannot hold the value of ${issue.path.join(".")}`;
   throw new FileError("CLI_FILE_UNWRITABLE", { path, why, fix: "correct that value; nothing was changed" });
@@ -70,7 +71,7 @@ export function readableJson(
 export function stageJson(
   change: AccountsChange,
   path: string,
-  schema: z.ZodType,
+  schema: z.ZodType | null,
   value: object,
   fix: string,
   maxBytes?: number,

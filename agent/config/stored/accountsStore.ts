@@ -6,29 +6,36 @@
  * opens the accounts. docs/contributing/decisions.md says why this is not a database.
  */
 
-import { randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { rename, rm, stat } from "node:fs/promises";
+import { link, rename, rm, stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import {
-  createDurably,
-  makeDirectoryDurably,
-  replaceAtomically,
-  syncDirectory,
-} from "../../files/durableFile.ts";
+import { hashOf } from "../../core/hash.ts";
+import { makeDirectoryDurably, replaceAtomically, syncDirectory } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
+import { readInputFile } from "../../files/inputFile.ts";
 import { BILL_FILE_NAME } from "../policy/billFileName.ts";
-import type { Action, HistoryEntry } from "./accountsHistory.ts";
-import { entryNumbers, entryPath, historyEntry, readEntry } from "./accountsHistory.ts";
-import type { AccountsChange, Staging } from "./accountsJsonFile.ts";
-import { namesIn, readableJson } from "./accountsJsonFile.ts";
+import {
+  type Action,
+  entryNumbers,
+  entryPath,
+  HISTORY_DIRECTORY,
+  type HistoryEntry,
+  historyEntry,
+  readEntry,
+} from "./accountsHistory.ts";
+import {
+  type AccountsChange,
+  MAX_ARCHIVE_BYTES,
+  namesIn,
+  readableJson,
+  type Staging,
+} from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 /** Matches the folder of an attempt, with its entry's number. The dot keeps it out of backups and the neighbours' copy. */
-const ATTEMPT = /^\.change-(\d+)-[0-9a-f]+$/;
-/** Caches and unfinished files, which change without a change of the accounts. */
-const NOT_IN_REVISION = /^(sheets|waiting|revisions\.json|payments\.json)$|^\.|\.new$/;
-const ATTEMPT_BYTES = 8;
+const ATTEMPT = /^\.change-(\d+)-[0-9a-f-]+$/;
+/** Caches, the records of e-mails and unfinished files, on which no change depends. */
+const NOT_IN_REVISION = /^(sheets|waiting|mail|revisions\.json|payments\.json)$|^\.|\.new$/;
 
 /** The state of the stored accounts. `number` is that of the newest entry, and `text` differs after every write. */
 export type Revision = { readonly number: number; readonly text: string };
@@ -45,6 +52,11 @@ export class AccountsStore {
     this.#nowMs = nowMs;
   }
 
+  /** Returns false if the accounts have changed since they were read. @throws FileError */
+  async isCurrent(): Promise<boolean> {
+    return (await readRevision(this.dataDirectory)).text === this.#revision.text;
+  }
+
   /**
    * Stores the files that `stage` prepares, and an entry for `action`.
    *
@@ -53,12 +65,15 @@ export class AccountsStore {
    */
   async commit(action: Action, stage: Staging): Promise<boolean> {
     const { dataDirectory } = this;
-    if ((await readRevision(dataDirectory)).text !== this.#revision.text) return false;
+    if (!(await this.isCurrent())) return false;
     const number = this.#revision.number + 1;
     const change: AccountsChange = { dataDirectory, number, files: new Map() };
     await stage(change);
-    const attempt = `.change-${number}-${randomBytes(ATTEMPT_BYTES).toString("hex")}`;
-    const entry = { number, atMs: this.#nowMs(), action, attempt, paths: [...change.files.keys()] };
+    const attempt = `.change-${number}-${crypto.randomUUID()}`;
+    const files: HistoryEntry["files"] = [];
+    for (const path of change.files.keys())
+      files.push({ path, replaces: await hashAt(join(dataDirectory, path)) });
+    const entry = { number, atMs: this.#nowMs(), action, attempt, files };
     if (!(await commitEntry(change, entry))) return false;
     // This completes the change, and discards what stopped writers have left.
     await readRevision(dataDirectory);
@@ -103,7 +118,8 @@ export async function readRevision(dataDirectory: string): Promise<Revision> {
   return { number, text: [number, ...(await Promise.all(versions))].join() };
 }
 
-async function versionOfPath(path: string): Promise<string> {
+/** Returns a text that changes when a file is replaced, or a name in a folder. */
+export async function versionOfPath(path: string): Promise<string> {
   const found = await stat(path).catch(() => null);
   return `${found?.ino} ${found?.size} ${found?.mtimeMs}`;
 }
@@ -117,30 +133,29 @@ async function commitEntry({ dataDirectory, files }: AccountsChange, entry: Hist
     await makeDirectoryDurably(folder);
     for (const [at, content] of [...files.values()].entries())
       await replaceAtomically(join(folder, `${at}`), content);
+    await replaceAtomically(join(folder, "entry"), text);
     await syncDirectory(folder);
     // A folder that is created after the commit could find the disk full.
-    for (const one of [entryPath(entry.number), ...entry.paths])
+    for (const one of [entryPath(entry.number), ...files.keys()])
       await makeDirectoryDurably(dirname(join(dataDirectory, one)));
-    if (await createDurably(path, text)) return true;
+    await link(join(folder, "entry"), path);
   } catch (cause) {
-    // The process that has created the entry also removes this folder.
-    if (!existsSync(path)) {
-      await rm(folder, { recursive: true, force: true }).catch(() => {});
-      throw unwritable(path, cause);
-    }
-    if ((await readEntry(dataDirectory, entry.number)).attempt === entry.attempt)
-      throw unwritable(path, cause);
+    await rm(folder, { recursive: true, force: true }).catch(() => {});
+    // The process that has created the entry also removes this folder, so any step above can fail for that reason.
+    if (existsSync(path)) return false;
+    throw unwritable(path, cause);
   }
-  await rm(folder, { recursive: true, force: true });
-  return false;
+  return true;
 }
 
 /** Renames the files of an attempt into place if its entry was created, and otherwise discards them. */
 async function finish(dataDirectory: string, attempt: string, entry: HistoryEntry): Promise<void> {
   const folder = join(dataDirectory, ACCOUNTS_DIRECTORY, attempt);
 
-  const paths = entry.attempt === attempt ? entry.paths.map((path) => join(dataDirectory, path)) : [];
+  const isCommitted = entry.attempt === attempt && !(await isOvertaken(dataDirectory, entry));
+  const paths = isCommitted ? entry.files.map(({ path }) => join(dataDirectory, path)) : [];
   try {
+    if (isCommitted) await syncDirectory(join(dataDirectory, HISTORY_DIRECTORY));
     // A file that is missing was renamed by another process, which can therefore never undo a later change.
     for (const [at, path] of paths.entries()) await rename(join(folder, `${at}`), path).catch(unlessMissing);
     for (const directory of new Set(paths.map((path) => dirname(path)))) await syncDirectory(directory);
@@ -149,6 +164,22 @@ async function finish(dataDirectory: string, attempt: string, entry: HistoryEntr
   }
   // An attempt that has lost may still be writing there, and then removes the folder itself.
   await rm(folder, { recursive: true, force: true }).catch(() => {});
+}
+
+/**
+ * Returns true if a person, or an earlier release after a rollback, has written a file that still waits to be replaced.
+ * Nobody was told that the interrupted change is stored, so the later write wins.
+ */
+async function isOvertaken(dataDirectory: string, { attempt, files }: HistoryEntry): Promise<boolean> {
+  for (const [at, { path, replaces }] of files.entries()) {
+    const isOther = (await hashAt(join(dataDirectory, path))) !== replaces;
+    if (isOther && existsSync(join(dataDirectory, ACCOUNTS_DIRECTORY, attempt, `${at}`))) return true;
+  }
+  return false;
+}
+
+async function hashAt(path: string): Promise<string | null> {
+  return existsSync(path) ? hashOf(await readInputFile(path, MAX_ARCHIVE_BYTES)) : null;
 }
 
 function unlessMissing(cause: NodeJS.ErrnoException): void {

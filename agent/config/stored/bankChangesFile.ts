@@ -6,8 +6,7 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/bank-changes.json`;

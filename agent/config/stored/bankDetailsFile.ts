@@ -7,8 +7,7 @@ import { join } from "node:path";
 import * as z from "zod";
 import { compactIdentifier, isBic, isIban, isMandateId } from "../../input/bankIdentifiers.ts";
 import { msg } from "../../input/message.ts";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 import { changedTaxFields, taxChecks, taxFields, withoutTaxNumbers } from "./taxStatus.ts";
 import { ACCOUNTS_DIRECTORY, TENANT_TEXT } from "./tenantsFile.ts";
 
@@ -101,9 +100,9 @@ export function checkBankDetails(
   };
 }
 
-/** A revoked mandate that is typed again is no longer revoked. */
+/** A later mandate revokes the one that it replaces. A revoked mandate that is typed again is no longer revoked. */
 function withRevocations(now: BankDetails, before = NO_BANK_DETAILS): BankDetails {
-  const isRevoked = before.mandateId !== "" && now.mandateId === "";
+  const isRevoked = before.mandateId !== "" && (now.mandateId === "" || now.mandateDate > before.mandateDate);
   const revokedMandates = [...(before.revokedMandates ?? []), ...(isRevoked ? [mandateKey(before)] : [])]
     .filter((one) => one !== mandateKey(now))
     .slice(-MAX_REVOKED_MANDATES);
@@ -120,7 +119,9 @@ export function withoutRevokedMandate(
   if (!before?.revokedMandates?.includes(mandateKey({ mandateId, mandateDate })))
     return { kept: listed, notes: [] };
   const note = msg`account ${account}: the mandate ${mandateId} in the list was revoked, and stays revoked`;
-  return { kept: others, notes: [note] };
+  // A newer mandate is for the bank account that is stored.
+  const { iban: _, bic: __, holder: ___, ...unrelated } = others;
+  return { kept: before.mandateId === "" ? others : unrelated, notes: [note] };
 }
 
 function mandateKey({ mandateId, mandateDate }: Pick<BankDetails, "mandateId" | "mandateDate">): string {

@@ -7,8 +7,7 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 export const BANK_IMPORTS_FILE = `${ACCOUNTS_DIRECTORY}/bank-imports.json`;

@@ -6,10 +6,8 @@
  */
 
 import { join } from "node:path";
-import { isDeepStrictEqual } from "node:util";
 import * as z from "zod";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bank-rows`;
@@ -25,8 +23,8 @@ const bankRow = z.object({
   order: z.string().nullable(),
   /** An end-to-end id in the row that has a reference of these accounts, but is in none of their SEPA files. */
   unknownOrder: z.string().optional(),
-  /** The account that the row was recorded for before a correction. */
-  formerAccount: z.string().optional(),
+  /** The accounts that the row was recorded for before it was corrected, in their order. */
+  formerAccounts: z.array(z.string()).optional(),
   /** The entry of the history that added the row. */
   entry: z.int().optional(),
 });
@@ -55,7 +53,7 @@ export function changeBankRows(
 ): void {
   for (const year of new Set([...before, ...after].map(({ date }) => yearOf(date)))) {
     const ofYear = (rows: readonly BankRow[]) => rows.filter(({ date }) => date.startsWith(year));
-    if (!isDeepStrictEqual(ofYear(before), ofYear(after)))
+    if (JSON.stringify(ofYear(before)) !== JSON.stringify(ofYear(after)))
       stageJson(change, `${DIRECTORY}/${year}.json`, schema, { rows: ofYear(after) }, "move it aside");
   }
 }

@@ -10,8 +10,7 @@ import * as z from "zod";
 import { isTenant } from "../../core/market/siteAccount.ts";
 import { isTimeZone } from "../../input/localTime.ts";
 import { CONFIG_FILE_NAME } from "../settings/configPath.ts";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { readAccountsJson, stageJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, readAccountsJson, stageJson, writeAccountsJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/community.json`;

@@ -15,8 +15,7 @@ import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { MAX_ARCHIVE_BYTES, namesIn, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, MAX_ARCHIVE_BYTES, namesIn, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bills`;

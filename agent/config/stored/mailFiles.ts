@@ -21,7 +21,7 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const SERVER_FILE = `${ACCOUNTS_DIRECTORY}/mail-server.json`;
 const PASSWORD_FILE = "mail-password.json";
-const RECORDS_DIRECTORY = `${ACCOUNTS_DIRECTORY}/mail`;
+export const MAIL_RECORDS_DIRECTORY = `${ACCOUNTS_DIRECTORY}/mail`;
 const RECORD_NAME = /^((?:bill|reminder)-\d+)\.(\d+)\.json$/;
 
 /** `auto` requires TLS except on loopback. */
@@ -107,7 +107,7 @@ export async function lastMailAttempts(
   dataDirectory: string,
   nowMs: number,
 ): Promise<(key: string) => Promise<(MailRecord & MailAttempt) | null>> {
-  const names = await namesIn(join(dataDirectory, RECORDS_DIRECTORY));
+  const names = await namesIn(join(dataDirectory, MAIL_RECORDS_DIRECTORY));
   const attempts = new Map<string, number>();
   for (const [, key = "", attempt] of names.map((name) => RECORD_NAME.exec(name) ?? []))
     attempts.set(key, Math.max(attempts.get(key) ?? 0, Number(attempt)));
@@ -133,7 +133,7 @@ export async function beginMailAttempt(
   record: MailRecord,
 ): Promise<boolean> {
   const path = recordPath(dataDirectory, mail);
-  return makeDirectoryDurably(join(dataDirectory, RECORDS_DIRECTORY))
+  return makeDirectoryDurably(join(dataDirectory, MAIL_RECORDS_DIRECTORY))
     .then(() => createDurably(path, JSON.stringify(record)))
     .catch(unwritable(path));
 }
@@ -145,7 +145,7 @@ export function endMailAttempt(dataDirectory: string, mail: MailAttempt, record:
 }
 
 function recordPath(dataDirectory: string, { key, attempt }: MailAttempt): string {
-  return join(dataDirectory, RECORDS_DIRECTORY, `${key}.${attempt}.json`);
+  return join(dataDirectory, MAIL_RECORDS_DIRECTORY, `${key}.${attempt}.json`);
 }
 
 function loginOf({ host, port, security, user }: MailServer): string {

@@ -12,8 +12,7 @@ import {
   type ShortCode,
   shortCodeOf,
 } from "../../core/membership/shortCode.ts";
-import type { AccountsChange } from "./accountsJsonFile.ts";
-import { readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
 
 /**
  * The subdirectory of the data directory that holds this file, issued bills and the daily summaries of the

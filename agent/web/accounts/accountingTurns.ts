@@ -5,7 +5,7 @@ import { openAccounts } from "../../app/accounts/site/openAccounts.ts";
 import { siteAccounting } from "../../app/accounts/site/siteAccounting.ts";
 import { readQueue } from "../../app/admin/readQueue.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
-import { openAccountsStore } from "../../config/stored/accountsStore.ts";
+import { openAccountsStore, readRevision } from "../../config/stored/accountsStore.ts";
 import { COMMUNITY_DIRECTORY, isCommunity, isHandedOver } from "../../config/stored/communityFile.ts";
 import { isAgentError } from "../../core/errors.ts";
 import type { PageModules } from "../pageModules.ts";
@@ -28,6 +28,8 @@ export class AccountingTurns {
    * have to be read first, it reads them in several turns, between which other jobs run.
    */
   async take<Result>(report: Report, act: (accounting: Accounting) => Promise<Result>): Promise<Result> {
+    // An interrupted change may have new settings, which the turn reads first.
+    await readRevision(this.#modules.dataDirectory);
     for (;;) {
       const turn = await this.#queries.inTurn(async (keeper, settings) => {
         const accounting = await this.#open(keeper, settings);

@@ -17,8 +17,7 @@ import {
   DATED_DETAILS,
   planBillingDetails,
 } from "../../config/policy/billingDetails.ts";
-import type { Action } from "../../config/stored/accountsHistory.ts";
-import { changedValuesOf } from "../../config/stored/accountsHistory.ts";
+import { type Action, changedValuesOf } from "../../config/stored/accountsHistory.ts";
 import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
 import { addBankChanges, ISSUER } from "../../config/stored/bankChangesFile.ts";
 import { checkBankDetails, readBankDetails } from "../../config/stored/bankDetailsFile.ts";

@@ -52,6 +52,19 @@ test("a writer that dies between any two writes leaves the old files or the new 
   assert.equal([...outcomes], ["true 1", "true 2", "false 2"]);
 });
 
+test("an interrupted change does not overwrite what an earlier release has written since", async () => {
+  for (let step = 1, isCommitted = false; !isCommitted; step += 1)
+    await withTemporaryDirectory(async (directory) => {
+      await write(await open(directory), "old");
+      const store = await open(directory);
+      await dyingBefore(step, () => write(store, "new"));
+      isCommitted = fs.existsSync(join(directory, "accounts/history/2.json"));
+      fs.writeFileSync(join(directory, "bill.yaml"), "later");
+      await readRevision(directory);
+      assert.equal(stored(directory), ["old", "old", "later"]);
+    });
+});
+
 test("of writers that have read the same revision, exactly one succeeds", () =>
   withTemporaryDirectory(async (directory) => {
     for (let round = 1; round <= 10; round += 1) {

@@ -298,15 +298,18 @@ test("a list that drops a billed metering point gives no refund, and the next bi
 
 test("of two writers that read the same accounts, the second is refused", () =>
   withCommunity(async ({ data, must }) => {
-    const accounting = communityAccounting(await openCommunity(data, () => NOW_MS));
     const file = (kwh: number) => [{ name: "a.csv", bytes: Buffer.from(totals(...MARCH, kwh)) }];
-    const payment = () =>
-      planPayment(accounting, { account: "0002", date: "2026-04-01", amount: 1_000_000n });
-    const plans = [await payment(), await planOperatorImport(accounting, file(1), { isForced: false })];
-    const rivals = [await payment(), await planOperatorImport(accounting, file(2), { isForced: false })];
-    for (const plan of plans) await plan.commit(() => Promise.reject());
-    for (const plan of rivals)
-      assert.is(await plan.commit(() => Promise.reject()).catch(({ code }) => code), "COMMUNITY_BUSY");
+    const planners = [
+      (accounting) => planPayment(accounting, { account: "0002", date: "2026-04-01", amount: 1_000_000n }),
+      (accounting, kwh) => planOperatorImport(accounting, file(kwh), { isForced: false }),
+    ];
+    for (const plan of planners) {
+      const accounting = communityAccounting(await openCommunity(data, () => NOW_MS));
+      const first = await plan(accounting, 1);
+      const rival = await plan(accounting, 2);
+      await first.commit(() => Promise.reject());
+      assert.is(await rival.commit(() => Promise.reject()).catch(({ code }) => code), "COMMUNITY_BUSY");
+    }
     assert.is((await must("books", "items", "--json")).json().accounts[1].balanceCents, -100);
   }));
 

@@ -122,6 +122,64 @@ test("a withdrawn statement leaves no payment or row, repeats no order, and can 
     assert.equal([await balances(), await bank()], [[-3000, 0], 15_500]);
   }));
 
+test("a statement is withdrawn only after the later ones that have its rows", () =>
+  withOak(async ({ month, pay, ok, code, balances, newest }) => {
+    const [, ben] = await month("2026-10", "2026-11");
+    await pay(mt940(0, ["02", 60, ben.terms.reference]));
+    const { number } = await newest();
+    await pay(mt940(0, ["02", 60, ben.terms.reference], ["09", -5, "Fee"]));
+    assert.is(await code(`books undo ${number} --yes`), "HISTORY_NOT_UNDONE");
+    await ok(`books undo ${number + 1} --yes`);
+    assert.equal(await balances(), [-3000, 0]);
+    await ok(`books undo ${number} --yes`);
+    assert.equal(await balances(), [-3000, 6000]);
+  }));
+
+test("a row that was answered twice and then moved is not recorded again", () =>
+  withOak(async ({ pay, ok, balances }) => {
+    const statement = mt940(0, ["02", 20, "Thank you"]);
+    const [{ id }] = (await pay(statement, "--preview --json")).json().import.rows;
+    await pay(statement, `--yes --answer ${id}=1`);
+    await ok("books undo payment-1.1 --yes");
+    await pay(statement, `--yes --answer ${id}=2`);
+    await ok("books undo payment-3.1 --to 1 --yes");
+    await pay(statement);
+    assert.equal(await balances(), [-2000, 0]);
+  }));
+
+test("values that a later file confirms outlast a withdrawal", () =>
+  withOak(async ({ load, bill, ok }) => {
+    await load(energy("2026-10", "2026-11", 100));
+    await load(energy("2026-10", "2026-11", 250));
+    await load(energy("2026-10", "2026-11", 250) + energy("2026-11", "2026-12").replace(/.*\n/, ""));
+    await ok("books undo import-2 --yes");
+    assert.is(newBills(await bill("2026-10", "2026-11"))[1]?.figures.dueCents, 5000);
+  }));
+
+test("a difference that a lost bill has hidden is billed when its file is back", () =>
+  withOak(async ({ month, load, data }) => {
+    await month("2026-08", "2026-09");
+    await month("2026-09", "2026-10");
+    await load(energy("2026-08", "2026-09", 400));
+    const { hash } = JSON.parse(readFileSync(join(data, "accounts/bills/issued-1.json"), "utf8")).bills[1];
+    const path = join(data, `accounts/bills/${hash}.json`);
+    const saved = readFileSync(path);
+    rmSync(path);
+    await month("2026-10", "2026-11");
+    writeFileSync(path, saved);
+    assert.is((await month("2026-11", "2026-12"))[1].figures.dueCents, 26_000);
+  }));
+
+test("neither an old list nor an undo moves a newer mandate to the former bank account", () =>
+  withOak(async ({ ok, code, members, newest }) => {
+    await ok(`sepa details 2 --iban ${OWN_IBAN}`);
+    const { number } = await newest();
+    await ok("sepa details 2 --mandate-id M-3 --mandate-date 2026-06-01");
+    assert.is(await code(`books undo ${number} --yes`), "HISTORY_NOT_UNDONE");
+    await members(LIST);
+    assert.match((await ok("sepa details 2")).out, /DE89 .* M-3/);
+  }));
+
 test("a typed payment is a question on the statement, and a skipped duplicate is not money", () =>
   withOak(async ({ month, pay, ok, balances, bank }) => {
     const [, ben] = await month("2026-10", "2026-11");

@@ -4,8 +4,8 @@ import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
 import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
-import type { Balances } from "./statement.ts";
 import {
+  type Balances,
   commonCurrency,
   MAX_STATEMENT_ROWS,
   type Statement,

@@ -6,8 +6,7 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
-import { isOfEarlierRelease } from "../books/reviewAdvice.ts";
-import { asCorrection, isUnchanged } from "./billChanges.ts";
+import { asCorrection, isOfEarlierRelease, isUnchanged } from "./billChanges.ts";
 import type { Part } from "./runParts.ts";
 
 export type BillDecision =

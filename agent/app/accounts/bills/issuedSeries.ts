@@ -5,8 +5,7 @@ import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
 import type { IssuedEntry } from "../../../config/stored/issuedBillsFiles.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
-import type { IntervalIndex } from "../../../core/units.ts";
-import { DAY_MS } from "../../../core/units.ts";
+import { DAY_MS, type IntervalIndex } from "../../../core/units.ts";
 import { billLostError, loadBill } from "./billFiles.ts";
 import { groupsOf } from "./priceLines.ts";
 

@@ -28,11 +28,9 @@ import { currenciesOf } from "./currencies.ts";
 import { type DraftSources, draftBill } from "./draftBill.ts";
 import { centsOf, ENERGY_KINDS, figuresOf } from "./figures.ts";
 import type { IssuedSeries } from "./issuedSeries.ts";
-import type { RunBill } from "./planRun.ts";
-import { type Drafts, planRun, type Run, type RunRequest } from "./planRun.ts";
+import { type Drafts, planRun, type Run, type RunBill, type RunRequest } from "./planRun.ts";
 import { groupsOf } from "./priceLines.ts";
-import type { Calendar } from "./runParts.ts";
-import { issuedPart, type Part } from "./runParts.ts";
+import { type Calendar, issuedPart, type Part } from "./runParts.ts";
 import { standingBookings } from "./standingCharges.ts";
 
 /** The ledger steps that issue the new bills of a run, and the texts of its postings. */

@@ -17,11 +17,10 @@ import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import type { Movement, Valuation } from "../books/movement.ts";
-import { isOfEarlierRelease } from "../books/reviewAdvice.ts";
+import { isOfEarlierRelease } from "./billChanges.ts";
 import { billLostError, nullIfLost } from "./billFiles.ts";
 import { chainBill } from "./chainBill.ts";
-import type { BillCircumstances, KeptDetail } from "./decideBill.ts";
-import { decideBill, hasOtherDetails } from "./decideBill.ts";
+import { type BillCircumstances, decideBill, hasOtherDetails, type KeptDetail } from "./decideBill.ts";
 import { type Earlier, lateChanges } from "./lateChanges.ts";
 import { adjustmentLine, feeLines, type Line } from "./ownLines.ts";
 import {

@@ -6,8 +6,7 @@
 
 import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
-import type { Movement } from "./movement.ts";
-import { reversedBy, withoutReversed } from "./movement.ts";
+import { type Movement, reversedBy, withoutReversed } from "./movement.ts";
 
 export type RecordedOrder = SepaOrder & { readonly batch: SepaBatch };
 

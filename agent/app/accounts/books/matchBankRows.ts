@@ -7,8 +7,7 @@
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { groupsOf } from "../bills/priceLines.ts";
-import type { Movement } from "./movement.ts";
-import { isMoney, withoutReversed } from "./movement.ts";
+import { isMoney, type Movement, withoutReversed } from "./movement.ts";
 
 /** A payment that is entered by hand may be dated up to this many days before the bank books it. */
 const MAX_DAYS_EARLY = 10;

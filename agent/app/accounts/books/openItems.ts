@@ -11,8 +11,7 @@ import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import { centsIn } from "../document/billDocument.ts";
-import type { RecordedOrder } from "./linkOrders.ts";
-import { isReturn, type LinkedOrder, type Links, linkOrders } from "./linkOrders.ts";
+import { isReturn, type LinkedOrder, type Links, linkOrders, type RecordedOrder } from "./linkOrders.ts";
 import {
   asPayment,
   dayOf,

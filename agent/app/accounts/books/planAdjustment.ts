@@ -6,8 +6,7 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { settingsOn } from "../../../config/policy/datedSettings.ts";
-import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
-import { addAdjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
+import { type Adjustment, addAdjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { taxChangeDays } from "../../../config/stored/taxStatus.ts";
 import { TENANT_TEXT } from "../../../config/stored/tenantsFile.ts";

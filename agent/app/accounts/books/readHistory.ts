@@ -3,8 +3,7 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import { pause } from "../../../base/pausable.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
-import type { StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
-import { readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
+import { readBankBalances, type StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { type BankRow, readBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { type Accounting, todayOf } from "../accounting.ts";

@@ -10,11 +10,6 @@ import { timeOf } from "./movement.ts";
 export type Fault = Omit<Finding, "account" | "name" | "currency" | "changes"> &
   Partial<Pick<Finding, "currency" | "changes">>;
 
-/** Returns true for a bill of release 0.2.0 or earlier, which records no settings. */
-export function isOfEarlierRelease({ rates }: Bill): boolean {
-  return rates === undefined;
-}
-
 /** Formats an amount without its sign, as commands take it. */
 export function amountText(cents: number, { digits }: { readonly digits: number }): string {
   return (Math.abs(cents) / 10 ** digits).toFixed(digits);

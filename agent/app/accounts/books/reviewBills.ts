@@ -12,6 +12,7 @@ import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import { microCoinsOf, shortCoins } from "../../../core/market/coins.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
+import { isOfEarlierRelease } from "../bills/billChanges.ts";
 import { centsOf, SALE_KINDS, taxPercentOf } from "../bills/figures.ts";
 import { isLedgerLine } from "../bills/lineOrigin.ts";
 import type { Line } from "../bills/ownLines.ts";
@@ -20,7 +21,7 @@ import { taxDetailsOf } from "../bills/taxDetails.ts";
 import { totalOf } from "../site/tally.ts";
 import { dayOf, timeOf, type Valuation } from "./movement.ts";
 import { type AccountHistory, openingGaps } from "./readHistory.ts";
-import { amountText, correctCommand, type Fault, isOfEarlierRelease } from "./reviewAdvice.ts";
+import { amountText, correctCommand, type Fault } from "./reviewAdvice.ts";
 
 export type BillFacts = Valuation & {
   readonly settings: BillSettings;

@@ -13,12 +13,12 @@ import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { DAY_MS } from "../../../core/units.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
+import { isOfEarlierRelease } from "../bills/billChanges.ts";
 import { currenciesOf } from "../bills/currencies.ts";
 import { gapText, rowOfLaterBill, statementGaps, unknownOrderText } from "./bankAgreement.ts";
 import { matchBankRows } from "./matchBankRows.ts";
 import { timeOf } from "./movement.ts";
 import { type History, readHistory } from "./readHistory.ts";
-import { isOfEarlierRelease } from "./reviewAdvice.ts";
 import { type BillFacts, reviewBills } from "./reviewBills.ts";
 import { reviewPayments } from "./reviewPayments.ts";
 

@@ -10,18 +10,12 @@ import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
+import { isOfEarlierRelease } from "../bills/billChanges.ts";
 import { isReturn, type LinkedOrder } from "./linkOrders.ts";
 import { isMoney, type Movement, timeOf, withoutReversed } from "./movement.ts";
 import { type AccountItems, type ItemTerms, openSum } from "./openItems.ts";
 import type { AccountHistory } from "./readHistory.ts";
-import {
-  amountText,
-  type Fault,
-  isOfEarlierRelease,
-  nextBillCommand,
-  paymentCommand,
-  sepaCommand,
-} from "./reviewAdvice.ts";
+import { amountText, type Fault, nextBillCommand, paymentCommand, sepaCommand } from "./reviewAdvice.ts";
 
 export type PaymentFacts = ItemTerms & {
   readonly kind: Accounting["kind"];

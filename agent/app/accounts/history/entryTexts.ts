@@ -2,8 +2,7 @@
 
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { Action, RecordedBooking } from "../../../config/stored/accountsHistory.ts";
-import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
-import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
+import { type Adjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { centsOf } from "../bills/figures.ts";
@@ -53,7 +52,8 @@ export async function detailTexts(
   { dataDirectory, settings }: Accounting,
   action: Action,
 ): Promise<readonly string[]> {
-  if (action.kind === "recipients") return action.values.flatMap(valueChangeTexts);
+  if (action.kind === "recipients" || action.kind === "erasure")
+    return action.values.flatMap(valueChangeTexts);
   if (action.kind === "settings") return action.values.flatMap(settingChangeTexts);
   if (action.kind === "reversal") return reversalLines(action, settings);
   if (action.kind === "sepa-cancel") return action.accounts.map((one) => msg`account ${one}`);

@@ -9,8 +9,7 @@ import type { Action } from "../../../config/stored/accountsHistory.ts";
 import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts";
 import { changeBankBalances, readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { forgetAnswers } from "../../../config/stored/bankImportsFile.ts";
-import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
-import { changeBankRows, readBankRows } from "../../../config/stored/bankRowsFiles.ts";
+import { type BankRow, changeBankRows, readBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import { msg } from "../../../input/message.ts";
 import type { LedgerPlan } from "../../plan.ts";
 import type { Accounting } from "../accounting.ts";
@@ -18,8 +17,7 @@ import { centsOf } from "../bills/figures.ts";
 import { isReturn, linkOrders } from "../books/linkOrders.ts";
 import type { Movement } from "../books/movement.ts";
 import { readRecordsWithoutBills } from "../books/readBooks.ts";
-import type { ImportPlan, PaymentBooking } from "../payments/importPlan.ts";
-import { recordedBookings } from "../payments/importPlan.ts";
+import { type ImportPlan, type PaymentBooking, recordedBookings } from "../payments/importPlan.ts";
 import { reversalLines } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
 
@@ -117,11 +115,13 @@ function correctedRows(
     );
     const row = rows[at];
     if (row === undefined) return;
-    const formerAccount = withdrawn ? undefined : (row.formerAccount ?? row.account ?? undefined);
-    rows[at] = { ...row, account, formerAccount };
+    const formerAccounts = withdrawn
+      ? undefined
+      : [...(row.formerAccounts ?? []), ...(row.account ? [row.account] : [])];
+    rows[at] = { ...row, account, formerAccounts };
   };
   for (const one of reversed) correct(bookingOfMovement(one), (row) => row.account === one.account, null);
   for (const one of booked)
-    correct(one, (row) => row.account === null && row.formerAccount !== undefined, one.account);
+    correct(one, (row) => row.account === null && row.formerAccounts !== undefined, one.account);
   return rows;
 }

@@ -4,23 +4,25 @@
  * @source docs/reference/accounts.md, "History"
  */
 
-import type { Action, HistoryEntry } from "../../../config/stored/accountsHistory.ts";
-import { entryNumbers, readEntry } from "../../../config/stored/accountsHistory.ts";
-import type { Adjustment } from "../../../config/stored/adjustmentsFile.ts";
-import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
+import {
+  type Action,
+  entriesAfter,
+  entryNumbers,
+  type HistoryEntry,
+  readEntry,
+} from "../../../config/stored/accountsHistory.ts";
+import { type Adjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
 import { readBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import { msg } from "../../../input/message.ts";
 import type { LocalPlan, Plan } from "../../plan.ts";
 import type { Accounting } from "../accounting.ts";
 import { billMessages } from "../bills/billMessages.ts";
 import { centsOf } from "../bills/figures.ts";
-import type { Movement } from "../books/movement.ts";
-import { isMoney, isOffLedger, withoutReversed } from "../books/movement.ts";
+import { isMoney, isOffLedger, type Movement, withoutReversed } from "../books/movement.ts";
 import { commitAdjustment } from "../books/planAdjustment.ts";
 import { adjustmentText } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
-import type { Reversal } from "./planReversal.ts";
-import { bookingOfMovement, planReversal } from "./planReversal.ts";
+import { bookingOfMovement, planReversal, type Reversal } from "./planReversal.ts";
 import { areReversed, hasTakenEffect, inForce } from "./recordedPayments.ts";
 import { planRestoredRecipients } from "./restoreRecipients.ts";
 
@@ -76,27 +78,8 @@ async function undoEntry(accounting: Accounting, { number, action }: HistoryEntr
       return local(await undoAdjustment(accounting, action.number, number));
     case "operator-files":
       return withdrawImports(accounting, action.imports, number);
-    case "bank-file": {
-      const withdrawn = { file: action.file ?? "", rows: action.rows };
-      // A payment that was moved since is reversed on the account that has it now.
-      const rows = (await readBankRows(accounting.dataDirectory)).filter(
-        (row) => row.entry === number && row.formerAccount,
-      );
-      const moved = action.bookings.map((one) => {
-        const cents = centsOf(BigInt(one.microCoins), accounting.settings);
-        const at = rows.findIndex(
-          (row) =>
-            row.formerAccount === one.account && row.date === one.date && row.cents + row.feeCents === cents,
-        );
-        return at < 0 ? one : { ...one, account: rows.splice(at, 1)[0]?.account ?? "" };
-      });
-      return reverse(accounting, {
-        reversed: await inForce(accounting, moved),
-        booked: [],
-        undoes: number,
-        withdrawn,
-      });
-    }
+    case "bank-file":
+      return withdrawBankFile(accounting, action, number);
     case "payments":
     case "reversal": {
       const reversed = await inForce(accounting, action.bookings);
@@ -112,13 +95,54 @@ async function undoEntry(accounting: Accounting, { number, action }: HistoryEntr
   }
 }
 
+async function withdrawBankFile(
+  accounting: Accounting,
+  action: Extract<Action, { kind: "bank-file" }>,
+  number: number,
+): Promise<UndoPlan> {
+  const { dataDirectory, settings } = accounting;
+  const later = await entriesAfter(dataDirectory, number);
+  const undone = new Set(later.map((entry) => entry.action.undoes));
+  const overlapping = later.find(
+    (entry) =>
+      entry.action.kind === "bank-file" &&
+      entry.action.overlaps.includes(number) &&
+      !undone.has(entry.number),
+  );
+  if (overlapping !== undefined)
+    throw notUndone(
+      msg`the bank file of entry ${overlapping.number} has some of the same rows`,
+      msg`undo the later change first`,
+    );
+  // A payment that was moved since is reversed on the account that has it now.
+  const rows = (await readBankRows(dataDirectory)).filter(
+    (row) => row.entry === number && row.formerAccounts,
+  );
+  const moved = action.bookings.map((one) => {
+    const cents = centsOf(BigInt(one.microCoins), settings);
+    const at = rows.findIndex(
+      (row) =>
+        row.formerAccounts?.includes(one.account) &&
+        row.date === one.date &&
+        row.cents + row.feeCents === cents,
+    );
+    return at < 0 ? one : { ...one, account: rows.splice(at, 1)[0]?.account ?? "" };
+  });
+  const withdrawn = { file: action.file ?? "", rows: action.rows };
+  return reverse(accounting, {
+    reversed: await inForce(accounting, moved),
+    booked: [],
+    undoes: number,
+    withdrawn,
+  });
+}
+
 /** An undo whose transactions never reached the ledger does not count, so that it can be repeated. */
 async function entryInForce(accounting: Accounting, number: number): Promise<HistoryEntry> {
   const { dataDirectory } = accounting;
-  const numbers = await entryNumbers(dataDirectory);
-  if (!numbers.includes(number)) throw notUndone(msg`the history has no entry ${number}`);
-  for (const later of numbers.filter((one) => one > number)) {
-    const { action } = await readEntry(dataDirectory, later);
+  if (!(await entryNumbers(dataDirectory)).includes(number))
+    throw notUndone(msg`the history has no entry ${number}`);
+  for (const { number: later, action } of await entriesAfter(dataDirectory, number)) {
     if (
       action.undoes === number &&
       (action.kind !== "reversal" || (await hasTakenEffect(accounting, action)))

@@ -3,8 +3,7 @@
 import type { Action, RecordedBooking } from "../../../config/stored/accountsHistory.ts";
 import type { Accounting } from "../accounting.ts";
 import { groupsOf } from "../bills/priceLines.ts";
-import type { Movement } from "../books/movement.ts";
-import { isMoney, reversedBy, withoutReversed } from "../books/movement.ts";
+import { isMoney, type Movement, reversedBy, withoutReversed } from "../books/movement.ts";
 
 /** Returns the movement of each booking that is recorded and not reversed. */
 export async function inForce(

@@ -1,15 +1,18 @@
 /** Plans to give recipients the details that they had before an entry of the history. */
 
 import { isDeepStrictEqual } from "node:util";
-import type { ChangedValues, Values } from "../../../config/stored/accountsHistory.ts";
+import { type ChangedValues, entriesAfter, type Values } from "../../../config/stored/accountsHistory.ts";
 import { readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
-import type { BankDetails } from "../../../config/stored/bankDetailsFile.ts";
-import { NO_BANK_DETAILS, readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
+import {
+  type BankDetails,
+  type BankDetailsByAccount,
+  NO_BANK_DETAILS,
+  readBankDetails,
+} from "../../../config/stored/bankDetailsFile.ts";
 import { msg } from "../../../input/message.ts";
 import type { LocalPlan } from "../../plan.ts";
 import type { Accounting } from "../accounting.ts";
-import type { RecipientChange } from "../recipients.ts";
-import { planRecipients, recipientValues } from "../recipients.ts";
+import { planRecipients, type RecipientChange, recipientValues } from "../recipients.ts";
 import { notUndone } from "./historyError.ts";
 import { valueChangeTexts } from "./valueTexts.ts";
 
@@ -21,6 +24,7 @@ export async function planRestoredRecipients(
 ): Promise<LocalPlan<readonly string[]>> {
   const banks = await readBankDetails(accounting.dataDirectory);
   const used = await usedAccounts(accounting);
+  await assertNoLaterMandate(accounting, changed, undoes, banks);
   const notes: string[] = [];
   const changes = changed.map(({ account, before, after }): [string, RecipientChange] => {
     const now = recipientValues(accounting, account, banks[account]);
@@ -58,6 +62,30 @@ export async function planRestoredRecipients(
   const { preview, commit } = await planRecipients(accounting, changes, { undoes });
   if (preview.values.length === 0) throw notUndone(notes[0] ?? msg`no stored detail would change`);
   return { preview: [...preview.values.flatMap(valueChangeTexts), ...notes], commit };
+}
+
+/** A mandate that was signed for the new IBAN does not allow debits from the old one. */
+async function assertNoLaterMandate(
+  { dataDirectory }: Accounting,
+  changed: readonly ChangedValues[],
+  entry: number,
+  banks: BankDetailsByAccount,
+): Promise<void> {
+  const redirected = new Set(
+    changed.flatMap(({ account, before }) => (before && "iban" in before ? account : [])),
+  );
+  const later = (await entriesAfter(dataDirectory, entry)).flatMap(({ action }) =>
+    action.kind === "recipients" ? action.values : [],
+  );
+  const signed = later.find(
+    ({ account, after }) =>
+      redirected.has(account) && after.mandateId && after.mandateId === banks[account]?.mandateId,
+  );
+  if (signed !== undefined)
+    throw notUndone(
+      msg`the details of account ${signed.account} have changed since`,
+      msg`undo the later change first`,
+    );
 }
 
 /** The history records a missing list as an empty text. */

@@ -15,10 +15,8 @@ import { readStatement } from "../bank/readStatement.ts";
 import type { Statement } from "../bank/statement.ts";
 import { BillingError } from "../billingError.ts";
 import { readBatches } from "../sepa/batchFiles.ts";
-import type { BankRecordsPlan } from "./bankRecords.ts";
-import { planBankRecords, readBankRecords } from "./bankRecords.ts";
-import type { ImportPlan, ImportTerms } from "./importPlan.ts";
-import { recordedBookings } from "./importPlan.ts";
+import { type BankRecordsPlan, planBankRecords, readBankRecords } from "./bankRecords.ts";
+import { type ImportPlan, type ImportTerms, recordedBookings } from "./importPlan.ts";
 import { planImport } from "./planImport.ts";
 
 export type BankImportPlan = LedgerPlan<ImportPlan> & {
@@ -100,6 +98,7 @@ function storedChange(
       file: basename(statement.name),
       bookings: recordedBookings(bookings),
       rows: Object.keys(answers),
+      overlaps: records.overlaps,
     },
     stage: async (change) => {
       await keepBankImport(change, statement, answers);

@@ -2,10 +2,17 @@
 
 import { isDeepStrictEqual } from "node:util";
 import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts";
-import type { StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
-import { changeBankBalances, readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
-import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
-import { changeBankRows, readBankRows, withBankRows } from "../../../config/stored/bankRowsFiles.ts";
+import {
+  changeBankBalances,
+  readBankBalances,
+  type StatedBalances,
+} from "../../../config/stored/bankBalancesFile.ts";
+import {
+  type BankRow,
+  changeBankRows,
+  readBankRows,
+  withBankRows,
+} from "../../../config/stored/bankRowsFiles.ts";
 import { isIban } from "../../../input/bankIdentifiers.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
@@ -22,6 +29,8 @@ export type BankRecords = { readonly rows: readonly BankRow[]; readonly balances
 export type BankRecordsPlan = {
   readonly warnings: readonly string[];
   readonly isChange: boolean;
+  /** The entries of the history whose rows the statement has too. */
+  readonly overlaps: number[];
   stage(change: AccountsChange): void;
 };
 
@@ -47,6 +56,7 @@ export function planBankRecords(
   terms: ImportTerms,
 ): BankRecordsPlan {
   const rows = withBankRows(stored.rows, added);
+  const listed = new Set(added.map(({ date, cents }) => `${date} ${cents}`));
   const stated = newBalances(statement, terms, stored.balances);
   const gaps = statementGaps([...stored.balances, ...stated], rows).filter(
     ({ before, after }) => stated.includes(before) || stated.includes(after),
@@ -62,6 +72,11 @@ export function planBankRecords(
       ),
       ...gaps.map((gap) => gapText(gap, terms)),
       ...(unknown ? [unknownOrderText(unknown)] : []),
+    ],
+    overlaps: [
+      ...new Set(
+        stored.rows.flatMap(({ date, cents, entry }) => (listed.has(`${date} ${cents}`) && entry) || []),
+      ),
     ],
     isChange: stated.length > 0 || !isDeepStrictEqual(rows, stored.rows),
     stage: (change) => {

@@ -9,8 +9,7 @@ import type { SepaBatch } from "../../../api/printed/sepa.ts";
 import type { RecordedBooking } from "../../../config/stored/accountsHistory.ts";
 import type { Answers } from "../../../config/stored/bankImportsFile.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
-import type { Movement } from "../books/movement.ts";
-import { isMoney, isOffLedger, withoutReversed } from "../books/movement.ts";
+import { isMoney, isOffLedger, type Movement, withoutReversed } from "../books/movement.ts";
 import type { Unposted } from "../books/offLedger.ts";
 
 /** The highest difference that is taken for a bank's fee: 15 units of the currency. Fees are usually below 10. */

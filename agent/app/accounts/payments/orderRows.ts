@@ -8,8 +8,7 @@ import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import type { StatementRow } from "../bank/statement.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
-import type { PayerAccount } from "./importPlan.ts";
-import { MAX_FEE, type QuestionReason } from "./importPlan.ts";
+import { MAX_FEE, type PayerAccount, type QuestionReason } from "./importPlan.ts";
 
 export const MICRO_PER_CENT = 10_000n;
 const ORDER_ID = /RF\d{1,23}-[DP]\d{1,9}-\d{1,9}/g;

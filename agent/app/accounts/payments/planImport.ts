@@ -78,14 +78,14 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
 /** Answers the rows whose payment was moved or reversed, so that an overlapping statement cannot repeat the mistake. */
 function followCorrections(open: readonly OpenRow[], kept: Map<string, string>, terms: ImportTerms): void {
   const answered = new Set<OpenRow>();
-  for (const { date, cents, account, formerAccount } of terms.bankRows ?? []) {
-    if (formerAccount === undefined) continue;
+  for (const { date, cents, account, formerAccounts } of terms.bankRows ?? []) {
+    if (formerAccounts === undefined) continue;
     const same = open.filter(
       (row) => row.date === date && centsOf(row.amount, terms) === cents && !answered.has(row),
     );
     const row =
-      same.find(({ id }) => kept.get(id) === formerAccount) ??
-      same.find(({ match }) => candidatesOf(match).includes(formerAccount));
+      same.find(({ id }) => formerAccounts.includes(kept.get(id) ?? "")) ??
+      same.find(({ match }) => candidatesOf(match).some((one) => formerAccounts.includes(one)));
     if (row === undefined) continue;
     answered.add(row);
     kept.set(row.id, account ?? SKIP);

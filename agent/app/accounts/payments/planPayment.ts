@@ -8,8 +8,7 @@ import type { Accounting } from "../accounting.ts";
 import type { PaymentPreview } from "../accountingViews.ts";
 import { centsOf, microCoinsPerCent } from "../bills/figures.ts";
 import { EntryError, entered } from "../entryError.ts";
-import type { ImportTerms, PaymentBooking } from "./importPlan.ts";
-import { recordedBookings } from "./importPlan.ts";
+import { type ImportTerms, type PaymentBooking, recordedBookings } from "./importPlan.ts";
 
 /** `amount` is in micro-coins, and is positive for money that was received. */
 export type TypedPayment = Pick<PaymentBooking, "account" | "date" | "amount">;

@@ -1,7 +1,6 @@
 /** Connects the import of payments to a site's accounts. */
 
-import type { BillTexts } from "../../../config/stored/billTextsFile.ts";
-import { readBillTexts } from "../../../config/stored/billTextsFile.ts";
+import { type BillTexts, readBillTexts } from "../../../config/stored/billTextsFile.ts";
 import { isTenant, type SiteAccount } from "../../../core/market/siteAccount.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { type AccountStep, CASH } from "../../../core/site/accountSteps.ts";
@@ -21,8 +20,7 @@ import {
   type SiteAccounts,
   settledPart,
 } from "../site/siteAccounts.ts";
-import type { ImportPlan, ImportTerms, PaymentBooking } from "./importPlan.ts";
-import { earlierPayments } from "./importPlan.ts";
+import { earlierPayments, type ImportPlan, type ImportTerms, type PaymentBooking } from "./importPlan.ts";
 import { payerTerms } from "./payerTerms.ts";
 
 /**

@@ -1,10 +1,8 @@
 /** Keeps a record of every SEPA file that was created, so that no amount is collected or paid out twice. */
 
 import { join } from "node:path";
-import * as z from "zod";
 import type { SepaBatch } from "../../../api/printed/sepa.ts";
-import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts";
-import { namesIn, stageJson } from "../../../config/stored/accountsJsonFile.ts";
+import { type AccountsChange, namesIn, stageJson } from "../../../config/stored/accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "../../../config/stored/tenantsFile.ts";
 import { hashOf } from "../../../core/hash.ts";
 import { readInputFile } from "../../../files/inputFile.ts";
@@ -43,14 +41,7 @@ export async function countBatches(dataDirectory: string): Promise<number> {
 /** Records a new or a changed batch. Commit it before the file is handed out. */
 export function stageBatch(change: AccountsChange, batch: SepaBatch): void {
   const fix = msg`name fewer accounts`;
-  stageJson(
-    change,
-    pathOf(batch.number),
-    z.object(),
-    { batch, checksum: checksumOf(batch) },
-    fix,
-    MAX_BATCH_BYTES,
-  );
+  stageJson(change, pathOf(batch.number), null, { batch, checksum: checksumOf(batch) }, fix, MAX_BATCH_BYTES);
 }
 
 /**

@@ -3,8 +3,7 @@
 import type { LocalApi } from "../../../api/endpoints.ts";
 import { type BillSettings, readBillSettings } from "../../../config/policy/billSettings.ts";
 import type { Environment } from "../../../config/settings/environment.ts";
-import type { AccountsStore } from "../../../config/stored/accountsStore.ts";
-import { openAccountsStore } from "../../../config/stored/accountsStore.ts";
+import { type AccountsStore, openAccountsStore } from "../../../config/stored/accountsStore.ts";
 import { readIssuedBills } from "../../../config/stored/issuedBillsFiles.ts";
 import { readTenants, type Tenants } from "../../../config/stored/tenantsFile.ts";
 import { householdBalance } from "../../../core/ledger/reports/archive.ts";

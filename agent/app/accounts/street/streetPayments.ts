@@ -11,8 +11,7 @@ import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { dateAt, isDate } from "../../../input/calendar.ts";
 import { adminTransactionsBetween, type PostedTransaction } from "../../ledger/adminTransactions.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
-import type { Movement } from "../books/movement.ts";
-import { REVERSAL_TEXT } from "../books/movement.ts";
+import { type Movement, REVERSAL_TEXT } from "../books/movement.ts";
 import type { BillPayment } from "../document/billDocument.ts";
 import { openingState, type ReadAccounts } from "./streetAccounts.ts";
 

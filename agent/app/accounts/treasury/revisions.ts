@@ -1,7 +1,9 @@
 /** Prepares the revisions that the treasurer's agent signs. */
 
+import { join } from "node:path";
 import { hasKnownRevisions, readKnownRevisions } from "../../../config/stored/accountsFiles.ts";
-import { readRevision } from "../../../config/stored/accountsStore.ts";
+import { readRevision, versionOfPath } from "../../../config/stored/accountsStore.ts";
+import { MAIL_RECORDS_DIRECTORY } from "../../../config/stored/mailFiles.ts";
 import type { TreasuryIo } from "../../../ports/treasury.ts";
 import { type CopyStore, hasCopy, packCopy } from "./copy.ts";
 import { digestOf, type StoredAccounts } from "./storedAccounts.ts";
@@ -17,7 +19,8 @@ export function revisionsOf(accounts: StoredAccounts, store: CopyStore): Treasur
   const compare = comparerOf(accounts, store);
   let unchanged: { readonly key: string; skipped: number } | null = null;
   return async (asked) => {
-    const key = `${(await readRevision(accounts.directory)).text} ${JSON.stringify(asked)}`;
+    const { text } = await readRevision(accounts.directory);
+    const key = `${text} ${await versionOfPath(join(accounts.directory, MAIL_RECORDS_DIRECTORY))} ${JSON.stringify(asked)}`;
     if (unchanged?.key === key && unchanged.skipped < MAX_SKIPPED_BLOCKS) {
       unchanged.skipped += 1;
       return null;

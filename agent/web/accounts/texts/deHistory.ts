@@ -44,6 +44,8 @@ export const deHistory = {
   "no such import is in force": "ein solcher Import gilt nicht oder nicht mehr",
   "adjustment {0} is no longer stored": "die Berichtigung {0} ist nicht mehr gespeichert",
   "the details of account {0} have changed since": "die Angaben von Konto {0} wurden seither geändert",
+  "the bank file of entry {0} has some of the same rows": "die Bankdatei von Änderung Nr. {0} enthält einige derselben Zeilen",
+  "import {0} has some of these days; if it is from an earlier release, import its file again with --force": "Import {0} enthält einige dieser Tage; falls er von einer früheren Version stammt, importieren Sie seine Datei erneut, und lassen Sie die gespeicherten Werte ersetzen",
   "undo the later change first": "machen Sie zuerst die spätere Änderung rückgängig",
   "account {0} already has bills or payments": "Konto {0} hat bereits Rechnungen oder Zahlungen",
   "give the member a last day instead": "geben Sie dem Mitglied stattdessen einen letzten Tag",
