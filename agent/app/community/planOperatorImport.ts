@@ -47,6 +47,8 @@ export type ImportOptions = {
 
 /** The share of the time in which the files are read. Checking them takes the rest. */
 const READING_PERCENT = 70;
+/** The browser plans one upload for its preview and again for its confirmation. */
+const alreadyRead = new WeakMap<NamedFile, OperatorFile>();
 
 /**
  * Plans to store files in the order in which the operator made them, and checks their figures.
@@ -121,8 +123,11 @@ async function dailyFiles(
   const files: DailyFile[] = [];
   const onRead: Progress = (done, total) =>
     onProgress?.((READING_PERCENT * (files.length + done / total)) / given.length, 100);
-  for (const file of given)
-    files.push(await withPauses(dailyFile(community, file, await readOperatorFile(file, community, onRead))));
+  for (const file of given) {
+    const read = alreadyRead.get(file) ?? (await readOperatorFile(file, community, onRead));
+    alreadyRead.set(file, read);
+    files.push(await withPauses(dailyFile(community, file, read)));
+  }
   return files.sort((one, other) => (one.createdMs ?? 0) - (other.createdMs ?? 0));
 }
 
