@@ -101,9 +101,15 @@ export async function readValues(
   span: DaySpan,
 ): Promise<OperatorValues> {
   const values = new OperatorValues();
-  for (const one of imports.filter((other) => overlaps(other, { ...span, from: span.from - 1 }))) {
+  const days = { ...span, from: span.from - 1 };
+  for (const one of imports.filter((other) => overlaps(other, days))) {
     const bytes = await readKept(dataDirectory, one.changesHash, MAX_ARCHIVE_BYTES);
-    values.apply(JSON.parse(Buffer.from(bytes).toString()), one.number);
+    const changes: readonly SeriesChanges[] = JSON.parse(Buffer.from(bytes).toString());
+    const within = changes.map((series) => ({
+      ...series,
+      amounts: series.amounts.filter(([from, to]) => from < days.to && days.from < to),
+    }));
+    values.apply(within, one.number);
   }
   return values;
 }

@@ -7,7 +7,7 @@ import { issuedBillPath } from "../../../config/stored/accountsFiles.ts";
 import { type Hash, hashOf } from "../../../core/hash.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { replaceDurably } from "../../../files/durableFile.ts";
-import { readInputFile } from "../../../files/inputFile.ts";
+import { readSmallFile } from "../../../files/smallFile.ts";
 import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 
@@ -36,7 +36,8 @@ export async function saveBill(dataDirectory: string, bill: Bill): Promise<void>
 
 /** Reads an issued bill. Returns null if its file is missing or does not match the hash in the ledger. */
 export async function loadBill(dataDirectory: string, { hash }: BillEntry): Promise<Bill | null> {
-  const kept = await readInputFile(issuedBillPath(dataDirectory, hash), MAX_BILL_BYTES).catch(() => null);
+  // An asynchronous read costs several times as much, and a screen may need thousands of bills.
+  const kept = readSmallFile(issuedBillPath(dataDirectory, hash), MAX_BILL_BYTES);
   return kept !== null && hashOf(kept) === hash ? JSON.parse(Buffer.from(kept).toString()) : null;
 }
 
