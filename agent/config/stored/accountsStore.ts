@@ -77,7 +77,7 @@ export class AccountsStore {
     if (!(await commitEntry(change, entry))) return false;
     // This completes the change, and discards what stopped writers have left.
     await readRevision(dataDirectory);
-    return true;
+    return isInPlace(change);
   }
 }
 
@@ -151,7 +151,6 @@ async function commitEntry({ dataDirectory, files }: AccountsChange, entry: Hist
 /** Renames the files of an attempt into place if its entry was created, and otherwise discards them. */
 async function finish(dataDirectory: string, attempt: string, entry: HistoryEntry): Promise<void> {
   const folder = join(dataDirectory, ACCOUNTS_DIRECTORY, attempt);
-
   const isCommitted = entry.attempt === attempt && !(await isOvertaken(dataDirectory, entry));
   const paths = isCommitted ? entry.files.map(({ path }) => join(dataDirectory, path)) : [];
   try {
@@ -176,6 +175,14 @@ async function isOvertaken(dataDirectory: string, { attempt, files }: HistoryEnt
     if (isOther && existsSync(join(dataDirectory, ACCOUNTS_DIRECTORY, attempt, `${at}`))) return true;
   }
   return false;
+}
+
+/** Returns false if an edit in the moment of the commit has overtaken it. A later change proves that it was complete. */
+async function isInPlace({ dataDirectory, number, files }: AccountsChange): Promise<boolean> {
+  for (const [path, content] of files)
+    if ((await hashAt(join(dataDirectory, path))) !== hashOf(Buffer.from(content)))
+      return existsSync(join(dataDirectory, entryPath(number + 1)));
+  return true;
 }
 
 async function hashAt(path: string): Promise<string | null> {
