@@ -14,6 +14,7 @@ import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { Secrets } from "../../../agent/web/access/secrets.ts";
 import { MAX_SESSIONS_EACH, SESSION_MS, Sessions } from "../../../agent/web/access/sessions.ts";
 import { drawFrom } from "../../rigs/administration/draw.ts";
+import { storeTenants } from "../../support/accounts/storedTenants.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { edso, NOW_MS } from "../../support/commands/cliWorld.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
