@@ -1,6 +1,6 @@
 /** Reads the installer's folder, which holds the keys, the packages and a record of the finished builds. */
 import { createHash } from "node:crypto";
-import { readFile } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { homedir } from "node:os";
 import { join, resolve } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
@@ -45,12 +45,18 @@ export async function readCardPackage(folder: string): Promise<CardPackage> {
   const build = builds.at(-1);
   if (build === undefined) throw noPackage(folder);
   const path = resolve(folder, `edso_${build.version}_arm64.deb`);
-  const bytes = await readFile(path).catch((error: Error) => {
+  const isSame = await isPackageOf(build, path).catch((error: Error) => {
     throw noPackage(folder, error.message);
   });
-  if (bytes.length !== build.bytes || createHash("sha256").update(bytes).digest("hex") !== build.sha256)
-    throw noPackage(folder, `${path} has changed since the last finished build`);
+  if (!isSame) throw noPackage(folder, `${path} has changed since the last finished build`);
   return { ...build, path, updateUrl };
+}
+
+/** Compares the size first, so that a large file under the package's name is never read. */
+async function isPackageOf(build: Build, path: string): Promise<boolean> {
+  if ((await stat(path)).size !== build.bytes) return false;
+  const bytes = await readFile(path);
+  return createHash("sha256").update(bytes).digest("hex") === build.sha256;
 }
 
 /**

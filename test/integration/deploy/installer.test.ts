@@ -11,6 +11,7 @@ import {
   renameSync,
   rmSync,
   symlinkSync,
+  truncateSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -133,6 +134,9 @@ test("a changed package, a missing one and a damaged record are not used for car
   const refusal = () => readCardPackage(folder).catch((error) => error.code);
   writeFileSync(path, readFileSync(path).fill(0, 1000, 1100));
   assert.is(await refusal(), "INSTALLER_NO_PACKAGE");
+  // Node cannot read a file of this size at once, and would give that as the cause.
+  truncateSync(path, 3 * 2 ** 30);
+  assert.match(await readCardPackage(folder).catch((error) => error.message), /has changed since/);
   rmSync(path);
   assert.is(await refusal(), "INSTALLER_NO_PACKAGE");
   appendFileSync(join(folder, "builds.json"), "x");
