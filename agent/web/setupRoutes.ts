@@ -111,8 +111,9 @@ function sessionRoute(parts: PageParts): (context: Context) => Promise<Response>
   const lockout = new Lockout(() => performance.now());
   return withValidBody(sessionRequest, async (context) => {
     const typed = await parts.secrets.code(context);
-    const code = await parts.modules.claimCode();
-    const refusal = await signInByCode(context, parts, { role: "setup", typed, code, lockout });
+    const refusal = await parts.owner.change(async () =>
+      signInByCode(context, parts, { role: "setup", typed, code: await parts.modules.claimCode(), lockout }),
+    );
     return refusal ?? context.json(await parts.installer.state());
   });
 }

@@ -38,6 +38,8 @@ const choices = z.object({
   password: z.object({ salt: z.hex(), hash: z.hex().length(64) }).nullable(),
   /** The hash of the recovery code, if there is one. */
   recoveryHash: z.hex().nullable().default(null),
+  /** The hash of the last owner code that set a password. A power cut can leave that code's file behind. */
+  spentCodeHash: z.hex().optional(),
   /** Whether anyone who can reach the web UI may view it without signing in. */
   isOpen: z.boolean(),
   keepsProfile: z.boolean(),
@@ -95,8 +97,9 @@ export class OwnerFiles {
   }
 
   /** Returns the one-time owner code for setting the password, or null once it has been used. */
-  code(): Promise<ShortCode | null> {
-    return storedClaimCode(this.#directory);
+  async code(): Promise<ShortCode | null> {
+    const code = await storedClaimCode(this.#directory);
+    return code !== null && keyHash(code) === (await this.choices()).spentCodeHash ? null : code;
   }
 
   /**
@@ -130,8 +133,11 @@ export class OwnerFiles {
     await this.#writing(() => removeDurably(join(dataDirectory, LABEL_CODE_FILE_NAME)));
   }
 
-  spendCode(): Promise<void> {
-    return this.remove(CLAIM_CODE_FILE_NAME);
+  /** Stores choices with a new password. The same write ends the owner code. */
+  async choosePassword(part: Partial<OwnerChoices>): Promise<void> {
+    const code = await storedClaimCode(this.#directory);
+    await this.choose(code === null ? part : { ...part, spentCodeHash: keyHash(code) });
+    await this.remove(CLAIM_CODE_FILE_NAME);
   }
 
   /** Creates and returns an API key, replacing any key with the same name. Only its hash is stored. */

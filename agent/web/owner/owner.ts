@@ -167,7 +167,10 @@ export class Owner {
     });
   }
 
-  /** Runs a function that writes the owner's files, after all earlier requests have finished. */
+  /**
+   * Runs a function that writes the owner's files, after all earlier requests have finished. A setup session must start
+   * in such a function, because a new password ends only the sessions that exist.
+   */
   change<Result>(act: () => Promise<Result>): Promise<Result> {
     return this.#turns.take(act);
   }
@@ -197,8 +200,7 @@ export class Owner {
     const hash = (await stretched(password, salt)).toString("hex");
     // The label's code ends first, so that no power cut leaves it valid beside a password.
     await this.#files.endLabelAccess(() => this.#sessions.end(({ role }) => role === "setup"));
-    await this.#files.choose({ ...others, password: { salt, hash } });
-    await this.#files.spendCode();
+    await this.#files.choosePassword({ ...others, password: { salt, hash } });
     if (!isFirst) await this.#files.renewSetupCode();
     await this.#sessions.end(({ role }) => role === "owner" || (role === "setup" && !isFirst));
     this.#passwordLockout = passwordLockout();

@@ -3,10 +3,12 @@
 import { randomBytes } from "node:crypto";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import { Hono } from "hono";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import {
+  CLAIM_CODE_FILE_NAME,
   LABEL_CODE_FILE_NAME,
   ownClaimCode,
   storedClaimCode,
@@ -18,7 +20,13 @@ import { MAX_EVENT_STREAMS } from "../../../agent/web/apiRoutes.ts";
 import { MAX_REQUESTS, rateLimit } from "../../../agent/web/guards.ts";
 import { edso } from "../../support/commands/cliWorld.ts";
 import { withServer } from "../../support/web/apiWorld.ts";
-import { OWN_CODE, type PageAnswer, type PageWorld, withPage } from "../../support/web/pageWorld.ts";
+import {
+  browserAt,
+  OWN_CODE,
+  type PageAnswer,
+  type PageWorld,
+  withPage,
+} from "../../support/web/pageWorld.ts";
 
 const OWNER = "/page/v1/owner";
 const NOW = "/api/v1/household/now";
@@ -77,6 +85,47 @@ for (const [gateway, label, ended] of [
       );
       assert.is(await storedClaimCode(world.directory, LABEL_CODE_FILE_NAME), null);
     }));
+
+test("an owner code whose file a power cut has left behind cannot replace the password that it has set", () =>
+  withPage({}, async (world) => {
+    const code = await owner(world, "code");
+    const file = join(world.directory, "owner", CLAIM_CODE_FILE_NAME);
+    const stored = await readFile(file);
+    await claim(world, code);
+    await writeFile(file, stored);
+    assert.is(said(await claim(world, code, "another quiet lantern")), "409 PAGE_CODE_SPENT");
+    assert.is(said(await signIn(world, PASSWORD)), "200");
+    assert.is(said(await claim(world, await owner(world, "code"))), "200");
+  }));
+
+for (const [request, path, body] of [
+  ["signing in", "/page/v1/session", () => ({ code: OWN_CODE })],
+  ["setting the clock", "/page/v1/gateway/clock", () => ({ nowMs: Date.now() })],
+] as const)
+  test(`${request} with a label during the first password leaves no setup session`, async () => {
+    let meanwhile = async () => {};
+    const claimCode = async () => {
+      await meanwhile();
+      return OWN_CODE;
+    };
+    const step = async () => "set" as const;
+    const clock = { nowMs: Date.now, isSet: async () => true, step, confirm: () => meanwhile() };
+    await withPage({ claimCode, clock }, async (world) => {
+      await writeFile(join(world.directory, LABEL_CODE_FILE_NAME), `${OWN_CODE}\n`);
+      await world.signIn();
+      const code = await owner(world, "code");
+      let claimed: Promise<PageAnswer> | undefined;
+      meanwhile = async () => {
+        claimed ??= claim({ ...world, ...browserAt(world.url) }, code);
+        // The password waits for this request, so the request cannot wait for the password without a limit.
+        await Promise.race([claimed, setTimeout(1_500)]);
+        meanwhile = async () => {};
+      };
+      assert.is((await world.ask(path, body())).status, 200);
+      assert.is((await claimed)?.status, 200);
+      assert.is((await world.ask(OWNER)).body.isInstaller, false);
+    });
+  });
 
 test("a reset ends sessions, keys and open streams at once", () =>
   withPage({}, async (world) => {
