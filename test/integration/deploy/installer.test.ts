@@ -136,7 +136,7 @@ test("a changed package, a missing one and a damaged record are not used for car
   assert.is(await refusal(), "INSTALLER_NO_PACKAGE");
   // Node cannot read a file of this size at once, and would give that as the cause.
   truncateSync(path, 3 * 2 ** 30);
-  assert.match(await readCardPackage(folder).catch((error) => error.message), /has changed since/);
+  assert.match(await readCardPackage(folder).catch((error) => error.explanation.why), /has changed since/);
   rmSync(path);
   assert.is(await refusal(), "INSTALLER_NO_PACKAGE");
   appendFileSync(join(folder, "builds.json"), "x");
