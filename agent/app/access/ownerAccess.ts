@@ -4,6 +4,7 @@
  * @source docs/reference/access.md
  */
 
+import { CLAIM_CODE_FILE_NAME } from "../../config/stored/claimCodeFile.ts";
 import { type KeyRight, type OwnerFiles, SESSIONS_FILE } from "../../config/stored/ownerFiles.ts";
 import type { Audit } from "./audit.ts";
 
@@ -43,6 +44,8 @@ export async function resetOwner({ files, audit }: OwnerAccess): Promise<string>
   // A setup session sees the owner code once there is no password, so those sessions end before that too.
   const endSetup = () => files.renewSetupCode().then(() => files.remove(SESSIONS_FILE));
   await endSetup();
+  // A power cut can have left the file of a spent owner code, which the gateway would show after an interrupted reset.
+  await files.remove(CLAIM_CODE_FILE_NAME);
   await files.choose({ password: null, recoveryHash: null, keys: [], isOpen: false, requiresHttps: false });
   await endSetup();
   await audit({ action: "reset" });

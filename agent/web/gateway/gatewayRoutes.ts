@@ -3,7 +3,7 @@
 import { type Context, Hono } from "hono";
 import { startSession } from "../access/cookies.ts";
 import { isInstaller, isOwner, ownerOrInstaller } from "../access/visitors.ts";
-import { withValidBody } from "../guards.ts";
+import { refuse, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import { clockRequest, detailsRequest } from "../requestSchemas.ts";
 import { gatewayView } from "./gatewayView.ts";
@@ -22,25 +22,31 @@ export function gatewayRoutes(parts: PageParts): Hono {
   );
   app.post(
     "/clock",
-    withValidBody(clockRequest, async (context, { nowMs }) => {
-      const hasSetup = await parts.owner.change(() => setTimeAndRenewSessions(context, parts, nowMs));
-      return context.json(hasSetup ? await installer.state() : null);
-    }),
+    withValidBody(clockRequest, (context, { nowMs }) =>
+      parts.owner.change(() => setTimeAndRenewSessions(context, parts, nowMs)),
+    ),
   );
   return app;
 }
 
-/** Returns true if the browser has a setup session. */
-async function setTimeAndRenewSessions(context: Context, parts: PageParts, nowMs: number): Promise<boolean> {
-  const { modules, sessions } = parts;
+/** Answers with the setup's state if the browser has a setup session. */
+async function setTimeAndRenewSessions(context: Context, parts: PageParts, nowMs: number): Promise<Response> {
+  const { modules, sessions, installer } = parts;
+  const setupCode = await modules.claimCode();
+  const credential = (await modules.household.files.choices()).password?.salt;
   const hasSetup = await isInstaller(context, parts);
   const hasOwner = await isOwner(context, parts);
-  const credential = (await modules.household.files.choices()).password?.salt;
+  // The session may have ended while this request waited for its turn.
+  if (!hasSetup && !hasOwner) return refuse(context, 401, "PAGE_NO_SESSION");
   const offsetMs = nowMs - modules.clock.nowMs();
   await setTime(modules.clock, nowMs);
   modules.logger.info("page.clock.confirmed", { offsetMs });
   // Sessions are dated by the clock, so a long step would end them.
-  if (hasSetup) await startSession(context, sessions, { role: "setup" });
+  const renewed = hasSetup ? await startSession(context, sessions, { role: "setup" }) : null;
   if (hasOwner) await startSession(context, sessions, { role: "owner" }, credential);
-  return hasSetup;
+  if (!hasSetup) return context.json(null);
+  if ((await modules.claimCode()) === setupCode) return context.json(await installer.state());
+  // `edso owner reset` has replaced the code and ended all sessions. It runs in another process, and takes no turn.
+  await sessions.end(({ id }) => id === renewed?.id);
+  return refuse(context, 401, "PAGE_NO_SESSION");
 }

@@ -7,6 +7,7 @@ import { setTimeout } from "node:timers/promises";
 import { Hono } from "hono";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { resetOwner } from "../../../agent/app/access/ownerAccess.ts";
 import {
   CLAIM_CODE_FILE_NAME,
   LABEL_CODE_FILE_NAME,
@@ -126,6 +127,33 @@ for (const [request, path, body] of [
       assert.is((await world.ask(OWNER)).body.isInstaller, false);
     });
   });
+
+test("a reset while the installer sets the clock leaves no setup session", async () => {
+  let directory = "";
+  let reset = async () => {};
+  const claimCode = async () => (await storedClaimCode(directory)) ?? OWN_CODE;
+  const step = async () => "set" as const;
+  const clock = { nowMs: Date.now, isSet: async () => true, step, confirm: () => reset() };
+  await withPage({ claimCode, clock }, async (world) => {
+    directory = world.directory;
+    await world.signIn();
+    reset = async () => void (await owner(world, "reset"));
+    assert.is(said(await world.ask("/page/v1/gateway/clock", { nowMs: Date.now() })), "401 PAGE_NO_SESSION");
+    assert.is((await world.ask(OWNER)).body.isInstaller, false);
+  });
+});
+
+test("after an interrupted reset, the gateway shows an owner code that works", () =>
+  withPage({}, async (world) => {
+    const code = await owner(world, "code");
+    const file = join(world.directory, "owner", CLAIM_CODE_FILE_NAME);
+    const stored = await readFile(file);
+    await claim(world, code);
+    await writeFile(file, stored);
+    const files = new OwnerFiles(world.directory, randomBytes);
+    await resetOwner({ files, audit: () => Promise.reject(new Error("interrupted")) }).catch(() => {});
+    assert.is(said(await claim(world, (await files.firstCode()) ?? "")), "200");
+  }));
 
 test("a reset ends sessions, keys and open streams at once", () =>
   withPage({}, async (world) => {
