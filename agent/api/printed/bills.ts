@@ -61,7 +61,9 @@ const figures = z.object({
       adjustment: z
         .object({ number: z.int(), text: z.string(), days: days.optional() })
         .optional()
-        .describe("Present if the issuer entered the line with `edso books adjust`."),
+        .describe(
+          "Present if the issuer entered the line with `edso books adjust`, or, with the number 0, cancelled a bill.",
+        ),
     }),
   ),
   roundingCents: z.int(),

@@ -19,7 +19,8 @@ import type { LedgerPlan } from "../plan.ts";
 import type { AccountsOverview } from "./accountingViews.ts";
 import type { BillOrder, BillsPlan } from "./bills/billsPlan.ts";
 import type { IssuedSeries } from "./bills/issuedSeries.ts";
-import { type Movement, timeOf, type Valuation } from "./books/movement.ts";
+import type { KnownMovements, Records, Since } from "./books/accountRecords.ts";
+import { timeOf, type Valuation } from "./books/movement.ts";
 import type { Commit } from "./commitChange.ts";
 import type { BillDocument } from "./document/billDocument.ts";
 import type { ImportPlan, ImportTerms } from "./payments/importPlan.ts";
@@ -67,8 +68,10 @@ export type Accounting = (
   /** Runs `write`, which sends mail or stores its server, unless the accounts may not be written here. */
   guard<Result>(write: () => Promise<Result>): Promise<Result>;
   readonly issued: IssuedSeries;
-  /** Returns the movements of all accounts, also those that wait for a block. Some before `knownFromMs` may be missing. */
-  movements(): Promise<{ readonly movements: readonly Movement[]; readonly knownFromMs: number }>;
+  /** Returns the movements of all accounts, also those that wait for a block. It may omit those before `firstDay`. */
+  movements(firstDay?: string): Promise<KnownMovements>;
+  /** @throws BillingError `SEPA_RECORD_DAMAGED`; FileError */
+  records(since: Since): Promise<Records>;
   readonly round: Valuation["round"];
   periodOf(days: Days): Period;
   planBills(order: BillOrder): Promise<BillsPlan>;
@@ -77,7 +80,8 @@ export type Accounting = (
   /** Returns an issued bill, also one that was replaced, or null if there is none with that number. */
   bill(number: number, options?: { readonly mayBeWaiting: boolean }): Promise<BillDocument | null>;
   document(bill: Bill): Promise<BillDocument>;
-  importTerms(): Promise<ImportTerms>;
+  /** @param firstDay the day of the earliest payment that will be compared with the terms */
+  importTerms(firstDay: string): Promise<ImportTerms>;
   /**
    * Plans to post payments in their order.
    *

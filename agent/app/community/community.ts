@@ -28,11 +28,12 @@ import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts"
 import { FileError } from "../../files/fileError.ts";
 import { dateAt } from "../../input/calendar.ts";
 import { LocalTime } from "../../input/localTime.ts";
+import { centsOf } from "../accounts/bills/figures.ts";
 import { type IssuedSeries, issuedSeries } from "../accounts/bills/issuedSeries.ts";
 import { inCurrency } from "../accounts/bills/runParts.ts";
-import type { Movement } from "../accounts/books/movement.ts";
+import { ONLY_OPEN } from "../accounts/books/accountRecords.ts";
 import { CommunityError } from "./communityError.ts";
-import { movementsOf, type PaymentLists, readPayments } from "./communityPayments.ts";
+import { MemberRecords, nullIfDamaged } from "./memberRecords.ts";
 import { importsInForce, readImports } from "./operatorValues.ts";
 
 /** The periods of bills are counted in quarter hours, on which every local midnight falls. */
@@ -52,8 +53,7 @@ export type Community = CommunityFile & {
   readonly imports: readonly OperatorImport[];
   /** Those, the withdrawn ones and the records of their withdrawal, in the order of their numbers. */
   readonly allImports: readonly OperatorImport[];
-  readonly payments: PaymentLists;
-  readonly movements: readonly Movement[];
+  readonly records: MemberRecords;
 };
 
 export type NewCommunity = Pick<CommunityFile, "name" | "scheme" | "timeZone"> & {
@@ -91,25 +91,34 @@ export async function openCommunity(dataDirectory: string, nowMs: () => number):
   const store = await openAccountsStore(dataDirectory, nowMs);
   const file = await readCommunityFile(dataDirectory);
   const id = file.id as Hash;
-  const payments = await readPayments(dataDirectory);
   const imports = await readImports(dataDirectory);
   const time = new LocalTime(file.timeZone);
-  const settings = readBillSettings(dataDirectory, { TZ: file.timeZone });
+  const stated = readBillSettings(dataDirectory, { TZ: file.timeZone });
+  const today = dateAt(time, nowMs());
+  const settings = inCurrency(stated, formerCurrencyOn(stated, today));
+  const issued = issuedSeries(dataDirectory, await readIssuedBills(dataDirectory, id), INTERVAL_MS);
+  const terms = { settings, today, digits: settings.digits, round: centsOf };
   return {
     ...file,
     id,
     dataDirectory,
     store,
-    payments,
-    movements: movementsOf(payments),
+    records: new MemberRecords({ dataDirectory, issued, terms, accounts: accountsOf(file) }),
     time,
     nowMs,
-    settings: inCurrency(settings, formerCurrencyOn(settings, dateAt(time, nowMs()))),
+    settings,
     tenants: await readTenants(dataDirectory),
-    issued: issuedSeries(dataDirectory, await readIssuedBills(dataDirectory, id), INTERVAL_MS),
+    issued,
     imports: importsInForce(imports),
     allImports: imports,
   };
+}
+
+/** Stores what is open after a change, so that the next request need not find it. That request reports any fault. */
+export async function storeOpenRecords({ dataDirectory, nowMs }: Community): Promise<void> {
+  await openCommunity(dataDirectory, nowMs)
+    .then(({ records }) => records.since(ONLY_OPEN))
+    .catch(nullIfDamaged);
 }
 
 /** Returns the reason for which the accounts take no change at all, or null. */

@@ -5,6 +5,7 @@ import type { CommunityPayment } from "../../config/stored/communityRecords.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
+import { DAY_MS } from "../../core/units.ts";
 import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
 import { msg } from "../../input/message.ts";
 import {
@@ -24,10 +25,11 @@ import {
 import { documentOf } from "../accounts/bills/documentOf.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
 import { issueBills } from "../accounts/bills/issueBills.ts";
+import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
 import type { RunBill } from "../accounts/bills/planRun.ts";
 import { groupsOf } from "../accounts/bills/priceLines.ts";
+import { ONLY_OPEN } from "../accounts/books/accountRecords.ts";
 import { dayOf } from "../accounts/books/movement.ts";
-import { byAccount } from "../accounts/books/readBooks.ts";
 import { commitTo } from "../accounts/commitChange.ts";
 import { earlierPayments, type ImportPlan, type ImportTerms } from "../accounts/payments/importPlan.ts";
 import { payerTerms } from "../accounts/payments/payerTerms.ts";
@@ -35,9 +37,9 @@ import { recipientAccount } from "../accounts/recipients.ts";
 import { totalOf } from "../accounts/site/tally.ts";
 import type { LedgerPlan } from "../plan.ts";
 import { basisOf } from "./billBasis.ts";
-import { accountsOf, type Community, INTERVAL_MS, whyClosed } from "./community.ts";
+import { accountsOf, type Community, INTERVAL_MS, storeOpenRecords, whyClosed } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
-import { addPayments, hasEntryDate } from "./communityPayments.ts";
+import { addPayments } from "./communityPayments.ts";
 import { type DaySpan, dateOfDay, dayAt, dayNumber } from "./days.ts";
 import { pricedSupplies } from "./draftMemberBill.ts";
 import { energyReader } from "./memberEnergy.ts";
@@ -48,7 +50,7 @@ import { planMemberBills } from "./planMemberBills.ts";
 const DAYS_IN_ADVANCE = 366;
 
 export function communityAccounting(community: Community): CommunityAccounting {
-  const { dataDirectory, settings, tenants, issued, time, movements } = community;
+  const { dataDirectory, settings, tenants, issued, time, records } = community;
   const documentAt = async (entry: BillEntry) => documentOf(await issued.read(entry));
   const commit = commitTo(community.store, () => new CommunityError("COMMUNITY_BUSY"));
   const guard: Accounting["guard"] = async (write) => {
@@ -73,7 +75,11 @@ export function communityAccounting(community: Community): CommunityAccounting {
 
     change: (action, stage) => guard(() => commit(action, stage)),
     guard,
-    movements: async () => ({ movements, knownFromMs: 0 }),
+    movements: async (firstDay) => ({
+      movements: await records.movements(firstDay === undefined ? 0 : time.instantOf(firstDay)),
+      knownFromMs: 0,
+    }),
+    records: (since) => records.since(since),
     periodOf: ({ from, to }) => ({
       from: firstOfDate(time, from, INTERVAL_MS),
       to: firstOfDate(time, to, INTERVAL_MS),
@@ -85,7 +91,7 @@ export function communityAccounting(community: Community): CommunityAccounting {
       return entry === undefined ? null : documentAt(entry);
     },
     document: async (bill) => documentOf(bill),
-    importTerms: () => importTerms(community),
+    importTerms: (firstDay) => importTerms(community, firstDay),
     planPayments: (bookings, _, stored) => paymentsPlan(accounting, bookings, stored),
   };
   return accounting;
@@ -115,7 +121,7 @@ async function overview(community: Community): Promise<AccountsOverview> {
   const from = accountsOf(community).reduce((first, one) => Math.min(first, unbilledOf(one).from), days.to);
   const energyOf = energyReader(community, await readValues(community, { from, to: days.to }));
   const today = todayOf(community);
-  const movementsOf = byAccount(community.movements);
+  const movementsOf = await community.records.movementsOf(ONLY_OPEN);
   const accounts: AccountsOverview["accounts"][number][] = [];
   for (const account of accountsOf(community)) {
     const entry = issued.current(account).at(-1);
@@ -189,6 +195,7 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
         // A bill that could not be compared must be compared by the next run.
         run.drafted.uncompared.has(account) ? undefined : basisOf(community, account),
       );
+      await storeOpenRecords(community);
       return [];
     },
     bills,
@@ -205,11 +212,17 @@ function lossWarnings(bills: readonly RunBill[]): readonly string[] {
     : [];
 }
 
-async function importTerms(community: Community): Promise<ImportTerms> {
+async function importTerms(community: Community, firstDay: string): Promise<ImportTerms> {
+  // A row can be the return of a payment that is this much older.
+  const fromMs = Date.parse(firstDay) - RECENT_MS;
+  const movements = await community.records.movements(fromMs);
   const payers = { ...community, recipients: accountsOf(community) };
   return {
     ...(await payerTerms(payers, community.id, community.issued)),
-    earlier: earlierPayments(community.movements, (one) => hasEntryDate(community.payments, one)),
+    earlier: earlierPayments(
+      movements.filter(({ date }) => Date.parse(date) > fromMs + DAY_MS),
+      (one) => one.isEntryDate,
+    ),
     days: [
       laterDate(dateOfDay(importedDays(community).from), -DAYS_IN_ADVANCE),
       dateAt(community.time, community.nowMs()),
@@ -222,7 +235,7 @@ function paymentsPlan(
   bookings: ImportPlan["bookings"],
   { action, stage }: StoredChange,
 ): LedgerPlan<null> {
-  const { issued, time, payments } = community;
+  const { issued, time } = community;
   const today = todayOf(community);
   const added = bookings.map(
     ({ kind, account, amount, date, isReversal }): CommunityPayment => ({
@@ -242,7 +255,7 @@ function paymentsPlan(
     commit: async () => {
       await change(action, async (staged) => {
         await stage?.(staged);
-        if (added.length > 0) addPayments(staged, payments, added);
+        if (added.length > 0) await addPayments(staged, added);
       });
       return [];
     },

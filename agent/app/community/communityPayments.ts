@@ -1,52 +1,43 @@
-/** Stores the payments of a community's members. They exist only in these files and in backups. */
+/** Stores the payments of a community's members, with one list for each import or entry. They exist nowhere else. */
 
 import { join } from "node:path";
 import { type AccountsChange, stageJson } from "../../config/stored/accountsJsonFile.ts";
 import { type CommunityPayment, paymentList } from "../../config/stored/communityRecords.ts";
-import { readNumbered } from "../../config/stored/numberedFiles.ts";
+import { numberedVersions, readNumberedFile } from "../../config/stored/numberedFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "../../config/stored/tenantsFile.ts";
 import { msg } from "../../input/message.ts";
 import { type Movement, REVERSAL_TEXT } from "../accounts/books/movement.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/payments`;
 
-/** The payments in the order in which they were recorded, with one list for each import or entry. */
-export type PaymentLists = readonly (readonly CommunityPayment[])[];
+export type CommunityMovement = Movement & { readonly isEntryDate: boolean };
 
-/** @throws FileError `CLI_FILE_UNREADABLE` */
-export function readPayments(dataDirectory: string): Promise<PaymentLists> {
-  return readNumbered(join(dataDirectory, DIRECTORY), paymentList);
+/** Returns a text for each list, which changes with its file. @throws FileError `CLI_FILE_UNREADABLE` */
+export function listVersions(dataDirectory: string): Promise<readonly string[]> {
+  return numberedVersions(join(dataDirectory, DIRECTORY));
 }
 
-export function addPayments(
-  change: AccountsChange,
-  before: PaymentLists,
-  added: readonly CommunityPayment[],
-): void {
-  stageJson(
-    change,
-    `${DIRECTORY}/${before.length + 1}.json`,
-    paymentList,
-    added,
-    msg`export a shorter period`,
-  );
+/** Reads one list. @throws FileError `CLI_FILE_UNREADABLE` */
+export async function readMovements(
+  dataDirectory: string,
+  number: number,
+): Promise<readonly CommunityMovement[]> {
+  const list = await readNumberedFile(join(dataDirectory, DIRECTORY), number, paymentList);
+  return list.map(({ kind, account, date, atMs, microCoins, isReversal, isEntryDate }, at) => ({
+    kind,
+    account,
+    date,
+    atMs,
+    id: `${number}.${at + 1}`,
+    amount: -BigInt(microCoins),
+    text: isReversal ? `${date}, ${REVERSAL_TEXT}` : date,
+    height: 0,
+    // Release 0.3.0 did not record this, but stored each typed payment in a list of its own.
+    isEntryDate: isEntryDate ?? list.length === 1,
+  }));
 }
 
-export function movementsOf(lists: PaymentLists): readonly Movement[] {
-  return lists.flatMap((list, number) =>
-    list.map(({ microCoins, isReversal, isEntryDate: _, ...one }, at) => ({
-      ...one,
-      id: `${number + 1}.${at + 1}`,
-      amount: -BigInt(microCoins),
-      text: isReversal ? `${one.date}, ${REVERSAL_TEXT}` : one.date,
-      height: 0,
-    })),
-  );
-}
-
-/** Release 0.3.0 did not record this, but stored each typed payment in a list of its own. */
-export function hasEntryDate(lists: PaymentLists, { id }: Movement): boolean {
-  const [number = 0, at = 0] = id.split(".").map(Number);
-  const list = lists[number - 1] ?? [];
-  return list[at - 1]?.isEntryDate ?? list.length === 1;
+export async function addPayments(change: AccountsChange, added: readonly CommunityPayment[]): Promise<void> {
+  const number = (await listVersions(change.dataDirectory)).length + 1;
+  stageJson(change, `${DIRECTORY}/${number}.json`, paymentList, added, msg`export a shorter period`);
 }

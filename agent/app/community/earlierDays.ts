@@ -13,16 +13,14 @@ import { readValues } from "./operatorValues.ts";
 /** Returns the days from the members' first value up to the first bill or to `day`, or null if there are none. */
 export async function daysBeforeBills(community: Community, day: number): Promise<DaySpan | null> {
   const { issued, imports, time } = community;
-  const to = issued.entries.reduce(
-    (first, { from }) => Math.min(first, dayAt(time, from * INTERVAL_MS)),
-    day,
-  );
-  const span = { from: imports.reduce((first, { from }) => Math.min(first, from), to), to };
+  const [first] = issued.boundaries;
+  const to = first === undefined ? day : Math.min(day, dayAt(time, first * INTERVAL_MS));
+  const span = { from: imports.reduce((least, { from }) => Math.min(least, from), to), to };
   if (span.from === to) return null;
   const energyOf = energyReader(community, await readValues(community, span));
   const from = accountsOf(community)
     .flatMap((account) => energyOf(account, span).points)
-    .reduce((first, { values }) => Math.min(first, values[0]?.from ?? to), to);
+    .reduce((least, { values }) => Math.min(least, values[0]?.from ?? to), to);
   return from === to ? null : { from, to };
 }
 

@@ -22,8 +22,8 @@ import {
 import { type Drafts, planRun, type Run, type RunRequest } from "../accounts/bills/planRun.ts";
 import { groupsOf } from "../accounts/bills/priceLines.ts";
 import { type Part, without } from "../accounts/bills/runParts.ts";
+import { byAccount, type Since } from "../accounts/books/accountRecords.ts";
 import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
-import { byAccount } from "../accounts/books/readBooks.ts";
 import { changedBefore } from "./billBasis.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
@@ -79,7 +79,6 @@ export async function planMemberBills(
     since: 0,
     lastNumber: issued.entries.length,
     adjustments: await taxedAdjustments(dataDirectory, settings),
-    movementsOf: byAccount(community.movements),
     staysOf: (account: string) => (members[account]?.holdings ?? []).map(heldDays).map(periodOf),
     changedBefore: (account: string, interval: number) => changedBefore(community, account, interval),
     draft: (parts: readonly Part[]) => drafts(community, parts, request),
@@ -123,7 +122,7 @@ async function drafts(
   const energyOf = energyReader(community, values);
   const allIn = allEnergyReader(community, values);
   const details = await readBankDetails(community.dataDirectory);
-  const movementsOf = byAccount(community.movements);
+  const movementsOf = await community.records.movementsOf(sinceParts(community, parts));
   const faultsOf = (part: Part) => [
     ...allIn(part).faults,
     ...energyOf(part.account, daysOfPart(community, part)).faults,
@@ -149,10 +148,20 @@ async function drafts(
   assertNoFaults((await withPauses(mapPausably(unbilled, faultsOf, { every: 10 }))).flat());
   return {
     bills: await withPauses(mapPausably(parts, redraft, { every: 1 })),
+    movementsOf,
     redraft,
     allIn,
     warnings,
     uncompared,
+  };
+}
+
+/** A bill lists the payments of its own time, and those of the time since the previous bill. */
+function sinceParts({ issued }: Community, parts: readonly Part[]): Since {
+  const partsOf = byAccount(parts);
+  return (account) => {
+    const from = Math.min(...partsOf(account).map((part) => part.from));
+    return issued.startMs(issued.current(account).findLast((entry) => entry.from < from));
   };
 }
 

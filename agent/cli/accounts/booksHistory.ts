@@ -33,8 +33,11 @@ export function historyCommand(dependencies: CliDependencies): Command {
 
 export function undoCommand(dependencies: CliDependencies): Command {
   return withAdminKey(withGateway(new Command("undo")))
-    .description("take back an entry of the history, or a payment")
-    .argument("<entry>", "number from `books history`, or id of a payment from `books items ACCOUNT`")
+    .description("take back an entry of the history or a payment, or cancel a bill")
+    .argument(
+      "<entry>",
+      "number from `books history`, or id of a payment or a bill from `books items ACCOUNT`",
+    )
     .option("--to <account>", "record the payment for this account instead")
     .option("--yes", "do not ask for confirmation")
     .action((target: string, flags: AccountsFlags & { readonly to?: string }) =>

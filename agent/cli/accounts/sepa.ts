@@ -6,7 +6,7 @@ import type { SepaBatch, SepaFilesView, SepaPlanView } from "../../api/printed/s
 import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
 import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { recipientAccount } from "../../app/accounts/recipients.ts";
-import { batchNamed, readBatches } from "../../app/accounts/sepa/batchFiles.ts";
+import { readBatches, readNamedBatch } from "../../app/accounts/sepa/batchFiles.ts";
 import {
   cancelSepaFile,
   planSepaFile,
@@ -102,15 +102,16 @@ function filesCommand(dependencies: CliDependencies): Command {
     .option("--out <dir>", "directory to write that file to again, with the same message id")
     .option("--json", "print as JSON")
     .action(async (name: string | undefined, flags: Flags) => {
-      const all = await readBatches(accountsDirectory(flags, dependencies));
-      const one = name === undefined ? null : batchNamed(all, name);
+      const dataDirectory = accountsDirectory(flags, dependencies);
+      const one = name === undefined ? null : await readNamedBatch(dataDirectory, name);
+      const all = one ? [one] : await readBatches(dataDirectory);
       const lines = one ? [...orderLines(one)] : fileLines(all);
       if (flags.out !== undefined) {
         lines.push(
           `wrote ${await writeBatch(flags.out, one)}; upload it only if the bank does not have it yet`,
         );
       }
-      const view: SepaFilesView = { schema: "edso.sepa-files/1", batches: one ? [one] : [...all] };
+      const view: SepaFilesView = { schema: "edso.sepa-files/1", batches: [...all] };
       print(flags, dependencies, view, () => textOf(lines, dependencies));
     });
 }
@@ -124,7 +125,7 @@ function cancelCommand(dependencies: CliDependencies): Command {
     .action(async (name: string, named: readonly string[], flags: Flags) => {
       const { terminal } = dependencies;
       const dataDirectory = accountsDirectory(flags, dependencies);
-      const batch = batchNamed(await readBatches(dataDirectory), name);
+      const batch = await readNamedBatch(dataDirectory, name);
       const accounts = named.map((text) => readSiteAccount(text) ?? text);
       const orders = batch.orders.filter(
         ({ account }) => accounts.length === 0 || accounts.includes(account),

@@ -1,6 +1,6 @@
 /** Reads and writes the JSON files of the accounts. edso writes none that it could not read back. */
 
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { readdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import type * as z from "zod";
@@ -91,6 +91,16 @@ export async function writeAccountsJson(path: string, schema: z.ZodType, value: 
   const text = readableJson(path, schema, value, "move it aside");
   await makeDirectoryDurably(dirname(path));
   await replaceDurably(path, text);
+}
+
+/** Returns a text that changes when a file is replaced, or a name in a folder. */
+export function versionOfPath(path: string): string {
+  try {
+    const { ino, size, mtimeMs } = statSync(path);
+    return `${ino} ${size} ${mtimeMs}`;
+  } catch {
+    return "missing";
+  }
 }
 
 /** Lists a folder of the accounts, which is empty if it is missing. @throws FileError `CLI_FILE_UNREADABLE` */

@@ -7,7 +7,7 @@
  */
 
 import { existsSync } from "node:fs";
-import { link, rename, rm, stat } from "node:fs/promises";
+import { link, rename, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { hashOf } from "../../core/hash.ts";
 import { makeDirectoryDurably, replaceAtomically, syncDirectory } from "../../files/durableFile.ts";
@@ -29,6 +29,7 @@ import {
   namesIn,
   readableJson,
   type Staging,
+  versionOfPath,
 } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
@@ -115,13 +116,7 @@ export async function readRevision(dataDirectory: string): Promise<Revision> {
     .filter((name) => !NOT_IN_REVISION.test(name))
     .map((name) => `${ACCOUNTS_DIRECTORY}/${name}`);
   const versions = [BILL_FILE_NAME, ...paths.sort()].map((path) => versionOfPath(join(dataDirectory, path)));
-  return { number, text: [number, ...(await Promise.all(versions))].join() };
-}
-
-/** Returns a text that changes when a file is replaced, or a name in a folder. */
-export async function versionOfPath(path: string): Promise<string> {
-  const found = await stat(path).catch(() => null);
-  return `${found?.ino} ${found?.size} ${found?.mtimeMs}`;
+  return { number, text: [number, ...versions].join() };
 }
 
 /** Returns false if another process has created the entry first. */

@@ -2,12 +2,18 @@
  * Stores what the ledger does not know about the rows of imported statements: the SEPA order that a row names, the
  * bank's fee, and the rows that belong to no account. There is one file for each year, without names or texts.
  *
- * @source docs/reference/accounts.md, "Files"
+ * @source docs/contributing/accounts-files.md
  */
 
 import { join } from "node:path";
 import * as z from "zod";
-import { type AccountsChange, namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import {
+  type AccountsChange,
+  namesIn,
+  readAccountsJson,
+  stageJson,
+  versionOfPath,
+} from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bank-rows`;
@@ -39,10 +45,21 @@ const schema = z.object({ rows: z.array(bankRow).default([]) });
  * @throws FileError `CLI_FILE_UNREADABLE` if a file is damaged
  */
 export async function readBankRows(dataDirectory: string, fromDay = ""): Promise<readonly BankRow[]> {
+  const years = Object.keys(await bankRowsVersions(dataDirectory)).filter((year) => year >= yearOf(fromDay));
+  return (await Promise.all(years.map((year) => readBankYear(dataDirectory, year)))).flat();
+}
+
+/** Returns a text for each year, which changes with its file. @throws FileError `CLI_FILE_UNREADABLE` */
+export async function bankRowsVersions(dataDirectory: string): Promise<Readonly<Record<string, string>>> {
   const directory = join(dataDirectory, DIRECTORY);
-  const names = (await namesIn(directory)).filter((name) => NAME.test(name) && name >= yearOf(fromDay));
-  const years = await Promise.all(names.sort().map((name) => readYear(join(directory, name))));
-  return years.flat();
+  const names = (await namesIn(directory)).filter((name) => NAME.test(name));
+  return Object.fromEntries(names.sort().map((name) => [yearOf(name), versionOfPath(join(directory, name))]));
+}
+
+/** @throws FileError `CLI_FILE_UNREADABLE` */
+export async function readBankYear(dataDirectory: string, year: string): Promise<readonly BankRow[]> {
+  const path = join(dataDirectory, DIRECTORY, `${year}.json`);
+  return (await readAccountsJson(path, schema, "and import that year's statements again")).rows;
 }
 
 /** Replaces stored rows by `after`. Both lists have all rows of their years. */
@@ -60,10 +77,6 @@ export function changeBankRows(
 
 function yearOf(day: string): string {
   return day.slice(0, "2027".length);
-}
-
-async function readYear(path: string): Promise<readonly BankRow[]> {
-  return (await readAccountsJson(path, schema, "and import that year's statements again")).rows;
 }
 
 /**

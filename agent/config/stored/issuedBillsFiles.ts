@@ -3,7 +3,7 @@
  *
  * Each file lists consecutive bills, is named after the first of them, and is never replaced.
  *
- * @source docs/reference/accounts.md, "Files"
+ * @source docs/contributing/accounts-files.md
  */
 
 import { join } from "node:path";
@@ -20,6 +20,7 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bills`;
 const FILE_NAME = /^issued-(\d+)\.json$/;
+const HASH = /^[0-9a-f]{64}$/;
 /** Release 0.3.0 reads lists of up to 1 MiB. It wrote larger ones, which must open too. */
 const BILLS_PER_FILE = 4_000;
 
@@ -29,20 +30,10 @@ const LOST_BILL = { account: HOUSE, from: 0, to: 0, hash: ZERO_HASH, corrects: n
 const lostFile = z.object({ chainId: z.string(), lostUpTo: z.int().max(MAX_BILL_NUMBER) });
 const issuedFile = z.object({
   chainId: z.string(),
-  bills: z
-    .array(
-      z.object({
-        number: z.int(),
-        account: z.string().refine(isTenant),
-        from: z.int().min(0),
-        to: z.int().min(0),
-        hash: z.string().regex(/^[0-9a-f]{64}$/),
-        corrects: z.int().nullable(),
-        basis: z.string().optional(),
-      }),
-    )
-    .min(1),
+  bills: z.custom<IssuedEntry[]>((bills) => Array.isArray(bills) && bills.length > 0 && bills.every(isEntry)),
 });
+
+const listFile = issuedFile.or(lostFile);
 
 /** `basis` identifies the inputs with which a community's bill and those before it were compared. */
 export type IssuedEntry = BillEntry & { readonly basis?: string | undefined };
@@ -64,7 +55,7 @@ export async function readIssuedBills(
   for (const first of firsts.sort((one, other) => one - other)) {
     const path = pathOf(dataDirectory, Math.min(first, issued.length + 1));
     if (first > issued.length + 1) throw unusable(path, "is missing");
-    const { data } = issuedFile.or(lostFile).safeParse(jsonOf(await readInputFile(path, MAX_ARCHIVE_BYTES)));
+    const { data } = listFile.safeParse(jsonOf(await readInputFile(path, MAX_ARCHIVE_BYTES)));
     if (data === undefined) throw unusable(path, "is damaged");
     if (chainId !== null && data.chainId !== chainId)
       throw unusable(path, "lists the bills of another street");
@@ -99,6 +90,26 @@ export async function skipBillNumbers(
 ): Promise<void> {
   await makeDirectoryDurably(join(dataDirectory, DIRECTORY));
   await createDurably(pathOf(dataDirectory, first), `${JSON.stringify({ chainId, lostUpTo })}\n`);
+}
+
+/** Every request reads all entries, and a schema would copy each of them at four times the cost. */
+function isEntry(entry: Partial<Record<keyof IssuedEntry, unknown>> | null): boolean {
+  const { number, account, from, to, hash, corrects, basis = "" } = entry ?? {};
+  return (
+    isCount(number) &&
+    isCount(from) &&
+    isCount(to) &&
+    (corrects === null || isCount(corrects)) &&
+    typeof account === "string" &&
+    isTenant(account) &&
+    typeof hash === "string" &&
+    HASH.test(hash) &&
+    typeof basis === "string"
+  );
+}
+
+function isCount(value: unknown): boolean {
+  return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
 function pathOf(dataDirectory: string, first: number): string {

@@ -4,24 +4,36 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import type * as z from "zod";
 import { FileError } from "../../files/fileError.ts";
-import { namesIn, readAccountsJson } from "./accountsJsonFile.ts";
+import { namesIn, readAccountsJson, versionOfPath } from "./accountsJsonFile.ts";
 
-/**
- * Reads the records from number 1 to the highest.
- *
- * @param schema must refuse an empty object, which stands for a missing file
- * @throws FileError `CLI_FILE_UNREADABLE` if a record is damaged or missing
- */
+/** @throws FileError `CLI_FILE_UNREADABLE` */
+export async function countNumbered(directory: string): Promise<number> {
+  return (await namesIn(directory)).filter((name) => /^[1-9]\d*\.json$/.test(name)).length;
+}
+
+/** Returns the version of each record from number 1 on. @throws FileError `CLI_FILE_UNREADABLE` */
+export async function numberedVersions(directory: string): Promise<readonly string[]> {
+  const length = await countNumbered(directory);
+  return Array.from({ length }, (_, at) => versionOfPath(join(directory, `${at + 1}.json`)));
+}
+
+/** Reads the records from number 1 to the highest. @throws as {@link readNumberedFile} */
 export async function readNumbered<Value>(directory: string, schema: z.ZodType<Value>): Promise<Value[]> {
-  const names = await namesIn(directory);
-  const count = names.filter((name) => /^[1-9]\d*\.json$/.test(name)).length;
+  const count = await countNumbered(directory);
   const records: Value[] = [];
-  for (let number = 1; number <= count; number += 1) {
-    const path = join(directory, `${number}.json`);
-    const fix = "restore it from a backup";
-    if (!existsSync(path))
-      throw new FileError("CLI_FILE_UNREADABLE", { path, why: `${path} is missing`, fix });
-    records.push(await readAccountsJson(path, schema, "together with all later ones"));
-  }
+  for (let number = 1; number <= count; number += 1)
+    records.push(await readNumberedFile(directory, number, schema));
   return records;
+}
+
+/** @throws FileError `CLI_FILE_UNREADABLE` if the record is damaged or missing */
+export async function readNumberedFile<Value>(
+  directory: string,
+  number: number,
+  schema: z.ZodType<Value>,
+): Promise<Value> {
+  const path = join(directory, `${number}.json`);
+  const fix = "restore it from a backup";
+  if (!existsSync(path)) throw new FileError("CLI_FILE_UNREADABLE", { path, why: `${path} is missing`, fix });
+  return readAccountsJson(path, schema, "together with all later ones");
 }

@@ -1,7 +1,7 @@
 /**
  * Reads and writes the copy of a street's payments.
  *
- * @source docs/reference/accounts.md, "Files"
+ * @source docs/contributing/accounts-files.md
  */
 
 import { existsSync } from "node:fs";

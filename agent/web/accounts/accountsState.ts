@@ -1,14 +1,13 @@
 /** Builds the state that the accounts screens show, and replaces tenant codes. */
 
-import type { SepaBatch } from "../../api/printed/sepa.ts";
 import { type Accounting, todayOf } from "../../app/accounts/accounting.ts";
+import { byAccount, ONLY_OPEN } from "../../app/accounts/books/accountRecords.ts";
 import { openSum } from "../../app/accounts/books/openItems.ts";
-import { type AccountBooks, byAccount, readOpenBooks } from "../../app/accounts/books/readBooks.ts";
+import { type AccountBooks, readOpenBooks } from "../../app/accounts/books/readBooks.ts";
 import { undeliveredBills } from "../../app/accounts/delivery/undelivered.ts";
-import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { mailServerView } from "../../app/accounts/mail/mailServer.ts";
-import { readBatches } from "../../app/accounts/sepa/batchFiles.ts";
+import type { BatchSummary } from "../../app/accounts/sepa/batchFiles.ts";
 import { lacksConfirmation, whyNotCurrent } from "../../app/accounts/street/treasurer.ts";
 import { whyClosed } from "../../app/community/community.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
@@ -40,8 +39,8 @@ export async function accountsState(
   if (accounting.kind === "street")
     damage.push(...[(await whyNotCurrent(accounting.street).catch(orNone)) ?? []].flat());
   if (accounting.kind === "community") damage.push(...[whyClosed(dataDirectory) ?? []].flat());
-  const batches = await readBatches(dataDirectory).catch(orNone);
-  const books = byAccount(await readOpenBooks(accounting, undefined, batches).catch(orNone));
+  const [records] = await accounting.records(ONLY_OPEN).then((one) => [one], orNone);
+  const books = byAccount(records ? await readOpenBooks(accounting, records).catch(orNone) : []);
   const [mailServer = null] = await mailServerView(dataDirectory).then((one) => [one], orNone);
   const names = accounting.kind === "street" ? readDisplayNames(dataDirectory) : {};
   const accounts = overview.accounts.map((one): AccountState => {
@@ -70,7 +69,7 @@ export async function accountsState(
     canIssue: missingSettings(settings).length === 0,
     mailServer,
     ...(await deliveryState(accounting, damage)),
-    batches: batches.toReversed().slice(0, MAX_BATCHES).map(batchState),
+    batches: (records?.batches ?? []).toReversed().slice(0, MAX_BATCHES).map(batchState),
   };
 }
 
@@ -113,15 +112,6 @@ function billState(
   return { number: `${newest.number}`, openCents: billedCents, overdueCents, dueDate };
 }
 
-function batchState({ id, kind, orders, createdOn }: SepaBatch): AccountsState["batches"][number] {
-  const live = orders.filter(({ isCancelled }) => !isCancelled);
-  const date = orders[0]?.date ?? createdOn;
-  return {
-    id,
-    order: kind,
-    date,
-    count: live.length,
-    cents: centsIn(live),
-    isCancelled: live.length === 0,
-  };
+function batchState({ id, kind, date, count, cents }: BatchSummary): AccountsState["batches"][number] {
+  return { id, order: kind, date, count, cents, isCancelled: count === 0 };
 }

@@ -8,7 +8,7 @@ import type { BillDocument } from "../../app/accounts/document/billDocument.ts";
 import { billExports, billFileName, separatorOf } from "../../app/accounts/document/billExports.ts";
 import { bookkeepingCsv, replacedBills } from "../../app/accounts/document/bookkeepingCsv.ts";
 import { zipFile } from "../../app/accounts/document/zipFile.ts";
-import { batchNamed, readBatches } from "../../app/accounts/sepa/batchFiles.ts";
+import { readNamedBatch } from "../../app/accounts/sepa/batchFiles.ts";
 import { sepaFile } from "../../app/accounts/sepa/sepaFile.ts";
 import type { Progress } from "../../app/ledger/source.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
@@ -35,7 +35,7 @@ export async function prepareDownload(
 ): Promise<(onProgress: Progress) => Promise<WrittenFile>> {
   const { dataDirectory } = accounting;
   if (asked.kind === "sepa") {
-    const file = sepaFile(batchNamed(await readBatches(dataDirectory), asked.id));
+    const file = sepaFile(await readNamedBatch(dataDirectory, asked.id));
     if (file === null)
       throw new BillingError("SEPA_FILE_UNKNOWN", { why: msg`SEPA file ${asked.id} is cancelled` });
     return async () => ({ ...file, warnings: [] });

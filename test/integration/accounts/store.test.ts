@@ -1,12 +1,12 @@
 /** The accounts' store makes a change whole or not at all, whenever its writer stops and whoever writes beside it. */
 import fs from "node:fs";
-import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import * as z from "zod";
 import { stageJson } from "../../../agent/config/stored/accountsJsonFile.ts";
 import { openAccountsStore, readRevision } from "../../../agent/config/stored/accountsStore.ts";
+import { dyingBefore } from "../../support/accounts/dyingProcess.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 
 const PATHS = ["accounts/one.json", "accounts/folder/two.json", "bill.yaml"];
@@ -17,21 +17,6 @@ const open = (directory) => openAccountsStore(directory, () => 0);
 const write = (store, text) =>
   store.commit({ kind: "flats" }, ({ files }) => PATHS.map((path) => files.set(path, text)));
 const stored = (directory) => PATHS.map((path) => fs.readFileSync(join(directory, path), "utf8"));
-
-/** Runs `act` as a process that dies before a write, so that neither it nor any cleaning up happens. */
-async function dyingBefore(write, act) {
-  const names = ["open", "mkdir", "rename", "link", "rm"];
-  const real = { ...fs.promises };
-  let count = 0;
-  for (const name of names)
-    fs.promises[name] = (...args) =>
-      ++count >= write ? Promise.reject(new Error("dead")) : real[name](...args);
-  syncBuiltinESMExports();
-  await act().catch(() => {});
-  for (const name of names) fs.promises[name] = real[name];
-  syncBuiltinESMExports();
-  return count >= write;
-}
 
 test("a writer that dies between any two writes leaves the old files or the new ones", async () => {
   const outcomes = new Set();

@@ -1,5 +1,5 @@
 /** The mistakes of a treasurer, what edso says about them, and how each is undone. */
-import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { appendFileSync, cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -108,6 +108,32 @@ test("a reversed payment that a bill has counted is on the next bill, and is not
       [3500, 2500, 12_000],
     );
     assert.equal(await orders("debits"), ["0002 12000"]);
+  }));
+
+test("a cancelled bill charges nothing and no tax, also after a correction or a further bill", () =>
+  withOak(async ({ data, month, bill, ok, code, balances, orders }) => {
+    appendFileSync(join(data, "bill.yaml"), "taxPercent: { usual: 20 }\nmemberFee: 1\n");
+    await month("2026-09", "2026-10");
+    await month("2026-10", "2026-11");
+    await ok(`sepa debits --out ${data}-sepa`);
+    const said = oneLine((await ok("books undo bill-2 --yes")).out);
+    assert.match(said, "bill 5 cancels bill 2 of account 0002 for 61.00");
+    assert.match(said, "bill 6 replaces bill 4, and closes with 61.00");
+    assert.match(said, "SEPA file 1 has an order for the former amount");
+    await ok("sepa cancel 1 --yes");
+    assert.equal([await balances(), await orders("debits")], [[-5800, 6100], ["0002 6100"]]);
+    const again = await bill("2026-09", "2026-10", "--replace");
+    const { figures } = again.json().bills[1].bill;
+    assert.equal(
+      [newBills(again), figures.totalCents, figures.taxes],
+      [[], 0, [{ percent: 20, netCents: 0, taxCents: 0 }]],
+    );
+    const [, ben] = await month("2026-11", "2026-12");
+    assert.is(ben.figures.dueCents, 12_200);
+    for (const target of ["bill-2", "bill-5", "bill-99", "bill-1 --to 2"])
+      assert.is(await code(`books undo ${target} --yes`), "HISTORY_NOT_UNDONE", target);
+    await ok("books undo bill-7 --yes");
+    assert.equal(await balances(), [-5800, 12_200]);
   }));
 
 test("a withdrawn statement leaves no payment or row, repeats no order, and can be imported again", () =>

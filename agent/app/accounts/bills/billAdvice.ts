@@ -12,12 +12,12 @@ import { msg } from "../../../input/message.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { BillingError } from "../billingError.ts";
+import { ONLY_OPEN } from "../books/accountRecords.ts";
 import { gapText, rowOfLaterBill, statementGaps, unknownOrderText } from "../books/bankAgreement.ts";
 import { lateCreditsOf } from "../books/lateCredits.ts";
 import { linkOrders } from "../books/linkOrders.ts";
 import { timeOf } from "../books/movement.ts";
-import type { AccountRecords } from "../books/openItems.ts";
-import { readRecordsWithoutBills } from "../books/readBooks.ts";
+import type { MoneyRecords } from "../books/openItems.ts";
 import { countFindings } from "../books/reviewBooks.ts";
 import { qrBillWarnings } from "../document/swissQrBill.ts";
 import { type Payee, payeeOfBill } from "../payee.ts";
@@ -95,14 +95,12 @@ async function waitingDebits(
     standing === "new" && bill.follows !== undefined ? bill.account : [],
   );
   if (billed.length === 0) return [];
-  const recordsOf = await readRecordsWithoutBills(accounting).catch((error) =>
-    error instanceof BillingError ? null : Promise.reject(error),
-  );
-  const isWaiting = ({ orders, movements, bankRows, knownFromMs }: Omit<AccountRecords, "bills">) =>
-    linkOrders(orders, movements, bankRows, knownFromMs).orders.some(
-      ({ state, batch }) => state === "waiting" && batch.kind === "debit",
-    );
-  const accounts = [...new Set(billed)].filter((account) => recordsOf && isWaiting(recordsOf(account)));
+  const records = await accounting
+    .records(ONLY_OPEN)
+    .catch((error) => (error instanceof BillingError ? null : Promise.reject(error)));
+  const isWaiting = (own: MoneyRecords) =>
+    linkOrders(own).orders.some(({ state, batch }) => state === "waiting" && batch.kind === "debit");
+  const accounts = [...new Set(billed)].filter((account) => records && isWaiting(records.of(account)));
   return accounts.length === 0
     ? []
     : [

@@ -19,6 +19,10 @@ export type IssuedSeries = {
   readonly boundaries: readonly IntervalIndex[];
   /** Returns an account's bills that no correction has replaced, in chronological order. */
   current(account: string): readonly IssuedEntry[];
+  /** Returns when a bill's period begins, or 0 without a bill. */
+  startMs(entry: BillEntry | undefined): number;
+  /** Returns when the first of an account's recent bills begins, or 0 without a bill. */
+  recentFromMs(account: string): number;
   /** Returns the current bills that lie within a period. */
   within(period: Period): readonly BillEntry[];
   /** Reads a bill once. Returns null if its file is lost. */
@@ -56,30 +60,41 @@ export function issuedSeries(
   const read = async (entry: BillEntry) => (await load(entry)) ?? Promise.reject(billLostError(entry));
   const within = (period: Period) =>
     chronological.filter(({ from, to }) => from >= period.from && to <= period.to);
+  const startMs = (entry: BillEntry | undefined) => (entry?.from ?? 0) * intervalMs;
+  const recentFromMs = (account: string) => startMs(recentEntries(current(account), intervalMs)[0]);
   const recent = async (own: readonly BillEntry[]) => {
     const bills = [] as Bill[];
-    const endMs = (own.at(-1)?.to ?? 0) * intervalMs;
-    for (const entry of own.filter(({ to }) => to * intervalMs > endMs - RECENT_MS).reverse()) {
+    for (const entry of recentEntries(own, intervalMs).reverse()) {
       const bill = await (bills.length === 0 ? read(entry) : load(entry));
       if (bill === null) break;
       bills.unshift(bill);
     }
     return bills;
   };
-
-  const boundaries = [...new Set(entries.flatMap(({ from, to }) => [from, to]))].sort(
-    (one, other) => one - other,
-  );
+  const unbilled: IssuedSeries["unbilled"] = (all) => unbilledOf(all, { current, load });
   return {
     entries,
-    boundaries,
+    boundaries: boundariesOf(entries),
     current,
+    startMs,
+    recentFromMs,
     within,
     load,
     read,
     recent,
-    unbilled: (all) => unbilledOf(all, { current, load }),
+    unbilled,
   };
+}
+
+function recentEntries(own: readonly BillEntry[], intervalMs: number): BillEntry[] {
+  const end = own.at(-1)?.to ?? 0;
+  return own.filter(({ to }) => (end - to) * intervalMs < RECENT_MS);
+}
+
+function boundariesOf(entries: readonly BillEntry[]): readonly IntervalIndex[] {
+  const ends = new Set<IntervalIndex>();
+  for (const { from, to } of entries) ends.add(from).add(to);
+  return [...ends].sort((one, other) => one - other);
 }
 
 async function unbilledOf<One extends Adjustment>(

@@ -13,7 +13,9 @@ import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import { dayOf, timeOf, type Valuation } from "../books/movement.ts";
 import { totalOf } from "../site/tally.ts";
+import { billMessages } from "./billMessages.ts";
 import { centsOf, microCoinsPerCent, taxPercentOf } from "./figures.ts";
+import { groupsOf } from "./priceLines.ts";
 
 export type Line = Figures["lines"][number];
 
@@ -59,4 +61,23 @@ export function adjustmentLine(adjustment: TaxedAdjustment, bill: Bill, valuatio
     ...(forBill !== undefined && { forBill }),
     adjustment: { number, text, ...(days && { days }) },
   };
+}
+
+/**
+ * Returns the opposite of a bill's lines, for each direction and tax rate. They are adjustments with the number 0, so
+ * that every later correction keeps them.
+ */
+export function cancellingLines(lines: readonly Line[], { style }: Bill, cancelled: number): readonly Line[] {
+  const { reversal, title } = billMessages(style);
+  return groupsOf(lines, ({ taxPercent, isSale }) => `${taxPercent} ${isSale}`)
+    .filter((group) => amountOf(group) !== 0n)
+    .map((group) => ({
+      kind: "adjustment",
+      wh: 0,
+      cents: 0 - group.reduce((sum, { cents }) => sum + cents, 0),
+      microCoins: `${-amountOf(group)}`,
+      taxPercent: group[0].taxPercent,
+      ...(group[0].isSale && { isSale: true }),
+      adjustment: { number: 0, text: `${reversal}: ${title} ${cancelled}` },
+    }));
 }

@@ -66,7 +66,6 @@ export async function planBills(
     round: centsOf,
     lastNumber: Math.max(siteAccounts.state.accounts?.bills ?? 0, issued.entries.at(-1)?.number ?? 0),
     adjustments: await taxedAdjustments(dataDirectory, settings),
-    movementsOf: (account: string) => accountMovements(siteAccounts, account as SiteAccount, texts),
     staysOf: (account: string) => staysIn(siteAccounts, ALL_TIME).filter((stay) => stay.account === account),
     draft: (parts: readonly Part[]) => drafts(site, issued, parts, { ...request, texts }),
   };
@@ -78,7 +77,7 @@ export async function planBills(
     .filter(
       ([account, { part }]) => account !== HOUSE && issued.current(account).every(({ to }) => to <= part.to),
     )
-    .flatMap(([account, { bill }]) => unpostedAfter(bill, source.movementsOf(account), settings))
+    .flatMap(([account, { bill }]) => unpostedAfter(bill, run.drafted.movementsOf(account), settings))
     .flatMap(({ account, amount }) =>
       bookingOf("other", [account as SiteAccount, HOUSE], amount, siteAccounts.state.nextInterval),
     );
@@ -153,6 +152,7 @@ async function drafts(
     draftBill(usageIn({ from, to }), account, { ...sources, settings });
   return {
     bills: await withPauses(mapPausably(parts, draftOf, { every: 1 })),
+    movementsOf: (account) => accountMovements(site.siteAccounts, account as SiteAccount, texts),
     steps,
     usageIn,
     redraft: (part) => (part.from < posted.since ? null : draftOf(part)),

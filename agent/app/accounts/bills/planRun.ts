@@ -41,6 +41,7 @@ export type RunRequest = {
   readonly corrects: boolean;
   /** Whether `corrects` also replaces the bills whose issuer, bank details or texts have changed. */
   readonly replaces?: boolean | undefined;
+  readonly cancels?: number | undefined;
   readonly nowMs: number;
 };
 
@@ -48,6 +49,8 @@ export type RunRequest = {
 export type Drafts = {
   /** One for each part. It is null if the gateway no longer has the part's time. */
   readonly bills: readonly (Bill | null)[];
+  /** Returns at least those movements of an account that a bill of its parts can list. */
+  movementsOf(account: string): readonly Movement[];
   /** Computes an earlier part again, on a ledger whose past can change. */
   redraft?(part: Part): Bill | null;
 };
@@ -62,7 +65,6 @@ export type BillSource<Drafted extends Drafts> = Calendar &
     readonly adjustments: readonly TaxedAdjustment[];
     /** The first interval that can be billed. */
     readonly since: number;
-    movementsOf(account: string): readonly Movement[];
     /** Returns the times for which an account has held a flat, on a ledger whose past can change. */
     staysOf?(account: string): readonly Period[];
     /** The periods before the requested one that the run also bills. */
@@ -255,7 +257,7 @@ async function chained(part: Part, alone: Bill, pass: Pass): Promise<Bill> {
   const { source } = pass;
   const { account, kept, settings } = part;
   const valuation = { settings, round: source.round };
-  const movements = source.movementsOf(account);
+  const movements = pass.drafted.movementsOf(account);
   const previous = await previousBill(part, pass);
   const gap = {
     from: intervalIndex((previous?.figures.toMs ?? 0) / source.genesis.intervalMs),
@@ -282,7 +284,8 @@ async function chained(part: Part, alone: Bill, pass: Pass): Promise<Bill> {
     pass.more.push(
       ...leftOut.flatMap((one) => dividedAtBills(source.issued, one)).map((time) => ({ account, ...time })),
     );
-  return chainBill(draft, { ...valuation, movements, ownLines, before });
+  const cancels = part.issued?.number === pass.request.cancels ? pass.request.cancels : undefined;
+  return chainBill(draft, { ...valuation, movements, ownLines, before, cancels });
 }
 
 /** A bill that an earlier release issued opens with the ledger's balance, and is compared on that basis. */
@@ -317,7 +320,8 @@ function earlierBills({ account, from }: Part, { source, planned, drafted }: Pas
       const now = part && drafted.redraft?.(part);
       return part && now ? [...now.figures.lines, ...feeLines(now, part.settings)] : null;
     },
-    isSame: (number, bill) => issued.entries.find((entry) => entry.number === number)?.from === startOf(bill),
+    isSame: (number, bill) =>
+      issued.entries.findLast((entry) => entry.number === number)?.from === startOf(bill),
   };
 }
 

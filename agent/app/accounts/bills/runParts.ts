@@ -136,18 +136,15 @@ export function ratesFor({
 async function alignedBoundary(calendar: Calendar, at: IntervalIndex): Promise<IntervalIndex> {
   const { issued, time, genesis } = calendar;
   const { intervalMs } = genesis;
-  const near = issued.entries.flatMap((entry) =>
-    [entry.from, entry.to].flatMap((end) =>
-      Math.abs(end - at) * intervalMs <= DAY_MS ? [[end, entry] as const] : [],
-    ),
-  );
-  if (near.some(([end]) => end === at)) return at;
+  const near = issued.boundaries.filter((end) => Math.abs(end - at) * intervalMs <= DAY_MS);
+  if (near.includes(at)) return at;
   const date = dateAt(time, at * intervalMs);
   if (firstOfDate(time, date, intervalMs) !== at) return at;
-  for (const [end, entry] of near) {
-    const bill = await issued.load(entry);
-    if (bill !== null && firstOfDate(timeOf(bill), date, intervalMs) === end) return end;
-  }
+  for (const end of near)
+    for (const entry of issued.entries.filter(({ from, to }) => from === end || to === end)) {
+      const bill = await issued.load(entry);
+      if (bill !== null && firstOfDate(timeOf(bill), date, intervalMs) === end) return end;
+    }
   return firstOfDate(timeInZone(zoneOfDay(calendar, at)), date, intervalMs);
 }
 

@@ -108,8 +108,8 @@ function balanced(amounts: Amounts, rest: string, unit: Unit, scale: Pick<Unit, 
 }
 
 function accountEntries(history: AccountHistory, rows: ReadonlyMap<Movement, BankRow>, terms: Terms) {
-  const { account: party, issued, series, orders, movements, bankRows, knownFromMs } = history;
-  const links = linkOrders(orders, movements, bankRows, knownFromMs);
+  const { account: party, issued, series, movements } = history;
+  const links = linkOrders(history);
   const gaps = openingGaps(history, terms).map(({ bill, cents }): JournalEntry => {
     const [title, other] =
       bill === series[0]

@@ -4,11 +4,10 @@
  * @source docs/reference/accounts.md, "Orders"
  */
 
-import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
+import { DAY_MS } from "../../../core/units.ts";
+import type { RecordedOrder } from "../sepa/batchFiles.ts";
 import { type Movement, reversedBy, withoutReversed } from "./movement.ts";
-
-export type RecordedOrder = SepaOrder & { readonly batch: SepaBatch };
 
 export type LinkedOrder = RecordedOrder & {
   /** An order is `waiting` until a statement with its payment is imported. */
@@ -17,11 +16,22 @@ export type LinkedOrder = RecordedOrder & {
   readonly returned: Movement | null;
 };
 
+export type LinkedRecords = {
+  readonly movements: readonly Movement[];
+  readonly orders: readonly RecordedOrder[];
+  readonly bankRows: readonly BankRow[];
+  /** Earlier movements may be missing, so an order from before this time counts as booked. */
+  readonly knownFromMs: number;
+};
+
 export type Links = {
   readonly orders: readonly LinkedOrder[];
   /** The movement that each return or reversal undoes. */
   readonly undone: ReadonlyMap<Movement, Movement>;
 };
+
+/** A payment has the time at which its day begins, so it can seem up to this much older than its order. */
+export const EARLY_PAYMENT_MS = 2 * DAY_MS;
 
 /** SEPA orders are in euros. */
 const MICRO_PER_CENT = 10_000n;
@@ -37,15 +47,8 @@ export function isReturn({ kind, amount }: Movement): boolean {
 /**
  * Links by the end-to-end ids that the bank's rows named. A payment that named no order, such as one that was entered
  * by hand, counts for the newest open order of exactly its amount.
- *
- * @param knownFromMs earlier payments are unknown, so an order from before this time counts as booked
  */
-export function linkOrders(
-  orders: readonly RecordedOrder[],
-  all: readonly Movement[],
-  rows: readonly BankRow[],
-  knownFromMs: number,
-): Links {
+export function linkOrders({ orders, movements: all, bankRows: rows, knownFromMs }: LinkedRecords): Links {
   // An order whose payment is reversed waits again, so that no file repeats it.
   const movements = withoutReversed(all);
   const free = new Set(movements);
@@ -107,7 +110,7 @@ function mayPay({ kind, amount, date }: Movement, order: RecordedOrder, all: rea
   );
 }
 
-function isOf({ date, amount }: Movement, row: BankRow): boolean {
+export function isOf({ date, amount }: Movement, row: BankRow): boolean {
   return row.date === date && -BigInt(row.cents + row.feeCents) * MICRO_PER_CENT === amount;
 }
 

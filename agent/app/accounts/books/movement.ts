@@ -63,7 +63,7 @@ export function reversedBy(movements: readonly Movement[]): ReadonlyMap<Movement
 }
 
 /** Leaves out the reversals and what they take back, because no bank has moved either. */
-export function withoutReversed(movements: readonly Movement[]): readonly Movement[] {
+export function withoutReversed<One extends Movement>(movements: readonly One[]): readonly One[] {
   const pairs = new Set([...reversedBy(movements)].flat());
   return pairs.size === 0 ? movements : movements.filter((one) => !pairs.has(one));
 }
@@ -71,6 +71,11 @@ export function withoutReversed(movements: readonly Movement[]): readonly Moveme
 /** Returns true for a movement in which money reaches or leaves the bank account. */
 export function isMoney({ kind }: Movement): boolean {
   return kind !== "transfer" && kind !== "credit";
+}
+
+/** Returns the day of the earliest of some payments, but none after `today`. */
+export function earliestDay(dated: readonly { readonly date: string | null }[], today: string): string {
+  return dated.reduce((day, { date }) => (date !== null && date < day ? date : day), today);
 }
 
 /** Returns the local time of a bill's own time zone. */

@@ -7,11 +7,10 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { OpenItem } from "../../../api/printed/books.ts";
 import { converted } from "../../../config/policy/datedSettings.ts";
-import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import { centsIn } from "../document/billDocument.ts";
-import { isReturn, type LinkedOrder, type Links, linkOrders, type RecordedOrder } from "./linkOrders.ts";
+import { isReturn, type LinkedOrder, type LinkedRecords, type Links, linkOrders } from "./linkOrders.ts";
 import {
   asPayment,
   dayOf,
@@ -24,17 +23,15 @@ import {
   type Valuation,
 } from "./movement.ts";
 
-/** What is recorded about one account. */
-export type AccountRecords = {
+/** What is recorded about the money of one account. */
+export type MoneyRecords = LinkedRecords & {
   readonly account: string;
-  /** Its newest bills that no correction has replaced, oldest first. */
-  readonly bills: readonly Bill[];
-  readonly movements: readonly Movement[];
-  readonly orders: readonly RecordedOrder[];
-  readonly bankRows: readonly BankRow[];
-  /** Earlier movements may be missing. */
-  readonly knownFromMs: number;
+  /** What was open of the bills before the newest ones when their time ended, if that is stored. */
+  readonly olderItems?: readonly OpenItem[] | undefined;
 };
+
+/** `bills` are the account's newest ones that no correction has replaced, oldest first. */
+export type AccountRecords = MoneyRecords & { readonly bills: readonly Bill[] };
 
 /** The currency in which the items are stated. */
 export type ItemTerms = Valuation & { readonly today: string; readonly digits: number };
@@ -54,17 +51,17 @@ export type AccountItems = {
 type Items = ReadonlyMap<Movement, OpenItem>;
 
 export function openItemsOf(records: AccountRecords, terms: ItemTerms): AccountItems {
-  const { account, bills, orders, bankRows, knownFromMs } = records;
+  const { account, bills } = records;
   const movements = records.movements.filter((one) => !isOffLedger(one));
-  const links = linkOrders(orders, movements, bankRows, knownFromMs);
+  const links = linkOrders({ ...records, movements });
   const later = new Set(unlistedMovements(bills, movements, terms));
   const shown = shownSince(bills.at(-1), [...later], terms);
-  const reversed = new Set([...later].map((one) => links.undone.get(one)));
-  const fromMs = bills[0]?.figures.fromMs ?? 0;
+  const isListed = (one: Movement) => later.has(one) || one.atMs >= (bills[0]?.figures.fromMs ?? 0);
+  const reversed = new Set(movements.filter(isListed).map((one) => links.undone.get(one)));
   const worth = centsAfter(bills.at(-1), later, terms);
   const money: Items = new Map(
     movements
-      .filter((one) => later.has(one) || reversed.has(one) || one.atMs >= fromMs)
+      .filter((one) => isListed(one) || reversed.has(one))
       .map((one) => {
         // An advance, and a refund of more than was due, wait for the bill that carries them forward.
         const raisesDebt = shown.has(one) && one.amount > 0n && one.kind !== "refund";
@@ -73,7 +70,7 @@ export function openItemsOf(records: AccountRecords, terms: ItemTerms): AccountI
       }),
   );
   const closed = [...money].flatMap(([movement, item]) => (later.has(movement) ? [] : item));
-  const documents = documentItems(bills, movements, closed, terms);
+  const documents = documentItems(records, movements, closed, terms);
   clearAll(documents, money, later, links);
   const items = [...documents, ...money.values()].sort((one, other) => one.date.localeCompare(other.date));
   // A reversal opens something again only if the newest bill had counted what it takes back.
@@ -164,7 +161,7 @@ function movementItem(movement: Movement, cents: number, isBilled: boolean, { or
  * @param closed the items of the movements that this balance includes
  */
 function documentItems(
-  bills: readonly Bill[],
+  { bills, olderItems = [] }: AccountRecords,
   movements: readonly Movement[],
   closed: readonly OpenItem[],
   terms: ItemTerms,
@@ -192,11 +189,13 @@ function documentItems(
       cents: centsOf(cents, bill),
     }),
   );
-  const cents = centsOf(newest.figures.dueCents, newest) - centsIn([...documents, ...pruned, ...closed]);
+  const older = olderItems.map((item) => ({ ...item, clearedBy: [] }));
+  const cents =
+    centsOf(newest.figures.dueCents, newest) - centsIn([...older, ...documents, ...pruned, ...closed]);
   const date = dateAt(timeOf(first), first.figures.fromMs);
   const forward =
     cents === 0 ? [] : [itemOf({ id: "brought-forward", kind: "brought-forward", date, cents })];
-  return [...forward, ...documents, ...pruned];
+  return [...forward, ...older, ...documents, ...pruned];
 }
 
 /** Clears first by identifier, and then the oldest items with each other. */

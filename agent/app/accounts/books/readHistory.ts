@@ -6,9 +6,10 @@ import { converted } from "../../../config/policy/datedSettings.ts";
 import { readBankBalances, type StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { type BankRow, readBankRows } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt } from "../../../input/calendar.ts";
-import { type Accounting, todayOf } from "../accounting.ts";
+import type { Accounting } from "../accounting.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import { centsIn } from "../document/billDocument.ts";
+import { byAccount, readAllRecords } from "./accountRecords.ts";
 import {
   asPayment,
   continues,
@@ -20,11 +21,11 @@ import {
   unlistedMovements,
   type Valuation,
 } from "./movement.ts";
-import { type AccountItems, type AccountRecords, type ItemTerms, openItemsOf } from "./openItems.ts";
-import { byAccount, readRecords } from "./readBooks.ts";
+import { type AccountItems, type ItemTerms, type MoneyRecords, openItemsOf } from "./openItems.ts";
+import { itemTermsOf } from "./readBooks.ts";
 
 /** Everything about one account. Its movements include those that only a bill still lists. */
-export type AccountHistory = Omit<AccountRecords, "bills"> & {
+export type AccountHistory = MoneyRecords & {
   /** The bills that no correction has replaced, oldest first. Null stands for one whose file is lost. */
   readonly series: readonly (Bill | null)[];
   /** Those and the replaced ones, in the order of their numbers. */
@@ -42,15 +43,16 @@ export type History = {
 /** The part of a bill's opening balance that neither the previous bill nor a payment explains. */
 export type OpeningGap = { readonly bill: Bill; readonly previous: Bill | null; readonly cents: number };
 
-/** @throws as {@link readRecords} */
+/** @throws as {@link readAllRecords}, and BillingError `BILL_FILE_LOST` */
 export async function readHistory(accounting: Accounting): Promise<History> {
-  const { issued, settings, round, dataDirectory } = accounting;
-  const terms = { settings, round, today: todayOf(accounting), digits: settings.digits };
+  const { issued, dataDirectory } = accounting;
+  const terms = itemTermsOf(accounting);
+  const all = await readAllRecords(dataDirectory, await accounting.movements());
   const entriesOf = byAccount(issued.entries);
   const accounts = [] as AccountHistory[];
-  for (const records of await readRecords(accounting)) {
+  for (const account of accounting.recipients) {
     await pause();
-    const { account } = records;
+    const records = { ...all.of(account), bills: await issued.recent(issued.current(account)) };
     const loaded = new Map<number, Bill | null>();
     for (const entry of entriesOf(account)) loaded.set(entry.number, await issued.load(entry));
     const series = issued.current(account).map(({ number }) => loaded.get(number) ?? null);

@@ -11,12 +11,12 @@ import {
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import type { RunningLedger } from "../../../ports/treasury.ts";
-import { todayOf } from "../accounting.ts";
 import { nullIfLost } from "../bills/billFiles.ts";
 import { type IssuedSeries, issuedSeries } from "../bills/issuedSeries.ts";
+import { byAccount, readAllRecords } from "../books/accountRecords.ts";
 import { billStateOf, transferCents } from "../books/billStates.ts";
 import { timeOf } from "../books/movement.ts";
-import { booksOf, byAccount, readRecordsWithoutBills } from "../books/readBooks.ts";
+import { booksOf, itemTermsOf } from "../books/readBooks.ts";
 import { streetMovements } from "../street/paymentsArchive.ts";
 import { readSettledAccounts } from "../street/streetAccounts.ts";
 import { roundOwed } from "../street/streetPayments.ts";
@@ -45,19 +45,16 @@ export async function billListsOf(
     nowMs,
   });
   const { settings, genesis } = street;
-  const recordsOf = await readRecordsWithoutBills({
-    dataDirectory,
-    movements: () => streetMovements(street),
-  });
+  const records = await readAllRecords(dataDirectory, await streetMovements(street));
   const banks = await readBankDetails(dataDirectory);
   const entriesOf = byAccount(street.issued);
-  const terms = { settings, round: roundOwed, today: todayOf({ settings, nowMs }), digits: settings.digits };
+  const terms = itemTermsOf({ settings, round: roundOwed, nowMs });
   const lists = new Map<MemberId, AccountBills>();
   for (const member of members) {
     const account = street.households.find(({ keys }) => keys.has(member))?.account ?? "";
     const issued = issuedSeries(dataDirectory, entriesOf(account), genesis.intervalMs);
     const recent = (await issued.recent(issued.current(account)).catch(nullIfLost)) ?? [];
-    const books = booksOf({ ...recordsOf(account), bills: recent }, terms);
+    const books = booksOf({ ...records.of(account), bills: recent }, terms);
     const hasMandate = Boolean(banks[account]?.mandateId);
     const bills: ListedBill[] = [];
     for (const entry of issued.entries.slice(-MAX_DELIVERED_BILLS).reverse()) {

@@ -10,13 +10,14 @@ import type { AccountsChange } from "../../../config/stored/accountsJsonFile.ts"
 import { changeBankBalances, readBankBalances } from "../../../config/stored/bankBalancesFile.ts";
 import { forgetAnswers } from "../../../config/stored/bankImportsFile.ts";
 import { type BankRow, changeBankRows, readBankRows } from "../../../config/stored/bankRowsFiles.ts";
+import { DAY_MS } from "../../../core/units.ts";
 import { msg } from "../../../input/message.ts";
 import type { LedgerPlan } from "../../plan.ts";
-import type { Accounting } from "../accounting.ts";
+import { type Accounting, todayOf } from "../accounting.ts";
 import { centsOf } from "../bills/figures.ts";
+import { ONLY_OPEN } from "../books/accountRecords.ts";
 import { isReturn, linkOrders } from "../books/linkOrders.ts";
-import type { Movement } from "../books/movement.ts";
-import { readRecordsWithoutBills } from "../books/readBooks.ts";
+import { earliestDay, type Movement } from "../books/movement.ts";
 import { type ImportPlan, type PaymentBooking, recordedBookings } from "../payments/importPlan.ts";
 import { reversalLines } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
@@ -69,7 +70,11 @@ export async function planReversal(
     );
     await forgetAnswers(change, withdrawn.rows);
   };
-  const plan = accounting.planPayments(bookings, await accounting.importTerms(), { action, stage });
+  const plan = accounting.planPayments(
+    bookings,
+    await accounting.importTerms(earliestDay(bookings, todayOf(accounting))),
+    { action, stage },
+  );
   return { ...plan, preview: reversalLines(action, accounting.settings) };
 }
 
@@ -85,11 +90,14 @@ export function bookingOfMovement(movement: Movement): Reversal["booked"][number
 }
 
 async function assertNotReturned(accounting: Accounting, reversed: readonly Movement[]): Promise<void> {
-  const recordsOf = await readRecordsWithoutBills(accounting);
+  const fromMs = Date.parse(earliestDay(reversed, todayOf(accounting))) - DAY_MS;
+  const accounts = new Set(reversed.map(({ account }) => account));
+  const records = await accounting.records((account) =>
+    accounts.has(account) ? fromMs : ONLY_OPEN(account),
+  );
   const ids = new Set(reversed.map(({ id }) => id));
-  for (const account of new Set(reversed.map((one) => one.account))) {
-    const { orders, movements, bankRows, knownFromMs } = recordsOf(account);
-    for (const [back, original] of linkOrders(orders, movements, bankRows, knownFromMs).undone)
+  for (const account of accounts) {
+    for (const [back, original] of linkOrders(records.of(account)).undone)
       if (ids.has(original.id) && !ids.has(back.id))
         throw notUndone(
           msg`the payment of account ${account} was returned on ${back.date}`,

@@ -1,5 +1,5 @@
 /**
- * Plans the change that takes back an entry of the history, a payment or an import. It never changes a document.
+ * Plans the change that takes back an entry of the history, a payment, a bill or an import. It never changes a document.
  *
  * @source docs/reference/accounts.md, "History"
  */
@@ -22,22 +22,26 @@ import { isMoney, isOffLedger, type Movement, withoutReversed } from "../books/m
 import { commitAdjustment } from "../books/planAdjustment.ts";
 import { adjustmentText } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
+import { planCancellation } from "./planCancellation.ts";
 import { bookingOfMovement, planReversal, type Reversal } from "./planReversal.ts";
 import { areReversed, hasTakenEffect, inForce } from "./recordedPayments.ts";
 import { planRestoredRecipients } from "./restoreRecipients.ts";
 
 export type UndoRequest = {
-  /** The number of an entry, the id of a payment among the open items, or `import-N`. */
+  /** The number of an entry, the id of a payment or a bill among the open items, or `import-N`. */
   readonly target: string;
   /** The account that gets the payment instead. */
   readonly to?: string | undefined;
 };
 
-/** The preview has a sentence for each effect. `movesMoney` is true if a ledger must record payments. */
+/** The preview has a sentence for each effect. `movesMoney` is true if it records payments, or if a ledger must record bills. */
 export type UndoPlan = Plan<readonly string[]> & { readonly movesMoney: boolean };
 
 /** @throws HistoryError `HISTORY_NOT_UNDONE` */
 export async function planUndo(accounting: Accounting, { target, to }: UndoRequest): Promise<UndoPlan> {
+  const [, bill] = /^bill-(\d+)$/.exec(target) ?? [];
+  if (bill !== undefined)
+    return to === undefined ? cancelBill(accounting, Number(bill)) : movePayment(accounting, null, to);
   const [, imported] = /^import-(\d+)$/.exec(target) ?? [];
   if (!/^\d+$/.test(target) && imported === undefined) return undoPayment(accounting, target, to);
   const entry = imported === undefined ? await entryInForce(accounting, Number(target)) : null;
@@ -49,7 +53,7 @@ export async function planUndo(accounting: Accounting, { target, to }: UndoReque
 export function whyFinal(action: Action): string | null {
   switch (action.kind) {
     case "bills":
-      return msg`an issued bill never changes, so correct or replace it`;
+      return msg`an issued bill never changes, so correct it, or cancel it among the account's items`;
     case "sepa":
       return msg`the bank may have this SEPA file, so cancel it only if the bank will not execute it`;
     case "sepa-cancel":
@@ -184,6 +188,11 @@ async function reverse(accounting: Accounting, reversal: Reversal): Promise<Undo
   return { preview, commit, movesMoney: reversal.reversed.length + reversal.booked.length > 0 };
 }
 
+async function cancelBill(accounting: Accounting, number: number): Promise<UndoPlan> {
+  const { preview, commit, isSigned } = await planCancellation(accounting, number);
+  return { preview, commit, movesMoney: isSigned };
+}
+
 async function withdrawImports(
   accounting: Accounting,
   imports: readonly number[],
@@ -205,7 +214,6 @@ async function undoAdjustment(
   if (found === undefined) throw notUndone(msg`adjustment ${number} is no longer stored`);
   const opposite: Adjustment = {
     ...found,
-
     afterBill: accounting.issued.entries.at(-1)?.number ?? 0,
     microCoins: `${-BigInt(found.microCoins)}`,
     text: `${billMessages(accounting.settings).reversal}: ${found.text}`,

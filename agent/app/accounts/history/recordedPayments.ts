@@ -1,23 +1,23 @@
 /** Finds the movements that an entry of the history has recorded. A ledger may have refused them after the entry. */
 
 import type { Action, RecordedBooking } from "../../../config/stored/accountsHistory.ts";
-import type { Accounting } from "../accounting.ts";
+import { type Accounting, todayOf } from "../accounting.ts";
 import { groupsOf } from "../bills/priceLines.ts";
-import { isMoney, type Movement, reversedBy, withoutReversed } from "../books/movement.ts";
+import { earliestDay, isMoney, type Movement, reversedBy, withoutReversed } from "../books/movement.ts";
 
 /** Returns the movement of each booking that is recorded and not reversed. */
 export async function inForce(
   accounting: Accounting,
   bookings: readonly RecordedBooking[],
 ): Promise<readonly Movement[]> {
-  return matching(withoutReversed((await accounting.movements()).movements), bookings);
+  return matching(withoutReversed(await movementsFor(accounting, bookings)), bookings);
 }
 
 export async function areReversed(
   accounting: Accounting,
   bookings: readonly RecordedBooking[],
 ): Promise<boolean> {
-  const reversed = [...reversedBy((await accounting.movements()).movements).values()];
+  const reversed = [...reversedBy(await movementsFor(accounting, bookings)).values()];
   return matching(reversed, bookings).length === bookings.length;
 }
 
@@ -26,10 +26,17 @@ export async function hasTakenEffect(
   accounting: Accounting,
   { reversed, bookings }: Extract<Action, { kind: "reversal" }>,
 ): Promise<boolean> {
-  const { movements } = await accounting.movements();
+  const movements = await movementsFor(accounting, bookings);
   return (
     (await areReversed(accounting, reversed)) && matching(movements, bookings).length === bookings.length
   );
+}
+
+async function movementsFor(
+  accounting: Accounting,
+  bookings: readonly RecordedBooking[],
+): Promise<readonly Movement[]> {
+  return (await accounting.movements(earliestDay(bookings, todayOf(accounting)))).movements;
 }
 
 function matching(movements: readonly Movement[], bookings: readonly RecordedBooking[]): readonly Movement[] {

@@ -14,10 +14,13 @@ import type { Accounting, NamedFile, StoredChange } from "../accounting.ts";
 import { readStatement } from "../bank/readStatement.ts";
 import type { Statement } from "../bank/statement.ts";
 import { BillingError } from "../billingError.ts";
-import { readBatches } from "../sepa/batchFiles.ts";
+import { earliestDay } from "../books/movement.ts";
 import { type BankRecordsPlan, planBankRecords, readBankRecords } from "./bankRecords.ts";
 import { type ImportPlan, type ImportTerms, recordedBookings } from "./importPlan.ts";
+import { readNamedBatches } from "./orderRows.ts";
 import { planImport } from "./planImport.ts";
+
+const LAST_DAY = "9999-01-01";
 
 export type BankImportPlan = LedgerPlan<ImportPlan> & {
   /** What the statement proves about the accounts, beyond its payments. */
@@ -41,23 +44,22 @@ export async function openBankImport(
   onProgress?: Progress,
 ): Promise<BankImport> {
   const { dataDirectory } = accounting;
-  const current = await accounting.importTerms();
   const kept = await readBankImports(dataDirectory);
   const reading = readStatement(bytes, {
     ...options,
     name,
-    currency: current.currency,
+    currency: accounting.settings.currency,
     keptMappings: kept.mappings,
   });
   const statement = await withPauses(reading, onProgress);
+  const current = await accounting.importTerms(earliestDay(statement.rows, LAST_DAY));
   // Without the records, an import skips collective bookings and asks about fees. `edso sepa` reports the damage.
-  const batches = await readBatches(dataDirectory).catch((error: unknown) =>
+  const batches = await readNamedBatches(dataDirectory, statement.rows).catch((error: unknown) =>
     error instanceof BillingError ? [] : Promise.reject(error),
   );
   const stored = await readBankRecords(dataDirectory, statement, current.days[1]);
   const terms: ImportTerms = {
     ...inCurrencyOf(statement, current, accounting.settings),
-
     bankRows: stored.rows,
     batches,
     keptAnswers: kept.answers,

@@ -19,6 +19,7 @@ import { msg } from "../../../input/message.ts";
 import type { Statement } from "../bank/statement.ts";
 import { centsOf } from "../bills/figures.ts";
 import { gapText, statementGaps, unknownOrderText } from "../books/bankAgreement.ts";
+import { earliestDay } from "../books/movement.ts";
 import type { ImportTerms } from "./importPlan.ts";
 import { NEARBY_DAYS } from "./paymentHistory.ts";
 import { isSameAccount } from "./screenRows.ts";
@@ -41,7 +42,7 @@ export async function readBankRecords(
   today: string,
 ): Promise<BankRecords> {
   const balances = await readBankBalances(dataDirectory);
-  const first = rows.reduce((day, { date }) => (date !== null && date < day ? date : day), today);
+  const first = earliestDay(rows, today);
   const previous = balances
     .flatMap(({ last }) => (last < first ? last : []))
     .sort()

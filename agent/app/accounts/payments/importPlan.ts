@@ -59,7 +59,7 @@ export type ImportTerms = {
   readonly days: readonly [string, string];
   /** What a street's bills have charged outside the ledger. It is posted together with the payments. */
   readonly unposted?: readonly Unposted[];
-  /** The recorded SEPA files. */
+  /** The SEPA files that the statement names. If one of its orders is unknown, the lost files are among them. */
   readonly batches?: readonly SepaBatch[];
   /** The stored rows of the years that the statement may overlap. */
   readonly bankRows?: readonly BankRow[];
@@ -154,9 +154,9 @@ export function recordedBookings(
 }
 
 /** Returns the payments that an import must not record again. */
-export function earlierPayments(
-  movements: readonly Movement[],
-  isEntryDate: (movement: Movement) => boolean,
+export function earlierPayments<One extends Movement>(
+  movements: readonly One[],
+  isEntryDate: (movement: One) => boolean,
 ): readonly EarlierPayment[] {
   return withoutReversed(movements)
     .filter((one) => isMoney(one) && !isOffLedger(one))

@@ -8,6 +8,7 @@ import type { SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
 import type { StatementRow } from "../bank/statement.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
+import { countBatches, readBatch } from "../sepa/batchFiles.ts";
 import { MAX_FEE, type PayerAccount, type QuestionReason } from "./importPlan.ts";
 
 export const MICRO_PER_CENT = 10_000n;
@@ -23,6 +24,27 @@ export type OrderRow = StatementRow & {
   /** Why the row must not be booked without an answer. */
   readonly doubt?: QuestionReason;
 };
+
+/**
+ * Reads the SEPA files that rows name, newest first, until it has found those of all rows. It keeps each lost one too.
+ *
+ * @throws BillingError `SEPA_RECORD_DAMAGED`
+ */
+export async function readNamedBatches(
+  dataDirectory: string,
+  rows: readonly StatementRow[],
+): Promise<readonly SepaBatch[]> {
+  const found: SepaBatch[] = [];
+  let unresolved = rows.map(idsIn).filter((ids) => ids.length > 0);
+  for (let number = await countBatches(dataDirectory); number > 0 && unresolved.length > 0; number -= 1) {
+    const batch = await readBatch(dataDirectory, number);
+    const own = new Set([batch.id, ...batch.orders.map(({ endToEndId }) => endToEndId)]);
+    const left = unresolved.filter((ids) => !ids.some((id) => own.has(id)));
+    if (left.length < unresolved.length || batch.orders.length === 0) found.unshift(batch);
+    unresolved = left;
+  }
+  return found;
+}
 
 /** Returns a function that gives a returned debit its amount, and splits a collective booking into its orders. */
 export function orderRows(
@@ -56,6 +78,12 @@ export function orderIdIn(row: StatementRow, { references }: PayerAccount): stri
   return textOf(row)
     .match(ORDER_ID)
     ?.find((id) => references.some((one) => id.startsWith(`${one}-`)));
+}
+
+/** Returns the ways to read a row's order, or else its file. */
+function idsIn(row: StatementRow): readonly string[] {
+  const text = textOf(row);
+  return text.match(ORDER_ID) ?? MESSAGE_ID.exec(text)?.slice(1, 2) ?? [];
 }
 
 /** Banks break their texts anywhere, so an identifier is also looked for without the spaces. */

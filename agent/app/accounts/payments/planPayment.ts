@@ -31,7 +31,7 @@ export async function planPayment(
 ): Promise<Plan<PaymentPreview>> {
   const { settings } = accounting;
   const { account, date, amount } = payment;
-  const terms = await accounting.importTerms();
+  const terms = await accounting.importTerms(date);
   const { repeats, isWholeCents } = entered("date", checkPayment(terms, settings, payment));
   if (!isWholeCents) throw new EntryError("ENTRY_INVALID", { field: "amount" });
   const kind = amount > 0n ? "payment" : "refund";

@@ -1,23 +1,26 @@
 /** Compares a direct debit with the previous one under its mandate, because the debtor's bank must learn of changes. */
 
 import type { Amendment, SepaBatch, SepaOrder } from "../../../api/printed/sepa.ts";
-import type { LinkedOrder, RecordedOrder } from "../books/linkOrders.ts";
+import type { LinkedOrder } from "../books/linkOrders.ts";
+import type { RecordedOrder } from "./batchFiles.ts";
 
 /** A mandate lapses if it is not used for this long. */
 const LAPSE_YEARS = 3;
 
-/**
- * Returns the last order under the same mandate that the bank has not returned, because it may not have accepted the
- * amendment of a returned one. A mandate with another date of signature is a new one.
- */
+/** Returns the debit to compare an order with. A mandate with another date of signature is a new one. */
 export function previousDebit(
   { mandate }: SepaOrder,
   earlier: readonly LinkedOrder[],
 ): RecordedOrder | undefined {
-  const same = earlier.filter(
-    (one) => one.mandate !== null && one.mandate.date === mandate?.date && one.state !== "cancelled",
+  return lastAcceptedDebit(
+    earlier.filter((one) => one.mandate !== null && one.mandate.date === mandate?.date),
   );
-  return same.findLast(({ state }) => state !== "returned") ?? same[0];
+}
+
+/** Skips returned debits if it can, because the bank may not have accepted their amendments. */
+export function lastAcceptedDebit(ofMandate: readonly LinkedOrder[]): LinkedOrder | undefined {
+  const sent = ofMandate.filter(({ state }) => state !== "cancelled");
+  return sent.findLast(({ state }) => state !== "returned") ?? sent[0];
 }
 
 /** Returns what has changed since the previous debit, or null if nothing has. */

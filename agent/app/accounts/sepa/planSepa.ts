@@ -18,6 +18,7 @@ import { msg } from "../../../input/message.ts";
 import { billMessages } from "../bills/billMessages.ts";
 import type { AccountItems } from "../books/openItems.ts";
 import { type BillDocument, centsIn, isCreditNote } from "../document/billDocument.ts";
+import type { BatchSummary } from "./batchFiles.ts";
 import { businessDayFrom, collectionDay, periodWarnings } from "./executionDays.ts";
 import { amendmentOf, hasLapsed, previousDebit } from "./mandateHistory.ts";
 import { issuerOf, withAddress } from "./sepaIssuer.ts";
@@ -35,7 +36,7 @@ export type SepaRequest = {
   readonly settings: BillSettings;
   readonly bankDetails: BankDetailsByAccount;
   /** All earlier batches. */
-  readonly batches: readonly SepaBatch[];
+  readonly batches: readonly BatchSummary[];
   readonly nowMs: number;
   /** The earliest day of execution. A direct debit is never collected before its bill is due. */
   readonly date?: string | undefined;
@@ -121,7 +122,7 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
         : obstacleOf(claim.bill, details, kind, cents);
   if (obstacle !== null) return { skipped: { account, name: letter.name, cents: open, ...obstacle } };
   // A file that was lost has no orders, and may have used one id of this bill.
-  const lost = planning.batches.filter(({ orders }) => orders.length === 0);
+  const lost = planning.batches.filter(({ isLost }) => isLost);
   const attempt = earlier.filter((order) => order.bill === number).length + lost.length + 1;
   const notes = [
     files !== "" && msg`the amount is reduced by SEPA file ${files}, whose payment is not imported yet`,

@@ -16,12 +16,19 @@ import { dateAt } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import type { LocalPlan } from "../../plan.ts";
 import type { Accounting, NamedFile } from "../accounting.ts";
-import { nullIfLost } from "../bills/billFiles.ts";
 import { documentOf } from "../bills/documentOf.ts";
+import { ONLY_OPEN, type Records } from "../books/accountRecords.ts";
+import { linkOrders } from "../books/linkOrders.ts";
 import { readOpenBooks } from "../books/readBooks.ts";
 import { type Payee, payeeAfter } from "../payee.ts";
 import { timeInZone } from "../timeInZone.ts";
-import { batchNamed, readBatches, stageBatch, withCancelled } from "./batchFiles.ts";
+import {
+  type BatchSummary,
+  type RecordedOrder,
+  readNamedBatch,
+  stageBatch,
+  withCancelled,
+} from "./batchFiles.ts";
 import { planSepa, type SepaPlan, type SepaRequest } from "./planSepa.ts";
 import { sepaXml } from "./sepaXml.ts";
 
@@ -49,11 +56,12 @@ export async function planSepaFile(
 ): Promise<LocalPlan<SepaFilePlan>> {
   const { dataDirectory, settings } = accounting;
   const bankDetails = await readBankDetails(dataDirectory);
-  const batches = await readBatches(dataDirectory);
+  const records = await accounting.records(ONLY_OPEN);
+  const { batches } = records;
   const books = await readOpenBooks(
     accounting,
+    records,
     accounts.length === 0 ? undefined : [...new Set(accounts)].sort(),
-    batches,
   );
   const claims = books.flatMap((one) =>
     one.bills.slice(-1).map((bill) => ({ ...one, bill: documentOf(bill) })),
@@ -69,7 +77,7 @@ export async function planSepaFile(
       ...planned.warnings,
     ],
     payee: payeeOf(planned.batch, batches),
-    changedIbans: await changedIbans(accounting, planned.batch, batches),
+    changedIbans: await changedIbans(accounting, planned.batch, records),
   };
   const commit = async () => {
     const { batch } = preview;
@@ -91,17 +99,15 @@ export async function cancelSepaFile(
   name: string,
   accounts: readonly string[] = [],
 ): Promise<readonly string[]> {
-  // A lost bill must not prevent the cancellation.
-  const books = await readOpenBooks(accounting).catch(nullIfLost);
-  const cancelled = withCancelled(batchNamed(await readBatches(accounting.dataDirectory), name), accounts);
-  const { id, number, orders } = cancelled;
+  const cancelled = withCancelled(await readNamedBatch(accounting.dataDirectory, name), accounts);
+  const { id, number, orders, createdMs } = cancelled;
+  const records = await accounting.records(() => createdMs);
   await accounting.change({ kind: "sepa-cancel", number, accounts: [...accounts] }, (change) =>
     stageBatch(change, cancelled),
   );
-  return (books ?? [])
-    .flatMap((one) => one.orders)
+  return orders
+    .flatMap(({ account, isCancelled }) => (isCancelled ? linkOrders(records.of(account)).orders : []))
     .filter(({ batch, state, isCancelled }) => batch.id === id && state === "booked" && !isCancelled)
-    .filter(({ account }) => orders.some((one) => one.account === account && one.isCancelled))
     .map(
       ({ account }) =>
         msg`a payment for the order of account ${account} is already recorded, and it still counts`,
@@ -114,29 +120,23 @@ export function sepaFile(batch: SepaBatch): NamedFile | null {
   return { name: `${batch.id}.xml`, bytes: Buffer.from(sepaXml(batch)) };
 }
 
-function payeeOf(batch: SepaBatch | null, earlier: readonly SepaBatch[]): Payee | null {
+function payeeOf(batch: SepaBatch | null, earlier: readonly BatchSummary[]): Payee | null {
   if (batch?.kind !== "debit") return null;
-  const last = earlier.findLast(({ kind, orders }) => kind === "debit" && orders.length > 0);
+  const last = earlier.findLast(({ kind, isLost }) => kind === "debit" && !isLost);
   return payeeAfter(batch.issuer, last?.issuer);
 }
 
 async function changedIbans(
   { dataDirectory, settings, nowMs }: Accounting,
   batch: SepaBatch | null,
-  earlier: readonly SepaBatch[],
+  records: Records,
 ): Promise<SepaFilePlan["changedIbans"]> {
   const changes = (await readBankChanges(dataDirectory)).filter((one) => one.isNewIban);
   const unchecked = storedCount(join(dataDirectory, UNCHECKED_IBANS_FILE));
-  const lastUsed = new Map(
-    earlier
-      .filter(({ number }) => number > (unchecked ?? 0))
-      .flatMap(({ orders }) =>
-        orders.flatMap((one) => (one.isCancelled ? [] : [[one.account, one.party.iban] as const])),
-      ),
-  );
+  const vouches = (one: RecordedOrder) => !one.isCancelled && one.batch.number > (unchecked ?? 0);
   return (batch?.orders ?? []).flatMap(({ account, party }) => {
     const change = changes.findLast((one) => one.account === account);
-    const last = lastUsed.get(account);
+    const last = records.of(account).orders.findLast(vouches)?.party.iban;
     const isRecent = unchecked !== null || (change && nowMs() - change.atMs < RECENT_MS);
     const isNew = last === undefined ? isRecent : last !== party.iban;
     return isNew ? { account, day: dateAt(timeInZone(settings.timeZone), change?.atMs ?? nowMs()) } : [];
@@ -150,7 +150,7 @@ async function changedIbans(
 function mayRepeatLostOrders(
   { kind, dataDirectory }: Accounting,
   batch: SepaBatch,
-  batches: readonly SepaBatch[],
+  batches: readonly BatchSummary[],
 ): boolean {
   const path = join(dataDirectory, kind === "street" ? UNCHECKED_HANDOVER_FILE : RESTORED_FILE);
   const restored = storedCount(path);

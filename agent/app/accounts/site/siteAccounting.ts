@@ -35,6 +35,7 @@ import { flatsOf, overviewOf } from "../bills/overview.ts";
 import { planBills, siteCalendar } from "../bills/planBills.ts";
 import { alignedPeriod, type Part } from "../bills/runParts.ts";
 import { loadBillDocument, siteDocumentOf } from "../bills/siteDocuments.ts";
+import { readAllRecords } from "../books/accountRecords.ts";
 import { commitTo } from "../commitChange.ts";
 import { separatorOf } from "../document/billExports.ts";
 import type { ImportPlan } from "../payments/importPlan.ts";
@@ -73,6 +74,7 @@ export function siteAccounting(site: OpenAccounts): Accounting {
     change: commitTo(site.store),
     guard: (write) => write(),
     movements: () => siteMovements(site, recipients),
+    records: async () => readAllRecords(dataDirectory, await siteMovements(site, recipients)),
     periodOf: (days) => periodOf(site, days),
     planBills: (order) => billsPlan(site, signed, order),
     issuedBills: async (period) => {
@@ -157,6 +159,7 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
     period,
     corrects: order.corrects,
     replaces: order.replaces,
+    cancels: order.cancels,
     nowMs: site.nowMs(),
   });
   const { steps, texts, drafted } = run;

@@ -22,8 +22,8 @@ import { type Drafts, planRun, type Run, type RunRequest } from "../bills/planRu
 import { groupsOf } from "../bills/priceLines.ts";
 import type { Part } from "../bills/runParts.ts";
 import { roundingShareOf, withRoundingShare } from "../bills/runRounding.ts";
+import { byAccount } from "../books/accountRecords.ts";
 import { taxedAdjustments } from "../books/adjustmentTax.ts";
-import { byAccount } from "../books/readBooks.ts";
 import { localText } from "../site/siteAccounts.ts";
 import { totalOf } from "../site/tally.ts";
 import { assertBillable, type SharingWarning, sharingWarnings } from "./billedSharing.ts";
@@ -83,7 +83,6 @@ export async function planStreetBills(
     currencies: await currenciesOf(ledger),
     since: ledger.base.height === 0 ? 0 : ledger.base.nextInterval,
     excludedBefore: (interval: number) => excluded.filter(({ to }) => to <= interval),
-    movementsOf: byAccount(payments.map((payment) => movementOf(street, payment))),
     draft: (parts: readonly Part[], period: Period) =>
       drafts(street, issued, parts, { ...request, period }, payments, answers),
   };
@@ -158,7 +157,8 @@ async function drafts(
       ? withShare(draftOf(own, part.settings), part.kept, isInside(part) ? shares : new Map())
       : null;
   });
-  return { bills, ledgerCents: inside?.whole.ledgerCents ?? null };
+  const movementsOf = byAccount(posted.map((payment) => movementOf(street, payment)));
+  return { bills, movementsOf, ledgerCents: inside?.whole.ledgerCents ?? null };
 }
 
 /** Adds up the parts, and the whole period of every household, in one pass over the blocks. */

@@ -21,6 +21,7 @@ import { type IssuedSeries, issuedSeries } from "../bills/issuedSeries.ts";
 import { amountOf } from "../bills/ownLines.ts";
 import type { Run } from "../bills/planRun.ts";
 import { alignedPeriod } from "../bills/runParts.ts";
+import { type KnownMovements, readAllRecords } from "../books/accountRecords.ts";
 import { streetMovements } from "./paymentsArchive.ts";
 import { planStreetBills, type StreetDrafts, unreadIn } from "./planStreetBills.ts";
 import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAccounts.ts";
@@ -49,10 +50,8 @@ export function streetAccounting(street: StreetAccounts): Accounting {
 
     change: (action, stage) => asTreasurer(street, () => commitInStreet(street)(action, stage)),
     guard: (write) => asTreasurer(street, write),
-    movements: async () => {
-      await warnUnlessCurrent(street);
-      return streetMovements(street);
-    },
+    movements: () => currentMovements(street),
+    records: async () => readAllRecords(street.modules.dataDirectory, await currentMovements(street)),
     periodOf: (days) => periodOf(street, days),
     planBills: (order) => billsPlan(street, issued, order),
     issuedBills: async (period) =>
@@ -77,6 +76,11 @@ export function streetAccounting(street: StreetAccounts): Accounting {
 }
 
 /** Lists the households with their balances. */
+async function currentMovements(street: StreetAccounts): Promise<KnownMovements> {
+  await warnUnlessCurrent(street);
+  return streetMovements(street);
+}
+
 function streetOverview(street: StreetAccounts, issued: IssuedSeries): AccountsOverview {
   const { genesis, time, ledger, state, settings } = street;
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);

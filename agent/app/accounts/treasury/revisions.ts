@@ -2,7 +2,8 @@
 
 import { join } from "node:path";
 import { hasKnownRevisions, readKnownRevisions } from "../../../config/stored/accountsFiles.ts";
-import { readRevision, versionOfPath } from "../../../config/stored/accountsStore.ts";
+import { versionOfPath } from "../../../config/stored/accountsJsonFile.ts";
+import { readRevision } from "../../../config/stored/accountsStore.ts";
 import { MAIL_RECORDS_DIRECTORY } from "../../../config/stored/mailFiles.ts";
 import type { TreasuryIo } from "../../../ports/treasury.ts";
 import { type CopyStore, hasCopy, packCopy } from "./copy.ts";
@@ -20,7 +21,7 @@ export function revisionsOf(accounts: StoredAccounts, store: CopyStore): Treasur
   let unchanged: { readonly key: string; skipped: number } | null = null;
   return async (asked) => {
     const { text } = await readRevision(accounts.directory);
-    const key = `${text} ${await versionOfPath(join(accounts.directory, MAIL_RECORDS_DIRECTORY))} ${JSON.stringify(asked)}`;
+    const key = `${text} ${versionOfPath(join(accounts.directory, MAIL_RECORDS_DIRECTORY))} ${JSON.stringify(asked)}`;
     if (unchanged?.key === key && unchanged.skipped < MAX_SKIPPED_BLOCKS) {
       unchanged.skipped += 1;
       return null;

@@ -37,26 +37,27 @@ export function History(): VNode {
   );
 }
 
-/** The item is the number of an entry, or the id of a payment, which can also go to another account. */
+/** The item is the number of an entry, the id of a bill, or that of a payment, which can also go to another account. */
 export function Undo({ accounts, item: target }: ScreenProps): VNode {
   const actions = useContext(Actions);
   const open = actions.reviewOf("undo");
   const [to, setTo] = useState("");
   useEffect(() => actions.review({ kind: "undo", target, ...(to !== "" && { to }) }), [to]);
   const onDone = () => location.replace("#/accounts/history");
+  const action = target.startsWith("bill-") ? t.history.cancel : t.history.undo;
   const options = [["", t.history.nobody] as const, ...accountOptions(accounts)];
   return (
     <>
-      <Head title={t.history.undo}>
+      <Head title={action}>
         <LinkButton href="#/accounts/history" text={t.history.title} />
       </Head>
-      {!/^\d+$/.test(target) && (
+      {!/^(bill-)?\d+$/.test(target) && (
         <Select id="to" label={t.history.moveTo} options={options} value={to} onChange={setTo} />
       )}
       {open && <Lines lines={open.preview} />}
       {open?.needsPassword && <DetailsForm asked={open.change} hint={t.history.password} onDone={onDone} />}
       {open && !open.needsPassword && (
-        <Confirmation open={open} text={t.history.undo} done={t.saved} onDone={onDone} />
+        <Confirmation open={open} text={action} done={t.saved} onDone={onDone} />
       )}
     </>
   );

@@ -48,7 +48,10 @@ function Overview({
     openCents > 0 && dueDate !== null && dueDate < today;
   const name = (item: OpenItem) => (
     <Noted note={noteOf(item, items, isOverdue(item))} isBad={isOverdue(item)}>
-      {nameOf(item)} {canUndo(item, items) && <a href={`#/accounts/undo/${item.id}`}>{t.history.undo}</a>}
+      {nameOf(item)}{" "}
+      {canUndo(item, items) && (
+        <a href={`#/accounts/undo/${item.id}`}>{item.bill === null ? t.history.undo : t.history.cancel}</a>
+      )}
     </Noted>
   );
   const columns: readonly Column<OpenItem>[] = [
@@ -137,7 +140,8 @@ function Adjustment({ account, days, onDone }: AdjustmentProps): VNode {
   );
 }
 
-function canUndo({ id, kind }: OpenItem, all: readonly OpenItem[]): boolean {
+function canUndo({ id, kind, bill, cents }: OpenItem, all: readonly OpenItem[]): boolean {
+  if (bill !== null) return cents !== 0;
   const isInPair = (one: OpenItem) =>
     one.isReversal && (one.id === id || one.clearedBy.some((other) => other.id === id));
   return ["payment", "bounced", "refund"].includes(kind) && !all.some(isInPair);

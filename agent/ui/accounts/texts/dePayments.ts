@@ -114,6 +114,7 @@ export const dePayments: typeof enPayments = {
     details: (lines) => `${lines} Einzelheiten`,
     earlier: "Frühere Änderungen zeigen",
     undo: "Rückgängig machen",
+    cancel: "Rechnung stornieren",
     undoes: (entry) => `macht Nr. ${entry} rückgängig`,
     undoneBy: (entry) => `rückgängig gemacht durch Nr. ${entry}`,
     reversal: "Storno",

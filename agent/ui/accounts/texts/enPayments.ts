@@ -115,6 +115,7 @@ export const enPayments = {
     details: (lines: number) => `${lines} details`,
     earlier: "Show earlier changes",
     undo: "Undo",
+    cancel: "Cancel this bill",
     undoes: (entry: number) => `undoes no. ${entry}`,
     undoneBy: (entry: number) => `undone by no. ${entry}`,
     reversal: "Reversal",

@@ -3,10 +3,11 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill } from "../../../../../../agent/api/printed/bills.ts";
 import { centsOf } from "../../../../../../agent/app/accounts/bills/figures.ts";
-import { linkOrders, type RecordedOrder } from "../../../../../../agent/app/accounts/books/linkOrders.ts";
+import { linkOrders } from "../../../../../../agent/app/accounts/books/linkOrders.ts";
 import type { Movement } from "../../../../../../agent/app/accounts/books/movement.ts";
 import { openItemsOf, openSum } from "../../../../../../agent/app/accounts/books/openItems.ts";
 import { centsIn, openCents } from "../../../../../../agent/app/accounts/document/billDocument.ts";
+import type { RecordedOrder } from "../../../../../../agent/app/accounts/sepa/batchFiles.ts";
 import { withBankRows } from "../../../../../../agent/config/stored/bankRowsFiles.ts";
 import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
@@ -36,6 +37,8 @@ const row = (order: string | null, cents: number, date = "2027-02-02") => ({
   account: "0001",
   order,
 });
+const linked = (orders: RecordedOrder[], movements: Movement[], bankRows: ReturnType<typeof row>[]) =>
+  linkOrders({ orders, movements, bankRows, knownFromMs: 0 }).orders;
 
 test("the open items add up to the balance, and what is collected equals what the bill asks for", () => {
   const since = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 30 })), { maxLength: 4 });
@@ -93,11 +96,11 @@ test("bills that were paid in a former currency leave no cent open in the new on
 
 test("a payment that came back on the day of a new order is not that order's payment", () => {
   const movements = [movement("payment", -1_000, "2027-02-01"), movement("bounced", 1_000, "2027-02-01")];
-  assert.is(linkOrders([order("retry")], movements, [], 0).orders[0]?.state, "waiting");
+  assert.is(linked([order("retry")], movements, [])[0]?.state, "waiting");
 });
 
 test("the payment of an order in a lost file does not count for a new order of the same amount", () => {
-  const { orders } = linkOrders([order("new")], [movement("payment", -1_000)], [row("lost", 1_000)], 0);
+  const orders = linked([order("new")], [movement("payment", -1_000)], [row("lost", 1_000)]);
   assert.is(orders[0]?.state, "waiting");
 });
 
@@ -105,19 +108,16 @@ test("the end-to-end id decides which of two equal orders was executed and retur
   const movements = [movement("payment", -1_000), movement("bounced", 1_000, "2027-02-09")];
   const rows = [row("old", 1_000), { ...row("old", -1_300, "2027-02-09"), feeCents: 300 }];
   const states = (known: typeof rows) =>
-    linkOrders([order("old"), order("new")], movements, known, 0).orders.map(({ state }) => state);
+    linked([order("old"), order("new")], movements, known).map(({ state }) => state);
   assert.equal(states(rows), ["returned", "waiting"]);
   assert.equal(states([]), ["waiting", "returned"]);
 });
 
 test("a payout that comes back is not taken for the payment of the repeated order", () => {
   const movements = [movement("refund", 1_000), movement("refund", -1_000)];
-  const { orders } = linkOrders(
-    [order("first", "payout"), order("again", "payout")],
-    movements,
-    [row("first", -1_000)],
-    0,
-  );
+  const orders = linked([order("first", "payout"), order("again", "payout")], movements, [
+    row("first", -1_000),
+  ]);
   assert.equal(
     orders.map(({ state }) => state),
     ["returned", "waiting"],

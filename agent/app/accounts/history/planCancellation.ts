@@ -1,0 +1,70 @@
+/**
+ * Plans to cancel a bill. Its correction has the opposite of every charge, so that its time stays billed.
+ *
+ * @source docs/reference/accounts.md, "History"
+ */
+
+import type { Bill } from "../../../api/printed/bills.ts";
+import { msg } from "../../../input/message.ts";
+import type { Plan } from "../../plan.ts";
+import type { Accounting } from "../accounting.ts";
+import { ONLY_OPEN } from "../books/accountRecords.ts";
+import { linkOrders } from "../books/linkOrders.ts";
+import { signedAmountText } from "../books/reviewAdvice.ts";
+import { notUndone } from "./historyError.ts";
+
+/** `isSigned` is true if the ledger records the new bills. @throws HistoryError `HISTORY_NOT_UNDONE` */
+export async function planCancellation(
+  accounting: Accounting,
+  number: number,
+): Promise<Plan<readonly string[]> & { readonly isSigned: boolean }> {
+  const { issued, recipients } = accounting;
+  const entry = recipients.flatMap((account) => issued.current(account)).find((one) => one.number === number);
+  if (entry === undefined) throw notUndone(msg`there is no bill ${number}, or a correction has replaced it`);
+  const cancelled = await issued.read(entry);
+  const { bills, commit, onLedger } = await accounting.planBills({
+    named: [entry.account],
+    period: { from: entry.from, to: entry.to },
+    corrects: true,
+    cancels: number,
+    mayOmitIssuer: true,
+    mayBeUnregistered: true,
+  });
+  const added = bills.flatMap(({ standing, bill }) => (standing === "new" ? bill : []));
+  const cancelling = added.find(({ corrects, figures }) => corrects === number && figures.totalCents === 0);
+  if (cancelling === undefined)
+    throw cancelled.figures.totalCents === 0
+      ? notUndone(msg`bill ${number} charges nothing`)
+      : notUndone(
+          msg`the gateway no longer has the time of bill ${number}`,
+          msg`enter an adjustment instead`,
+        );
+  const total = signedAmountText(cancelled.figures.totalCents, cancelled.style);
+  const preview = [
+    msg`bill ${cancelling.number} cancels bill ${number} of account ${entry.account} for ${total}, and its time is not billed again`,
+    ...added.filter((bill) => bill !== cancelling).map(furtherBillText),
+    ...(await waitingOrderTexts(accounting, entry.account, number)),
+    msg`send the new bills to their recipient as you send all bills`,
+  ];
+  return { preview, commit, isSigned: onLedger !== null };
+}
+
+function furtherBillText({ number, corrects, figures, style }: Bill): string {
+  const due = signedAmountText(figures.dueCents, style);
+  return msg`bill ${number} replaces bill ${corrects}, and closes with ${due}`;
+}
+
+/** An order for a later bill includes the amounts of the earlier ones. */
+async function waitingOrderTexts(
+  accounting: Accounting,
+  account: string,
+  number: number,
+): Promise<readonly string[]> {
+  const { orders } = linkOrders((await accounting.records(ONLY_OPEN)).of(account));
+  return orders
+    .filter(({ state, bill }) => state === "waiting" && Number(bill) >= number)
+    .map(
+      ({ batch }) =>
+        msg`SEPA file ${batch.number} has an order for the former amount, and this does not stop it`,
+    );
+}
