@@ -35,6 +35,10 @@ export class Audit {
       .sort((one, other) => one.figures.fromMs - other.figures.fromMs);
   }
 
+  has({ number }: Bill): boolean {
+    return this.#bills.has(number ?? 0);
+  }
+
   /** Takes a bill that `edso bill` has printed. */
   receive(bill: Bill, isNew: boolean): void {
     const number = bill.number ?? 0;

@@ -3,9 +3,10 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { Bill, BillsView } from "../../../../agent/api/printed/bills.ts";
-import type { SepaPlanView } from "../../../../agent/api/printed/sepa.ts";
+import type { SepaFilesView, SepaPlanView } from "../../../../agent/api/printed/sepa.ts";
 import type { Payment } from "./bank.ts";
 import { addDays, FIRST_DAY, INTERVAL_MS } from "./calendar.ts";
+import { maybeKilled } from "./kills.ts";
 import { listMembers } from "./operator.ts";
 import { MICRO_PER_CENT, type Party, totalIn } from "./oracle.ts";
 import { termsOn } from "./plan.ts";
@@ -90,18 +91,20 @@ export async function sendOrders(world: World, complete: readonly Party[] = []):
   if (termsOn(world.plan, world.today).currency !== "EUR") return;
   const orders: Payment[] = [];
   for (const kind of ["debits", "payouts"]) {
-    const run = await command(world, [
-      "sepa",
-      kind,
-      "--retry",
-      "--json",
-      "--out",
-      join(world.directory, "sepa"),
-    ]);
-    const file = (run?.json() as SepaPlanView | undefined)?.file;
+    const file = await sepaFile(world, kind);
     if (file) orders.push(...world.bank.upload(await readFile(file, "utf8"), world.today));
   }
   world.audit.checkOrders(orders, complete);
+}
+
+/** Creates a SEPA file, or writes the one again that a killed command has recorded, and returns its path. */
+async function sepaFile(world: World, kind: string): Promise<string | null | undefined> {
+  const out = join(world.directory, "sepa");
+  const args = ["sepa", kind, "--retry", "--json", "--out", out];
+  const recorded = await maybeKilled(world, args);
+  if (recorded === null) return ((await command(world, args))?.json() as SepaPlanView | undefined)?.file;
+  const run = await command(world, ["sepa", "files", `${/\d+/.exec(recorded.what)}`, "--json", "--out", out]);
+  return run && join(out, `${(run.json() as SepaFilesView).batches[0]?.id}.xml`);
 }
 
 /** Returns the first interval that no bill covers. */
@@ -118,16 +121,18 @@ async function issue(
   { from, to }: Period,
   ...options: readonly string[]
 ): Promise<readonly Bill[] | null> {
-  const run = await command(world, [
+  const args = [
     ...["bill", "--all", "--from", from, "--to", to, "--out", join(world.directory, "bills"), "--json"],
     ...(world.kind === "site" ? signing(world) : ["--yes"]),
     ...(world.kind === "community" ? ["--accept", "provisional"] : []),
     ...options,
-  ]);
+  ];
+  const isRecorded = (await isWithinPeriod(world, args, from)) && (await maybeKilled(world, args)) !== null;
+  const run = await command(world, args);
   if (run === null) return null;
-  const bills = (run.json() as BillsView).bills.toSorted(
-    (one, other) => (one.bill.number ?? 0) - (other.bill.number ?? 0),
-  );
+  const bills = (run.json() as BillsView).bills
+    .map((one) => (isRecorded && !world.audit.has(one.bill) ? { ...one, standing: "new" } : one))
+    .sort((one, other) => (one.bill.number ?? 0) - (other.bill.number ?? 0));
   for (const { standing, bill } of bills) {
     world.audit.receive(bill, standing === "new");
     world.onEvent(
@@ -136,6 +141,14 @@ async function issue(
     );
   }
   return bills.filter(({ standing }) => standing === "new").map(({ bill }) => bill);
+}
+
+/** A repeated run prints only the bills of its own period, so the treasurer would not receive the others. */
+async function isWithinPeriod(world: World, args: readonly string[], from: string): Promise<boolean> {
+  const { plan, periods, mistakeDraw } = world;
+  if (!plan.has("kills") || from !== periods.at(-1)?.to || !mistakeDraw.chance(0.6)) return false;
+  const drafts = (await command(world, [...args, "--draft"]))?.json() as BillsView | undefined;
+  return drafts?.bills.every(({ bill }) => bill.figures.fromMs >= billedEnd(world) * INTERVAL_MS) === true;
 }
 
 /** A party pays what its newest bill asks for, unless it makes a mistake. Nobody pays in the last week of a month. */

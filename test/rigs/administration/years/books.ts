@@ -2,9 +2,10 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import type { OpenItemsView } from "../../../../agent/api/printed/books.ts";
+import { closingFaults } from "../../../support/accounts/closedRecords.ts";
 import { termsOn } from "./plan.ts";
 import { decimal } from "./statements.ts";
-import { attempt, command, type World } from "./world.ts";
+import { attempt, command, treasurerOf, type World } from "./world.ts";
 
 /** Checks that each account's open items add up to its bills less its imported payments, and returns their sums. */
 export async function checkOpenItems(world: World): Promise<ReadonlyMap<string, number>> {
@@ -19,6 +20,12 @@ export async function checkOpenItems(world: World): Promise<ReadonlyMap<string, 
         `the items of ${party.account} add up to ${decimal(stated)} instead of ${decimal(open)}`,
       );
   }
+  if (world.kind === "community" && world.plan.has("mistakes"))
+    for (const fault of await closingFaults(
+      treasurerOf(world).directory,
+      Date.parse(`${world.today}T12:00Z`),
+    ))
+      world.report("books", fault);
   return balances;
 }
 

@@ -2,9 +2,10 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { OpenItemsView } from "../../../../agent/api/printed/books.ts";
-import type { HistoryView } from "../../../../agent/api/printed/booksHistory.ts";
 import type { Payment } from "./bank.ts";
 import { addDays } from "./calendar.ts";
+import { keepCopy } from "./continuity.ts";
+import { newestEntry } from "./kills.ts";
 import type { Party } from "./oracle.ts";
 import { termsOn } from "./plan.ts";
 import { decimal } from "./statements.ts";
@@ -28,10 +29,12 @@ export async function liveWithMistakes(world: World): Promise<void> {
   if (party === undefined || !today.endsWith("-08") || !mayErr(world)) return;
   const mistake = draw.one([
     typeFalsePayment,
+    typeTruePayment,
     importOtherFile,
     adjustWrongly,
     typeWrongIban,
     adjustInTwoTabs,
+    keepCopy,
   ]);
   world.onEvent(`mistake ${mistake?.name}`, party.account);
   await mistake?.(world, party);
@@ -64,24 +67,47 @@ export function misassign(world: World, payment: Payment): Party | undefined {
 
 /** Undoes the newest entry of the history. */
 export async function undoNewest(world: World): Promise<void> {
-  await undo(world, `${await newestEntry(world)}`);
+  await undo(world, `${(await newestEntry(world))?.number}`);
 }
 
 async function typeFalsePayment(world: World, party: Party): Promise<void> {
-  const { kind, today: date, audit } = world;
-  const payment = { party, date, cents: world.mistakeDraw.whole(100, 9_000) };
-  const amount = decimal(payment.cents);
+  const payment = { party, date: world.today, cents: world.mistakeDraw.whole(100, 9_000) };
+  await typePayment(world, payment);
+  world.audit.invented.add(payment);
+  later(world, async () => {
+    await undoPayment(world, party, payment);
+    world.audit.invented.delete(payment);
+  });
+}
+
+/** The treasurer sees a transfer in the online banking and types it in, although the next statement has it too. */
+async function typeTruePayment(world: World): Promise<void> {
+  const { bank, audit, today } = world;
+  const isUnique = (one: Payment) =>
+    bank.payments.every((other) => other === one || other.party !== one.party || other.cents !== one.cents);
+  const payment = bank.payments.find(
+    (one) =>
+      one.kind === "transfer" &&
+      one.date <= today &&
+      one.date > addDays(today, -40) &&
+      !audit.imported.has(one) &&
+      isUnique(one),
+  );
+  if (payment === undefined) return;
+  await typePayment(world, payment);
+  audit.imported.add(payment);
+  world.onEvent("typed transfer", payment.date);
+}
+
+async function typePayment(world: World, { party, cents }: Pick<Payment, "party" | "cents">): Promise<void> {
+  const { kind, today: date } = world;
+  const amount = decimal(cents);
   const words = {
     community: ["community", "payment", party.account, "--paid-in", amount],
     street: ["admin", "payment", "--account", party.account, "--paid-in", amount, "--reason", date],
     site: ["site", "book", amount, "--from", "cash", "--to", party.account, "--on", date],
   };
   await command(world, [...words[kind], ...signing(world)]);
-  audit.invented.add(payment);
-  later(world, async () => {
-    await undoPayment(world, party, payment);
-    audit.invented.delete(payment);
-  });
 }
 
 async function importOtherFile(world: World): Promise<void> {
@@ -92,7 +118,7 @@ async function importOtherFile(world: World): Promise<void> {
   );
   await command(world, ["pay", path, ...signing(world)]);
   const entry = await newestEntry(world);
-  later(world, () => undo(world, `${entry}`));
+  later(world, () => undo(world, `${entry?.number}`));
 }
 
 async function adjustWrongly(world: World, { account }: Party): Promise<void> {
@@ -146,9 +172,4 @@ async function undoPayment(
 
 function undo(world: World, ...words: readonly string[]): Promise<unknown> {
   return command(world, ["books", "undo", ...words, ...signing(world)]);
-}
-
-async function newestEntry(world: World): Promise<number | undefined> {
-  const run = await command(world, ["books", "history", "--count", "1", "--json"]);
-  return (run?.json() as HistoryView | undefined)?.entries[0]?.number;
 }

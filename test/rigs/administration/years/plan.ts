@@ -9,7 +9,7 @@ export type Kind = (typeof KINDS)[number];
 export const FEATURES = [
   ...["prices", "tax", "member-fee", "currency", "time-zone", "moves", "late-energy", "invoices"],
   ...["corrections", "adjustments", "skipped-months", "pruning", "dead-card", "deputy"],
-  ...["returns", "collective-bookings", "wrong-transfers", "mistakes"],
+  ...["returns", "collective-bookings", "wrong-transfers", "mistakes", "kills"],
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 

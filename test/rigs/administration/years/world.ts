@@ -9,7 +9,7 @@ import { memoryStore } from "../../../support/fakes/memoryStore.ts";
 import { type Draw, drawFrom } from "../draw.ts";
 import { Agents, type Gateway } from "./agents.ts";
 import { Audit } from "./audit.ts";
-import { Bank } from "./bank.ts";
+import { Bank, type Payment } from "./bank.ts";
 import { addDays, FIRST_DAY, INTERVAL_MS } from "./calendar.ts";
 import type { Finding, Report } from "./findings.ts";
 import { ADMIN, genesisOf, loadIdentity, sitePoints, writeGateway, writeKeys } from "./founding.ts";
@@ -53,6 +53,10 @@ export type World = Options & {
   today: string;
   /** The treasurer has imported the bank's entries before this day. */
   importedTo: string;
+  /** The last day of the newest imported statement that has balances. */
+  balancedUntil: string;
+  /** A copy of a community's directory, and the payments that the bank knew of when it was made. */
+  oldCopy: { readonly gateway: Gateway; readonly known: ReadonlySet<Payment> } | null;
   /** The periods of the billing runs so far. */
   readonly periods: { readonly from: string; readonly to: string }[];
   commands: number;
@@ -101,6 +105,8 @@ export async function createWorld(options: Options): Promise<World> {
     audit: new Audit(oracle, bank, report),
     today: FIRST_DAY,
     importedTo: FIRST_DAY,
+    balancedUntil: "",
+    oldCopy: null,
     periods: [],
     commands: 0,
     operator: kind === "community" ? new Operator() : null,
