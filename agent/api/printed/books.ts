@@ -26,7 +26,7 @@ const item = z.object({
   isReversal: z
     .boolean()
     .optional()
-    .describe("True if it takes back a payment that was recorded by mistake."),
+    .describe("True if it takes back a payment that was recorded by mistake, or cancels a bill."),
   order: z.string().nullable().describe("The end-to-end id of the SEPA order that it executes or returns."),
   clearedBy: z
     .array(z.object({ id: z.string(), cents: z.int() }))

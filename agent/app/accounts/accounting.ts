@@ -11,6 +11,7 @@ import type { Tenants } from "../../config/stored/tenantsFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { PolicyTariff } from "../../core/membership/tariff.ts";
+import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { DAY_MS } from "../../core/units.ts";
 import { dateAt } from "../../input/calendar.ts";
 import type { Community } from "../community/community.ts";
@@ -42,7 +43,12 @@ export type Progress = {
 
 /** The accounts at the ledger's head, including the transactions that are waiting for a block. */
 export type Accounting = (
-  | { readonly kind: "site"; readonly site: OpenAccounts }
+  | {
+      readonly kind: "site";
+      readonly site: OpenAccounts;
+      /** The bills that are signed, but in no block yet. */
+      readonly waitingBills: readonly BillEntry[];
+    }
   | { readonly kind: "street"; readonly street: StreetAccounts }
   | {
       readonly kind: "community";

@@ -39,7 +39,8 @@ export function takesBack(movement: Movement): boolean {
 /**
  * Leaves out what is closed.
  *
- * @param records those of all years, or an earlier result with everything that was recorded since
+ * @param records those of all years, or an earlier result with everything that was recorded since. In that case, the
+ *   result is valid only if its `fromMs` is not earlier than before.
  */
 export async function closeRecords(records: OpenRecords, { issued, terms }: Closing): Promise<OpenRecords> {
   const { account, movements, orders, bankRows } = records;
@@ -72,7 +73,7 @@ export async function closeRecords(records: OpenRecords, { issued, terms }: Clos
   return {
     account,
     knownFromMs: 0,
-    fromMs: Math.max(fromMs, records.fromMs),
+    fromMs,
     movements: kept,
     orders: orders.filter((_, at) => open[at]),
     bankRows: bankRows.filter((row) => row.order !== null && kept.some((one) => isOf(one, row))),

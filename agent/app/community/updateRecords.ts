@@ -97,7 +97,9 @@ async function continuedRecords(
         ...bankRows,
       ],
     };
-    continued.set(account, await closeRecords(records, place));
+    const closed = await closeRecords(records, place);
+    // A new order can take a payment that named none, and the older order then needs a closed one.
+    if (closed.fromMs >= own.fromMs) continued.set(account, closed);
   }
   return continued;
 }

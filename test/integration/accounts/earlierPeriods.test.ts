@@ -47,6 +47,29 @@ test("the supplier's invoice and a payment for a billed period appear once on th
     },
   ));
 
+test("a cancelled bill is not collected before its block, and an invoice for its time charges nothing", () =>
+  withHouse("memberFee: 31", async (house) => {
+    const { ok, until } = house;
+    await newBills(house, DECEMBER);
+    await ok("books undo bill-1 --yes");
+    const { batch, skipped } = JSON.parse(await ok("sepa debits 1 --json"));
+    assert.equal([batch, skipped[0].reason], [null, "waiting"]);
+    await ok(`site invoice 300 ${DECEMBER} --yes`);
+    for (const day of [2, 3]) {
+      await until(`2026-01-0${day} 06:00`);
+      const [{ figures }] = (await newBills(house, `--from 2026-01-0${day - 1} --to 2026-01-0${day}`)) as [
+        Bill,
+      ];
+      const earlier = figures.lines.filter(({ forBill }) => forBill !== undefined);
+      assert.equal(
+        [earlier.length, earlier.reduce((sum, { cents }) => sum + cents, 0)],
+        [day === 2 ? 2 : 0, 0],
+      );
+    }
+    const [corrected] = (await newBills(house, `${DECEMBER} --correct`)) as [Bill];
+    assert.equal([corrected.cancels, corrected.figures.dueCents], [1, 0]);
+  }));
+
 test("a correction keeps the fixed price and the fee of its period, and the fee reaches the ledger", () =>
   withHouse("basis: registers\nprice: 0.30\nmemberFee: 31", async (house) => {
     const [before] = (await newBills(house, DECEMBER)) as [Bill];

@@ -39,12 +39,11 @@ function withMonths(act) {
         "iban: DE89370400440532013000\ncreditorId: DE98ZZZ09999999999\n",
       );
       await world.members(LIST);
-      const billMonth = async () => {
+      const billMonth = async (kwh = 101 + month) => {
         const from = dayOf(month);
         month += 1;
         const to = dayOf(month);
         nowMs = Date.parse(`${dayOf(month, 3)}T12:00Z`);
-        const kwh = 100 + month;
         await world.load(
           `point,from,to,bought,sold\n${ANNA_IN},${from},${to},0,\n${ANNA_OUT},${from},${to},,${kwh}\n${BEN_IN},${from},${to},${kwh},\n`,
         );
@@ -107,6 +106,18 @@ test("an order that has waited for months is subtracted, and is found when its p
     await billMonth();
     assert.is((await debit()).orders[0].cents, 2120);
     assert.is(await bank(forgotten), "book");
+    assert.equal(await faults(), []);
+  }));
+
+test("an old order stays paid when a new one of the same amount takes a typed payment", () =>
+  withMonths(async ({ billMonth, debit, ok, faults }) => {
+    await billMonth();
+    await debit();
+    await ok("community payment 2 --paid-in 20.20 --yes");
+    for (const kwh of [0, 101, 101]) await billMonth(kwh);
+    await ok("community payment 2 --paid-in 20.20 --yes");
+    assert.is((await debit()).orders[0].cents, 2020);
+    await billMonth(300);
     assert.equal(await faults(), []);
   }));
 

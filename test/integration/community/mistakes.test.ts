@@ -117,8 +117,8 @@ test("a cancelled bill charges nothing and no tax, also after a correction or a 
     await month("2026-10", "2026-11");
     await ok(`sepa debits --out ${data}-sepa`);
     const said = oneLine((await ok("books undo bill-2 --yes")).out);
-    assert.match(said, "bill 5 cancels bill 2 of account 0002 for 61.00");
-    assert.match(said, "bill 6 replaces bill 4, and closes with 61.00");
+    assert.match(said, "bill 5 replaces bill 2, with a total of 0.00");
+    assert.match(said, "bill 6 replaces bill 4, with a total of 61.00 and a closing balance of 61.00");
     assert.match(said, "SEPA file 1 has an order for the former amount");
     await ok("sepa cancel 1 --yes");
     assert.equal([await balances(), await orders("debits")], [[-5800, 6100], ["0002 6100"]]);
@@ -130,10 +130,35 @@ test("a cancelled bill charges nothing and no tax, also after a correction or a 
     );
     const [, ben] = await month("2026-11", "2026-12");
     assert.is(ben.figures.dueCents, 12_200);
-    for (const target of ["bill-2", "bill-5", "bill-99", "bill-1 --to 2"])
+    for (const target of ["bill-2", "bill-99", "bill-1 --to 2"])
       assert.is(await code(`books undo ${target} --yes`), "HISTORY_NOT_UNDONE", target);
     await ok("books undo bill-7 --yes");
     assert.equal(await balances(), [-5800, 12_200]);
+  }));
+
+test("a cancelled period stays at nothing when its values or its tax rate change, until that is undone", () =>
+  withOak(async ({ data, month, load, bill, ok, balances }) => {
+    appendFileSync(join(data, "bill.yaml"), "taxPercent: { usual: 20 }\n");
+    await month("2026-09", "2026-10");
+    await ok("books undo bill-2 --yes");
+    await load(energy("2026-09", "2026-10", 100));
+    assert.is((await month("2026-10", "2026-11"))[1].figures.dueCents, 6000);
+    assert.is((await month("2026-11", "2026-12"))[1].figures.dueCents, 12_000);
+    appendFileSync(join(data, "bill.yaml"), "changes: [{ from: 2026-09-01, taxPercent: { usual: 10 } }]\n");
+    const { number, figures } = newBills(await bill("2026-09", "2026-10", "--correct"))[1];
+    assert.equal([figures.totalCents, figures.taxes], [0, [{ percent: 10, netCents: 0, taxCents: 0 }]]);
+    await ok(`books undo bill-${number} --yes`);
+    assert.is((await balances())[1], 14_000);
+  }));
+
+test("a cancellation leaves an adjustment and the difference of an earlier bill", () =>
+  withOak(async ({ month, load, ok, balances }) => {
+    await month("2026-09", "2026-10");
+    await load(energy("2026-09", "2026-10", 100));
+    await ok("books adjust 2 --charge 5 --text Fee --yes");
+    await month("2026-10", "2026-11");
+    await ok("books undo bill-4 --yes");
+    assert.is((await balances())[1], 2500);
   }));
 
 test("a withdrawn statement leaves no payment or row, repeats no order, and can be imported again", () =>

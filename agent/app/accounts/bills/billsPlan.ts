@@ -24,7 +24,7 @@ export type BillOrder = {
   readonly corrects: boolean;
   /** Whether other details of the issuer make a bill outdated. */
   readonly replaces?: boolean | undefined;
-  /** The number of a bill whose correction takes back all its charges. */
+  /** The number of a bill whose correction takes back the charges of its period, or restores them. */
   readonly cancels?: number | undefined;
   /** Whether a site may issue bills that name no issuer or no currency. A street never does. */
   readonly mayOmitIssuer?: boolean;

@@ -15,7 +15,7 @@ import { centsIn } from "../document/billDocument.ts";
 import { totalOf } from "../site/tally.ts";
 import { microCoinsPerCent, taxesOf, taxPercentOf } from "./figures.ts";
 import { type LateChanges, ledgerClosing } from "./lateChanges.ts";
-import { amountOf, cancellingLines, type Line } from "./ownLines.ts";
+import { amountOf, type Line } from "./ownLines.ts";
 import { roundingShareOf, withRoundingShare } from "./runRounding.ts";
 
 export type Chaining = Valuation & {
@@ -23,12 +23,10 @@ export type Chaining = Valuation & {
   readonly settings: BillSettings;
   /** All movements of the account. */
   readonly movements: readonly Movement[];
-  /** The fee and the adjustments. */
+  /** The fee, the adjustments and the lines of a cancellation. */
   readonly ownLines: readonly Line[];
   /** Null for an account's first bill, which opens with the ledger's balance. */
   readonly before: (LateChanges & { readonly bill: Bill }) | null;
-  /** The number of the bill that this one cancels. */
-  readonly cancels?: number | undefined;
 };
 
 type Opening = Pick<Bill, "converted"> & { readonly amount: bigint; readonly cents: number };
@@ -44,7 +42,7 @@ export function chainBill(draft: Bill, chaining: Chaining): Bill {
     cents: openingCents,
     ...stated
   } = before === null ? firstOpening(draft, within, chaining) : openingAfter(before.bill, draft, chaining);
-  const added = addedLines(draft, chaining);
+  const added = [...chaining.ownLines, ...lateLines(draft, chaining)];
   const lines = [...figures.lines, ...added];
   const day = dayOf(draft, chaining);
   const due =
@@ -69,7 +67,7 @@ export function chainBill(draft: Bill, chaining: Chaining): Bill {
     figures:
       figures.balanceRoundingCents === undefined
         ? chained
-        : withRoundingShare(chained, chaining.cancels === undefined ? roundingShareOf(figures) : 0),
+        : withRoundingShare(chained, draft.cancels === undefined ? roundingShareOf(figures) : 0),
     paymentsSince: rows(movements.filter((one) => one.atMs >= figures.toMs && !isOffLedger(one))),
     ...(before && { follows: before.bill.number ?? 0 }),
     ...stated,
@@ -113,14 +111,6 @@ function openingAfter(previous: Bill, draft: Bill, valuation: Valuation): Openin
     amount: BigInt(cents) * microCoinsPerCent(draft.style),
     ...(change && { converted: { currency, digits, cents: dueCents, rate: change.rate } }),
   };
-}
-
-function addedLines(draft: Bill, chaining: Chaining): readonly Line[] {
-  const { ownLines, cancels } = chaining;
-  const added = [...ownLines, ...lateLines(draft, chaining)];
-  return cancels === undefined
-    ? added
-    : [...added, ...cancellingLines([...draft.figures.lines, ...added], draft, cancels)];
 }
 
 function lateLines(draft: Bill, chaining: Chaining): readonly Line[] {

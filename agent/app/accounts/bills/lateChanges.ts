@@ -17,7 +17,7 @@ import {
 } from "../books/movement.ts";
 import { totalOf } from "../site/tally.ts";
 import { isOwnLine } from "./lineOrigin.ts";
-import { amountOf, type Line } from "./ownLines.ts";
+import { amountOf, cancellingLines, type Line } from "./ownLines.ts";
 import { groupsOf } from "./priceLines.ts";
 
 export type LateChanges = {
@@ -86,7 +86,8 @@ export async function lateChanges(
       ({ forBill, adjustment }) => forBill === undefined && !adjustment,
     );
     const lacking = now === null ? [] : differences(now, [...billed, ...carried]);
-    lines.unshift(...lacking.map((line) => ({ line: { ...line, forBill: bill.number ?? 0 }, day })));
+    const shown = [...lacking, ...cancellingLines(lacking, bill)];
+    lines.unshift(...shown.map((line) => ({ line: { ...line, forBill: bill.number ?? 0 }, day })));
     rest -= amountOf(lacking.filter((line) => !isOwnLine(line)));
     if (!continues(bill, bills[at - 1])) break;
   }

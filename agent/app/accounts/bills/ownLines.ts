@@ -19,6 +19,9 @@ import { groupsOf } from "./priceLines.ts";
 
 export type Line = Figures["lines"][number];
 
+/** No entered adjustment has this number. */
+export const CANCELLATION = 0;
+
 /** Every month's number of days divides this number, so the shares of a month add up exactly. */
 const MONTH_PARTS = 28n * 29n * 30n * 31n;
 
@@ -64,10 +67,11 @@ export function adjustmentLine(adjustment: TaxedAdjustment, bill: Bill, valuatio
 }
 
 /**
- * Returns the opposite of a bill's lines, for each direction and tax rate. They are adjustments with the number 0, so
- * that every later correction keeps them.
+ * Returns the opposite of the charges for a cancelled bill's period, for each direction and tax rate. They have the form
+ * of adjustments, which every release keeps off the ledger.
  */
-export function cancellingLines(lines: readonly Line[], { style }: Bill, cancelled: number): readonly Line[] {
+export function cancellingLines(lines: readonly Line[], { style, cancels }: Bill): readonly Line[] {
+  if (cancels === undefined) return [];
   const { reversal, title } = billMessages(style);
   return groupsOf(lines, ({ taxPercent, isSale }) => `${taxPercent} ${isSale}`)
     .filter((group) => amountOf(group) !== 0n)
@@ -78,6 +82,6 @@ export function cancellingLines(lines: readonly Line[], { style }: Bill, cancell
       microCoins: `${-amountOf(group)}`,
       taxPercent: group[0].taxPercent,
       ...(group[0].isSale && { isSale: true }),
-      adjustment: { number: 0, text: `${reversal}: ${title} ${cancelled}` },
+      adjustment: { number: CANCELLATION, text: `${reversal}: ${title} ${cancels}` },
     }));
 }

@@ -22,7 +22,7 @@ import { billLostError, nullIfLost } from "./billFiles.ts";
 import { chainBill } from "./chainBill.ts";
 import { type BillCircumstances, decideBill, hasOtherDetails, type KeptDetail } from "./decideBill.ts";
 import { type Earlier, lateChanges } from "./lateChanges.ts";
-import { adjustmentLine, feeLines, type Line } from "./ownLines.ts";
+import { adjustmentLine, CANCELLATION, cancellingLines, feeLines, type Line } from "./ownLines.ts";
 import {
   alignedPeriod,
   type Calendar,
@@ -248,8 +248,16 @@ async function completed(part: Part, fromLedger: Bill | null, pass: Pass): Promi
   }
   // The months of the chart depend on the time zone, and a change of zone does not make a bill wrong.
   const { months } = (kept && kept.style.timeZone !== source.time.zone ? kept : fromLedger).figures;
-  const draft = { ...fromLedger, figures: { ...fromLedger.figures, months }, rates: ratesFor(settings) };
+  const figures = { ...fromLedger.figures, months };
+  const draft = { ...fromLedger, figures, rates: ratesFor(settings), ...cancellationOf(kept, request) };
   return account === HOUSE ? draft : chained(part, draft, pass);
+}
+
+/** A period stays cancelled in every correction, until the cancelling bill is itself cancelled. */
+function cancellationOf(kept: Bill | null, request: RunRequest): Pick<Bill, "cancels"> {
+  const isNamed = request.cancels !== undefined && request.cancels === kept?.number;
+  if (kept?.cancels === undefined) return isNamed ? { cancels: request.cancels } : {};
+  return isNamed ? {} : { cancels: kept.cancels };
 }
 
 /** Continues the account's previous bill, and asks for bills for the time between the two. */
@@ -272,7 +280,12 @@ async function chained(part: Part, alone: Bill, pass: Pass): Promise<Bill> {
     ...(await lateChanges(draft, previous, movements, earlierBills(part, pass), valuation)),
     bill: previous,
   };
-  const ownLines = [...feeLines(draft, settings), ...adjustmentLines(part, draft, pass)];
+  const fee = feeLines(draft, settings);
+  const ownLines = [
+    ...fee,
+    ...cancellingLines([...draft.figures.lines, ...fee], draft),
+    ...adjustmentLines(part, draft, pass),
+  ];
   // Without a ledger, no balance shows whether the time has charges.
   const mayHaveCharges =
     before && (!draft.ledger || before.rest !== 0n || ownLines.some(({ kind }) => kind === "member-fee"));
@@ -284,8 +297,7 @@ async function chained(part: Part, alone: Bill, pass: Pass): Promise<Bill> {
     pass.more.push(
       ...leftOut.flatMap((one) => dividedAtBills(source.issued, one)).map((time) => ({ account, ...time })),
     );
-  const cancels = part.issued?.number === pass.request.cancels ? pass.request.cancels : undefined;
-  return chainBill(draft, { ...valuation, movements, ownLines, before, cancels });
+  return chainBill(draft, { ...valuation, movements, ownLines, before });
 }
 
 /** A bill that an earlier release issued opens with the ledger's balance, and is compared on that basis. */
@@ -331,7 +343,9 @@ function adjustmentLines(part: Part, draft: Bill, { source, unbilled }: Pass): r
   if (kept !== null)
     return kept.figures.lines.flatMap((line) => {
       const entered = source.adjustments.find(({ number }) => number === line.adjustment?.number);
-      return line.adjustment ? { ...line, taxPercent: (entered ?? line).taxPercent } : [];
+      return line.adjustment && line.adjustment.number !== CANCELLATION
+        ? { ...line, taxPercent: (entered ?? line).taxPercent }
+        : [];
     });
   if (issued === null && isFollowed(part, source)) return [];
   const own = [...unbilled].filter((one) => one.account === account && unbilled.delete(one));

@@ -176,6 +176,7 @@ function documentItems(
       id: `bill-${bill.number}`,
       kind: cents < 0 ? "credit-note" : "bill",
       bill: bill.number,
+      ...(bill.cancels !== undefined && { isReversal: true }),
       cents,
       date: dateAt(timeOf(bill), bill.issuedMs),
       dueDate: cents > 0 ? (bill.terms?.dueDate ?? null) : null,

@@ -1,5 +1,5 @@
 /**
- * Plans to cancel a bill. Its correction has the opposite of every charge, so that its time stays billed.
+ * Plans to cancel a bill, or to take that back. The correction has the opposite of its period's charges.
  *
  * @source docs/reference/accounts.md, "History"
  */
@@ -20,7 +20,8 @@ export async function planCancellation(
 ): Promise<Plan<readonly string[]> & { readonly isSigned: boolean }> {
   const { issued, recipients } = accounting;
   const entry = recipients.flatMap((account) => issued.current(account)).find((one) => one.number === number);
-  if (entry === undefined) throw notUndone(msg`there is no bill ${number}, or a correction has replaced it`);
+  if (entry === undefined)
+    throw notUndone(msg`no recipient has a bill ${number}, or a correction has replaced it`);
   const cancelled = await issued.read(entry);
   const { bills, commit, onLedger } = await accounting.planBills({
     named: [entry.account],
@@ -31,27 +32,29 @@ export async function planCancellation(
     mayBeUnregistered: true,
   });
   const added = bills.flatMap(({ standing, bill }) => (standing === "new" ? bill : []));
-  const cancelling = added.find(({ corrects, figures }) => corrects === number && figures.totalCents === 0);
-  if (cancelling === undefined)
-    throw cancelled.figures.totalCents === 0
-      ? notUndone(msg`bill ${number} charges nothing`)
-      : notUndone(
-          msg`the gateway no longer has the time of bill ${number}`,
-          msg`enter an adjustment instead`,
-        );
-  const total = signedAmountText(cancelled.figures.totalCents, cancelled.style);
+  const correction = added.find(
+    ({ corrects, cancels }) => corrects === number && cancels !== cancelled.cancels,
+  );
+  if (correction === undefined)
+    throw notUndone(
+      msg`bill ${number} has no charges for its time, or the gateway no longer has that time`,
+      msg`enter an adjustment instead`,
+    );
   const preview = [
-    msg`bill ${cancelling.number} cancels bill ${number} of account ${entry.account} for ${total}, and its time is not billed again`,
-    ...added.filter((bill) => bill !== cancelling).map(furtherBillText),
+    correction.cancels === undefined
+      ? msg`the time of bill ${number} of account ${entry.account} is charged again`
+      : msg`the time of bill ${number} of account ${entry.account} is no longer charged; adjustments and amounts for earlier bills stay`,
+    ...added.map(newBillText),
     ...(await waitingOrderTexts(accounting, entry.account, number)),
     msg`send the new bills to their recipient as you send all bills`,
   ];
   return { preview, commit, isSigned: onLedger !== null };
 }
 
-function furtherBillText({ number, corrects, figures, style }: Bill): string {
+function newBillText({ number, corrects, figures, style }: Bill): string {
+  const total = signedAmountText(figures.totalCents, style);
   const due = signedAmountText(figures.dueCents, style);
-  return msg`bill ${number} replaces bill ${corrects}, and closes with ${due}`;
+  return msg`bill ${number} replaces bill ${corrects}, with a total of ${total} and a closing balance of ${due}`;
 }
 
 /** An order for a later bill includes the amounts of the earlier ones. */

@@ -27,6 +27,7 @@ import { MAX, sepaText } from "./sepaText.ts";
 /** An account's newest issued bill, and what is open. */
 export type SepaClaim = Pick<AccountItems, "orders" | "billedCents" | "returnedCents"> & {
   readonly isComplete: boolean;
+  readonly isBeingCorrected: boolean;
   readonly bill: BillDocument;
 };
 
@@ -107,19 +108,16 @@ function outcomeOf(claim: SepaClaim, planning: Planning): Outcome | null {
   const cents = open - centsIn(waiting) - held;
   const details = bankDetails[account] ?? NO_BANK_DETAILS;
   const returned = msg`the bank has returned an order, or a payment was reversed, so ${(held / 100).toFixed(2)} is open again`;
-  const obstacle: Obstacle | null = !claim.isComplete
-    ? {
-        reason: "unsupported",
-        why: msg`the payments since bill ${number} are no longer known, so issue the next bill first`,
-      }
-    : open <= centsIn(waiting)
+  const obstacle: Obstacle | null =
+    uncertaintyOf(claim) ??
+    (open <= centsIn(waiting)
       ? {
           reason: "waiting",
           why: msg`SEPA file ${files} has this amount, and the payment is not imported yet`,
         }
       : cents <= 0
         ? { reason: "returned", why: returned }
-        : obstacleOf(claim.bill, details, kind, cents);
+        : obstacleOf(claim.bill, details, kind, cents));
   if (obstacle !== null) return { skipped: { account, name: letter.name, cents: open, ...obstacle } };
   // A file that was lost has no orders, and may have used one id of this bill.
   const lost = planning.batches.filter(({ isLost }) => isLost);
@@ -169,6 +167,14 @@ function completed(
       ...(kind === "debit" ? periodWarnings(today, dateAt(time, claim.bill.issuedMs), order.date) : []),
     ],
   };
+}
+
+/** Returns why the open amount may not be the true one. */
+function uncertaintyOf({ isComplete, isBeingCorrected, bill }: SepaClaim): Obstacle | null {
+  if (isBeingCorrected)
+    return { reason: "waiting", why: msg`a correction of its bills is waiting for a block` };
+  const why = msg`the payments since bill ${bill.number} are no longer known, so issue the next bill first`;
+  return isComplete ? null : { reason: "unsupported", why };
 }
 
 function obstacleOf(

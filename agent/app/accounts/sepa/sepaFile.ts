@@ -63,8 +63,14 @@ export async function planSepaFile(
     records,
     accounts.length === 0 ? undefined : [...new Set(accounts)].sort(),
   );
+  const waiting = accounting.kind === "site" ? accounting.waitingBills : [];
+  const corrected = new Set(
+    waiting.flatMap(({ account, corrects }): string[] => (corrects === null ? [] : [account])),
+  );
   const claims = books.flatMap((one) =>
-    one.bills.slice(-1).map((bill) => ({ ...one, bill: documentOf(bill) })),
+    one.bills
+      .slice(-1)
+      .map((bill) => ({ ...one, bill: documentOf(bill), isBeingCorrected: corrected.has(one.account) })),
   );
   const planned = planSepa({ ...order, claims, settings, bankDetails, batches, nowMs: accounting.nowMs() });
   const mayRepeat = planned.batch !== null && mayRepeatLostOrders(accounting, planned.batch, batches);

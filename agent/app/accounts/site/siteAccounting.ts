@@ -59,6 +59,7 @@ export function siteAccounting(site: OpenAccounts): Accounting {
   return {
     kind: "site",
     site,
+    waitingBills: entries.filter(({ number }) => number > lastIssued(site)),
     dataDirectory,
     settings,
     tenants,
@@ -84,10 +85,8 @@ export function siteAccounting(site: OpenAccounts): Accounting {
       return Promise.all(wanted.map((entry) => issued.read(entry).then(document)));
     },
     bill: async (number, options) => {
-      const entry = entries.find((one) => one.number === number);
-      return entry && (options?.mayBeWaiting || number <= lastIssued(site))
-        ? loadBillDocument(dataDirectory, siteAccounts, entry)
-        : null;
+      const entry = (options?.mayBeWaiting ? entries : handedOut).find((one) => one.number === number);
+      return entry ? loadBillDocument(dataDirectory, siteAccounts, entry) : null;
     },
     importTerms: () => siteImportTerms(site, signed),
     planPayments: (bookings, _, stored) => paymentsPlan(site, bookings, stored),

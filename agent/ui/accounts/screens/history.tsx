@@ -44,11 +44,10 @@ export function Undo({ accounts, item: target }: ScreenProps): VNode {
   const [to, setTo] = useState("");
   useEffect(() => actions.review({ kind: "undo", target, ...(to !== "" && { to }) }), [to]);
   const onDone = () => location.replace("#/accounts/history");
-  const action = target.startsWith("bill-") ? t.history.cancel : t.history.undo;
   const options = [["", t.history.nobody] as const, ...accountOptions(accounts)];
   return (
     <>
-      <Head title={action}>
+      <Head title={t.history.undo}>
         <LinkButton href="#/accounts/history" text={t.history.title} />
       </Head>
       {!/^(bill-)?\d+$/.test(target) && (
@@ -57,7 +56,7 @@ export function Undo({ accounts, item: target }: ScreenProps): VNode {
       {open && <Lines lines={open.preview} />}
       {open?.needsPassword && <DetailsForm asked={open.change} hint={t.history.password} onDone={onDone} />}
       {open && !open.needsPassword && (
-        <Confirmation open={open} text={action} done={t.saved} onDone={onDone} />
+        <Confirmation open={open} text={t.history.undo} done={t.saved} onDone={onDone} />
       )}
     </>
   );

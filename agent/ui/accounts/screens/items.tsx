@@ -50,7 +50,9 @@ function Overview({
     <Noted note={noteOf(item, items, isOverdue(item))} isBad={isOverdue(item)}>
       {nameOf(item)}{" "}
       {canUndo(item, items) && (
-        <a href={`#/accounts/undo/${item.id}`}>{item.bill === null ? t.history.undo : t.history.cancel}</a>
+        <a href={`#/accounts/undo/${item.id}`}>
+          {item.bill === null || item.isReversal ? t.history.undo : t.history.cancel}
+        </a>
       )}
     </Noted>
   );
@@ -140,15 +142,15 @@ function Adjustment({ account, days, onDone }: AdjustmentProps): VNode {
   );
 }
 
-function canUndo({ id, kind, bill, cents }: OpenItem, all: readonly OpenItem[]): boolean {
-  if (bill !== null) return cents !== 0;
+function canUndo({ id, kind, bill, cents, isReversal }: OpenItem, all: readonly OpenItem[]): boolean {
+  if (bill !== null) return cents !== 0 || isReversal === true;
   const isInPair = (one: OpenItem) =>
-    one.isReversal && (one.id === id || one.clearedBy.some((other) => other.id === id));
+    one.isReversal && one.bill === null && (one.id === id || one.clearedBy.some((other) => other.id === id));
   return ["payment", "bounced", "refund"].includes(kind) && !all.some(isInPair);
 }
 
 function nameOf({ kind, bill, cents, isReversal }: OpenItem): string {
-  if (isReversal) return t.history.reversal;
+  if (isReversal) return `${t.history.reversal} ${bill ?? ""}`.trim();
   return `${t.items.kinds[kind === "refund" && cents < 0 ? "returned-payout" : kind]} ${bill ?? ""}`.trim();
 }
 
