@@ -151,6 +151,17 @@ test("a cancelled period stays at nothing when its values or its tax rate change
     assert.is((await balances())[1], 14_000);
   }));
 
+test("a cancellation also takes back what a later bill has charged for its period", () =>
+  withOak(async ({ month, load, bill, ok, balances }) => {
+    await load(energy("2026-09", "2026-10", 0));
+    await ok("books adjust 2 --charge 5 --text Fee --yes");
+    const [{ number }] = newBills(await bill("2026-09", "2026-10"));
+    await load(energy("2026-09", "2026-10"));
+    await month("2026-10", "2026-11");
+    await ok(`books undo bill-${number} --yes`);
+    assert.is((await balances())[1], 6500);
+  }));
+
 test("a cancellation leaves an adjustment and the difference of an earlier bill", () =>
   withOak(async ({ month, load, ok, balances }) => {
     await month("2026-09", "2026-10");

@@ -36,6 +36,17 @@ export function isUnchanged(
   );
 }
 
+/**
+ * Returns true if the account's later bills must be computed again with a new one. They open with its balance, and may
+ * show a difference that it now contains. In a cancelled period, that difference leaves the balance as it is.
+ */
+export function affectsLaterBills({ figures }: Bill, replaced: Bill | null): boolean {
+  return (
+    figures.dueMicroCoins !== replaced?.figures.dueMicroCoins ||
+    !isDeepStrictEqual(lineSums(figures), lineSums(replaced.figures))
+  );
+}
+
 /** Returns true for a bill of release 0.2.0 or earlier, which records no settings. */
 export function isOfEarlierRelease({ rates }: Bill): boolean {
   return rates === undefined;

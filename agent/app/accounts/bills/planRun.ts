@@ -17,7 +17,7 @@ import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import type { Movement, Valuation } from "../books/movement.ts";
-import { isOfEarlierRelease } from "./billChanges.ts";
+import { affectsLaterBills, isOfEarlierRelease } from "./billChanges.ts";
 import { billLostError, nullIfLost } from "./billFiles.ts";
 import { chainBill } from "./chainBill.ts";
 import { type BillCircumstances, decideBill, hasOtherDetails, type KeptDetail } from "./decideBill.ts";
@@ -205,7 +205,7 @@ async function numberedBills(parts: readonly Part[], pass: Pass): Promise<readon
         const bill = { ...decision.bill, number, corrects: part.issued?.number ?? null };
         bills.push({ standing: "new", bill, part });
         planned.set(account, (planned.get(account) ?? new Map()).set(part.from, bill));
-        if (account !== HOUSE && bill.figures.dueMicroCoins !== kept?.figures.dueMicroCoins)
+        if (account !== HOUSE && affectsLaterBills(bill, kept))
           pass.more.push(...source.issued.current(account).filter(({ from }) => from >= part.to));
         break;
       }
