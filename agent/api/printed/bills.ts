@@ -139,10 +139,7 @@ export const billView = z.object({
     .describe(
       "Present if the street was not registered in the period, so that the supplier also bills the shared energy.",
     ),
-  cancels: z
-    .int()
-    .optional()
-    .describe("Present if the charges of this period are taken back. It is the cancelled bill's number."),
+  cancels: z.int().optional().describe("The number of the cancelled bill, whose period is not charged."),
   followsCommunity: z
     .literal(true)
     .optional()

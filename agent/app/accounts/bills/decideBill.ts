@@ -4,10 +4,13 @@
  * @source docs/reference/bills.md, "Periods"
  */
 
+import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../../api/printed/bills.ts";
+import type { BillSettings } from "../../../config/policy/billSettings.ts";
+import { settingsOn } from "../../../config/policy/datedSettings.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { asCorrection, isOfEarlierRelease, isUnchanged } from "./billChanges.ts";
-import type { Part } from "./runParts.ts";
+import { firstDayOf, type Part, ratesFor } from "./runParts.ts";
 
 export type BillDecision =
   /** The issued bill is still right. */
@@ -63,8 +66,29 @@ export function decideBill(
     : { kind: "outdated", bill: kept };
 }
 
+/**
+ * A period stays cancelled in every correction, until the cancelling bill is itself cancelled.
+ *
+ * @param named the bill that the user has asked to cancel
+ */
+export function cancellationOf(kept: Bill | null, named: number | undefined): Pick<Bill, "cancels"> {
+  const isNamed = named !== undefined && named === kept?.number;
+  if (kept?.cancels === undefined) return isNamed ? { cancels: named } : {};
+  return isNamed ? {} : { cancels: kept.cancels };
+}
+
+export function keptDetailsOf(kept: Bill, draft: Bill, settings: BillSettings): readonly KeptDetail[] {
+  const hasOtherRates =
+    !isOfEarlierRelease(kept) &&
+    !isDeepStrictEqual(draft.rates, ratesFor(settingsOn(settings, firstDayOf(kept))));
+  return [
+    ...(hasOtherDetails(kept, draft) ? ["details" as const] : []),
+    ...(hasOtherRates ? ["rates" as const] : []),
+  ];
+}
+
 /** Returns true if a bill has another issuer, language, text or way of paying than it would get today. */
-export function hasOtherDetails(kept: Bill, draft: Bill): boolean {
+function hasOtherDetails(kept: Bill, draft: Bill): boolean {
   const detailsOf = ({ letter: { issuer, notes, footer }, style, terms, taxDetails }: Bill) =>
     JSON.stringify([
       [issuer, notes, footer, style.language],

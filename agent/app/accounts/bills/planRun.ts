@@ -5,11 +5,8 @@
  * @source docs/reference/bills.md, "Periods"
  */
 
-import { isDeepStrictEqual } from "node:util";
 import type { Bill, BillsView } from "../../../api/printed/bills.ts";
 import { pause } from "../../../base/pausable.ts";
-import type { BillSettings } from "../../../config/policy/billSettings.ts";
-import { settingsOn } from "../../../config/policy/datedSettings.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import { HOUSE, type SiteAccount } from "../../../core/market/siteAccount.ts";
@@ -17,16 +14,21 @@ import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { intervalIndex } from "../../../core/units.ts";
 import type { TaxedAdjustment } from "../books/adjustmentTax.ts";
 import type { Movement, Valuation } from "../books/movement.ts";
-import { affectsLaterBills, isOfEarlierRelease } from "./billChanges.ts";
+import { affectsLaterBills } from "./billChanges.ts";
 import { billLostError, nullIfLost } from "./billFiles.ts";
 import { chainBill } from "./chainBill.ts";
-import { type BillCircumstances, decideBill, hasOtherDetails, type KeptDetail } from "./decideBill.ts";
+import {
+  type BillCircumstances,
+  cancellationOf,
+  decideBill,
+  type KeptDetail,
+  keptDetailsOf,
+} from "./decideBill.ts";
 import { type Earlier, lateChanges } from "./lateChanges.ts";
 import { adjustmentLine, CANCELLATION, cancellingLines, feeLines, type Line } from "./ownLines.ts";
 import {
   alignedPeriod,
   type Calendar,
-  firstDayOf,
   issuedPart,
   type Part,
   partsOf,
@@ -228,16 +230,6 @@ function circumstancesOf(part: Part, { source, request, planned }: Pass): BillCi
   };
 }
 
-function keptDetailsOf(kept: Bill, draft: Bill, settings: BillSettings): readonly KeptDetail[] {
-  const hasOtherRates =
-    !isOfEarlierRelease(kept) &&
-    !isDeepStrictEqual(draft.rates, ratesFor(settingsOn(settings, firstDayOf(kept))));
-  return [
-    ...(hasOtherDetails(kept, draft) ? ["details" as const] : []),
-    ...(hasOtherRates ? ["rates" as const] : []),
-  ];
-}
-
 /** Adds what the ledger does not have. Without the blocks, an issued bill can only get a new recipient. */
 async function completed(part: Part, fromLedger: Bill | null, pass: Pass): Promise<Bill | null> {
   const { source, request } = pass;
@@ -249,15 +241,13 @@ async function completed(part: Part, fromLedger: Bill | null, pass: Pass): Promi
   // The months of the chart depend on the time zone, and a change of zone does not make a bill wrong.
   const { months } = (kept && kept.style.timeZone !== source.time.zone ? kept : fromLedger).figures;
   const figures = { ...fromLedger.figures, months };
-  const draft = { ...fromLedger, figures, rates: ratesFor(settings), ...cancellationOf(kept, request) };
+  const draft = {
+    ...fromLedger,
+    figures,
+    rates: ratesFor(settings),
+    ...cancellationOf(kept, request.cancels),
+  };
   return account === HOUSE ? draft : chained(part, draft, pass);
-}
-
-/** A period stays cancelled in every correction, until the cancelling bill is itself cancelled. */
-function cancellationOf(kept: Bill | null, request: RunRequest): Pick<Bill, "cancels"> {
-  const isNamed = request.cancels !== undefined && request.cancels === kept?.number;
-  if (kept?.cancels === undefined) return isNamed ? { cancels: request.cancels } : {};
-  return isNamed ? {} : { cancels: kept.cancels };
 }
 
 /** Continues the account's previous bill, and asks for bills for the time between the two. */
