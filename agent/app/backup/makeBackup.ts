@@ -30,6 +30,9 @@ export type BackupSource = {
   loadIdentity(directory: string): Promise<Identity>;
 };
 
+/** Ends a backup during which the accounts have changed. The same backup can be written again. */
+export class AccountsChangedError extends AppError {}
+
 /** The ledger of a full backup. `watch` may wrap its blocks to show the progress. */
 export type BackupLedger = OpenLedger & {
   readonly watch?: (items: AsyncIterable<Uint8Array>, blocks: number) => AsyncIterable<Uint8Array>;
@@ -59,11 +62,28 @@ export type WrittenBackup = {
  * @throws FileError, ConfigError, SignerError
  */
 export async function prepareBackup(source: BackupSource): Promise<PreparedBackup> {
-  const { configFile, config, version, scryptCost } = source;
-  const { name, dataDirectory } = config;
+  const { config, scryptCost } = source;
+  const { dataDirectory } = config;
   await source.loadIdentity(join(dataDirectory, KEYS_DIRECTORY));
+  const prepared = await readFirstPart(source);
+  return {
+    names: prepared.names,
+    async *write(passphrase, ledger) {
+      const isCurrent = (await newestEntries(dataDirectory)) === prepared.entries;
+      const { entries, first, record } = isCurrent ? prepared : await readFirstPart(source);
+      const paths: string[] = [];
+      const onFile = (path: string) => void paths.push(path);
+      const part = { entries, first, dataDirectory, passphrase, scryptCost, onFile };
+      const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
+      return { paths, height: newest, record: { ...record, isFull: ledger !== null } };
+    },
+  };
+}
+
+async function readFirstPart({ configFile, config, version, nowMs }: BackupSource) {
+  const { name, dataDirectory } = config;
   // The state is read before the files, so that a change during the backup counts as missing from it.
-  const madeAtMs = source.nowMs();
+  const madeAtMs = nowMs();
   const entries = await newestEntries(dataDirectory);
   const state = await stateOfGateway(config);
   const neighboursAt = neighboursNoteFile(dataDirectory).read();
@@ -71,22 +91,7 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   const files = await gatherFiles(configFile, config);
   const first = encodeContents({ name, version, madeAtMs, ...(hasNeighbours && { neighboursAt }), files });
   readContents(first, configFile);
-  return {
-    names: files.map(([file]) => file),
-    async *write(passphrase, ledger) {
-      const paths: string[] = [];
-      const part = {
-        entries,
-        first,
-        dataDirectory,
-        passphrase,
-        scryptCost,
-        onFile: (path: string) => void paths.push(path),
-      };
-      const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
-      return { paths, height: newest, record: { madeAtMs, isFull: ledger !== null, hasNeighbours, state } };
-    },
-  };
+  return { names: files.map(([file]) => file), entries, first, record: { madeAtMs, hasNeighbours, state } };
 }
 
 type Part = {
@@ -146,7 +151,7 @@ async function* unlessChanged(
 ): AsyncGenerator<Uint8Array, void> {
   yield* contents;
   if ((await newestEntries(dataDirectory)) === entries) return;
-  throw new AppError("CLI_FILE_UNREADABLE", {
+  throw new AccountsChangedError("CLI_FILE_UNREADABLE", {
     path: join(dataDirectory, ACCOUNTS_DIRECTORY),
     why: "the accounts were changed during the backup",
     fix: "make the backup again",

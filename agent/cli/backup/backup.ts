@@ -6,7 +6,12 @@ import { existsSync } from "node:fs";
 import { dirname } from "node:path";
 import { Command } from "commander";
 import { serviceFiles } from "../../app/backup/contents.ts";
-import { type BackupLedger, prepareBackup, type WrittenBackup } from "../../app/backup/makeBackup.ts";
+import {
+  AccountsChangedError,
+  type BackupLedger,
+  prepareBackup,
+  type WrittenBackup,
+} from "../../app/backup/makeBackup.ts";
 import { AppError } from "../../app/failures/appError.ts";
 import { configOf } from "../../app/meters/checkedConfig.ts";
 import { configPath, type GatewayFlags } from "../../config/settings/configPath.ts";
@@ -27,6 +32,8 @@ type Flags = GatewayFlags & PassphraseFlags & { readonly out: string; readonly f
 
 /** Only the owner may read the file, so that other users cannot try to guess the passphrase. */
 const FILE_MODE = 0o600;
+/** A month's accounts take about this many changes. */
+const MAX_ATTEMPTS = 5;
 const UNRECORDED =
   "edso: warning: the backup is complete, but the gateway could not note that, so it may still ask for one\n";
 
@@ -56,9 +63,9 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
     withProgressOver(terminal, { label: "Backing up", total, unit: "blocks" }, items);
   const { paths, height, record } = await (flags.full === true
     ? withLedger(flags, "agent-first", dependencies, (source, context) =>
-        save(path, backup.write(passphrase, { source, context, watch })),
+        save(path, () => backup.write(passphrase, { source, context, watch })),
       )
-    : save(path, backup.write(passphrase, null)));
+    : save(path, () => backup.write(passphrase, null)));
   const ledger = height === null ? [] : [`the ledger up to height ${height}`];
   const parts = [...backup.names, ...foldersOf(paths), ...ledger];
   terminal.out(wrapped(summaryText(flags, config, parts), terminal.columns));
@@ -68,12 +75,23 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
   );
 }
 
-async function save(path: string, file: AsyncGenerator<Uint8Array, WrittenBackup>): Promise<WrittenBackup> {
+/** Starts again if the accounts change meanwhile, because a scheduled backup has nobody to repeat it. */
+async function save(
+  path: string,
+  write: () => AsyncGenerator<Uint8Array, WrittenBackup>,
+  attempt = 1,
+): Promise<WrittenBackup> {
   let written!: WrittenBackup;
   async function* bytes(): AsyncGenerator<Uint8Array, void> {
-    written = yield* file;
+    written = yield* write();
   }
-  await writeNewFile(path, bytes(), FILE_MODE);
+  try {
+    await writeNewFile(path, bytes(), FILE_MODE);
+  } catch (error) {
+    if (error instanceof AccountsChangedError && attempt < MAX_ATTEMPTS)
+      return save(path, write, attempt + 1);
+    throw error;
+  }
   await syncDirectory(dirname(path));
   return written;
 }

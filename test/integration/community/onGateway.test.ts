@@ -258,7 +258,8 @@ test("a gateway's backup restores its community", () =>
       "community's accounts",
     );
     const filesOf = async (place: string) => (await readdir(place, { recursive: true })).sort();
-    assert.equal(await filesOf(join(restored, "community")), [...(await filesOf(data)), "restored"].sort());
+    const stored = (await filesOf(data)).filter((path) => path !== "accounts/.open-records");
+    assert.equal(await filesOf(join(restored, "community")), [...stored, "restored"].sort());
     const journal = await edso(["books", "journal", "--data", join(restored, "community")]);
     assert.equal([journal.exit, journal.out], [0, (await run("books", "journal")).out]);
     const openLedger = () => Promise.reject(new AgentError("LEDGER_MISSING"));

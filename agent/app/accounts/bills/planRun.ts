@@ -29,6 +29,8 @@ import { adjustmentLine, CANCELLATION, cancellingLines, feeLines, type Line } fr
 import {
   alignedPeriod,
   type Calendar,
+  dividedAtBills,
+  isFollowed,
   issuedPart,
   type Part,
   partsOf,
@@ -157,12 +159,6 @@ function periodsBeforeFirstBill(
   return dividedAtBills(issued, time)
     .slice(1)
     .filter(({ from, to }) => from >= since && stays.some((stay) => stay.from < to && stay.to > from));
-}
-
-/** Divides a time that an account has no bill for, so that each earlier run can still be repeated and corrected. */
-function dividedAtBills({ boundaries }: Calendar["issued"], { from, to }: Period): readonly Period[] {
-  const starts = from < to ? [from, ...boundaries.filter((end) => from < end && end < to)] : [];
-  return starts.map((start, at) => ({ from: start, to: starts[at + 1] ?? to }));
 }
 
 /** Only an account's last bill asks for money, because it includes the balances of the earlier ones. */
@@ -340,8 +336,4 @@ function adjustmentLines(part: Part, draft: Bill, { source, unbilled }: Pass): r
   if (issued === null && isFollowed(part, source)) return [];
   const own = [...unbilled].filter((one) => one.account === account && unbilled.delete(one));
   return own.map((one) => adjustmentLine(one, draft, source));
-}
-
-function isFollowed({ account, to }: Part, { issued }: Calendar): boolean {
-  return issued.current(account).some(({ from }) => from >= to);
 }

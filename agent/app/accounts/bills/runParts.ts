@@ -91,6 +91,17 @@ export async function issuedPart(
   return { account, from, to, issued, kept, settings: own };
 }
 
+/** Divides a time that an account has no bill for, so that each earlier run can still be repeated and corrected. */
+export function dividedAtBills({ boundaries }: IssuedSeries, { from, to }: Period): readonly Period[] {
+  const starts = from < to ? [from, ...boundaries.filter((end) => from < end && end < to)] : [];
+  return starts.map((start, at) => ({ from: start, to: starts[at + 1] ?? to }));
+}
+
+/** Returns true if the account has an issued bill for a later time. */
+export function isFollowed({ account, to }: Part, { issued }: Calendar): boolean {
+  return issued.current(account).some(({ from }) => from >= to);
+}
+
 /** Returns what remains of a period without some others. */
 export function without(period: Period, others: readonly Period[]): readonly Period[] {
   const pieces = others.reduce(

@@ -3,13 +3,15 @@
  * behind.
  */
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
+import fs, { existsSync } from "node:fs";
 import { copyFile, mkdir, readdir, readFile, stat, writeFile } from "node:fs/promises";
+import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { voteJournalAtStart } from "../../../../../agent/adapters/journal/voteJournalAtStart.ts";
 import { loadConfig } from "../../../../../agent/config/settings/load.ts";
+import { changeAccounts } from "../../../../../agent/config/stored/accountsStore.ts";
 import { withTemporaryDirectory } from "../../../../support/base/temporaryDirectory.ts";
 import { type CliOverrides, edso } from "../../../../support/commands/cliWorld.ts";
 import { REAL_DISK } from "../../../../support/storage/realDisk.ts";
@@ -23,6 +25,38 @@ const INIT = "init --name dep1 --microgrid street --line /dev/ttyUSB0 --meter co
 );
 
 const backup = suite("edso backup");
+
+backup("holds a whole change of the accounts that is made while it runs", async () => {
+  await withTemporaryDirectory(async (root) => {
+    const [data, file, back] = ["dep1", "dep1.backup", "back"].map((name) => join(root, name)) as Three;
+    const paths = ["accounts/tenants.json", "accounts/adjustments.json"];
+    const change = (text: string) =>
+      changeAccounts(data, Date.now, { kind: "flats" }, ({ files }) =>
+        paths.map((path) => files.set(path, text)),
+      );
+    await edso([...INIT, "--data", data], REAL_DISK);
+    await change("{}");
+    // The backup reads one of these files at its start. It lists the others later, and the change comes just then.
+    const { readdir: realReaddir } = fs.promises;
+    let listings = 0;
+    fs.promises.readdir = async (path, ...rest) => {
+      if (path === join(data, "accounts/history") && existsSync(file) && ++listings === 2)
+        await change("{ }");
+      return realReaddir(path, ...rest);
+    };
+    syncBuiltinESMExports();
+    const made = await edso(["backup", "--data", data, "--out", file], {
+      ...REAL_DISK,
+      answers: [PASSPHRASE, PASSPHRASE],
+    }).finally(() => {
+      fs.promises.readdir = realReaddir;
+      syncBuiltinESMExports();
+    });
+    assert.is(made.exit, 0, made.error);
+    await edso(["restore", file, "--data", back], { ...REAL_DISK, answers: PASSPHRASE });
+    assert.equal(await Promise.all(paths.map((path) => readFile(join(back, path), "utf8"))), ["{ }", "{ }"]);
+  });
+});
 
 backup("restores keys, configuration and enrolment, but no vote journal", async () => {
   await withTemporaryDirectory(async (root) => {
