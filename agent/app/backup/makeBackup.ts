@@ -40,13 +40,13 @@ export type BackupLedger = OpenLedger & {
 
 /** A backup whose first part has been read and checked. */
 export type PreparedBackup = {
-  /** The paths of the first part. */
-  readonly names: readonly string[];
   /** Yields the encrypted file, and returns what it contains. A `ledger` makes it a full backup. */
   write(passphrase: string, ledger: BackupLedger | null): AsyncGenerator<Uint8Array, WrittenBackup>;
 };
 
 export type WrittenBackup = {
+  /** The paths of the first part. */
+  readonly names: readonly string[];
   /** The paths of the files that follow the first part. */
   readonly paths: readonly string[];
   /** The newest block of a full backup. */
@@ -67,15 +67,14 @@ export async function prepareBackup(source: BackupSource): Promise<PreparedBacku
   await source.loadIdentity(join(dataDirectory, KEYS_DIRECTORY));
   const prepared = await readFirstPart(source);
   return {
-    names: prepared.names,
     async *write(passphrase, ledger) {
       const isCurrent = (await newestEntries(dataDirectory)) === prepared.entries;
-      const { entries, first, record } = isCurrent ? prepared : await readFirstPart(source);
+      const { names, entries, first, record } = isCurrent ? prepared : await readFirstPart(source);
       const paths: string[] = [];
       const onFile = (path: string) => void paths.push(path);
       const part = { entries, first, dataDirectory, passphrase, scryptCost, onFile };
       const newest = yield* ledger === null ? smallFile(part) : fullFile(part, ledger);
-      return { paths, height: newest, record: { ...record, isFull: ledger !== null } };
+      return { names, paths, height: newest, record: { ...record, isFull: ledger !== null } };
     },
   };
 }

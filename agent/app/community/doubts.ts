@@ -4,10 +4,11 @@
  * @source docs/reference/community.md, "Checks"
  */
 
+import { isDeepStrictEqual } from "node:util";
 import type { Bill } from "../../api/printed/bills.ts";
 import type { Doubt } from "../../api/printed/community.ts";
 import { msg } from "../../input/message.ts";
-import type { Drafts, Run, RunBill } from "../accounts/bills/planRun.ts";
+import type { Drafts, Run, RunBill, RunRequest } from "../accounts/bills/planRun.ts";
 import { issuedPart, type Part } from "../accounts/bills/runParts.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
@@ -27,13 +28,13 @@ export async function withAcceptedDoubts(
   community: Community,
   { bills, drafted }: Run<Drafts & { allIn(part: Part): AllEnergy }>,
   accepted: readonly Doubt[],
-  corrects: boolean,
+  { corrects, cancels }: RunRequest,
 ): Promise<readonly RunBill[]> {
   const stated = [] as RunBill[];
   const open = new Map<string, Doubt>();
   for (const one of bills) {
     const sources = one.standing === "new" ? await sourcesOf(community, one, drafted) : [];
-    for (const { part, origin } of sources)
+    for (const { part, origin } of sources.filter((source) => needsAcceptance(source, one, cancels)))
       for (const [kind, text] of drafted.allIn(part).doubts)
         if (origin?.doubts.includes(kind) && !accepted.includes(kind))
           open.set(`${text} ${spanText(daysOfPart(community, part))}`, kind);
@@ -43,11 +44,24 @@ export async function withAcceptedDoubts(
   if (kinds.length === 0) return stated;
   throw new CommunityError("COMMUNITY_DOUBTFUL", {
     why: [...open.keys()].join("; "),
-    fix: msg`import a corrected file; or add ${kinds.map((kind) => `--accept ${kind}`).join(" ")}, which the bills then state`,
+    fix:
+      cancels === undefined
+        ? msg`import a corrected file; or add ${kinds.map((kind) => `--accept ${kind}`).join(" ")}, which the bills then state`
+        : msg`import a corrected file first`,
     // The web UI repeats the request with these.
     doubts: [...accepted, ...kinds].join(" "),
     corrects,
   });
+}
+
+/** A cancelled period charges nothing. A cancellation also repeats later bills, whose values were accepted before. */
+function needsAcceptance({ part, origin }: Source, own: RunBill, cancels: number | undefined): boolean {
+  if (part !== own.part) return part.kept?.cancels === undefined;
+  const isRepeated =
+    cancels !== undefined &&
+    part.kept?.cancels === undefined &&
+    isDeepStrictEqual(part.kept?.operator, origin);
+  return own.bill.cancels === undefined && !isRepeated;
 }
 
 async function sourcesOf(community: Community, { part, bill }: RunBill, drafted: Drafts): Promise<Source[]> {

@@ -92,7 +92,7 @@ export async function planMemberBills(
     run.drafted.warnings.add(
       msg`the imported energy ${spanText(early)} has no bills; bill those days, or give the members a later first day`,
     );
-  return { ...run, bills: await withAcceptedDoubts(community, run, accepted, request.corrects) };
+  return { ...run, bills: await withAcceptedDoubts(community, run, accepted, request) };
 }
 
 /** Returns a function from days to their intervals. A day without a limit lies before or after all bills. */

@@ -61,13 +61,13 @@ async function backUp(flags: Flags, dependencies: MeterDependencies): Promise<vo
   const passphrase = await newPassphrase(flags, terminal, config.name);
   const watch: BackupLedger["watch"] = (items, total) =>
     withProgressOver(terminal, { label: "Backing up", total, unit: "blocks" }, items);
-  const { paths, height, record } = await (flags.full === true
+  const { names, paths, height, record } = await (flags.full === true
     ? withLedger(flags, "agent-first", dependencies, (source, context) =>
         save(path, () => backup.write(passphrase, { source, context, watch })),
       )
     : save(path, () => backup.write(passphrase, null)));
   const ledger = height === null ? [] : [`the ledger up to height ${height}`];
-  const parts = [...backup.names, ...foldersOf(paths), ...ledger];
+  const parts = [...names, ...foldersOf(paths), ...ledger];
   terminal.out(wrapped(summaryText(flags, config, parts), terminal.columns));
   // A disk that has become read-only is a good reason for a backup, so this must not fail the command.
   await keepBackupRecord(config.dataDirectory, record).catch(() =>

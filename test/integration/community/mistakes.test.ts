@@ -162,6 +162,21 @@ test("a cancellation also takes back what a later bill has charged for its perio
     assert.is((await balances())[1], 6500);
   }));
 
+test("a cancellation charges no doubtful values that nobody has accepted", () =>
+  withOak(async ({ month, load, bill, ok, code, balances }) => {
+    const unbalanced = (from, to, kwh) => energy(from, to).replace(/300,\n$/, `${kwh},\n`);
+    await month("2026-09", "2026-10");
+    await load(unbalanced("2026-10", "2026-11", 400));
+    await bill("2026-10", "2026-11", "--accept", "imbalance");
+    await load(unbalanced("2026-09", "2026-10", 5000));
+    assert.is(await code("books undo bill-4 --yes"), "COMMUNITY_DOUBTFUL");
+    await ok("books undo bill-2 --yes");
+    assert.is(await code("books undo bill-5 --yes"), "COMMUNITY_DOUBTFUL");
+    await load(unbalanced("2026-10", "2026-11", 5000));
+    assert.is(await code("books undo bill-1 --yes"), "COMMUNITY_DOUBTFUL");
+    assert.is((await balances())[1], 8000);
+  }));
+
 test("a cancellation leaves an adjustment and the difference of an earlier bill", () =>
   withOak(async ({ month, load, ok, balances }) => {
     await month("2026-09", "2026-10");

@@ -28,8 +28,6 @@ export async function planCancellation(
     period: { from: entry.from, to: entry.to },
     corrects: true,
     cancels: number,
-    // Doubtful values are a reason to cancel, and each new bill states its doubts.
-    accepted: ["provisional", "imbalance"],
     mayOmitIssuer: true,
     mayBeUnregistered: true,
   });

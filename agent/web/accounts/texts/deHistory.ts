@@ -31,6 +31,7 @@ export const deHistory = {
   "an issued bill never changes, so correct it, or cancel it among the account's items": "eine ausgestellte Rechnung ändert sich nie; korrigieren Sie sie, oder stornieren Sie sie unter den Posten des Kontos",
   "no recipient has a bill {0}, or a correction has replaced it": "kein Empfänger hat eine Rechnung {0}, oder eine Korrektur hat sie ersetzt",
   "bill {0} has no charges for its time, or the gateway no longer has that time": "Rechnung {0} berechnet für ihren Zeitraum nichts, oder das Gateway hat diesen Zeitraum nicht mehr",
+  "import a corrected file first": "importieren Sie zuerst eine korrigierte Datei",
   "enter an adjustment instead": "erfassen Sie stattdessen eine Berichtigung",
   "the time of bill {0} of account {1} is charged again": "der Zeitraum von Rechnung {0} für Konto {1} wird wieder berechnet",
   "the time of bill {0} of account {1} is no longer charged; adjustments and amounts for earlier bills stay": "der Zeitraum von Rechnung {0} für Konto {1} wird nicht mehr berechnet; Berichtigungen und Beträge für frühere Rechnungen bleiben",
