@@ -1,4 +1,4 @@
-/** Stores the payments of a community's members, with one list for each import or entry. They exist nowhere else. */
+/** Stores the payments of a community's members, with one list for each import or entry. No ledger has them. */
 
 import { join } from "node:path";
 import { type AccountsChange, stageJson } from "../../config/stored/accountsJsonFile.ts";

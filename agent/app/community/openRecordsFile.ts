@@ -12,7 +12,7 @@ import type { BatchSummary } from "../accounts/sepa/batchFiles.ts";
 import type { OpenRecords } from "./closeRecords.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/.open-records`;
-/** A member who pays in time needs about 3 KB. */
+/** A larger file counts as missing. */
 const MAX_BYTES = 268_435_456;
 const HASH_DIGITS = 64;
 /** Raise this whenever the content or its rules change. A file of another format is written anew. */

@@ -92,7 +92,7 @@ export async function skipBillNumbers(
   await createDurably(pathOf(dataDirectory, first), `${JSON.stringify({ chainId, lostUpTo })}\n`);
 }
 
-/** Every request reads all entries, and a schema would copy each of them at four times the cost. */
+/** Every request reads all entries, and a schema would copy each of them. */
 function isEntry(entry: Partial<Record<keyof IssuedEntry, unknown>> | null): boolean {
   const { number, account, from, to, hash, corrects, basis = "" } = entry ?? {};
   return (

@@ -20,6 +20,7 @@ import { type ImportPlan, type ImportTerms, recordedBookings } from "./importPla
 import { readNamedBatches } from "./orderRows.ts";
 import { planImport } from "./planImport.ts";
 
+/** A statement without a dated row needs no earlier payments. */
 const LAST_DAY = "9999-01-01";
 
 export type BankImportPlan = LedgerPlan<ImportPlan> & {

@@ -75,12 +75,12 @@ export function streetAccounting(street: StreetAccounts): Accounting {
   };
 }
 
-/** Lists the households with their balances. */
 async function currentMovements(street: StreetAccounts): Promise<KnownMovements> {
   await warnUnlessCurrent(street);
   return streetMovements(street);
 }
 
+/** Lists the households with their balances. */
 function streetOverview(street: StreetAccounts, issued: IssuedSeries): AccountsOverview {
   const { genesis, time, ledger, state, settings } = street;
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
