@@ -6,6 +6,7 @@
  * @source docs/contributing/accounts-files.md
  */
 
+import { opendirSync } from "node:fs";
 import { join } from "node:path";
 import * as z from "zod";
 import { type Hash, ZERO_HASH } from "../../core/hash.ts";
@@ -15,7 +16,7 @@ import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import { type AccountsChange, MAX_ARCHIVE_BYTES, namesIn, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, MAX_ARCHIVE_BYTES, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/bills`;
@@ -23,6 +24,7 @@ const FILE_NAME = /^issued-(\d+)\.json$/;
 const HASH = /^[0-9a-f]{64}$/;
 /** Release 0.3.0 reads lists of up to 1 MiB. It wrote larger ones, which must open too. */
 const BILLS_PER_FILE = 4_000;
+const NAMES_PER_READ = 1_024;
 
 /** Stands for each bill whose number was used in accounts that are lost. It belongs to no household. */
 const LOST_BILL = { account: HOUSE, from: 0, to: 0, hash: ZERO_HASH, corrects: null };
@@ -49,10 +51,8 @@ export async function readIssuedBills(
   dataDirectory: string,
   chainId: Hash | null,
 ): Promise<readonly BillEntry[]> {
-  const names = await namesIn(join(dataDirectory, DIRECTORY));
-  const firsts = names.flatMap((name) => FILE_NAME.exec(name)?.[1] ?? []).map(Number);
   const issued: BillEntry[] = [];
-  for (const first of firsts.sort((one, other) => one - other)) {
+  for (const first of firstNumbers(join(dataDirectory, DIRECTORY))) {
     const path = pathOf(dataDirectory, Math.min(first, issued.length + 1));
     if (first > issued.length + 1) throw unusable(path, "is missing");
     const { data } = listFile.safeParse(jsonOf(await readInputFile(path, MAX_ARCHIVE_BYTES)));
@@ -90,6 +90,26 @@ export async function skipBillNumbers(
 ): Promise<void> {
   await makeDirectoryDurably(join(dataDirectory, DIRECTORY));
   await createDurably(pathOf(dataDirectory, first), `${JSON.stringify({ chainId, lostUpTo })}\n`);
+}
+
+/** Lists the first bill of each list, in order. The folder also has a file for each bill, whose names are not kept. */
+function firstNumbers(path: string): readonly number[] {
+  const numbers: number[] = [];
+  try {
+    const folder = opendirSync(path, { bufferSize: NAMES_PER_READ });
+    try {
+      for (let file = folder.readSync(); file !== null; file = folder.readSync()) {
+        const [, first] = FILE_NAME.exec(file.name) ?? [];
+        if (first !== undefined) numbers.push(Number(first));
+      }
+    } finally {
+      folder.closeSync();
+    }
+  } catch (cause) {
+    const { code: errno = "" } = cause as NodeJS.ErrnoException;
+    if (errno !== "ENOENT") throw new FileError("CLI_FILE_UNREADABLE", { path, errno }, cause);
+  }
+  return numbers.sort((one, other) => one - other);
 }
 
 /** Every request reads all entries, and a schema would copy each of them. */
