@@ -22,12 +22,13 @@ import { type ItemTerms, type MoneyRecords, openItemsOf } from "../accounts/book
 import { lastAcceptedDebit } from "../accounts/sepa/mandateHistory.ts";
 
 /** The records of a member that are not closed. */
-export type OpenRecords = MoneyRecords & {
+export type OpenRecords = GivenRecords & {
   /** No record from this time on is closed. */
   readonly fromMs: number;
-  /** The number of the last bill that `olderItems` include. */
-  readonly olderBill?: number | undefined;
 };
+
+/** `olderBill` is the number of the last bill that `olderItems` include. */
+type GivenRecords = MoneyRecords & { readonly olderBill?: number | undefined };
 
 export type Closing = { readonly issued: IssuedSeries; readonly terms: ItemTerms };
 
@@ -42,7 +43,7 @@ export function takesBack(movement: Movement): boolean {
  * @param records those of all years, or an earlier result with everything that was recorded since. In that case, the
  *   result is valid only if its `fromMs` is not earlier than before.
  */
-export async function closeRecords(records: OpenRecords, { issued, terms }: Closing): Promise<OpenRecords> {
+export async function closeRecords(records: GivenRecords, { issued, terms }: Closing): Promise<OpenRecords> {
   const { account, movements, orders, bankRows } = records;
   const current = issued.current(account);
   const recentFromMs = issued.recentFromMs(account);
@@ -92,7 +93,7 @@ function lastOrders(orders: readonly LinkedOrder[]): ReadonlySet<LinkedOrder | u
 
 /** Finds what was open of the bills before the newest ones, at the end of their time. */
 async function olderItems(
-  records: OpenRecords,
+  records: GivenRecords,
   current: readonly BillEntry[],
   { issued, terms }: Closing,
 ): Promise<Pick<OpenRecords, "olderItems" | "olderBill">> {

@@ -12,8 +12,8 @@ import type { BatchSummary } from "../accounts/sepa/batchFiles.ts";
 import type { OpenRecords } from "./closeRecords.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/.open-records`;
-/** A larger file counts as missing. */
-const MAX_BYTES = 268_435_456;
+/** A member takes about 2 KiB. A larger file would not fit a gateway's heap, and counts as missing. */
+const MAX_BYTES = 67_108_864;
 const HASH_DIGITS = 64;
 /** Raise this whenever the content or its rules change. A file of another format is written anew. */
 const FORMAT = 1;

@@ -1,7 +1,7 @@
 /** Reads some of a community's payments, SEPA orders and bank rows. It holds only one whole file in memory. */
 
 import { type BankRow, readBankYear } from "../../config/stored/bankRowsFiles.ts";
-import { byAccount, type Since } from "../accounts/books/accountRecords.ts";
+import { recordsByAccount, type Since } from "../accounts/books/accountRecords.ts";
 import { EARLY_PAYMENT_MS } from "../accounts/books/linkOrders.ts";
 import type { Movement } from "../accounts/books/movement.ts";
 import type { MoneyRecords } from "../accounts/books/openItems.ts";
@@ -47,14 +47,10 @@ export async function readRecordFiles(
         ({ account, date }) => account !== null && Date.parse(date) >= since(account) - EARLY_PAYMENT_MS,
       ),
     );
-  const movementsOf = byAccount(movements.flat());
-  const ordersOf = byAccount(orders.flat());
-  const rowsOf = byAccount(rows.flat());
-  return (account) => ({
-    account,
+  return recordsByAccount({
     knownFromMs: 0,
-    movements: movementsOf(account),
-    orders: ordersOf(account),
-    bankRows: rowsOf(account),
+    movements: movements.flat(),
+    orders: orders.flat(),
+    bankRows: rows.flat(),
   });
 }

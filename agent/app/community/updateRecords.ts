@@ -122,7 +122,7 @@ async function recordsOfAllYears(
   const closed: OpenRecords[] = [];
   for (const account of accounts) {
     await pause();
-    closed.push(await closeRecords({ ...recordsOf(account), fromMs: 0 }, place));
+    closed.push(await closeRecords(recordsOf(account), place));
   }
   return closed;
 }

@@ -33,19 +33,26 @@ export async function readAllRecords(
   { movements, knownFromMs }: KnownMovements,
 ): Promise<Records> {
   const batches = await readBatches(dataDirectory);
-  const movementsOf = byAccount(movements);
-  const ordersOf = byAccount(batches.flatMap(recordedOrders));
-  const rowsOf = byAccount(await readBankRows(dataDirectory));
+  const orders = batches.flatMap(recordedOrders);
+  const bankRows = await readBankRows(dataDirectory);
   return {
     batches: batches.map(summaryOf),
-    of: (account) => ({
-      account,
-      knownFromMs,
-      movements: movementsOf(account),
-      orders: ordersOf(account),
-      bankRows: rowsOf(account),
-    }),
+    of: recordsByAccount({ knownFromMs, movements, orders, bankRows }),
   };
+}
+
+/** Divides the records of all accounts among them. */
+export function recordsByAccount(all: Omit<MoneyRecords, "account">): Records["of"] {
+  const movementsOf = byAccount(all.movements);
+  const ordersOf = byAccount(all.orders);
+  const rowsOf = byAccount(all.bankRows);
+  return (account) => ({
+    account,
+    knownFromMs: all.knownFromMs,
+    movements: movementsOf(account),
+    orders: ordersOf(account),
+    bankRows: rowsOf(account),
+  });
 }
 
 /** Returns a function that looks up the things of one account. */
