@@ -34,7 +34,8 @@ export async function withAcceptedDoubts(
   const open = new Map<string, Doubt>();
   for (const one of bills) {
     const sources = one.standing === "new" ? await sourcesOf(community, one, drafted) : [];
-    for (const { part, origin } of sources.filter((source) => needsAcceptance(source, one, cancels)))
+    const repeated = cancels === undefined ? null : await chargedBill(community, one.part);
+    for (const { part, origin } of sources.filter((source) => needsAcceptance(source, one, repeated)))
       for (const [kind, text] of drafted.allIn(part).doubts)
         if (origin?.doubts.includes(kind) && !accepted.includes(kind))
           open.set(`${text} ${spanText(daysOfPart(community, part))}`, kind);
@@ -54,14 +55,20 @@ export async function withAcceptedDoubts(
   });
 }
 
-/** A cancelled period charges nothing. A cancellation also repeats later bills, whose values were accepted before. */
-function needsAcceptance({ part, origin }: Source, own: RunBill, cancels: number | undefined): boolean {
+/**
+ * A cancelled period charges nothing.
+ *
+ * @param repeated the bill whose values were accepted before, if a cancellation or its undoing repeats it
+ */
+function needsAcceptance({ part, origin }: Source, own: RunBill, repeated: Bill | null): boolean {
   if (part !== own.part) return part.kept?.cancels === undefined;
-  const isRepeated =
-    cancels !== undefined &&
-    part.kept?.cancels === undefined &&
-    isDeepStrictEqual(part.kept?.operator, origin);
-  return own.bill.cancels === undefined && !isRepeated;
+  return own.bill.cancels === undefined && !(repeated && isDeepStrictEqual(repeated.operator, origin));
+}
+
+/** Returns the last bill that has charged a part. */
+async function chargedBill({ issued }: Community, { kept }: Part): Promise<Bill | null> {
+  const cancelled = issued.entries[(kept?.cancels ?? 0) - 1];
+  return cancelled === undefined ? (kept ?? null) : issued.load(cancelled);
 }
 
 async function sourcesOf(community: Community, { part, bill }: RunBill, drafted: Drafts): Promise<Source[]> {

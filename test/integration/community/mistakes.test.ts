@@ -177,6 +177,15 @@ test("a cancellation charges no doubtful values that nobody has accepted", () =>
     assert.is((await balances())[1], 8000);
   }));
 
+test("a cancelled bill whose doubt was accepted is charged again with the same values", () =>
+  withOak(async ({ load, bill, ok, balances }) => {
+    await load(energy("2026-10", "2026-11").replace(/300,\n$/, "400,\n"));
+    await bill("2026-10", "2026-11", "--accept", "imbalance");
+    await ok("books undo bill-2 --yes");
+    await ok("books undo bill-3 --yes");
+    assert.equal(await balances(), [-3000, 8000]);
+  }));
+
 test("a cancellation leaves an adjustment and the difference of an earlier bill", () =>
   withOak(async ({ month, load, ok, balances }) => {
     await month("2026-09", "2026-10");
