@@ -43,11 +43,11 @@ export type RecipientsPreview = {
   readonly values: readonly ChangedValues[];
 };
 
-/** @param origin the list that the changes come from, or the entry that they undo */
+/** @param origin the list or the moves that the changes come from, or the entry that they undo */
 export async function planRecipients(
   accounting: Accounting,
   changes: Iterable<readonly [string, RecipientChange]>,
-  origin: Pick<Action, "file" | "undoes"> = {},
+  origin: Pick<Extract<Action, { kind: "recipients" }>, "file" | "undoes" | "moved"> = {},
 ): Promise<LocalPlan<RecipientsPreview>> {
   const all = [...changes];
   const tenants = partOf(all, "tenant") as ReadonlyMap<SiteAccount, Partial<Tenant> | null>;
@@ -77,7 +77,7 @@ export async function planRecipients(
   const hasNewCode = [...tenants].some(
     ([account, one]) => one?.code !== undefined || !accounting.tenants[account],
   );
-  const isChange = values.length > 0 || erased.length > 0 || hasNewCode;
+  const isChange = values.length > 0 || erased.length > 0 || hasNewCode || origin.moved !== undefined;
   return {
     preview: { redirectsMoney: redirections.length > 0, values },
     commit: async () => (isChange ? accounting.change(action, stage) : undefined),

@@ -95,7 +95,7 @@ async function movesIn(
   path: string,
   order: DateOrder | undefined,
 ): Promise<readonly Move[]> {
-  const list = parseMoveList(session, path, await readList(path), order);
+  const list = await parseMoveList(session, path, await readList(path), order);
   printColumns(session.dependencies.terminal, list);
   return list.moves;
 }

@@ -1,12 +1,7 @@
 /** The settings of `bill.yaml` that the web UI edits, as the texts of its form. */
 
-import { existsSync } from "node:fs";
-import { join } from "node:path";
 import { type Document, parseDocument, type YAMLSeq } from "yaml";
-import { readBounded } from "../../input/boundedFile.ts";
-import type { Staging } from "../stored/accountsJsonFile.ts";
-import { BILL_FILE_NAME } from "./billFileName.ts";
-import { type BillSettings, parseBillSettings } from "./billSettings.ts";
+import type { BillSettings } from "./billSettings.ts";
 
 const TEXTS = [
   ...["issuer", "notes", "footer", "language", "currency", "dueDays", "taxNumber", "taxExemption"],
@@ -28,7 +23,6 @@ type Circumstances = {
   readonly today: string;
   /** The first day after all issued bills, or an empty string if there are none. */
   readonly firstUnbilled: string;
-  readonly tariff: Parameters<typeof parseBillSettings>[2];
 };
 
 /** Returns the form's texts, with the tax rate, the fee and the prices that are in force on a day. */
@@ -44,19 +38,16 @@ export function billingDetailsOf(settings: BillSettings, today: string): Billing
 }
 
 /**
- * Checks the details that differ from those in force today, and returns the function that writes them. It keeps the
- * file's other settings and its comments.
- *
- * @throws ConfigError `CONFIG_INVALID`
+ * Writes the details that differ from those in force today, and returns the file's new text. It keeps the file's other
+ * settings and its comments.
  */
-export function planBillingDetails(
-  dataDirectory: string,
+export function withBillingDetails(
+  text: string,
   before: BillSettings,
   details: BillingDetails,
-  { today, firstUnbilled, tariff }: Circumstances,
-): Staging {
-  const path = join(dataDirectory, BILL_FILE_NAME);
-  const document = parseDocument(existsSync(path) ? readBounded(path, "CONFIG") : "");
+  { today, firstUnbilled }: Circumstances,
+): string {
+  const document = parseDocument(text);
   const old = billingDetailsOf(before, today);
   const isChanged = (name: Name) => details[name] !== old[name];
   for (const name of TEXTS.filter(isChanged)) put(document, [], name, details[name]);
@@ -73,10 +64,7 @@ export function planBillingDetails(
     const place = ["changes", changeOn(document, details.currencyFrom)];
     for (const name of ["formerCurrency", "exchangeRate"] as const) put(document, place, name, details[name]);
   }
-  if (document.contents === null) return () => {};
-  const text = document.toString();
-  parseBillSettings(text, path, tariff);
-  return (change) => change.files.set(BILL_FILE_NAME, text);
+  return document.contents === null ? text : document.toString();
 }
 
 function valueIn(settings: Partial<BillSettings["changes"][number]>, name: (typeof DATED_DETAILS)[number]) {

@@ -32,9 +32,29 @@ const booking = z.object({
 });
 export type RecordedBooking = z.infer<typeof booking>;
 
+/** `register` is a meter reading in Wh. */
+const holder = z.object({ account: z.string(), register: z.string().regex(/^\d+$/).nullable() });
+
+const place = z.object({ point: z.string(), from: z.int() });
+
+/** The moves in a site that were signed after the block `height`. A holder is null if nobody moves at that time. */
+const moved = z.object({
+  height: z.int(),
+  moves: z.array(place.extend({ before: holder.nullable(), after: holder.nullable() })),
+  /** The last tenancy that was sent to the ledger, if the moves needed any. */
+  lastSent: place.extend({ after: holder }).nullable(),
+});
+export type RecordedMoves = z.infer<typeof moved>;
+
 const action = z
   .discriminatedUnion("kind", [
-    z.object({ kind: z.enum(["recipients", "settings"]), values: z.array(changedValues) }),
+    z.object({ kind: z.literal("recipients"), values: z.array(changedValues), moved: moved.optional() }),
+    z.object({
+      kind: z.literal("settings"),
+      values: z.array(changedValues),
+      /** The whole of `bill.yaml`. */
+      texts: z.object({ before: z.string(), after: z.string() }),
+    }),
     z.object({ kind: z.literal("erasure"), accounts: z.array(z.string()), values: z.array(changedValues) }),
     z.object({ kind: z.literal("flats") }),
     z.object({ kind: z.literal("adjustment"), number: z.int() }),

@@ -11,6 +11,7 @@ import { parseMoveList } from "../../app/accounts/moves/moveList.ts";
 import { planTenancies } from "../../app/accounts/moves/planMoves.ts";
 import { typedMove } from "../../app/accounts/moves/typedMove.ts";
 import { planPayment, type TypedPayment } from "../../app/accounts/payments/planPayment.ts";
+import { planDetails } from "../../app/accounts/planDetails.ts";
 import { planSepaFile } from "../../app/accounts/sepa/sepaFile.ts";
 import type { OpenAccounts } from "../../app/accounts/site/openAccounts.ts";
 import type { LocalPlan, Plan } from "../../app/plan.ts";
@@ -25,8 +26,8 @@ import type { ChangeRequest } from "./accountsRequests.ts";
 import { existingAccount } from "./accountsState.ts";
 import { inPercent } from "./jobs.ts";
 import { mailPlan } from "./mailRequests.ts";
-import { planDetails, planRecipient } from "./planDetails.ts";
 import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
+import { planRecipient } from "./planRecipient.ts";
 
 type AnyPlan = Pick<PlannedChange, "preview" | "commit"> & { readonly needsPassword?: boolean };
 
@@ -78,7 +79,7 @@ export async function planChange(
     case "recipient":
       return reviewed(await planRecipient(accounting, change), false);
     case "details":
-      return reviewed(await planDetails(accounting, change.details), false);
+      return reviewed(await detailsPlan(accounting, change), false);
     default:
       return change satisfies never;
   }
@@ -119,6 +120,14 @@ async function undoReview(
   const to = change.to === undefined ? undefined : existingAccount(accounting, change.to);
   const plan = await planUndo(accounting, { target: change.target, to });
   return reviewOf(change, { ...plan, needsPassword: !plan.movesMoney }, plan.movesMoney);
+}
+
+/** Any of the texts can name a bank account, so each change needs the password. */
+async function detailsPlan(
+  accounting: Accounting,
+  { details }: Extract<ChangeRequest, { kind: "details" }>,
+): Promise<AnyPlan> {
+  return { ...(await planDetails(accounting, details)), preview: null, needsPassword: true };
 }
 
 async function adjustmentPlan(

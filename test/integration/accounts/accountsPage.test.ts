@@ -370,6 +370,45 @@ test("a rate without a day leaves the dated rate of the issued bills as it is", 
     ]);
   }));
 
+test("a change of the billing details is undone to the letter, unless the file has changed again", () =>
+  withManager(async ({ job, make }, { directory, code, ok }) => {
+    const path = join(directory, "bill.yaml");
+    const newest = async () => JSON.parse(await ok("books history --json")).entries[0];
+    const first = `# kept\n${await readFile(path, "utf8")}`;
+    await writeFile(path, first);
+    await make({ kind: "details", details: { taxPercent: "70", changeFrom: "2999-01-01" } });
+    const { number } = await newest();
+    await make({ kind: "details", details: { iban: "AT611904300234573201" } });
+    assert.is(await code(`books undo ${number}`), "HISTORY_NOT_UNDONE");
+    await make({ kind: "undo", target: `${number + 1}` });
+    assert.match((await newest()).details.join(), /^iban: from "AT611904300234573201" to "DE/);
+    await make({ kind: "undo", target: `${number}` });
+    assert.is(await readFile(path, "utf8"), first);
+
+    await make({ kind: "details", details: {} });
+    assert.is((await newest()).undoes, number);
+    await rm(path);
+    await make({ kind: "details", details: { issuer: "Typing error" } });
+    await ok(`books undo ${(await newest()).number}`);
+    assert.is((await job("state", {})).details.issuer, "");
+  }));
+
+test("a change of currency stays once an amount was recorded in the new one", () =>
+  withManager(async ({ make }, { code, ok }) => {
+    const details = { formerCurrency: "BGN", exchangeRate: "2", currencyFrom: "2024-01-01" };
+    await make({ kind: "details", details });
+    await ok("books undo 3");
+    await ok("books undo 4");
+    await ok("books adjust 1 --charge 5 --text Key");
+    assert.is(await code("books undo 5"), "HISTORY_NOT_UNDONE");
+    await make({
+      kind: "details",
+      details: { formerCurrency: "EUR", exchangeRate: "2", currencyFrom: "2999-01-01", currency: "CHF" },
+    });
+    await ok("books adjust 1 --charge 5 --text Key");
+    await ok("books undo 7");
+  }));
+
 test("the site's pages do not wait for a job of the manager", () => {
   const isRunning = Promise.withResolvers<void>();
   const mayEnd = Promise.withResolvers<void>();

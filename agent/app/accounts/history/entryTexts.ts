@@ -1,12 +1,16 @@
 /** Words what an entry of the history has done. */
 
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
-import type { Action, RecordedBooking } from "../../../config/stored/accountsHistory.ts";
+import type { Action, RecordedBooking, RecordedMoves } from "../../../config/stored/accountsHistory.ts";
 import { type Adjustment, readAdjustments } from "../../../config/stored/adjustmentsFile.ts";
+import { HOUSE } from "../../../core/market/siteAccount.ts";
+import type { MemberId } from "../../../core/membership/address.ts";
 import { msg } from "../../../input/message.ts";
 import type { Accounting } from "../accounting.ts";
 import { centsOf } from "../bills/figures.ts";
 import { amountText } from "../books/reviewAdvice.ts";
+import type { Holder } from "../moves/moveHistory.ts";
+import { localText, pointName } from "../site/siteAccounts.ts";
 import { settingChangeTexts, valueChangeTexts } from "./valueTexts.ts";
 
 type Unit = Pick<BillSettings, "digits">;
@@ -15,6 +19,7 @@ type Unit = Pick<BillSettings, "digits">;
 export function actionText(action: Action): string {
   switch (action.kind) {
     case "recipients":
+      if (action.moved !== undefined) return msg`recorded or changed moves`;
       return action.file ? msg`imported the list ${action.file}` : msg`changed the details of recipients`;
     case "settings":
       return msg`changed the billing details`;
@@ -48,12 +53,11 @@ export function actionText(action: Action): string {
 }
 
 /** Returns a sentence for each value or payment of a change. */
-export async function detailTexts(
-  { dataDirectory, settings }: Accounting,
-  action: Action,
-): Promise<readonly string[]> {
-  if (action.kind === "recipients" || action.kind === "erasure")
-    return action.values.flatMap(valueChangeTexts);
+export async function detailTexts(accounting: Accounting, action: Action): Promise<readonly string[]> {
+  const { dataDirectory, settings } = accounting;
+  if (action.kind === "recipients")
+    return [...moveTexts(accounting, action.moved), ...action.values.flatMap(valueChangeTexts)];
+  if (action.kind === "erasure") return action.values.flatMap(valueChangeTexts);
   if (action.kind === "settings") return action.values.flatMap(settingChangeTexts);
   if (action.kind === "reversal") return reversalLines(action, settings);
   if (action.kind === "sepa-cancel") return action.accounts.map((one) => msg`account ${one}`);
@@ -61,6 +65,21 @@ export async function detailTexts(
     return "bookings" in action ? action.bookings.map((one) => bookingText(one, settings)) : [];
   const own = (await readAdjustments(dataDirectory)).filter(({ number }) => number === action.number);
   return own.map((one) => adjustmentText(one, settings));
+}
+
+export function moveTexts(accounting: Accounting, moved: RecordedMoves | undefined): readonly string[] {
+  if (accounting.kind !== "site" || moved === undefined) return [];
+  const { siteAccounts } = accounting.site;
+  return moved.moves.map(({ point, from, before, after }) => {
+    const place = msg`${pointName(siteAccounts, point as MemberId)} on ${localText(siteAccounts, from)}`;
+    return msg`${place}: from ${holderText(before)} to ${holderText(after)}`;
+  });
+}
+
+function holderText(holder: Holder): string {
+  if (holder === null) return msg`no move`;
+  const name = holder.account === HOUSE ? msg`vacant` : msg`account ${holder.account}`;
+  return holder.register === null ? name : msg`${name} with a meter reading of ${holder.register} Wh`;
 }
 
 export function reversalLines(

@@ -20,10 +20,11 @@ export async function listHistory(accounting: Accounting, count: number): Promis
   for (const number of numbers.slice(0, count)) {
     const { atMs, action } = await readEntry(dataDirectory, number);
     const details = [...(await detailTexts(accounting, action))];
-    const isInEffect = action.kind !== "reversal" || (await hasTakenEffect(accounting, action));
+    const isInEffect = await hasTakenEffect(accounting, action);
     if (isInEffect) undoneBy.set(action.undoes, number);
     else details.push(msg`the ledger has not recorded this`);
     const more = details.length > MAX_DETAILS ? [msg`and ${details.length - MAX_DETAILS} more`] : [];
+    const hasDetails = action.kind === "recipients" && action.values.length > 0;
     entries.push({
       number,
       at: new Date(atMs).toISOString(),
@@ -32,7 +33,7 @@ export async function listHistory(accounting: Accounting, count: number): Promis
       details: [...details.slice(0, MAX_DETAILS), ...more],
       undoes: action.undoes ?? null,
       undoneBy: undoneBy.get(number) ?? null,
-      canUndo: isInEffect && whyFinal(action) === null && !undoneBy.has(number),
+      canUndo: (isInEffect || hasDetails) && whyFinal(action) === null && !undoneBy.has(number),
     });
   }
   return { schema: "edso.books-history/1", entries, hasMore: numbers.length > count };

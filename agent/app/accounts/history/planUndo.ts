@@ -20,12 +20,14 @@ import { billMessages } from "../bills/billMessages.ts";
 import { centsOf } from "../bills/figures.ts";
 import { isMoney, isOffLedger, type Movement, withoutReversed } from "../books/movement.ts";
 import { commitAdjustment } from "../books/planAdjustment.ts";
+import { planFormerDetails } from "../planDetails.ts";
 import { adjustmentText } from "./entryTexts.ts";
 import { notUndone } from "./historyError.ts";
 import { planCancellation } from "./planCancellation.ts";
 import { bookingOfMovement, planReversal, type Reversal } from "./planReversal.ts";
 import { areReversed, hasTakenEffect, inForce } from "./recordedPayments.ts";
 import { planRestoredRecipients } from "./restoreRecipients.ts";
+import { planWithdrawnMoves } from "./withdrawMoves.ts";
 
 export type UndoRequest = {
   /** The number of an entry, the id of a payment or a bill among the open items, or `import-N`. */
@@ -34,7 +36,7 @@ export type UndoRequest = {
   readonly to?: string | undefined;
 };
 
-/** The preview has a sentence for each effect. `movesMoney` is true if it records payments, or if a ledger must record bills. */
+/** The preview has a sentence for each effect. `movesMoney` is true if it records payments, or if a ledger must record it. */
 export type UndoPlan = Plan<readonly string[]> & { readonly movesMoney: boolean };
 
 /** @throws HistoryError `HISTORY_NOT_UNDONE` */
@@ -58,8 +60,6 @@ export function whyFinal(action: Action): string | null {
       return msg`the bank may have this SEPA file, so cancel it only if the bank will not execute it`;
     case "sepa-cancel":
       return msg`a later SEPA file may have these orders, so create them again`;
-    case "settings":
-      return msg`change the billing details again`;
     case "erasure":
     case "flats":
       return msg`enter the details again`;
@@ -77,7 +77,9 @@ async function undoEntry(accounting: Accounting, { number, action }: HistoryEntr
   if (why !== null) throw notUndone(why);
   switch (action.kind) {
     case "recipients":
-      return local(await planRestoredRecipients(accounting, action.values, number));
+      return undoRecipients(accounting, action, number);
+    case "settings":
+      return local(await planFormerDetails(accounting, action, number));
     case "adjustment":
       return local(await undoAdjustment(accounting, action.number, number));
     case "operator-files":
@@ -97,6 +99,17 @@ async function undoEntry(accounting: Accounting, { number, action }: HistoryEntr
     default:
       throw new RangeError(action.kind);
   }
+}
+
+async function undoRecipients(
+  accounting: Accounting,
+  { values, moved }: Extract<Action, { kind: "recipients" }>,
+  number: number,
+): Promise<UndoPlan> {
+  if (moved === undefined || accounting.kind !== "site")
+    return local(await planRestoredRecipients(accounting, values, number));
+  const { preview, commit, steps } = await planWithdrawnMoves(accounting, moved, values, number);
+  return { preview, commit, movesMoney: steps.length > 0 };
 }
 
 async function withdrawBankFile(
@@ -147,10 +160,7 @@ async function entryInForce(accounting: Accounting, number: number): Promise<His
   if (!(await entryNumbers(dataDirectory)).includes(number))
     throw notUndone(msg`the history has no entry ${number}`);
   for (const { number: later, action } of await entriesAfter(dataDirectory, number)) {
-    if (
-      action.undoes === number &&
-      (action.kind !== "reversal" || (await hasTakenEffect(accounting, action)))
-    )
+    if (action.undoes === number && (await hasTakenEffect(accounting, action)))
       throw notUndone(msg`entry ${later} has already undone entry ${number}`);
   }
   return readEntry(dataDirectory, number);

@@ -4,6 +4,7 @@ import type { Action, RecordedBooking } from "../../../config/stored/accountsHis
 import { type Accounting, todayOf } from "../accounting.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import { earliestDay, isMoney, type Movement, reversedBy, withoutReversed } from "../books/movement.ts";
+import { areOnLedger } from "../moves/moveHistory.ts";
 
 /** Returns the movement of each booking that is recorded and not reversed. */
 export async function inForce(
@@ -21,11 +22,12 @@ export async function areReversed(
   return matching(reversed, bookings).length === bookings.length;
 }
 
-/** Returns false if the transactions of a reversal are not on the ledger. */
-export async function hasTakenEffect(
-  accounting: Accounting,
-  { reversed, bookings }: Extract<Action, { kind: "reversal" }>,
-): Promise<boolean> {
+/** Returns false if the transactions of a reversal or of moves are not on the ledger. */
+export async function hasTakenEffect(accounting: Accounting, action: Action): Promise<boolean> {
+  if (action.kind === "recipients" && action.moved && accounting.kind === "site")
+    return areOnLedger(accounting.site.siteAccounts, action.moved);
+  if (action.kind !== "reversal") return true;
+  const { reversed, bookings } = action;
   const movements = await movementsFor(accounting, bookings);
   return (
     (await areReversed(accounting, reversed)) && matching(movements, bookings).length === bookings.length

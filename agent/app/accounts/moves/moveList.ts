@@ -17,6 +17,7 @@ import { RECIPIENT_HEADINGS, recipientIn } from "../recipientColumns.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
 import { localText, pointName, type SiteAccounts } from "../site/siteAccounts.ts";
 import { intervalOf } from "../site/typedValues.ts";
+import { readMoveHistory } from "./moveHistory.ts";
 import { type Move, parseAccount, parseFlat, type Take, typedMove, typedTenant } from "./typedMove.ts";
 
 const HEADINGS = {
@@ -60,7 +61,12 @@ type MoveOut = Pick<Tenancy, "point" | "account"> & {
  * @param name the name of the file in messages
  * @throws ConfigError `TABLE_INVALID` with every invalid cell
  */
-export function parseMoveList(site: Site, name: string, bytes: Uint8Array, order?: DateOrder): MoveList {
+export async function parseMoveList(
+  site: OpenAccounts,
+  name: string,
+  bytes: Uint8Array,
+  order?: DateOrder,
+): Promise<MoveList> {
   const { siteAccounts } = site;
   const { rows, columns, guessedEncoding } = parseTable(name, bytes, HEADINGS, ["flat", "to", "on"]);
   const readDate = dateReader(
@@ -78,7 +84,7 @@ export function parseMoveList(site: Site, name: string, bytes: Uint8Array, order
     const out = isOut ? moveOutOf(site, row, move?.from ?? null, take, readDate) : null;
     return { take, out, tenant: isOnlyOut ? leavingTenantOf(row, take) : {} };
   });
-  const tenancies = moves.reduce(withTenancy, siteAccounts.tenancies);
+  const tenancies = moves.reduce(withTenancy, (await readMoveHistory(site)).meant);
   const endings = movesOut.flatMap(({ take, out, tenant }) => {
     const vacancy = out && take("last day", vacancyAfter(siteAccounts, tenancies, out));
     return out && vacancy ? [...restated(tenancies, out, tenant), ...vacancy] : [];

@@ -12,7 +12,7 @@ import type { Move } from "./typedMove.ts";
 export type MoveRow = {
   readonly flat: string;
   readonly from: string;
-  /** When the flat's next tenancy begins, or null if none is known. */
+  /** When another account gets the flat, or null if none is known. */
   readonly until: string | null;
   /** The account that had the flat before. */
   readonly before: SiteAccount;
@@ -57,7 +57,7 @@ export function previewMoves(
     if (account !== HOUSE) named.set(account, { ...named.get(account), ...tenant });
     const isNew = steps.some((step) => step.kind === "tenancy" && step.point === point && step.from === from);
     if (!isNew) continue;
-    const next = tenancies.find((one) => one.point === point && one.from > from);
+    const next = tenancies.find((one) => one.point === point && one.from > from && one.account !== account);
     rows.push({
       flat: pointName(siteAccounts, point),
       from: localText(siteAccounts, from),
@@ -69,7 +69,6 @@ export function previewMoves(
       registerWh: register === null ? null : Number(register),
     });
   }
-  const postings = steps.flatMap((step) => (step.kind === "book" ? bookingPostings(step) : []));
   const details = [...named].flatMap(([account, tenant]) => {
     const before = { name: "", address: "", ...tenants[account] };
     const { name, address } = { ...before, ...tenant };
@@ -78,7 +77,12 @@ export function previewMoves(
     );
     return isShown || (name === before.name && address === before.address) ? [] : { account, name, address };
   });
-  return { value: { rows, details, backdated: postings.filter(({ account }) => account !== HOUSE), named } };
+  return { value: { rows, details, backdated: backdatedPostings(steps), named } };
+}
+
+export function backdatedPostings(steps: readonly AccountStep[]): MovesDescription["backdated"] {
+  const postings = steps.flatMap((step) => (step.kind === "book" ? bookingPostings(step) : []));
+  return postings.filter(({ account }) => account !== HOUSE);
 }
 
 /** Earlier releases stored the names of a list with look-alike characters replaced. */

@@ -4,6 +4,8 @@
  * @source docs/guides/moves.md, "Record a move in a building"
  */
 
+import { isDeepStrictEqual } from "node:util";
+import type { RecordedMoves } from "../../../config/stored/accountsHistory.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
 import type { Tenancy } from "../../../core/site/tenancy.ts";
 import { msg } from "../../../input/message.ts";
@@ -15,6 +17,7 @@ import type { Bookkeeper } from "../site/bookkeeper.ts";
 import { type OpenAccounts, planSteps, type StepsPlan } from "../site/openAccounts.ts";
 import { siteAccounting } from "../site/siteAccounting.ts";
 import { eventsOf, pointName, type SiteAccounts, withSteps } from "../site/siteAccounts.ts";
+import { holderIn, type MoveChange, type MoveHistory, readMoveHistory } from "./moveHistory.ts";
 import { type MovesDescription, previewMoves } from "./movePreview.ts";
 import type { Move } from "./typedMove.ts";
 
@@ -23,13 +26,38 @@ export async function planTenancies(
   site: OpenAccounts,
   moves: readonly Move[],
 ): Promise<Parsed<StepsPlan<MovesDescription>>> {
-  const { keeper, siteAccounts, tenants } = site;
-  const steps = await planMoves(keeper, siteAccounts, moves);
+  const { siteAccounts, tenants } = site;
+  const history = await readMoveHistory(site);
+  const changes = moves.map(({ point, from, ...move }) => {
+    const before = history.holderOf({ point, from });
+    // A move that is repeated without its meter reading keeps it.
+    const isRepeated = before?.account === move.account && move.register === null;
+    return { point, from, after: isRepeated ? before : holderIn(move) };
+  });
+  const { steps, moved } = await planMoveChanges(site, history, changes);
   const preview = previewMoves(siteAccounts, steps, moves, tenants);
   if (!("value" in preview)) return preview;
   const named = [...preview.value.named].map(([account, tenant]) => [account, { tenant }] as const);
-  const { commit: store } = await planRecipients(siteAccounting(site), named);
+  const { commit: store } = await planRecipients(siteAccounting(site), named, { moved });
   return { value: planSteps(site, steps, preview.value, store) };
+}
+
+/** Returns the steps for the ledger, and what the history records unless nothing changes. */
+export async function planMoveChanges(
+  { keeper, siteAccounts }: OpenAccounts,
+  history: MoveHistory,
+  changes: readonly MoveChange[],
+): Promise<{ readonly steps: readonly AccountStep[]; readonly moved: RecordedMoves | undefined }> {
+  const moves = changes
+    .map((change) => ({ ...change, before: history.holderOf(change) }))
+    .filter(({ before, after }) => !isDeepStrictEqual(before, after));
+  const steps = await planMoves(keeper, siteAccounts, history.tenanciesFor(changes));
+  const last = steps.findLast((step) => step.kind === "tenancy");
+  const lastSent = last === undefined ? null : { point: last.point, from: last.from, after: holderIn(last) };
+  return {
+    steps,
+    moved: moves.length === 0 ? undefined : { height: siteAccounts.state.height, moves, lastSent },
+  };
 }
 
 /**
@@ -50,7 +78,7 @@ export async function planMoves(
   const steps: AccountStep[] = [];
   for (const { point, account, from, register } of moves.toSorted((one, other) => one.from - other.from)) {
     const reported = siteAccounts.tenancies.find((one) => one.point === point && one.from === from);
-    if (reported?.account === account && (register === null || register === reported.register)) continue;
+    if (reported?.account === account && register === reported.register) continue;
     const step = { kind: "tenancy", point, account, from, register } as const;
     validateRegister(siteAccounts, step);
     steps.push(step);

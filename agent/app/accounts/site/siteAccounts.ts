@@ -125,6 +125,8 @@ export function staysIn({ tenancies }: SiteAccounts, period: Period): readonly S
 export function accountsOf(siteAccounts: SiteAccounts): readonly SiteAccount[] {
   const named = [
     ...siteAccounts.tenancies.map(({ account }) => account),
+    // A corrected move can leave an account with nothing but its bills.
+    ...eventsOf(siteAccounts, "bill").map(({ account }) => account),
     ...siteAccounts.state.money.accounts.keys(),
   ];
   const tenants = [...new Set(named)].filter(isSiteAccount).filter(isTenant);

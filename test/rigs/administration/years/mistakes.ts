@@ -5,9 +5,10 @@ import type { OpenItemsView } from "../../../../agent/api/printed/books.ts";
 import type { Payment } from "./bank.ts";
 import { addDays } from "./calendar.ts";
 import { keepCopy } from "./continuity.ts";
+import { HOME_NAMES } from "./founding.ts";
 import { newestEntry } from "./kills.ts";
 import type { Party } from "./oracle.ts";
-import { termsOn } from "./plan.ts";
+import { HOMES, OFFICERS, termsOn } from "./plan.ts";
 import { decimal } from "./statements.ts";
 import { attempt, command, signing, type World } from "./world.ts";
 
@@ -35,6 +36,7 @@ export async function liveWithMistakes(world: World): Promise<void> {
     typeWrongIban,
     adjustInTwoTabs,
     keepCopy,
+    ...(world.kind === "site" ? [moveWrongly, moveWrongly] : []),
   ]);
   world.onEvent(`mistake ${mistake?.name}`, party.account);
   await mistake?.(world, party);
@@ -128,6 +130,25 @@ async function adjustWrongly(world: World, { account }: Party): Promise<void> {
 
 async function typeWrongIban(world: World, { account }: Party): Promise<void> {
   await command(world, ["sepa", "details", account, "--iban", OTHER_IBAN]);
+  await undoNewest(world);
+}
+
+/** A true move of that flat may still be recorded for an earlier day. */
+async function moveWrongly(world: World): Promise<void> {
+  const flat = `${world.mistakeDraw.one(HOME_NAMES.slice(OFFICERS, HOMES))}`;
+  const day = addDays(world.today, -world.mistakeDraw.whole(1, 20));
+  await command(world, [
+    "site",
+    "move",
+    flat,
+    "--to",
+    "999",
+    "--on",
+    day,
+    "--name",
+    "Typing error",
+    ...signing(world),
+  ]);
   await undoNewest(world);
 }
 

@@ -1,0 +1,136 @@
+/** Plans changes to the billing details in `bill.yaml`, and takes them back. */
+
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
+import {
+  type BillingDetails,
+  billingDetailsOf,
+  DATED_DETAILS,
+  withBillingDetails,
+} from "../../config/policy/billingDetails.ts";
+import { parseBillSettings } from "../../config/policy/billSettings.ts";
+import { type Action, changedValuesOf, entriesAfter } from "../../config/stored/accountsHistory.ts";
+import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
+import { addBankChanges, ISSUER } from "../../config/stored/bankChangesFile.ts";
+import { readBounded } from "../../input/boundedFile.ts";
+import { isDate } from "../../input/calendar.ts";
+import { ConfigError } from "../../input/configError.ts";
+import { msg } from "../../input/message.ts";
+import type { LocalPlan } from "../plan.ts";
+import { type Accounting, firstUnbilledDay, todayOf } from "./accounting.ts";
+import { EntryError } from "./entryError.ts";
+import { notUndone } from "./history/historyError.ts";
+import { settingChangeTexts } from "./history/valueTexts.ts";
+
+type SettingsAction = Extract<Action, { kind: "settings" }>;
+
+const BANK_DETAILS = ["iban", "bic", "accountHolder", "creditorId"] as const;
+
+/** The preview has a sentence for each changed detail. @throws EntryError `ENTRY_INVALID` */
+export async function planDetails(
+  accounting: Accounting,
+  typed: Partial<BillingDetails>,
+): Promise<LocalPlan<readonly string[]>> {
+  const { settings } = accounting;
+  const today = todayOf(accounting);
+  const old = billingDetailsOf(settings, today);
+  const details = {
+    ...old,
+    ...Object.fromEntries(Object.entries(typed).map(([name, text]) => [name, text.trim()])),
+  };
+  assertDays(details, old);
+  const firstUnbilled = await firstUnbilledDay(accounting);
+  try {
+    const before = settingsText(accounting);
+    const after = withBillingDetails(before, settings, details, { today, firstUnbilled });
+    const values = changedValuesOf(ISSUER, old, details);
+    return await planText(accounting, { kind: "settings", values, texts: { before, after } });
+  } catch (error) {
+    const [fault] = error instanceof ConfigError ? error.faults : [];
+    if (fault === undefined) throw error;
+    // The key of a nested setting, such as `address.town`, contains the name of its field.
+    const names = fault.key.split(/\W+/);
+    const field = names.findLast((name) => name in details) ?? names[0] ?? "";
+    throw new EntryError("ENTRY_INVALID", { field, why: msg`the setting ${fault.key} ${fault.message}` });
+  }
+}
+
+/** Plans to give `bill.yaml` the text that it had before an entry. @throws HistoryError `HISTORY_NOT_UNDONE` */
+export async function planFormerDetails(
+  accounting: Accounting,
+  action: SettingsAction,
+  undoes: number,
+): Promise<LocalPlan<readonly string[]>> {
+  const { before, after } = action.texts;
+  if (settingsText(accounting) !== after)
+    throw notUndone(
+      msg`the billing details have changed since`,
+      msg`undo the later change first, or change the billing details again`,
+    );
+  const later = (await entriesAfter(accounting.dataDirectory, undoes)).map((entry) => entry.action);
+  const hasBills = later.some(({ kind }) => kind === "bills");
+  const hasAmounts = hasBills || later.some((one) => one.kind === "adjustment" || "bookings" in one);
+  if (hasAmounts && changesCurrency(action, todayOf(accounting)))
+    throw notUndone(msg`amounts were recorded in the new currency since`);
+  const values = action.values.map((one) => ({ ...one, before: one.after, after: one.before ?? {} }));
+  const texts = { before: after, after: before };
+  const { preview, commit } = await planText(accounting, { kind: "settings", values, texts, undoes });
+  const note = msg`bills were issued since, and this does not change them`;
+  return { preview: hasBills ? [...preview, note] : preview, commit };
+}
+
+/** A change of currency on a later day has had no effect yet. */
+function changesCurrency({ values }: SettingsAction, today: string): boolean {
+  return values.some(({ before, after }) => {
+    const day = after.currencyFrom || before?.currencyFrom;
+    return day ? `${day}` <= today : "currency" in after;
+  });
+}
+
+/** @throws ConfigError if the new text is not valid */
+async function planText(
+  accounting: Accounting,
+  action: SettingsAction,
+): Promise<LocalPlan<readonly string[]>> {
+  const { before, after } = action.texts;
+  if (action.values.length === 0 || before === after) return { preview: [], commit: async () => {} };
+  parseBillSettings(after, join(accounting.dataDirectory, BILL_FILE_NAME), await accounting.tariff());
+  const stage = async (change: AccountsChange) => {
+    if (action.values.some((one) => BANK_DETAILS.some((name) => name in one.after)))
+      await addBankChanges(change, [{ account: ISSUER, atMs: accounting.nowMs(), isNewIban: false }]);
+    change.files.set(BILL_FILE_NAME, after);
+  };
+  return {
+    preview: action.values.flatMap(settingChangeTexts),
+    commit: () => accounting.change(action, stage),
+  };
+}
+
+function settingsText({ dataDirectory }: Accounting): string {
+  const path = join(dataDirectory, BILL_FILE_NAME);
+  return existsSync(path) ? readBounded(path, "CONFIG") : "";
+}
+
+/** Refuses a day that is not valid or would change nothing, and a change of currency that is incomplete. */
+function assertDays(details: BillingDetails, old: BillingDetails): void {
+  const { changeFrom, currencyFrom, formerCurrency, exchangeRate } = details;
+  const isDay = (text: string) => /^\d{4}-\d\d-\d\d$/.test(text) && isDate(text);
+  const hasNewValue = DATED_DETAILS.some((name) => details[name] !== old[name]);
+  const keepsCurrency = currencyFrom + formerCurrency + exchangeRate === "";
+  const checks = [
+    [
+      "changeFrom",
+      changeFrom === "" || (isDay(changeFrom) && hasNewValue),
+      msg`the first day must be a date, and needs a changed tax rate, fee or price`,
+    ],
+    [
+      "formerCurrency",
+      keepsCurrency || formerCurrency !== "",
+      msg`a change of currency needs the former currency`,
+    ],
+    ["currencyFrom", keepsCurrency || isDay(currencyFrom), msg`a change of currency needs its first day`],
+  ] as const;
+  const failed = checks.find(([, holds]) => !holds);
+  if (failed) throw new EntryError("ENTRY_INVALID", { field: failed[0], why: failed[2] });
+}
