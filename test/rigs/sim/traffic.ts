@@ -83,7 +83,10 @@ export class Traffic {
     const plain = { channel: said.channel, bytes: wire };
     if (scenario.rules === null) return plain;
     if (said.channel === "votes" && said.message.kind === "proposal") checkers.releases.sawSaid(from, said);
-    return this.#adversaryAt(from)?.takesWrongTopic() ? plain : posted(from, said, wire);
+    const adversary = this.#adversaryAt(from);
+    // The production code encodes a vote anew, and no longer knows the voters of an old one that is replayed.
+    const isOld = said.channel === "votes" && said.message.height < from.life.ledger.state.height;
+    return adversary && (adversary.takesWrongTopic() || isOld) ? plain : posted(from, said, wire);
   }
 
   #carry(from: Gateway, to: Gateway, said: Said, wire: Posted): void {

@@ -41,6 +41,11 @@ for (const mode of SHORT_MODES) {
   });
 }
 
+seeds("pass when a member replays a proposal that names a replaced voter", () => {
+  const seed = 31_094_089;
+  assert.equal(runChunk({ mode: "rules", from: seed, to: seed, members: 4, byzantine: null }).failures, []);
+});
+
 seeds("give the same result again", () => {
   const spec = specOf({ mode: "safety", members: 4, byzantine: 1 }, 7);
   assert.equal(runSeed(spec), runSeed(spec));
