@@ -1,0 +1,77 @@
+/** Which row of the bank stands for a payment, and what the statements' balances prove. */
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { rowOfLaterBill, statementGaps } from "../../../../../../agent/app/accounts/books/bankAgreement.ts";
+import { matchBankRows } from "../../../../../../agent/app/accounts/books/matchBankRows.ts";
+import { dayOf, movement, rowOf } from "../../../../../support/accounts/inventedBooks.ts";
+
+const PAID = movement("payment", -500, dayOf(1, 20));
+
+/** Returns the position of each movement's row, or -1. */
+function matches(movements, rows) {
+  const matched = matchBankRows(movements, rows, ({ cents }) => cents);
+  return movements.map((one) => rows.indexOf(matched.get(one)));
+}
+
+const statement = (first, last, openingCents, closingCents, more = {}) => ({
+  ...{ iban: "A", currency: "EUR", first: dayOf(1, first), last: dayOf(1, last), openingCents, closingCents },
+  ...more,
+});
+const gaps = (statements, rows = []) => statementGaps(statements, rows).map(({ cents }) => cents);
+
+test("a payment takes its own row before one without an account, and that before one of another day", () => {
+  const rows = [rowOf(PAID, { date: dayOf(1, 22) }), rowOf(PAID, { account: null }), rowOf(PAID)];
+  assert.equal(
+    [3, 2, 1].map((count) => matches([PAID], rows.slice(0, count))[0]),
+    [2, 1, 0],
+  );
+  assert.equal(matches([PAID, { ...PAID }], [rowOf(PAID)]), [0, -1]);
+  assert.equal(matches([PAID, { ...PAID }], [rowOf(PAID), rowOf(PAID)]), [0, 1]);
+  assert.equal(matches([PAID], [rowOf(PAID, { account: "0002" }), rowOf(PAID, { cents: 501 })]), [-1]);
+});
+
+test("a typed payment may be dated ten days before its row, and the earliest one takes it", () => {
+  assert.equal(
+    [30, 31].map((day) => matches([PAID], [rowOf(PAID, { date: dayOf(1, day) })])[0]),
+    [0, -1],
+  );
+  assert.equal(
+    matches([movement("payment", -500, dayOf(1, 25)), PAID], [rowOf(PAID, { date: dayOf(1, 18) })]),
+    [-1, 0],
+  );
+});
+
+test("a return matches with its fee, or with any money that went out for its account on its day", () => {
+  const [back, refund] = ["bounced", "refund"].map((kind) => movement(kind, 500, dayOf(1, 20)));
+  assert.equal(matches([refund], [rowOf(back, { cents: -800, feeCents: 300 })]), [0]);
+  assert.equal(matches([refund, back], [rowOf(back, { cents: 800 }), rowOf(back, { cents: -800 })]), [-1, 1]);
+});
+
+test("neither a transfer nor a reversed payment has a row", () => {
+  const reversal = movement("bounced", 500, PAID.date, { text: "entry reversed" });
+  assert.equal(
+    matches([{ ...PAID, kind: "transfer" }, PAID, reversal], [rowOf(PAID), rowOf(reversal)]),
+    [-1, -1, -1],
+  );
+});
+
+test("a statement is missing if the balances differ by more than the rows since", () => {
+  const [first, third] = [statement(1, 5, 0, 100), statement(20, 25, 130, 150)];
+  const rows = (...days) => days.map(([day, cents]) => ({ date: dayOf(1, day), cents }));
+  assert.equal(gaps([third, first], rows([5, 100], [25, 20], [26, 7])), [30]);
+  assert.equal(gaps([first, third], rows([6, 30], [25, 20])), []);
+  assert.equal(gaps([first, statement(20, 25, 100, 150)]), []);
+  assert.equal(gaps([first, statement(5, 25, 70, 150)]), []);
+  assert.equal(gaps([first, statement(2, 3, 10, 20), statement(20, 25, 100, 150)]), []);
+  assert.equal(gaps([first, statement(5, 5, 100, 130), third]), []);
+  assert.equal(gaps([first, { ...third, currency: "CZK" }]), []);
+  assert.equal(gaps([first, { ...third, iban: "B" }]), []);
+  assert.equal(gaps([{ ...first, iban: null }, third]), [50]);
+});
+
+test("only an order of a bill that these accounts lack proves them to be old", () => {
+  const rows = [{ unknownOrder: "RF1-P12-1" }, {}];
+  assert.equal([rowOfLaterBill(rows, 11), rowOfLaterBill(rows, 12)], [rows[0], undefined]);
+});
+
+test.run();
