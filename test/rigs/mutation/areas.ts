@@ -1,6 +1,7 @@
 /** The code that the rig mutates, and the tests that must catch the mutations of each area. */
 import { readdirSync } from "node:fs";
 import { join, posix, resolve } from "node:path";
+import { groupOf } from "../../support/runner/tiers.ts";
 
 /** Both patterns match paths from the root of the repository. */
 export type Area = { readonly name: string; readonly sources: RegExp; readonly tests: RegExp };
@@ -16,7 +17,11 @@ const TEXTS_AND_LAYOUT =
   /\w+Messages\.ts|mailTexts|reasonText|document\/(pdf\/|billPdf|billHtml|billContent|billTables|chargeTables)/;
 const ACCOUNTS_TESTS = [
   /^test\/unit\/agent\/(app\/(accounts|community)\/|cli\/(bankImport|site\/))/,
-  /^test\/integration\/(accounts\/|community\/|services\/newCard\.)/,
+  /^test\/integration\/(accounts\/|community\/|services\/newCard\.|rigs\/accountsYears)/,
+];
+const ADMINISTRATION_TESTS = [
+  /^test\/unit\/agent\/(app\/admin|services\/changes|cli\/(admin|site))\//,
+  /^test\/integration\/(services\/changes|page\/(admin|changes)|rigs\/administration)/,
 ];
 const METERING_TESTS = [
   /^test\/unit\/agent\/core\/(metering\/|ledger\/settlement\/|releasedFormats)/,
@@ -50,6 +55,11 @@ export const AREAS: readonly Area[] = [
     tests: anyOf(ACCOUNTS_TESTS),
   },
   {
+    name: "administration",
+    sources: /^agent\/(app\/admin|services\/changes)\//,
+    tests: anyOf(ADMINISTRATION_TESTS),
+  },
+  {
     name: "metering",
     sources: /^(agent\/(core|services)\/metering|drivers\/reading)\//,
     tests: anyOf(METERING_TESTS),
@@ -70,11 +80,12 @@ export function sourceFiles(areas: readonly Area[]): readonly string[] {
     .filter((path) => areas.some(({ sources }) => sources.test(path)));
 }
 
-/** Returns the test files of these areas, with the unit tests first. */
+/** Returns the test files of these areas that `.ci/run` runs, with the unit tests first. */
 export function testFilesOf(areas: readonly Area[]): readonly string[] {
   return ["test/unit", "test/integration"]
     .flatMap(filesBelow)
     .filter((path) => path.endsWith(".test.ts") && !MANY_CASES.test(path))
+    .filter((path) => groupOf(posix.relative("test", path)).tier === "commit")
     .filter((path) => areas.some(({ tests }) => tests.test(path)));
 }
 

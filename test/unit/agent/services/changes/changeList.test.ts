@@ -103,7 +103,8 @@ test("a change that a skipped block may repeat is neither sent nor offered again
 });
 
 test("unsent changes are withdrawn from the first that is repeated or whose batch has lost a number", () => {
-  const [sent, other] = [change({ isSent: true }), change({ batch: 2 })];
+  const sent = change({ isSent: true });
+  const other = change({ batch: 2 });
   const after = (...changes) => codesOf(withoutOvertaken(changes));
   assert.is(
     after(change(refused("CHANGE_DISPLACED")), sent, other, change(), other, sent),

@@ -200,7 +200,8 @@ test("an entry may repeat in a later statement only if the balances prove that t
 });
 
 test("an archive's statements are read in the order of their names, and must have one format", () => {
-  const [first, second] = [fileOf([OWN, 0, 5, entry(15, 5)]), fileOf([OWN, 5, 10, entry(15, 5)])];
+  const first = fileOf([OWN, 0, 5, entry(15, 5)]);
+  const second = fileOf([OWN, 5, 10, entry(15, 5)]);
   const archive = zipOf({ "b.xml": second, "days/": "", "__MACOSX/._a.xml": "x", "a.xml": first });
   assert.is(statementOf(archive).balances.length, 1);
   assert.match(

@@ -160,7 +160,8 @@ test("the currency is the one beside the amount", () => {
 });
 
 test("a bank account that different payers share is the statement's own", () => {
-  const [own, other] = ["DE89370400440532013000", "DE02120300000000202051"];
+  const own = "DE89370400440532013000";
+  const other = "DE02120300000000202051";
   const read = (headings, rows, columns?) => beside(`Name;${headings}`, rows, columns).slice(11);
   const shared = [`Ada;${own}`, `Ben;${own}`];
   assert.is(read("IBAN", shared), "IBAN=own-account(values)");

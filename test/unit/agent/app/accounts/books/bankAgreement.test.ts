@@ -14,7 +14,12 @@ function matches(movements, rows) {
 }
 
 const statement = (first, last, openingCents, closingCents, more = {}) => ({
-  ...{ iban: "A", currency: "EUR", first: dayOf(1, first), last: dayOf(1, last), openingCents, closingCents },
+  iban: "A",
+  currency: "EUR",
+  first: dayOf(1, first),
+  last: dayOf(1, last),
+  openingCents,
+  closingCents,
   ...more,
 });
 const gaps = (statements, rows = []) => statementGaps(statements, rows).map(({ cents }) => cents);
@@ -56,7 +61,8 @@ test("neither a transfer nor a reversed payment has a row", () => {
 });
 
 test("a statement is missing if the balances differ by more than the rows since", () => {
-  const [first, third] = [statement(1, 5, 0, 100), statement(20, 25, 130, 150)];
+  const first = statement(1, 5, 0, 100);
+  const third = statement(20, 25, 130, 150);
   const rows = (...days) => days.map(([day, cents]) => ({ date: dayOf(1, day), cents }));
   assert.equal(gaps([third, first], rows([5, 100], [25, 20], [26, 7])), [30]);
   assert.equal(gaps([first, third], rows([6, 30], [25, 20])), []);

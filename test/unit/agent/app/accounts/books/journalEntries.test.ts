@@ -70,10 +70,8 @@ test("a balance that no bill explains is an opening balance at first, and later 
 });
 
 test("a return names its debit and its order, and its fee is an expense", () => {
-  const [debit, back] = [
-    movement("payment", -900, "2027-02-16"),
-    movement("bounced", 900, "2027-02-20", { text: "2027-02-20, AM04" }),
-  ];
+  const debit = movement("payment", -900, "2027-02-16");
+  const back = movement("bounced", 900, "2027-02-20", { text: "2027-02-20, AM04" });
   const bankRows = [
     rowOf(debit, { order: "RF1-D1-1" }),
     rowOf(back, { order: "RF1-D1-1", cents: -1_200, feeCents: 300 }),

@@ -72,7 +72,11 @@ test("an order's amount that moved again within two months was made twice", () =
     reviewPayments(
       historyOf([monthlyBill(1, 1_000)], [first, again], { orders: [order(1, 1_000)], bankRows }),
       {
-        ...{ ...ITEM_TERMS, rows: new Map(), upgradedOn: "2027-06-01", lastFileMs: 0, ...facts },
+        ...ITEM_TERMS,
+        rows: new Map(),
+        upgradedOn: "2027-06-01",
+        lastFileMs: 0,
+        ...facts,
       },
     ).map(({ kind, bill: number, cents, commands }) => [`${kind} ${number} ${cents}`, ...commands]);
   const on = (date, cents = -1_000, kind = "payment") => movement(kind, cents, date);

@@ -55,14 +55,12 @@ test("a debit is collected when its bill is due, and a payout is made at once", 
   const [{ text, ...debit }] = batch.orders;
   assert.match(text, /^RF1 [^P].* 2, oak-road$/);
   assert.equal(debit, {
-    ...{
-      endToEndId: "RF1-D2-1",
-      account: "0001",
-      bill: "2",
-      cents: 900,
-      date: "2027-03-16",
-      isCancelled: false,
-    },
+    endToEndId: "RF1-D2-1",
+    account: "0001",
+    bill: "2",
+    cents: 900,
+    date: "2027-03-16",
+    isCancelled: false,
     party: { name: "Joerg", iban: AUSTRIAN, bic: "BKAUATWW" },
     mandate: { id: "M", date: "2020-01-01" },
   });
@@ -173,10 +171,14 @@ test("a debit states what has changed since the last accepted one under its mand
   assert.equal(
     amendment(earlier("booked", 1, 1, { ...moved, batch, mandate: { id: "L", date: "2020-01-01" } })),
     {
-      ...{ mandateId: "L", creditorName: "Old", creditorId: "OLD", hasNewAccount: true },
+      mandateId: "L",
+      creditorName: "Old",
+      creditorId: "OLD",
+      hasNewAccount: true,
     },
   );
-  const [old, same] = [earlier("booked", 1, 1, moved), earlier("booked", 1, 1)];
+  const old = earlier("booked", 1, 1, moved);
+  const same = earlier("booked", 1, 1);
   const as = (state, one) => ({ ...one, state });
   assert.equal(
     [
