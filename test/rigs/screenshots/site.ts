@@ -55,6 +55,8 @@ export function site(browser: Chromium, shots: Screenshots): Promise<void> {
     await manager.page.getByTitle("Bills and payments of 0002").click();
     await manager.sees("Set off against");
     await shots.take(manager, "month-items", { downTo: "main" });
+    await undoPayment(manager);
+    await shots.take(manager, "month-history", { downTo: "tbody tr:nth-child(4)", colours: 32 });
 
     await tenant.page.reload();
     await tenant.sees("Your bills");
@@ -64,6 +66,18 @@ export function site(browser: Chromium, shots: Screenshots): Promise<void> {
     await tenant.sees("Verified in this browser");
     await shots.take(tenant, "site-proof");
   });
+}
+
+async function undoPayment(manager: Tab): Promise<void> {
+  await manager.does("Balances", "History");
+  await manager.sees("recorded a payment");
+  await manager.page
+    .getByRole("link", { name: /^Undo \d/ })
+    .first()
+    .click();
+  await manager.sees("reversed: 20.00");
+  await manager.press("Undo");
+  await manager.sees("undone by no.");
 }
 
 export async function signInTenant(browser: Chromium, { url, directory }: MonthGateway): Promise<Tab> {
