@@ -212,6 +212,11 @@ test("an archive's statements are read in the order of their names, and must hav
   assert.match(refusalOf(fileOf()), "holds no statement");
 });
 
+test("an archive is refused as soon as it has too many statements", () => {
+  const half = at("Document/BkToCstmrStmt", "<Stmt/>".repeat(50_001));
+  assert.match(refusalOf(zipOf({ a: half, b: half, c: "Never read" })), "has more than 100000 rows");
+});
+
 test("a statement is refused beyond its size, and with a mapping of columns", () => {
   const file = camtOf("");
   assert.is(refusalOf(file, {}, { maxBytes: file.length, mapping: { columns: {} } }), "accepted");

@@ -52,6 +52,14 @@ test("without known headings, the table begins at the wide rows that have a date
   assert.is(startOf(`${row}${";".repeat(253)}`), null);
 });
 
+test("the separator is the one that gives the widest rows", () => {
+  const mapping = { columns: { "#1": "date", "#2": "amount", "#4": "reference" } };
+  for (const [wide, narrow] of ["\t;", ";\t"]) {
+    const line = [DAY, "-5", "x", `a${narrow}${DAY}${narrow}6`].join(wide);
+    assert.is(statementOf(line, { mapping }).rows[0].amount, -5n * EURO);
+  }
+});
+
 test("rows keep the lines of the file, also after titles, empty lines and a repeated header", () => {
   const header = "Datum,Betrag,Notiz";
   const lines = ["Title;x", "", "IBAN,DE89 3704 0044 0532 0130 00", "Other,DE02120300000000202051", header];

@@ -130,6 +130,7 @@ test("a tenant's late energy is divided by direction, and so is its energy at a 
     { kind: "late", at: 2, wh: -500n, amount: 40_000n },
     { kind: "tariff", at: 2, wh: 0n, amount: 600_000n },
     { kind: "metered", at: 2, wh: 500n, amount: 0n },
+    { kind: "gap", at: 2, wh: 7n, amount: 0n },
   ];
   const genesis = { intervalMs: 900_000, firstInterval: 0 };
   const time = new LocalTime("UTC");
@@ -149,7 +150,7 @@ test("a tenant's late energy is divided by direction, and so is its energy at a 
     opening: new Map(),
     of: () => ({ items, runs: [] }),
   };
-  const linesWith = (yaml: string) => {
+  const figuresWith = (yaml: string) => {
     const file = parseBillSettings(
       `taxPercent: { usual: 19, fed-in: 7, sold: 5 }\n${yaml}`,
       "bill.yaml",
@@ -157,8 +158,10 @@ test("a tenant's late energy is divided by direction, and so is its energy at a 
     );
     const settings = { ...file, currency: "EUR", digits: 2, timeZone: "UTC" };
     const recipient = { ...NO_BANK_DETAILS, taxStatus: "taxable", taxFrom: "1970-01-01" };
-    return figuresOf(usage as unknown as PeriodUsage, accountNumbered(1), settings, recipient).lines;
+    return figuresOf(usage as unknown as PeriodUsage, accountNumbered(1), settings, recipient);
   };
+  const linesWith = (yaml: string) => figuresWith(yaml).lines;
+  assert.equal([figuresWith("").gapWh, figuresWith("basis: registers\nprice: 0.20").gapWh], [7, 0]);
   assert.equal(linesWith("").slice(0, 2), [line("late", 3_000, 90, 19), line("late", -2_500, -20, 7, SALE)]);
   assert.equal(linesWith("basis: registers\nprice: 0.20"), [
     line("energy", 3_000, 60, 19),
