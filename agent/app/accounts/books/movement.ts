@@ -125,9 +125,11 @@ export function unlistedMovements(
   // The first bill opens with all that was recorded, or was waiting for the next block, when it was issued.
   const isInOpening = ({ atMs, height }: Movement) =>
     first !== undefined && atMs < first.figures.fromMs && height <= (first.ledger?.height ?? 0) + 1;
-  return takeListed(unbroken, movements, valuation).left.filter(
-    (one) => !isOffLedger(one) && !isInOpening(one),
+  // A later bill's payment must not be taken for an equal one that the opening balance includes.
+  const since = takeListed(unbroken.slice(0, 1), movements, valuation).left.filter(
+    (one) => !isInOpening(one),
   );
+  return takeListed(unbroken.slice(1), since, valuation).left.filter((one) => !isOffLedger(one));
 }
 
 /** Pairs the payments on bills with movements. It returns the other movements, and the payments that have none. */

@@ -34,6 +34,12 @@ test("a bill that an advance has paid is settled on its own date", () => {
   assert.equal([stateOf(books, 1), transferCents(books, false)], [["settled", "2027-02-02", 0], 0]);
 });
 
+test("a payment that a later bill lists counts once, although an equal one is in the opening balance", () => {
+  const [early, late] = [5, 25].map((height) => movement("payment", -400, "2027-01-10", { height }));
+  const bills = [monthlyBill(2, 1_000), monthlyBill(3, 0, { openingCents: 1_000, payments: [late] })];
+  assert.is(transferCents(booksOf(bills, [early, late]), false), 600);
+});
+
 test("nothing is claimed while the payments are not all known", () => {
   const books = { ...booksOf([JANUARY]), isComplete: false };
   assert.equal([stateOf(books, 1), transferCents(books, false)], [["unknown", null, 0], 0]);
