@@ -9,6 +9,7 @@ import { openItemsOf, openSum } from "../../../../../../agent/app/accounts/books
 import { centsIn, openCents } from "../../../../../../agent/app/accounts/document/billDocument.ts";
 import type { RecordedOrder } from "../../../../../../agent/app/accounts/sepa/batchFiles.ts";
 import { withBankRows } from "../../../../../../agent/config/stored/bankRowsFiles.ts";
+import * as invented from "../../../../../support/accounts/inventedBooks.ts";
 import { propertySeed } from "../../../../../support/runner/propertySeed.ts";
 
 const TERMS = { settings: { changes: [] }, round: centsOf, today: "2027-03-01", digits: 2 };
@@ -39,6 +40,20 @@ const row = (order: string | null, cents: number, date = "2027-02-02") => ({
 });
 const linked = (orders: RecordedOrder[], movements: Movement[], bankRows: ReturnType<typeof row>[]) =>
   linkOrders({ orders, movements, bankRows, knownFromMs: 0 }).orders;
+
+test("what stays open is the newest debt or credit, be it a document or a payment", () => {
+  const openOf = (sign, kind) => {
+    const paid = invented.movement(kind, -100 * sign, "2027-02-10");
+    const bills = [
+      invented.monthlyBill(1, 100 * sign),
+      invented.monthlyBill(2, 0, { openingCents: 100 * sign, payments: [paid] }),
+      invented.monthlyBill(3, -30 * sign),
+    ];
+    const { items } = invented.historyOf(bills, [paid]).open;
+    return items.flatMap(({ id, openCents }) => (openCents === 0 ? [] : `${id} ${openCents}`));
+  };
+  assert.equal([openOf(1, "payment"), openOf(-1, "refund")], [["bill-3 -30"], ["bill-3 30"]]);
+});
 
 test("the open items add up to the balance, and what is collected equals what the bill asks for", () => {
   const since = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 30 })), { maxLength: 4 });
