@@ -96,6 +96,26 @@ test("a payment for the wrong member is moved, and an overlapping statement does
     );
   }));
 
+test("an import with a returned payment is withdrawn only if the return was imported before it", () =>
+  withOak(async ({ month, pay, ok, code, newest, balances }) => {
+    const [, { terms }] = await month("2026-10", "2026-11");
+    const header = "date;account;amount;reference\n";
+    const withdrawable = async (row) => {
+      await pay(header + row);
+      return `books undo ${(await newest()).number} --yes`;
+    };
+    const payment = `2026-12-02;2;60;${terms.reference}`;
+    const first = await withdrawable(payment);
+    const back = await withdrawable("2026-12-09;2;-60;Returned direct debit");
+    assert.is(await code(first), "HISTORY_NOT_UNDONE");
+    await ok(back);
+    await ok(first);
+
+    await withdrawable("2026-12-09;2;-60;Returned direct debit");
+    await ok(await withdrawable(payment));
+    assert.equal(await balances(), [-3000, 12_000]);
+  }));
+
 test("a reversed payment that a bill has counted is on the next bill, and is not debited unannounced", () =>
   withOak(async ({ month, ok, orders, balances }) => {
     await ok("community payment 2 --paid-in 25 --on 2026-10-10 --yes");

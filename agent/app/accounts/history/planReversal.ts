@@ -16,7 +16,7 @@ import type { LedgerPlan } from "../../plan.ts";
 import { type Accounting, todayOf } from "../accounting.ts";
 import { centsOf } from "../bills/figures.ts";
 import { ONLY_OPEN } from "../books/accountRecords.ts";
-import { isReturn, linkOrders } from "../books/linkOrders.ts";
+import { isOf, isReturn, linkOrders } from "../books/linkOrders.ts";
 import { earliestDay, type Movement } from "../books/movement.ts";
 import { type ImportPlan, type PaymentBooking, recordedBookings } from "../payments/importPlan.ts";
 import { reversalLines } from "./entryTexts.ts";
@@ -36,7 +36,7 @@ export async function planReversal(
   reversal: Reversal,
 ): Promise<LedgerPlan<readonly string[]>> {
   const { reversed, booked, undoes, withdrawn } = reversal;
-  await assertNotReturned(accounting, reversed);
+  await assertNotReturned(accounting, reversal);
   const bookings: ImportPlan["bookings"] = [
     ...reversed.map(({ id, account, date, amount }) => {
       return {
@@ -89,8 +89,13 @@ export function bookingOfMovement(movement: Movement): Reversal["booked"][number
   };
 }
 
-async function assertNotReturned(accounting: Accounting, reversed: readonly Movement[]): Promise<void> {
-  const fromMs = Date.parse(earliestDay(reversed, todayOf(accounting))) - DAY_MS;
+/** A return that was imported before the entry does not depend on it. Statements can be imported in any order. */
+async function assertNotReturned(accounting: Accounting, { reversed, undoes = 0 }: Reversal): Promise<void> {
+  const first = earliestDay(reversed, todayOf(accounting));
+  const fromMs = Date.parse(first) - DAY_MS;
+  const rows = await readBankRows(accounting.dataDirectory, first);
+  const isEarlier = (back: Movement) =>
+    rows.some((row) => (row.entry ?? undoes) < undoes && row.account === back.account && isOf(back, row));
   const accounts = new Set(reversed.map(({ account }) => account));
   const records = await accounting.records((account) =>
     accounts.has(account) ? fromMs : ONLY_OPEN(account),
@@ -98,7 +103,7 @@ async function assertNotReturned(accounting: Accounting, reversed: readonly Move
   const ids = new Set(reversed.map(({ id }) => id));
   for (const account of accounts) {
     for (const [back, original] of linkOrders(records.of(account)).undone)
-      if (ids.has(original.id) && !ids.has(back.id))
+      if (ids.has(original.id) && !ids.has(back.id) && !isEarlier(back))
         throw notUndone(
           msg`the payment of account ${account} was returned on ${back.date}`,
           msg`undo the return first`,
