@@ -165,7 +165,7 @@ async function adjustInTwoTabs(world: World, party: Party): Promise<void> {
       "As agreed",
       "--yes",
     ]);
-    if (exit === 0) world.oracle.adjust(party, world.periods.at(-1)?.to ?? "", -cents);
+    if (exit === 0) world.oracle.adjust(party, world.periods.at(-1)?.to ?? "", -cents, world.today);
     return exit;
   };
   const exits = await Promise.all([credit(100), credit(200)]);

@@ -149,7 +149,7 @@ export class Oracle {
   }
 
   /** Adds a charge, or with negative cents a credit, for the bill that begins on a day. */
-  adjust(party: Party, day: string, cents: number, taxDay = day): void {
+  adjust(party: Party, day: string, cents: number, taxDay: string): void {
     this.#add(startOf(this.#plan, day), party, cents * MICRO_PER_CENT, false, startOf(this.#plan, taxDay));
   }
 
