@@ -219,10 +219,7 @@ async function importTerms(community: Community, firstDay: string): Promise<Impo
   const payers = { ...community, recipients: accountsOf(community) };
   return {
     ...(await payerTerms(payers, community.id, community.issued)),
-    earlier: earlierPayments(
-      movements.filter(({ date }) => Date.parse(date) > fromMs + DAY_MS),
-      (one) => one.isEntryDate,
-    ),
+    earlier: earlierPayments(movements.filter(({ date }) => Date.parse(date) > fromMs + DAY_MS)),
     days: [
       laterDate(dateOfDay(importedDays(community).from), -DAYS_IN_ADVANCE),
       dateAt(community.time, community.nowMs()),
@@ -236,7 +233,6 @@ function paymentsPlan(
   { action, stage }: StoredChange,
 ): LedgerPlan<null> {
   const { issued, time } = community;
-  const today = todayOf(community);
   const added = bookings.map(
     ({ kind, account, amount, date, isReversal }): CommunityPayment => ({
       // A payout that came back is a refund with the opposite sign, so that the member's credit is open again.
@@ -244,7 +240,6 @@ function paymentsPlan(
       account,
       microCoins: `${amount}`,
       date,
-      isEntryDate: date >= today,
       ...(isReversal && { isReversal }),
       atMs: Math.max(time.instantOf(date), (issued.current(account).at(-1)?.to ?? 0) * INTERVAL_MS),
     }),

@@ -10,20 +10,15 @@ import { type Movement, REVERSAL_TEXT } from "../accounts/books/movement.ts";
 
 const DIRECTORY = `${ACCOUNTS_DIRECTORY}/payments`;
 
-export type CommunityMovement = Movement & { readonly isEntryDate: boolean };
-
 /** Returns a text for each list, which changes with its file. @throws FileError `CLI_FILE_UNREADABLE` */
 export function listVersions(dataDirectory: string): Promise<readonly string[]> {
   return numberedVersions(join(dataDirectory, DIRECTORY));
 }
 
 /** Reads one list. @throws FileError `CLI_FILE_UNREADABLE` */
-export async function readMovements(
-  dataDirectory: string,
-  number: number,
-): Promise<readonly CommunityMovement[]> {
+export async function readMovements(dataDirectory: string, number: number): Promise<readonly Movement[]> {
   const list = await readNumberedFile(join(dataDirectory, DIRECTORY), number, paymentList);
-  return list.map(({ kind, account, date, atMs, microCoins, isReversal, isEntryDate }, at) => ({
+  return list.map(({ kind, account, date, atMs, microCoins, isReversal }, at) => ({
     kind,
     account,
     date,
@@ -32,8 +27,6 @@ export async function readMovements(
     amount: -BigInt(microCoins),
     text: isReversal ? `${date}, ${REVERSAL_TEXT}` : date,
     height: 0,
-    // Release 0.3.0 did not record this, but stored each typed payment in a list of its own.
-    isEntryDate: isEntryDate ?? list.length === 1,
   }));
 }
 

@@ -6,7 +6,7 @@ import { byAccount, type Records, type Since } from "../accounts/books/accountRe
 import { EARLY_PAYMENT_MS } from "../accounts/books/linkOrders.ts";
 import type { Movement } from "../accounts/books/movement.ts";
 import type { MoneyRecords } from "../accounts/books/openItems.ts";
-import { type CommunityMovement, listVersions, readMovements } from "./communityPayments.ts";
+import { listVersions, readMovements } from "./communityPayments.ts";
 import type { StoredRecords } from "./openRecordsFile.ts";
 import { numbersOf, readRecordFiles } from "./recordFiles.ts";
 import { type RecordsPlace, updateRecords } from "./updateRecords.ts";
@@ -46,10 +46,10 @@ export class MemberRecords {
   }
 
   /** Returns all members' payments from a time on, and possibly earlier ones. @throws FileError */
-  async movements(fromMs: number): Promise<readonly CommunityMovement[]> {
+  async movements(fromMs: number): Promise<readonly Movement[]> {
     const { dataDirectory } = this.#place;
     const stored = fromMs > 0 ? await this.#open().catch(nullIfDamaged) : null;
-    const lists: (readonly CommunityMovement[])[] = [];
+    const lists: (readonly Movement[])[] = [];
     for (const number of numbersOf(await listVersions(dataDirectory)))
       if ((stored?.listsEndMs[number - 1] ?? fromMs) >= fromMs)
         lists.push(await readMovements(dataDirectory, number));

@@ -11,8 +11,6 @@ const payment = z.object({
   date: z.iso.date(),
   /** The time that decides which bill lists it. It is later than `date` if that day was already billed. */
   atMs: z.int(),
-  /** True if it was recorded on the day of `date`, so that the bank's day may be earlier. */
-  isEntryDate: z.boolean().optional(),
   /** Marks a payment that takes back a mistake. */
   isReversal: z.literal(true).optional(),
 });

@@ -38,8 +38,6 @@ export type EarlierPayment = {
   readonly account: string;
   /** The date on the bank statement, as `2027-01-31`. */
   readonly date: string;
-  /** True if `date` is the day on which the payment was recorded, so that the bank's date may be earlier. */
-  readonly isEntryDate?: boolean;
   /** How it was booked. Money that went out as a `refund` can come back. */
   readonly kind?: string;
   readonly amount: bigint;
@@ -154,14 +152,8 @@ export function recordedBookings(
 }
 
 /** Returns the payments that an import must not record again. */
-export function earlierPayments<One extends Movement>(
-  movements: readonly One[],
-  isEntryDate: (movement: One) => boolean,
-): readonly EarlierPayment[] {
+export function earlierPayments(movements: readonly Movement[]): readonly EarlierPayment[] {
   return withoutReversed(movements)
     .filter((one) => isMoney(one) && !isOffLedger(one))
-    .map((one) => {
-      const { id, kind, account, date, amount } = one;
-      return { id, kind, account, date, amount: -amount, isEntryDate: isEntryDate(one) };
-    });
+    .map(({ id, kind, account, date, amount }) => ({ id, kind, account, date, amount: -amount }));
 }

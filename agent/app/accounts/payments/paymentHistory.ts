@@ -36,7 +36,11 @@ export type ReversiblePayments = {
   hasPayout(key: Key): boolean;
 };
 
-export function unclaimedPayments(earlier: readonly EarlierPayment[]): UnclaimedPayments {
+/** @param typed those of the payments whose date no bank has stated */
+export function unclaimedPayments(
+  earlier: readonly EarlierPayment[],
+  typed: readonly EarlierPayment[],
+): UnclaimedPayments {
   const byDate = new Map<string, Map<string, Map<bigint, number>>>();
   const amounts = (account: string, date: string) => byDate.get(date)?.get(account);
   const has = ({ account, date, amount }: Key) => (amounts(account, date)?.get(amount) ?? 0) > 0;
@@ -50,8 +54,8 @@ export function unclaimedPayments(earlier: readonly EarlierPayment[]): Unclaimed
   }
   const neighbours = new Map<string, readonly string[]>();
   const entered = new Map<string, Set<string>>();
-  for (const { account, date, amount, isEntryDate } of earlier)
-    if (isEntryDate) entryOf(entered, `${account} ${amount}`, () => new Set()).add(date);
+  for (const { account, date, amount } of typed)
+    entryOf(entered, `${account} ${amount}`, () => new Set()).add(date);
   const enteredAfter = (key: Key) =>
     [...(entered.get(`${key.account} ${key.amount}`) ?? [])].find(
       (date) =>

@@ -45,7 +45,7 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
   followCorrections(open, answers.kept, terms);
   const facts: DecisionFacts = {
     accounts,
-    unclaimed: unclaimedPayments(terms.earlier),
+    unclaimed: unclaimedPayments(terms.earlier, typedPayments(terms)),
     reversible: reversiblePayments(terms.earlier),
     answeredAccounts: new Set(answers.kept.values()),
   };
@@ -73,6 +73,16 @@ export function* planImport(statement: Statement, terms: ImportTerms): Pausable<
   const moved = [...decisions].filter(([row, decision]) => !isSkippedDuplicate(row, decision, facts, terms));
   const bankRows = yield* mapPausably(moved, ([row, decision]) => bankRowOf(row, decision, terms, accounts));
   return { rows, bookings, bankRows, digest: digestOf(bookings) };
+}
+
+/** Returns the payments that no imported statement has. */
+function typedPayments(terms: ImportTerms): ImportTerms["earlier"] {
+  const imported = new Set(
+    terms.bankRows?.map(({ account, date, cents, feeCents }) => `${account} ${date} ${cents + feeCents}`),
+  );
+  return terms.earlier.filter(
+    ({ account, date, amount }) => !imported.has(`${account} ${date} ${centsOf(amount, terms)}`),
+  );
 }
 
 /** Answers the rows whose payment was moved or reversed, so that an overlapping statement cannot repeat the mistake. */

@@ -12,14 +12,7 @@ import type { IssuedSeries } from "../bills/issuedSeries.ts";
 import { REVERSAL_TEXT } from "../books/movement.ts";
 import { bookingOf } from "../site/balances.ts";
 import type { OpenAccounts } from "../site/openAccounts.ts";
-import {
-  ALL_TIME,
-  accountsOf,
-  daysIn,
-  eventsOf,
-  type SiteAccounts,
-  settledPart,
-} from "../site/siteAccounts.ts";
+import { ALL_TIME, accountsOf, type SiteAccounts, settledPart } from "../site/siteAccounts.ts";
 import { earlierPayments, type ImportPlan, type ImportTerms, type PaymentBooking } from "./importPlan.ts";
 import { payerTerms } from "./payerTerms.ts";
 
@@ -43,13 +36,9 @@ export function sitePaymentTerms(
   site: OpenAccounts,
   texts?: BillTexts,
 ): Pick<ImportTerms, "earlier" | "days"> {
-  const dayOfBlock = blockDays(site.siteAccounts);
   const movementsOf = (account: SiteAccount) => accountMovements(site.siteAccounts, account, texts);
   return {
-    earlier: earlierPayments(
-      accountsOf(site.siteAccounts).flatMap(movementsOf),
-      ({ date, height }) => date >= dayOfBlock(height),
-    ),
+    earlier: earlierPayments(accountsOf(site.siteAccounts).flatMap(movementsOf)),
     days: [earliestPaymentDate(site.siteAccounts), todayOf(site)],
   };
 }
@@ -105,17 +94,4 @@ export function reversalTexts(
     steps.filter((step) => step.kind === "book"),
   );
   return Object.fromEntries(keys.map((key) => [key, REVERSAL_TEXT]));
-}
-
-/** Returns a function that finds the day of a block. A block that does not exist yet has the first unsettled day. */
-function blockDays(siteAccounts: SiteAccounts): (height: number) => string {
-  const { time, genesis, state } = siteAccounts;
-  const summaries = daysIn(siteAccounts, ALL_TIME);
-  const heights = new Set(eventsOf(siteAccounts, "book").map(({ height }) => height));
-  const startOf = (height: number) =>
-    summaries.find(({ last }) => last >= height)?.from ?? state.nextInterval;
-  const days = new Map(
-    [...heights].map((height) => [height, dateAt(time, startOf(height) * genesis.intervalMs)]),
-  );
-  return (height) => days.get(height) ?? "";
 }

@@ -39,7 +39,7 @@ export async function streetImportTerms(
   return {
     ...(await payerTerms(payers, chainIdOf(genesis), issued)),
     unposted: await unpostedAmounts(issued, payers.recipients, movementsOf, street.settings),
-    earlier: earlierPayments(movements, ({ date, atMs }) => date >= dateAt(time, atMs)),
+    earlier: earlierPayments(movements),
     // A payment from before the known ones is not accepted, because it may already have been recorded.
     days: [
       knownFrom === 0

@@ -14,7 +14,7 @@ const payment = (day, amount, more = {}) => {
 const dateOf = (day) => payment(day, 0).date;
 
 test("each earlier payment accounts for one row", () => {
-  const unclaimed = unclaimedPayments([payment(9, 5), payment(9, 5), payment(9, 6, { account: "0002" })]);
+  const unclaimed = unclaimedPayments([payment(9, 5), payment(9, 5), payment(9, 6, { account: "0002" })], []);
   const left = () => [unclaimed.amountsOn("0001", dateOf(9)), unclaimed.accountsWith(dateOf(9), 5n)];
   assert.equal(
     [unclaimed.claim(payment(9, 6)), unclaimed.claim(payment(9, 5)), left()],
@@ -28,19 +28,20 @@ test("each earlier payment accounts for one row", () => {
 });
 
 test("a payment is near within four days, or if it was typed up to 45 days after the bank's day", () => {
-  const near = (more) => {
-    const unclaimed = unclaimedPayments([payment(60, 5, more)]);
+  const earlier = [payment(60, 5)];
+  const near = (typed) => {
+    const unclaimed = unclaimedPayments(earlier, typed);
     return [14, 15, 55, 56, 60, 64, 65].filter((day) => unclaimed.nearby(payment(day, 5)) === dateOf(60));
   };
-  assert.equal(near({}), [56, 60, 64]);
-  assert.equal(near({ isEntryDate: true }), [15, 55, 56, 60, 64]);
-  const typed = unclaimedPayments([payment(60, 5, { isEntryDate: true })]);
+  assert.equal(near([]), [56, 60, 64]);
+  assert.equal(near(earlier), [15, 55, 56, 60, 64]);
+  const typed = unclaimedPayments(earlier, earlier);
   typed.claim(payment(60, 5));
   assert.is(typed.nearby(payment(30, 5)), null);
 });
 
 test("a part of a collective booking is near any equal payment between its order and itself", () => {
-  const unclaimed = unclaimedPayments([payment(19, 6), payment(20, 5)]);
+  const unclaimed = unclaimedPayments([payment(19, 6), payment(20, 5)], []);
   const near = (day, orderedOn) => unclaimed.nearby(payment(day, 5), dateOf(orderedOn));
   assert.equal(
     [near(30, 10), near(30, 20), near(30, 21), near(12, 10)],

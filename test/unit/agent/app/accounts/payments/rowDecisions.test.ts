@@ -30,6 +30,16 @@ const returned = (euros, text, original = "") =>
     ),
   );
 
+test("a payment that no statement has may be the row of an earlier day, whenever it was typed", () => {
+  const file = csvOf(`10;;${ONE};5`);
+  const earlier = [paid("0001", 20, 5)];
+  const row = { date: "2026-12-20", cents: 400, feeCents: 100, account: "0001", order: null };
+  const outcomeWith = (...bankRows) => outcomes(file, { earlier, bankRows })[0];
+  assert.is(outcomeWith(row), "payment 0001 5");
+  for (const other of [{ account: null }, { date: "2026-12-21" }, { feeCents: 0 }])
+    assert.is(outcomeWith({ ...row, ...other }), "question possible-duplicate 0001");
+});
+
 test("a row that cannot be booked refuses the file if it is a payer's, and is otherwise skipped", () => {
   for (const [row, expected] of [
     ["15;;Strom 0001;x", "TABLE_INVALID"],
