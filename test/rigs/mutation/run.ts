@@ -30,13 +30,13 @@ type Judged = { readonly mutation: Mutation; readonly outcome: Outcome };
 /** Some mutations change no behaviour, so no set of tests can catch them all. */
 const REQUIRED_PERCENT = 90;
 const WORKER = join(import.meta.dirname, "worker.ts");
-const USAGE = `npm run rig -- mutation [--seed N] [--count 100] [--area NAMES] [--only WORD] [--tests WORD]
+const USAGE = `npm run rig -- mutation [--seed N] [--count 100] [--area NAMES] [--only WORDS] [--tests WORDS]
 
   --count N     how many mutations to draw; a number above the total takes all of them
   --area NAMES  the areas to mutate, with commas between them (default: ${DEFAULT_AREAS});
                 the areas are ${AREAS.map(({ name }) => name).join(", ")}
-  --only WORD   mutate only the source files whose path contains the word
-  --tests WORD  run only the test files whose path contains the word
+  --only WORDS  mutate only the source files whose path contains one of the words
+  --tests WORDS run only the test files whose path contains one of the words
 
 The run passes when the tests catch at least ${REQUIRED_PERCENT} % of the mutations.`;
 
@@ -51,9 +51,7 @@ function read(args: readonly string[]): Options {
     tests: valueFlag(""),
   };
   const { values } = parseFlags({ args: [...args], options });
-  const sources = sourceFiles(values.area.split(",").map(areaNamed)).filter((file) =>
-    file.includes(values.only),
-  );
+  const sources = sourceFiles(values.area.split(",").map(areaNamed)).filter(containing(values.only));
   if (sources.length === 0)
     throw new UsageError(`no source file of ${values.area} contains "${values.only}"`);
   return {
@@ -62,6 +60,10 @@ function read(args: readonly string[]): Options {
     sources,
     tests: values.tests,
   };
+}
+
+function containing(words: string): (file: string) => boolean {
+  return (file) => words.split(",").some((word) => file.includes(word));
 }
 
 function areaNamed(name: string): Area {
@@ -75,7 +77,7 @@ async function run({ seed, count, sources, tests }: Options): Promise<Totals> {
   const mutations = drawMutations(all, count, seed);
   console.log(`seed ${seed}: ${mutations.length} of ${all.length} mutations in ${sources.length} files`);
   const areas = mutations.map(({ file }) => areaOf(file));
-  const testFiles = testFilesOf(areas).filter((file) => file.includes(tests));
+  const testFiles = testFilesOf(areas).filter(containing(tests));
   return withTemporaryDirectory(async (directory) => {
     const bundle = await bundleMutants(testFiles, mutations, directory);
     const worker = await bundleTests([WORKER]);
@@ -89,20 +91,29 @@ async function run({ seed, count, sources, tests }: Options): Promise<Totals> {
   });
 }
 
+/** The unit tests come first, so that the slower ones run only on what is left. */
 async function judgeAll(
   runner: TestProcess,
   testFiles: readonly string[],
   mutations: readonly Mutation[],
 ): Promise<readonly Judged[]> {
-  const baselines: Baseline[] = [];
-  for (const file of testFiles) baselines.push(await baselineOf(runner, file));
-  const tests = baselines.flatMap((baseline) => baseline.tests);
-  console.log(`${tests.length} tests in ${testFiles.length} files pass without a mutation`);
-  const judged: Judged[] = [];
-  for (const [number, mutation] of mutations.entries()) {
-    const outcome = await runMutant(runner, number, selectionsFor(number, mutation, baselines));
-    if (outcome !== "failed") console.log(`${outcome.padEnd(9)} ${describeMutation(mutation)}`);
-    judged.push({ mutation, outcome });
+  const judged = mutations.map((mutation): Judged => ({ mutation, outcome: "unreached" }));
+  for (const kind of ["unit", "integration"]) {
+    const files = testFiles.filter((file) => file.startsWith(`test/${kind}/`));
+    if (files.length === 0 || judged.every(isCaught)) continue;
+    const baselines: Baseline[] = [];
+    for (const file of files) baselines.push(await baselineOf(runner, file));
+    const tests = baselines.flatMap((baseline) => baseline.tests);
+    console.log(`${tests.length} ${kind} tests in ${files.length} files pass without a mutation`);
+    for (const [number, before] of judged.entries()) {
+      if (isCaught(before)) continue;
+      const { mutation } = before;
+      const found = await runMutant(runner, number, selectionsFor(number, mutation, baselines));
+      const outcome = found === "unreached" ? before.outcome : found;
+      if (outcome !== "failed") console.log(`${outcome.padEnd(9)} ${describeMutation(mutation)}`);
+      judged[number] = { mutation, outcome };
+    }
+    console.log(`after the ${kind} tests: ${caughtOf(judged)} of ${judged.length} caught`);
   }
   return judged;
 }
@@ -119,5 +130,9 @@ function summarise(judged: readonly Judged[]): Totals {
 }
 
 function caughtOf(judged: readonly Judged[]): number {
-  return judged.filter(({ outcome }) => outcome === "failed" || outcome === "hung").length;
+  return judged.filter(isCaught).length;
+}
+
+function isCaught({ outcome }: Judged): boolean {
+  return outcome === "failed" || outcome === "hung";
 }
