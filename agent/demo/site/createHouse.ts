@@ -117,7 +117,7 @@ export async function createHouse(
   const listed = Array.from({ length: flats }, (_, place) => [flatName(place), `Flat ${place + 1}`]);
   await changeAccounts(
     dataDirectory,
-    () => 0,
+    () => beginMs,
     { kind: "flats" },
     (change) => changeBillTexts(change, { points: Object.fromEntries(listed) }),
   );

@@ -13,6 +13,7 @@ import type { Bookkeeper } from "../../app/accounts/site/bookkeeper.ts";
 import { type SiteAccounts, withSteps } from "../../app/accounts/site/siteAccounts.ts";
 import { usageOf } from "../../app/accounts/site/usage.ts";
 import { readBillSettings } from "../../config/policy/billSettings.ts";
+import { changedValuesOf } from "../../config/stored/accountsHistory.ts";
 import { changeAccounts } from "../../config/stored/accountsStore.ts";
 import { changeTenants } from "../../config/stored/tenantsFile.ts";
 import { shortCoins } from "../../core/market/coins.ts";
@@ -172,13 +173,15 @@ async function move(scenario: Scenario, moves: readonly Tenancy[], message: stri
           { name: `Tenant ${accountNumber(account)}`, address: "1 Example Street, 12345 Exampletown" },
         ] as const,
     );
+  const before = await currentAccounts(scenario);
+  const values = named.flatMap(([account, tenant]) => changedValuesOf(account, {}, tenant));
   await changeAccounts(
     keeper.place.dataDirectory,
-    () => 0,
-    { kind: "flats" },
+    () => before.state.nextInterval * before.genesis.intervalMs,
+    { kind: "recipients", values },
     (change) => changeTenants(change, new Map(named), randomBytes),
   );
-  queueSteps(scenario, await planMoves(keeper, await currentAccounts(scenario), moves));
+  queueSteps(scenario, await planMoves(keeper, before, moves));
   return message;
 }
 

@@ -106,12 +106,14 @@ function mergedMapping(
 
 function cellsIn(line: number, values: readonly string[], { placesOf }: AssignedColumns): Cells {
   const text = (field: ColumnField) => placesOf(field).map((at) => values[at] ?? "");
-  // One character more than the limit keeps a cell that is too long invalid.
-  return {
-    line,
-    text,
-    value: (field) => normalisedCell((text(field)[0] ?? "").slice(0, MAX_VALUE_CHARACTERS + 1)),
-  };
+  return { line, text, value: (field) => boundedCell((text(field)[0] ?? "").trim()) };
+}
+
+/** The mark keeps the beginning of a cell that is too long from passing as a value. */
+function boundedCell(cell: string): string {
+  return normalisedCell(
+    cell.length > MAX_VALUE_CHARACTERS ? `${cell.slice(0, MAX_VALUE_CHARACTERS)}…` : cell,
+  );
 }
 
 function* distinct(cells: readonly Cells[], ...fields: readonly ColumnField[]): Pausable<readonly string[]> {

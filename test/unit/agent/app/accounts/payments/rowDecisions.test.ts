@@ -44,6 +44,7 @@ test("a row that cannot be booked refuses the file if it is a payer's, and is ot
   for (const [row, expected] of [
     ["15;;Strom 0001;x", "TABLE_INVALID"],
     ["15;;Keller 0001;x", "TABLE_INVALID"],
+    [`15;;Strom 0001;5${" ".repeat(60)}0`, "TABLE_INVALID"],
     ["15;;Strom 0001;5,0001", "more than 2 decimal places"],
   ])
     assert.match(refusalOf(csvOf(GOOD, row)), expected);
