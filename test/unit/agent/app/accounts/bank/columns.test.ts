@@ -113,6 +113,7 @@ test("a column with a pending row is the status, unless the user or its heading 
   assert.is(beside("X", ["Booked"]), "X=");
   assert.is(beside("X", ["Pending"], { X: "ignore" }), "X=(mapping)");
   assert.is(beside("Name", ["Pending"]), "Name=payer");
+  assert.is(beside("Status;Name", ["Booked;Pending"]), "Status=status Name=payer");
   assert.is(beside("Status;X", ["Booked;Pending"]), 'has two columns for status: "Status", "X"');
 });
 

@@ -133,4 +133,15 @@ test("other text is the reference, and a full line continues without a space", (
     });
 });
 
+test("after the text below a closing balance, only an account or a known field is a tag", () => {
+  const second = message(5, 10, ENTRY).replace(":20:X\n:25:123456", ":25:654321");
+  const { ownAccounts } = statementOf(`${message(0, 5, ENTRY)}:86:At 12\n:21:15\n:28:15\n${second}`);
+  assert.equal(ownAccounts, ["123456", "654321"]);
+  assert.is(statementOf(`${message(0, 5, ENTRY)}:86:At 12\n:21:15`).rows.length, 1);
+});
+
+test("a field keeps at most 64 lines", () => {
+  assert.is(rowOf(5, ENTRY, ...Array(70).fill("a")).details.split(" ").length, 64);
+});
+
 test.run();

@@ -4,7 +4,13 @@ import * as assert from "uvu/assert";
 import { headerIn } from "../../../../../../agent/app/accounts/bank/bankTable.ts";
 import { statusOf } from "../../../../../../agent/app/accounts/bank/cellWords.ts";
 import { meaningOf } from "../../../../../../agent/app/accounts/bank/headings.ts";
-import { csvOf, listWorkbookOf, refusalOf, statementOf } from "../../../../../support/accounts/bankFiles.ts";
+import {
+  csvOf,
+  listWorkbookOf,
+  refusalOf,
+  statementOf,
+  workbookOf,
+} from "../../../../../support/accounts/bankFiles.ts";
 
 const DAY = "15.12.2026";
 const EURO = 1_000_000n;
@@ -167,6 +173,65 @@ test("a workbook's statement is the sheet that has a table", () => {
     [format, guessedEncoding, rows.length, rows[0].line, rows[0].account],
     ["xlsx", null, 1, 3, "1"],
   );
+});
+
+test("a row of headings needs both a date and an amount to win over the rows below it", () => {
+  const row = `${DAY};a;b;5,00`;
+  for (const title of ["Betrag;Name", "Datum;Name"]) assert.is(startOf(title, "A;B;C;D", row), "header at 1");
+  for (const header of ["Datum;Betrag", "Datum;Haben"])
+    assert.is(startOf(header, "A;B;C;D", row), "header at 0");
+  assert.is(startOf("Title", "Datum"), "header at 1");
+  assert.is(faultOf(`${csvOf("15;;a;5")}\nName;Konto`), null);
+});
+
+test("a cell is an amount only if it is short and is no date", () => {
+  const withAmountOf = (length) => startOf(`${DAY};${"5".padStart(length, "0")}`);
+  assert.equal([withAmountOf(48), withAmountOf(49)], ["rows at 0", null]);
+  assert.is(startOf("20261215;a"), null);
+});
+
+test("a table is refused if none of its final rows can be read", () => {
+  const faultsOf = (...rows) => rowsOf("Betrag;Status", rows).map(({ fault }) => fault?.column ?? "");
+  assert.equal(faultsOf("x;Booked", "5;Booked"), ["amount", ""]);
+  assert.equal(faultsOf("x;Pending"), ["amount"]);
+  assert.match(
+    faultOf(`Datum;Notiz;Betrag;Status\n${DAY};a;5;Pending\n${DAY};a;x;Booked`),
+    /^3: has no row that can be read: the amount /,
+  );
+});
+
+test("a row keeps its date or its amount if only the other cannot be read", () => {
+  const { rows } = statementOf(csvOf("15;;a;5", "32;;a;6", "16;;a;x"));
+  assert.equal(
+    rows.map(({ date, amount }) => [date, amount]),
+    [
+      ["2026-12-15", 5n * EURO],
+      [null, 6n * EURO],
+      ["2026-12-16", null],
+    ],
+  );
+});
+
+test("a statement has a currency only if its rows agree on it", () => {
+  const currencyWith = (second) =>
+    statementOf(`Datum;Notiz;Betrag;Währung\n${DAY};a;5;EUR\n${DAY};a;5;${second}`).currency;
+  assert.equal(["EUR", "", "CHF"].map(currencyWith), ["EUR", "EUR", null]);
+});
+
+test("the last word of a heading is dropped only if it is a currency", () => {
+  assert.equal([meaningOf("Betrag alt"), meaningOf("Money out").field], [null, "debit"]);
+});
+
+test("a workbook's sheets without a table are passed over", () => {
+  const cell = (text) => `<c t="inlineStr"><is><t>${text}</t></is></c>`;
+  const rowOf = (line) => `<row>${line.split(";").map(cell).join("")}</row>`;
+  const workbook = workbookOf(rowOf("Read me"), {
+    "xl/workbook.xml": '<workbook><sheet name="A" r:id="a"/><sheet name="B" r:id="b"/></workbook>',
+    "xl/_rels/workbook.xml.rels":
+      '<Relationships><Relationship Id="a" Target="a.xml"/><Relationship Id="b" Target="b.xml"/></Relationships>',
+    "xl/b.xml": `<worksheet><sheetData>${rowOf("Datum;Betrag;Konto")}${rowOf(`${DAY};5;1`)}</sheetData></worksheet>`,
+  });
+  assert.is(statementOf(workbook).rows[0].amount, 5n * EURO);
 });
 
 test.run();

@@ -190,4 +190,34 @@ test("a PDF shapes no word again that an earlier one has shaped, and has the sam
   assert.is(shaped, 1);
 });
 
+test("a QR-bill asks for 0.01 to 999,999,999.99, and needs terms with an IBAN and no direct debit", () => {
+  assert.match(codeOf({ dueCents: 1 }), "|0.01|CHF|");
+  assert.match(codeOf({ dueCents: 99_999_999_999 }), "|999999999.99|CHF|");
+  const { terms } = billOf();
+  for (const other of [null, { ...terms, iban: null }, { ...terms, directDebit: { mandateId: "M" } }])
+    assert.is(codeOf({ terms: other }), null);
+});
+
+test("the parts of an address are cut to the lengths of the guidelines", () => {
+  const long = "x".repeat(80);
+  const address = { street: long, postcode: long, town: long, country: "CH" };
+  const { creditor } = swissQrBillOf(billOf({}, { accountHolder: long, address }));
+  assert.equal(
+    [creditor.name, creditor.address, creditor.zip, creditor.city].map(({ length }) => length),
+    [70, 70, 16, 35],
+  );
+});
+
+test("a recipient without a name or a street is left for the payer to fill in", () => {
+  for (const change of [{ name: " " }, { address: ", 8000 Zürich" }])
+    assert.not("debtor" in swissQrBillOf(billOf({ letter: { ...LETTER, ...change } })));
+});
+
+test("bills in euros get the same warnings, and an account in another country gets none", () => {
+  assert.equal(qrBillWarnings({ ...SETTINGS, currency: "EUR", address: undefined }).length, 1);
+  for (const change of [{ currency: "USD" }, { iban: "DE89370400440532013000" }])
+    assert.equal(qrBillWarnings({ ...SETTINGS, address: undefined, ...change }), []);
+  assert.not("address" in billOf({}, { address: undefined }).terms);
+});
+
 test.run();

@@ -10,7 +10,17 @@ import { laterDate } from "../../../../../../agent/input/calendar.ts";
 
 test("banks close from Good Friday to Easter Monday, and on four fixed days", () => {
   // These include the latest and the earliest Easter, and both exceptions of the formula.
-  for (const easter of ["2027-03-28", "2028-04-16", "2038-04-25", "2049-04-18", "2076-04-19", "2285-03-22"])
+  for (const easter of [
+    "1954-04-18",
+    "1981-04-19",
+    "2014-04-20",
+    "2027-03-28",
+    "2028-04-16",
+    "2038-04-25",
+    "2049-04-18",
+    "2076-04-19",
+    "2285-03-22",
+  ])
     assert.equal(
       [-3, -2].map((days) => businessDayFrom(laterDate(easter, days))),
       [laterDate(easter, -3), laterDate(easter, 2)],

@@ -131,7 +131,7 @@ test("an account is skipped with the first reason that applies", () => {
     const [{ reason, why }] = plan(cents, input).skipped;
     assert.match(`${reason}: ${why}`, expected);
   }
-  assert.is(outcome(99_999_999_999), "RF1-D2-1 99999999999");
+  assert.equal([outcome(1), outcome(99_999_999_999)], ["RF1-D2-1 1", "RF1-D2-1 99999999999"]);
 });
 
 test("the issuer's settings must suit the kind of file", () => {
@@ -210,6 +210,25 @@ test("a lapsed mandate, a changed name and an unannounced debit get a warning", 
 test("a text is spelt in the basic Latin characters", () => {
   assert.equal(sepaText(" Ärger &\nΠούλος ΟΥ é ", 22), { text: "Aerger + Poulos OU e", isWhole: true });
   assert.equal([sepaText("abc", 3).isWhole, sepaText("ab d", 3)], [true, { text: "ab", isWhole: false }]);
+});
+
+test("a debit has no amendment if the creditor identifier is that of the last one", () => {
+  const batch = { kind: "debit", issuer: { name: "Oak Road Energy" }, creditorId: ISSUER.creditorId };
+  assert.not("amendment" in plan(9, after([earlier("booked", 1, 1, { batch })])).batch.orders[0]);
+});
+
+test("names, texts and addresses are cut to the lengths that the schemes allow", () => {
+  const long = "x".repeat(200);
+  const { issuer, orders } = plan(-9, {
+    details: { iban: SWISS, ...BIC, holder: long },
+    bill: { site: long },
+    settings: { address: { street: long, postcode: long, town: long, country: "DE" } },
+  }).batch;
+  const texts = [orders[0].party.name, orders[0].text, issuer.address.street, issuer.address.postcode];
+  assert.equal(
+    texts.map(({ length }) => length),
+    [70, 140, 70, 16],
+  );
 });
 
 test.run();
