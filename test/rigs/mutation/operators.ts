@@ -85,6 +85,9 @@ function otherConstant(node: Node): string | null {
   if (node.kind === SyntaxKind.FalseKeyword) return "true";
   if (is.isBigIntLiteral(node)) return `${BigInt(node.text.slice(0, -1)) + 1n}n`;
   if (!is.isNumericLiteral(node)) return null;
-  const isPropertyName = is.isPropertyAssignment(node.parent) && node.parent.name.pos === node.pos;
+  const { parent } = node;
+  const isPropertyName =
+    (is.isPropertyAssignment(parent) && parent.name.pos === node.pos) ||
+    (is.isBindingElement(parent) && parent.propertyName?.pos === node.pos);
   return isPropertyName ? null : String(Number(node.text) + 1);
 }

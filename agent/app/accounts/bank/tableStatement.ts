@@ -136,7 +136,7 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
   const amount = signedAmount(cells, readers);
   const written = [...new Set(text("reference"))];
   const sepa = splitSepaText(readers.isDivided ? joinFields(written) : written.join(" "));
-  const original = value("original-amount") === "" ? null : readers.amount(value("original-amount"));
+  const original = readers.amount(value("original-amount"));
   const payer = oneLine(...text("payer"));
   const payee = oneLine(...text("payee"));
   // Some banks write a word such as `Pending` in place of the date.
@@ -159,7 +159,7 @@ function rowOf(cells: Cells, readers: Readers): StatementRow {
     details: oneLine(...text("details"), sepa.details),
     account: value("account"),
     isReturn: false,
-    originalAmount: original !== null && "value" in original ? sizeOf(original.value) : sepa.originalAmount,
+    originalAmount: "value" in original ? sizeOf(original.value) : sepa.originalAmount,
   };
 }
 

@@ -52,7 +52,7 @@ export function parseBankDetailsList(
 ): BankDetailsList {
   const { rows, ...report } = parseTable(name, bytes, BANK_HEADINGS, ["account"]);
   const readDate = dateReader(
-    rows.flatMap(({ cells }) => [cells.mandateDate, cells.taxFrom]).filter(Boolean),
+    rows.flatMap(({ cells }) => [cells.mandateDate, cells.taxFrom]),
     known.order,
   );
   const dayIn = (cell: string) => (cell === "" ? { value: "" } : readDate(cell));
