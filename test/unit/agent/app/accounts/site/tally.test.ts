@@ -1,7 +1,7 @@
 /** How settled intervals add up for each metering point. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { addToTallies, MAX_PRICES } from "../../../../../../agent/app/accounts/site/tally.ts";
+import { addToTallies, MAX_PRICES, soldPartOf } from "../../../../../../agent/app/accounts/site/tally.ts";
 import { MAIN_METERING_POINT as MAIN } from "../../../../../../agent/core/membership/meteringPoints.ts";
 
 const sum = (wh, amount) => ({ wh: BigInt(wh), amount: BigInt(amount) });
@@ -131,6 +131,18 @@ test("readings form one run while their times and all registers continue", () =>
     [flat.sums, main],
     [{ metered: sum(28, 0) }, { sums: {}, runs: [{ from: 5, start: [3n], to: 6, end: [4n] }] }],
   );
+});
+
+test("the sold part of late energy leaves out what was used at home", () => {
+  const prices = { consumed: 3_000n, generated: 1_000n };
+  for (const [generated, consumed, amount, basis, sold] of [
+    [5n, 2n, -1n, undefined, sum(-5, 5)],
+    [5n, 2n, 4n, undefined, sum(-3, 4)],
+    [2n, 5n, -9n, undefined, sum(0, 0)],
+    [2n, 2n, -1n, undefined, sum(0, 0)],
+    [5n, 2n, 1n, { met: 1n }, sum(-4, 4)],
+  ])
+    assert.equal(soldPartOf({ generated, consumed, prices, amount, basis }), sold);
 });
 
 test.run();
