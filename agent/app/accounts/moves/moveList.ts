@@ -137,7 +137,7 @@ function restated(
   return held === undefined || Object.keys(tenant).length === 0 ? [] : [{ ...held, register: null, tenant }];
 }
 
-/** A tenancy includes the whole of its last day, unless the cell also gives a time. */
+/** A tenancy includes the whole of its last day or month, unless the cell also gives a time. */
 function moveOutOf(
   { siteAccounts, nowMs }: Site,
   { cells }: Row,
@@ -148,11 +148,13 @@ function moveOutOf(
   const { time, genesis } = siteAccounts;
   const point = take("flat", parseFlat(siteAccounts, cells.flat));
   const account = take("account", parseAccount(cells.to));
-  const last = take("last day", intervalOf(siteAccounts, cells.until, nowMs(), readDate));
-  if (point === null || account === null || last === null) return null;
+  const named = take("last day", intervalOf(siteAccounts, cells.until, nowMs(), readDate));
+  if (point === null || account === null || named === null) return null;
   const hasTime = /\d:\d\d/.test(cells.until) && !/[T ]0?0:00(:00)?$/.test(cells.until);
-  const date = dateAt(time, last * genesis.intervalMs, /^\d{4}-\d\d$/.test(cells.until) ? "month" : "day");
-  const end = hasTime ? last : firstOfDate(time, laterDate(date, 1), genesis.intervalMs);
+  if (hasTime) return { point, account, movedIn, last: named, end: named };
+  const date = dateAt(time, named * genesis.intervalMs, /^\d{4}-\d\d$/.test(cells.until) ? "month" : "day");
+  const end = firstOfDate(time, laterDate(date, 1), genesis.intervalMs);
+  const last = firstOfDate(time, dateAt(time, (end - 1) * genesis.intervalMs), genesis.intervalMs);
   return { point, account, movedIn, last, end };
 }
 

@@ -148,6 +148,15 @@ test("a last day is refused if the flat is vacant or handed over before that day
   );
 });
 
+test("a month as the last day means that month's last day", async () => {
+  assert.equal(await movesOf(["flat-1;1;2027-03-10;2027-03"]), [
+    "flat-1 0001 2027-03-10",
+    "flat-1 house 2027-04-01",
+  ]);
+  const faults = await faultsOf(["flat-1;1;2027-01-01;2027-03", "flat-1;2;2027-03-15"]);
+  assert.match(faults.join(), /^2 last day: is 2027-03-31, when flat-1 belongs to account 0002/);
+});
+
 test("two moves into one flat at the same time are refused", async () => {
   const faults = await faultsOf(["flat-1;1;2027-02-01", "flat-1;2;2027-02-01"]);
   assert.match(faults.join(), /^3 flat: flat-1 has another move at the same time/);
