@@ -6,6 +6,7 @@ import {
   canSignAgain,
   isOpen,
   isReported,
+  isUnseenRefusal,
   withoutOld,
   withoutOvertaken,
   withoutUncompared,
@@ -38,12 +39,14 @@ test("a refusal and money that was booked twice need attention until somebody ha
     [change(), [false, true]],
     [change({ isSignedAgain: true }), [false, true]],
     [change(APPLIED), [false, false]],
+    [change({ outcome: { height: 1, code: "PUT_TO_VOTE" } }), [false, false]],
     [change(refused()), [true, true]],
     [change(refused(), { isSeen: true }), [true, false]],
     [change(twice), [true, true]],
     [change(twice, { signed: signed({ kind: "roster" }) }), [false, false]],
   ])
     assert.equal([isReported(one), isOpen(one)], expected);
+  assert.equal([change(refused()), change(refused(), { isSeen: true })].map(isUnseenRefusal), [true, false]);
 });
 
 test("only a GridAdmin's change that is certainly lost, and not bound to its moment, can be signed again", () => {

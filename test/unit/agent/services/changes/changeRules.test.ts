@@ -6,7 +6,12 @@ import { accountNumbered } from "../../../../../agent/core/market/siteAccount.ts
 import type { AccountStep } from "../../../../../agent/core/site/accountSteps.ts";
 import { intervalIndex, microCoins } from "../../../../../agent/core/units.ts";
 import type { Change } from "../../../../../agent/ports/changeStore.ts";
-import { canSignAgain, withReplaced } from "../../../../../agent/services/changes/changeRules.ts";
+import {
+  canSignAgain,
+  withRepeats,
+  withReplaced,
+} from "../../../../../agent/services/changes/changeRules.ts";
+import { payment, queued, REFUSED, removal } from "../../../../support/accounts/queuedChanges.ts";
 import { signPolicy, testPolicy } from "../../../../support/ledger/testPolicy.ts";
 
 const test = suite("a refused change");
@@ -71,6 +76,31 @@ test("of prices cannot be signed again after newer prices", () => {
   assert.equal(offered(), [false, false]);
   assert.equal(offered("3"), [false, false]);
   assert.equal(offered("2"), [false, true]);
+});
+
+const withContent = (content) => ({ ...signedOf([]), transaction: { ...signedOf([]).transaction, content } });
+const marksOf = (changes) => changes.map(({ isSignedAgain }) => isSignedAgain === true);
+
+test("is repeated by a payment with another reason, but not by the removal of another member", () => {
+  const changes = [payment(5), payment(5), removal("dep1")].map((one) => queued(withContent(one), REFUSED));
+  const added = [{ ...payment(5), reason: "imported" }, removal("dep2"), payment(5)].map(withContent);
+  assert.equal(marksOf(withReplaced(changes, added)), [true, true, false]);
+});
+
+test("of prices is repeated by any new prices, and a waiting one only by prices of its version", () => {
+  const waiting = (version) => queued(refusedPrices(version).signed);
+  const changes = [refusedPrices(2), waiting(3), waiting(4), queued(withContent(payment(5)), REFUSED)];
+  const after = (content) => marksOf(withRepeats(changes, [withContent(content)], () => true));
+  const prices = { kind: "policy", signed: signPolicy(testPolicy(99, { version: 4 })) };
+  assert.equal(after(prices), [true, false, true, false]);
+  assert.equal(after(payment(6)), [false, false, false, false]);
+});
+
+test("of another kind neither replaces earlier prices nor is replaced by later ones", () => {
+  const lost = queued(withContent(payment(5)), REFUSED, { id: "payment" });
+  const changes = [refusedPrices(2), lost, refusedPrices(3)];
+  assert.equal(marksOf(withReplaced(changes, [], ["payment"])), [false, true, false]);
+  assert.equal(marksOf(withReplaced(changes, [], ["3"])), [true, false, true]);
 });
 
 test("whose fixed period has passed is not offered for signing again", () => {
