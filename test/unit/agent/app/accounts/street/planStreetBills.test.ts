@@ -1,0 +1,343 @@
+/** A run of bills on a street's ledger: which periods it bills, what the bills say, and what it warns of. */
+import { join } from "node:path";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import {
+  assertBillable,
+  sharingWarnings,
+} from "../../../../../../agent/app/accounts/street/billedSharing.ts";
+import { lateEnergyWarnings } from "../../../../../../agent/app/accounts/street/lateAcrossAnswers.ts";
+import { assertSettled, unreadIn } from "../../../../../../agent/app/accounts/street/planStreetBills.ts";
+import { streetAccounting } from "../../../../../../agent/app/accounts/street/streetAccounting.ts";
+import { DAY_MS } from "../../../../../../agent/core/units.ts";
+import {
+  ASH,
+  billFiles,
+  correction,
+  day,
+  days,
+  ELM,
+  HOUSEHOLDS,
+  inventedStreet,
+  lateReading,
+  OAK,
+  payment,
+  supplied,
+  writeFiles,
+} from "../../../../../support/accounts/inventedStreet.ts";
+import { failsWith } from "../../../../../support/base/failure.ts";
+import { withTemporaryDirectory } from "../../../../../support/base/temporaryDirectory.ts";
+
+const testInDirectory = (name, use) => test(name, () => withTemporaryDirectory(use));
+/** On this day oak buys energy for 30 cents. */
+const USUAL = { residuals: [supplied(OAK, 1_000n)] };
+const blocks = [USUAL, USUAL, USUAL];
+/** On this day the homes buy energy for 10.4, 10.3 and 10.2 cents, which the ledger rounds to 31. */
+const UNEVEN = {
+  residuals: [OAK, ELM, ASH].map((member, at) =>
+    supplied(member, 1n, { amount: 104_000n - BigInt(at) * 1_000n }),
+  ),
+};
+
+const accountingOf = async (directory, plan) => streetAccounting(await inventedStreet(directory, plan));
+
+/** Plans a run. `rows` has the standing, the account, the first day and the total of each bill. */
+async function planned(directory, plan, period, order = {}) {
+  const run = await (await accountingOf(directory, plan)).planBills({ period, corrects: false, ...order });
+  const rows = run.bills.map(({ standing, bill: { account, figures } }) =>
+    [standing, account, figures.fromMs / DAY_MS - day(0), figures.totalCents].join(" "),
+  );
+  return { ...run, rows, first: run.bills[0]?.bill };
+}
+
+const issue = async (...asked) => (await planned(...asked)).commit();
+
+testInDirectory(
+  "a bill has its recipient, the home's display name and the later payments",
+  async (directory) => {
+    const paying = (...posted) => ({ ...USUAL, posted });
+    const plan = {
+      blocks: [paying(payment(OAK, 1)), paying(payment(OAK, 2), payment(ELM, 3))],
+      tenants: { "0001": { name: "Ada", address: "1 Oak Lane" } },
+    };
+    const { first } = await planned(directory, plan, days(1, 2));
+    assert.equal(
+      [first.number, first.isStreet, first.letter.name, first.figures.dueCents],
+      [1, true, "Ada", 29],
+    );
+    assert.equal(
+      first.paymentsSince.map(({ cents }) => cents),
+      [-2],
+    );
+    assert.equal(
+      [first.labels, first.isUnregistered, first.followsCommunity],
+      [undefined, undefined, undefined],
+    );
+    await writeFiles(directory, { "display-names.json": { names: { oak: "The Mill" } } });
+    assert.equal((await planned(directory, plan, days(1, 2))).first.labels, { oak: "The Mill (oak)" });
+  },
+);
+
+testInDirectory(
+  "the totals add up to the ledger's, whether bills are issued alone or together",
+  async (directory) => {
+    const plan = { blocks: [UNEVEN] };
+    const all = await planned(directory, plan, days(1, 2));
+    assert.equal(all.rows, ["new 0001 1 11", "new 0002 1 10", "new 0003 1 10"]);
+    assert.equal(all.preview.check, {
+      billedCents: 31,
+      ledgerCents: 31,
+      billRoundingCents: 0,
+      unbilledWh: 0,
+    });
+    assert.equal(
+      all.bills.map(({ bill }) => bill.figures.balanceRoundingCents),
+      [-1, undefined, undefined],
+    );
+    const alone = await planned(directory, plan, days(1, 2), { named: ["oak", "0001"] });
+    assert.equal(alone.rows, ["new 0001 1 11"]);
+    assert.equal(alone.preview.check, {
+      billedCents: 11,
+      ledgerCents: 31,
+      billRoundingCents: 1,
+      unbilledWh: 0,
+    });
+    await alone.commit();
+    const renamed = { ...plan, households: HOUSEHOLDS.map((one) => ({ ...one, name: `new ${one.name}` })) };
+    assert.equal((await planned(directory, renamed, days(1, 2))).rows, [
+      "issued 0001 1 11",
+      ...all.rows.slice(1),
+    ]);
+  },
+);
+
+testInDirectory("of an account's several bills, the first with charges takes the cent", async (directory) => {
+  const plan = {
+    blocks: [{ posted: [payment(OAK, 5)] }, UNEVEN, USUAL],
+    settings: { changes: [{ from: "2027-01-02" }, { from: "2027-01-03" }] },
+  };
+  const { rows } = await planned(directory, plan, days(1, 4), { named: ["oak"] });
+  assert.equal(rows, ["new 0001 1 0", "new 0001 2 11", "new 0001 3 30"]);
+});
+
+testInDirectory(
+  "a run also bills a day that was left out, without the cent of its own period",
+  async (directory) => {
+    const plan = { blocks: [USUAL, USUAL, UNEVEN] };
+    await issue(directory, plan, days(1, 2));
+    const { rows, preview } = await planned(directory, plan, days(3, 4), { named: ["oak"] });
+    assert.equal([rows, preview.lacksEarlierBills], [["new 0001 2 30", "new 0001 3 11"], false]);
+  },
+);
+
+testInDirectory(
+  "a first bill that opens with a balance is pointed out until it is issued",
+  async (directory) => {
+    const lacks = async (period) => (await planned(directory, { blocks }, period)).preview.lacksEarlierBills;
+    assert.equal([await lacks(days(1, 2)), await lacks(days(2, 3))], [false, true]);
+    await issue(directory, { blocks }, days(2, 3));
+    assert.equal([await lacks(days(2, 3)), await lacks(days(3, 4))], [false, false]);
+  },
+);
+
+testInDirectory(
+  "a lost bill counts as the previous one only for its own account and end",
+  async (directory) => {
+    const lacks = async (account, period) => {
+      await writeFiles(directory, billFiles([{ account, isLost: true }]));
+      return (await planned(directory, { blocks }, period, { named: ["oak"] })).preview.lacksEarlierBills;
+    };
+    assert.is(await lacks("0001", days(2, 3)), false);
+    assert.is(await lacks("0002", days(2, 3)), true);
+    assert.is(await lacks("0001", days(3, 4)), true);
+  },
+);
+
+testInDirectory("a correction of an earlier bill also corrects the later one", async (directory) => {
+  await issue(directory, { blocks }, days(1, 2));
+  await issue(directory, { blocks }, days(2, 3));
+  const changed = { blocks: [{ residuals: [supplied(OAK, 2_000n)] }, UNEVEN] };
+  const { rows, preview } = await planned(directory, changed, days(1, 2), { corrects: true });
+  assert.equal([rows, preview.check.ledgerCents], [["new 0001 1 60", "new 0001 2 10"], 60]);
+});
+
+testInDirectory("issued bills stay available after their blocks are pruned", async (directory) => {
+  const pruned = { blocks, pruned: 2 };
+  await failsWith(() => planned(directory, pruned, days(1, 2)), "BOOKS_GONE");
+  await issue(directory, { blocks }, days(1, 2));
+  const { rows, preview } = await planned(directory, pruned, days(1, 2));
+  assert.equal([rows, preview.check.ledgerCents], [["issued 0001 1 30"], 30]);
+  for (const period of [days(1, 3), days(0, 2)])
+    await failsWith(() => planned(directory, pruned, period), "BOOKS_GONE");
+  assert.equal((await planned(directory, pruned, days(3, 4))).rows.length, 1);
+  const accounting = await accountingOf(directory, pruned);
+  assert.equal(
+    [await accounting.bill(1), await accounting.bill(2)],
+    [...(await accounting.issuedBills(days(1, 2))), null],
+  );
+  assert.equal(
+    (await accounting.overview()).accounts.map(({ billedTo }) => billedTo),
+    ["2027-01-02", null, null],
+  );
+});
+
+testInDirectory("a new IBAN outdates a household's newest bill", async (directory) => {
+  await issue(directory, { blocks, settings: { iban: "DE89370400440532013000" } }, days(1, 2));
+  const { rows } = await planned(
+    directory,
+    { blocks, settings: { iban: "AT611904300234573201" } },
+    days(1, 2),
+  );
+  assert.equal(rows, ["outdated 0001 1 30"]);
+});
+
+testInDirectory("only a period that the ledger has settled is billed", async (directory) => {
+  const street = await inventedStreet(directory, { blocks });
+  for (const period of [days(0, 2), days(3, 4)]) assertSettled(street, period);
+  await failsWith(() => assertSettled(street, days(0, 1)), "BILL_NOT_SETTLED");
+  const { detail } = await failsWith(() => planned(directory, { blocks }, days(3, 5)), "BILL_NOT_SETTLED");
+  assert.match(detail.why, "from 2027-01-01 to 2027-01-04");
+});
+
+testInDirectory(
+  "a registered time is never billed, and an unregistered one only on request",
+  async (directory) => {
+    await failsWith(
+      () => planned(directory, { blocks: [{}], sharing: { 1: "registered" } }, days(1, 2)),
+      "BILL_REGISTERED",
+    );
+    const plan = { blocks, sharing: { 1: "unregistered" } };
+    await failsWith(() => planned(directory, plan, days(1, 2)), "BILL_UNREGISTERED");
+    const run = await planned(directory, plan, days(1, 2), { mayBeUnregistered: true });
+    assert.equal([run.first.isUnregistered, run.preview.sharingWarnings], [true, ["unregistered"]]);
+    await run.commit();
+    const again = await planned(directory, plan, days(1, 2));
+    assert.equal([again.rows, again.preview.sharingWarnings], [["issued 0001 1 30"], []]);
+  },
+);
+
+testInDirectory("a refusal names the time of the answer, and a warning is given once", async (directory) => {
+  const street = await inventedStreet(directory);
+  const answers = [
+    { ...days(1, 3), sharing: null },
+    { ...days(3, 5), sharing: "unregistered" },
+    { ...days(5, 7), sharing: "registered" },
+  ];
+  for (const period of [days(1, 3), days(7, 9)]) assertBillable(street, answers, period, false);
+  const why = async (period, code) =>
+    (await failsWith(() => assertBillable(street, answers, period, false), code)).detail.why;
+  assert.match(await why(days(1, 5), "BILL_UNREGISTERED"), /not registered from 2027-01-03$/);
+  assert.match(
+    await why(days(1, 8), "BILL_REGISTERED"),
+    /registered community from 2027-01-05 to 2027-01-07$/,
+  );
+  const bill = { standing: "new", part: days(1, 2), bill: {} };
+  assert.equal(sharingWarnings(answers, [bill, bill]), ["unanswered"]);
+});
+
+testInDirectory(
+  "a bill after a time as a community leaves out the charges of that time",
+  async (directory) => {
+    const plan = { blocks, sharing: { 1: "joint", 2: "registered", 3: "joint" } };
+    const before = await planned(directory, plan, days(1, 2));
+    assert.equal(before.preview.sharingWarnings, []);
+    await before.commit();
+    const { first, preview } = await planned(directory, plan, days(3, 4));
+    assert.equal([first.figures.dueCents, preview.sharingWarnings], [60, ["followsCommunity"]]);
+  },
+);
+
+testInDirectory("a time that the gateway's community has billed is not billed again", async (directory) => {
+  const figures = { toMs: day(2) * DAY_MS };
+  await writeFiles(join(directory, "community"), billFiles([{ figures }]));
+  await failsWith(() => planned(directory, { blocks }, days(1, 2)), "COMMUNITY_BILLED_TWICE");
+  const { rows, bills } = await planned(directory, { blocks }, days(3, 4));
+  assert.equal([rows, bills[1].bill.figures.dueCents], [["new 0001 2 30", "new 0001 3 30"], 60]);
+});
+
+testInDirectory("a time without an answer is no time as a community", async (directory) => {
+  const { preview } = await planned(directory, { blocks, sharing: { 1: null, 2: "joint" } }, days(2, 3));
+  assert.equal(preview.sharingWarnings, []);
+});
+
+test("a home is unread if a gap in its readings touches the period", () => {
+  const isUnread = (first, last, before = []) => {
+    const members = new Map([[OAK, { coverage: { gaps: [{ ...days(first, last), before }] } }]]);
+    return unreadIn({ state: { members } }, HOUSEHOLDS, days(5, 8)).join() === "oak";
+  };
+  assert.equal([isUnread(1, 4), isUnread(1, 5), isUnread(7, 9), isUnread(8, 9)], [false, true, true, false]);
+  assert.not(isUnread(6, 6, null));
+});
+
+/** The street is a community from 4 to 7 January. Returns the warnings for oak's bill 9 about one late reading. */
+function lateWarnings({
+  bill,
+  outage,
+  booked,
+  late = correction(OAK, 1_000n),
+  standing = "new",
+  kind = "late",
+  pruned,
+}) {
+  return withTemporaryDirectory(async (directory) => {
+    const ofDays = Array.from({ length: booked + 1 }, (_, at) =>
+      at + 1 === booked ? { late: [lateReading(outage, late)] } : {},
+    );
+    const street = await inventedStreet(directory, { blocks: ofDays, pruned });
+    const answers = [
+      { ...days(1, 4), sharing: "joint" },
+      { ...days(4, booked > 30 ? 99 : 7), sharing: "registered" },
+    ];
+    const bills = [bill].flat().map((part) => ({
+      standing,
+      part: { ...part, account: "0001" },
+      bill: { number: 9, figures: { lines: [{ kind }] } },
+    }));
+    return (await lateEnergyWarnings(street, answers, bills)).join("|");
+  });
+}
+
+test("a bill warns of late energy that flowed while the street was a community", async () => {
+  const usual = { bill: days(8, 10), outage: days(6, 8), booked: 8 };
+  const warning = /^bill 9 includes 0.30 for late energy from 2027-01-06 to 2027-01-08[^|]*adjust 0001`$/;
+  for (const change of [
+    {},
+    { booked: 9 },
+    { pruned: 7 },
+    { bill: [days(8, 9), days(9, 10)] },
+    { bill: [days(7, 8), days(8, 9)] },
+    { bill: days(7, 9) },
+  ])
+    assert.match(await lateWarnings({ ...usual, ...change }), warning);
+  for (const change of [
+    { outage: days(7, 8) },
+    { outage: days(2, 4) },
+    { bill: days(9, 10) },
+    { bill: days(6, 10) },
+    { bill: days(7, 10), pruned: 7 },
+    { standing: "issued" },
+    { kind: "local" },
+    { late: correction(ELM, 1_000n) },
+    { late: correction(OAK, 0n) },
+    { late: { ...correction(OAK, 0n), consumed: 1_000n, isDirect: true } },
+  ])
+    assert.is(await lateWarnings({ ...usual, ...change }), "");
+});
+
+test("the last bill before a community warns of its late energy in the next 31 days", async () => {
+  const usual = { bill: days(2, 4), outage: days(3, 4), kind: "local" };
+  for (const booked of [4, 34])
+    assert.match(
+      await lateWarnings({ ...usual, booked }),
+      /^no bill will include 0.30 for late energy[^|]*$/,
+    );
+  for (const change of [
+    { booked: 35 },
+    { booked: 7 },
+    { booked: 3, outage: days(2, 3) },
+    { booked: 5, outage: days(4, 5) },
+  ])
+    assert.is(await lateWarnings({ ...usual, ...change }), "");
+});
+
+test.run();
