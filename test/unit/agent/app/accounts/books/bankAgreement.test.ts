@@ -1,7 +1,11 @@
 /** Which row of the bank stands for a payment, and what the statements' balances prove. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { rowOfLaterBill, statementGaps } from "../../../../../../agent/app/accounts/books/bankAgreement.ts";
+import {
+  byBankAccount,
+  rowOfLaterBill,
+  statementGaps,
+} from "../../../../../../agent/app/accounts/books/bankAgreement.ts";
 import { matchBankRows } from "../../../../../../agent/app/accounts/books/matchBankRows.ts";
 import { dayOf, movement, rowOf } from "../../../../../support/accounts/inventedBooks.ts";
 
@@ -78,6 +82,11 @@ test("a statement is missing if the balances differ by more than the rows since"
 test("only an order of a bill that these accounts lack proves them to be old", () => {
   const rows = [{ unknownOrder: "RF1-P12-1" }, {}];
   assert.equal([rowOfLaterBill(rows, 11), rowOfLaterBill(rows, 12)], [rows[0], undefined]);
+});
+
+test("statements are ordered by their first day, and then by their last", () => {
+  const ordered = [statement(1, 9, 0, 0), statement(1, 25, 0, 0), statement(5, 6, 0, 0)];
+  assert.equal(byBankAccount(ordered.toReversed()), [ordered]);
 });
 
 test.run();

@@ -112,4 +112,31 @@ test("an item is overdue from the day after its due date, unless a debit will co
   assert.equal(overdue(booksOf([JANUARY], settled), "2027-03-17"), []);
 });
 
+test("a bill is settled on the day of its own last payment, whatever is recorded later", () => {
+  const books = booksOf(
+    [JANUARY],
+    [movement("payment", -1_000, "2027-02-05"), movement("transfer", 300, "2027-02-09")],
+  );
+  assert.equal([stateOf(books, 1), isPaidInFull(books, 1)], [["settled", "2027-02-05", 0], true]);
+});
+
+test("one cent that is brought forward keeps a bill from being paid in full, and is overdue until it is paid", () => {
+  const bills = [monthlyBill(1, 0, { openingCents: 1 })];
+  const paid = booksOf(bills, [movement("payment", -1, "2027-02-05")]);
+  assert.equal(
+    [booksOf(bills), paid].map((books) => [
+      isPaidInFull(books, 1),
+      overdueItems(books, false, "2027-02-17").length,
+    ]),
+    [
+      [false, 1],
+      [true, 0],
+    ],
+  );
+});
+
+test("a credit note that is not paid out yet is not paid in full", () => {
+  assert.not(isPaidInFull(booksOf([monthlyBill(1, -500)]), 1));
+});
+
 test.run();

@@ -2,7 +2,9 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { journalEntries } from "../../../../../../agent/app/accounts/books/journalEntries.ts";
+import { journalOf as journalText } from "../../../../../../agent/app/accounts/books/journalOf.ts";
 import { withoutPauses } from "../../../../../../agent/base/pausable.ts";
+import { withAccounting } from "../../../../../support/accounts/inventedAccounting.ts";
 import {
   historyOf,
   ITEM_TERMS,
@@ -11,6 +13,7 @@ import {
   movement,
   order,
   rowOf,
+  settingsOf,
 } from "../../../../../support/accounts/inventedBooks.ts";
 
 const journalOf = (account, more = {}) =>
@@ -162,6 +165,90 @@ test("a change of currency converts what is owed and what is at the bank, from i
     "03-01 Change of currency: 0001 -2000, Conversion 2000, 0001 80, Conversion -80",
   ]);
   assert.equal(conversions("2027-02-28"), []);
+});
+
+const textOf = async (given) =>
+  (await withAccounting(given, journalText)).replace(/ {2,}/g, "  ").split("\n\n");
+
+test("the journal declares its currency and accounts, and ends with each recipient's balance", async () => {
+  const given = {
+    bills: [monthlyBill(1, 123_450)],
+    movements: [movement("payment", -5, "2027-07-01", { account: "0002", text: "a;b|c" })],
+    bankRows: [{ date: "2027-03-01", cents: 100, feeCents: 0, account: null, order: null }],
+  };
+  assert.equal(await textOf(given), [
+    "commodity 1000.00 EUR",
+    ["Assets:Bank", "Assets:Receivable:0001", "Assets:Receivable:0002", "Assets:Suspense", "Revenue:Sales:0%"]
+      .map((name) => `account ${name}`)
+      .join("\n"),
+    "2027-02-02 Bill 1, 0001 Ada  ; bill:1, first-day:2027-01-01, last-day:2027-01-31\n" +
+      "  Assets:Receivable:0001  1234.50 EUR\n  Revenue:Sales:0%  -1234.50 EUR",
+    "2027-03-01 Unassigned bank row\n  Assets:Bank  1.00 EUR\n  Assets:Suspense  -1.00 EUR",
+    "2027-07-01 Payment, 0002, a,b/c  ; item:payment-07-01\n  Assets:Receivable:0002  -0.05 EUR\n  Assets:Bank  0.05 EUR",
+    "2027-07-01 Balances of the open items\n" +
+      "  Assets:Receivable:0001  0.00 EUR == 1234.50 EUR\n  Assets:Receivable:0002  0.00 EUR == -0.05 EUR\n",
+  ]);
+});
+
+test("the journal writes a currency without decimal places, and keeps those of a bill that had more", async () => {
+  const settings = { ...settingsOf(), currency: null, digits: 0 };
+  const sections = await textOf({ settings, bills: [monthlyBill(1, 1_230)], recipients: ["0001"] });
+  assert.is(sections[0], "commodity 1000. units");
+  assert.match(sections[2], "0001  12.3 units");
+  assert.is(
+    sections[3],
+    "2027-06-20 Balances of the open items\n  Assets:Receivable:0001  0 units == 12 units\n",
+  );
+});
+
+test("a bill with one rate posts its tax, and is reversed on its own day if its correction is lost", () => {
+  const issued = [monthlyBill(1, [line("local", 1, 120, 20)])];
+  assert.equal(entriesOf(historyOf([], [], { issued, series: [null] })), [
+    "02-02 Bill 1: 0001 120, Sales:20% -100, Output VAT:20% -20",
+    "02-02 Reversal of bill 1: 0001 -120, Sales:20% 100, Output VAT:20% 20",
+  ]);
+});
+
+test("only the payment of an order names it, and a return that names an order has only its stated fee", () => {
+  const back = movement("bounced", 800, "2027-02-20");
+  const movements = [movement("payment", -5, "2027-02-10"), movement("payment", -900, "2027-02-16"), back];
+  const bankRows = [rowOf(back, { order: "RF1-D1-1", cents: -1_200, feeCents: 300 })];
+  const account = historyOf([], movements, { bankRows, orders: [order(1, 900)] });
+  assert.equal(
+    journalOf(account)
+      .entries.slice(0, 2)
+      .map(({ tags }) => tags.order),
+    [undefined, "RF1-D1-1"],
+  );
+  assert.match(entriesOf(account)[2], "0001 800, Bank fees 300,");
+});
+
+const inCrowns = (month, cents, more = {}) =>
+  monthlyBill(month, cents, { style: { digits: 2, currency: "CZK", timeZone: "UTC" }, ...more });
+
+/** Returns the recipient's entry for a change to the euro on 1 April, at 25 crowns. */
+function conversionOf(series, movements = []) {
+  const settings = { changes: [{ from: "2027-04-01", formerCurrency: "CZK", exchangeRate: "25" }] };
+  const account = historyOf(series.filter(Boolean), movements, { series });
+  return entriesOf(account, { terms: { ...ITEM_TERMS, settings } }).find((one) =>
+    one.includes("currency: 0001"),
+  );
+}
+
+test("a change of currency converts the closing balance of the last bill that is kept", () => {
+  const converted = "0001 -3750, Conversion 3750, 0001 150,";
+  const january = inCrowns(1, 2_500);
+  const march = inCrowns(3, 1_250, { openingCents: 2_500 });
+  assert.match(conversionOf([january, march]), converted);
+  assert.match(conversionOf([january, null, march], [movement("payment", -500, "2027-02-10")]), converted);
+  assert.match(conversionOf([inCrowns(1, 3_750), null, monthlyBill(4, 0)]), converted);
+});
+
+test("a change of currency rounds each amount if a later bill lists it, and otherwise their sum", () => {
+  const crowns = inCrowns(1, 2_510);
+  const refund = movement("refund", 10, "2027-02-20");
+  assert.match(conversionOf([crowns], [refund]), "0001 101,");
+  assert.match(conversionOf([crowns, monthlyBill(4, 0)], [refund]), "0001 100,");
 });
 
 test.run();

@@ -18,12 +18,12 @@ const released = (month, charged, more = {}) => monthlyBill(month, charged, { ra
 const adjust = (words, bill) => `edso books adjust 0001 --${words} --bill ${bill} --text Correction`;
 
 /** A correction replaces the bill before it in `issued`. */
-function review(issued, facts = {}, movements = []) {
+function review(issued, facts = {}, movements = [], more = {}) {
   const series = issued.filter(({ number }) => issued.every(({ corrects }) => corrects !== number));
   const usual = { settings: settingsOf(), adjustments: [], currencies: [], intervalMs: DAY_MS };
   const originals = issued.filter(({ corrects }) => corrects === null);
   const all = { ...ITEM_TERMS, ...usual, originals, heldFromMs: Date.UTC(2027, 0), ...facts };
-  return reviewBills(historyOf(series, movements, { issued }), all);
+  return reviewBills(historyOf(series, movements, { issued, ...more }), all);
 }
 
 const short = (...input) =>
@@ -148,6 +148,45 @@ test("an opening balance that neither the previous bill nor a payment explains i
   assert.equal(short(bills(805), {}, paid), [["unbilled-amount 3 100", CORRECT.replace("02-01", "04-01")]]);
   assert.match(review(bills(805))[0].what, "opens with 1.00 less than bill 1 closed with");
   assert.equal([short(bills(805, { follows: 1 })), short(bills(805), PRUNED)], [[], []]);
+});
+
+test("only a correction by the earlier release is compared, and only with the first bill of its own period", () => {
+  const cheap = [line("energy", 10_000, 300, 10)];
+  const dear = [line("energy", 10_000, 400, 20)];
+  assert.equal(short([released(1, cheap), released(2, dear, { openingCents: 300 })]), []);
+  assert.equal(short(corrected(cheap, dear, { rates: { taxPercent: { usual: 20 } } })), []);
+  assert.equal(short([released(2, cheap)], {}, [], { series: [null, released(2, cheap)] }), []);
+  assert.equal(short([monthlyBill(1, 900)], { currencies: [{ from: 0, currency: "CZK" }] }), []);
+});
+
+test("sales and lines for earlier bills make neither a rate nor a price wrong", () => {
+  const energy = line("energy", 10_000, 300, 10);
+  const others = [line("sold", -1_000, -50, 0), line("energy", 0, 90, 10, { forBill: 7 })];
+  assert.equal(short(corrected([energy], [energy, ...others])), []);
+});
+
+test("a kind of line with its own rate gets its own dated rate, which ends with the next bill that differs", () => {
+  const lines = (percent) => [line("local", 1, 120, 20), line("standing", 0, 110, percent)];
+  const bills = [released(2, lines(10)), released(2, lines(20), { number: 9, corrects: 2 })];
+  const originals = [released(1, lines(5)), bills[0], released(3, lines(15))];
+  assert.equal(review(bills, { originals })[0].changes, [
+    "{ from: 2027-02-01, taxPercent: { standing: 10 } }",
+    "{ from: 2027-03-01, taxPercent: { standing: 15 } }",
+  ]);
+});
+
+test("a finding says in which direction the bill is wrong, even by one cent", () => {
+  const rated = (...percents) => corrected(...percents.map((percent) => [line("local", 1, 101, percent)]));
+  const priced = (cents) => corrected([line("energy", 10_000, 300)], [line("energy", 10_000, cents)]);
+  for (const [bills, text] of [
+    [rated(0, 1), "0.01 too much VAT"],
+    [rated(1, 0), "0.01 too little VAT"],
+    [priced(301), "0.01 too much."],
+    [[released(1, 900), released(2, 0, { openingCents: 901 })], "0.01 more than bill 1"],
+    [[released(1, [line("sold", -1, -101, 1), line("local", 1, 202, 1)])], "0.01 on sales, and deducts it"],
+  ])
+    assert.match(review(bills)[0].what, text);
+  assert.equal(review(priced(299), PRUNED)[0].commands, [adjust("charge 0.01", 9)]);
 });
 
 test.run();

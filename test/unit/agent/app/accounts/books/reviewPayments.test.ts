@@ -18,8 +18,7 @@ const PAYOUT = movement("refund", 1_000, "2027-02-16");
 const DEBITS = "edso sepa debits 0001 --out bank";
 const PAYOUTS = "edso sepa payouts 0001 --out bank";
 
-/** Returns the kind, the bill, the cents and the commands of each finding. */
-function review(bills, movements, orders, facts = {}) {
+function findings(bills, movements, orders, facts = {}, more = {}) {
   const usual = {
     kind: "community",
     recipient: { iban: "I", mandateId: "M" },
@@ -27,10 +26,13 @@ function review(bills, movements, orders, facts = {}) {
     rows: new Map(),
   };
   const all = { ...ITEM_TERMS, ...usual, upgradedOn: "2027-04-01", lastFileMs: 0, ...facts };
-  return reviewPayments(historyOf(bills, movements, { orders }), all).map(
-    ({ kind, bill, cents, commands }) => [`${kind} ${bill} ${cents}`, ...commands],
-  );
+  return reviewPayments(historyOf(bills, movements, { orders, ...more }), all);
 }
+
+/** Returns the kind, the bill, the cents and the commands of each finding. */
+const review = (...input) =>
+  findings(...input).map(({ kind, bill, cents, commands }) => [`${kind} ${bill} ${cents}`, ...commands]);
+const textOf = (...input) => findings(...input)[0].what;
 
 test("a bill that an earlier release left out of its files is a shortfall once it is due or was passed over", () => {
   const bills = [released(1, 1_000), released(2, 700, { openingCents: 1_000, payments: [DEBIT] })];
@@ -169,6 +171,80 @@ test("each kind of accounts has its own command for a correcting payment", () =>
       "edso site book 5 --from cash --to 7 --text Correction",
     ],
   );
+});
+
+const AFTER_DEBIT = [released(1, 1_000), released(2, 700, { openingCents: 1_000, payments: [DEBIT] })];
+
+test("a shortfall says whether it is to be collected or paid out, and leaves out a return that the next bill carries", () => {
+  assert.match(
+    textOf(AFTER_DEBIT, [DEBIT], [order(1, 1_000)]),
+    "7.00 is billed, but no SEPA file has collected it.",
+  );
+  const credits = [released(1, -1_000), released(2, -700, { openingCents: -1_000, payments: [PAYOUT] })];
+  assert.match(textOf(credits, [PAYOUT], [order(1, -1_000)]), "no SEPA file has paid it out.");
+  const movements = [DEBIT, movement("payment", -200, "2027-03-05"), movement("bounced", 200, "2027-03-06")];
+  assert.match(
+    textOf(AFTER_DEBIT, movements, [order(1, 1_000), order(2, 100)], { today: "2027-03-17" }),
+    /^4\.00 is billed.*since the bank returned an order/,
+  );
+});
+
+test("a shortfall needs a retry if the last order came back, although a bill has carried the return", () => {
+  const payments = [DEBIT, movement("bounced", 1_000, "2027-02-20")];
+  const bills = [released(1, 1_000), released(2, 0, { openingCents: 1_000, payments })];
+  assert.equal(review(bills, payments, [order(1, 1_000)]), [
+    ["shortfall 2 1000", "edso sepa debits 0001 --retry --out bank"],
+  ]);
+});
+
+test("a shortfall includes a correction of the missed bill and what was brought forward, but no later charge", () => {
+  const correction = { ...AFTER_DEBIT[1], number: 5, corrects: 2, rates: {}, issuedMs: Date.UTC(2027, 4) };
+  const more = { issued: [...AFTER_DEBIT, correction] };
+  assert.equal(review([AFTER_DEBIT[0], correction], [DEBIT], [order(1, 1_000)], {}, more), [
+    ["shortfall 5 700", DEBITS],
+  ]);
+  const total = (date) => {
+    const payments = [movement("transfer", 40, date)];
+    const bills = [
+      released(2, 700, { openingCents: 300 }),
+      monthlyBill(3, 0, { openingCents: 1_000, payments }),
+    ];
+    return findings(bills, payments, [order(1, 5, { isCancelled: true })])[0].cents;
+  };
+  assert.equal([total("2027-03-02"), total("2027-03-03")], [1_040, 1_000]);
+});
+
+test("a payout that was made twice is to be collected, and one that came back is to be paid out", () => {
+  const text = (again) => textOf([monthlyBill(1, -1_000)], [again, PAYOUT], [order(1, -1_000)]);
+  assert.match(
+    text(movement("refund", 1_000, "2027-02-10")),
+    "payout of 10.00 in SEPA file 1 was made twice. 10.00 is still to collect",
+  );
+  assert.match(text(movement("payment", -1_000, "2027-02-20")), /came back.*still to pay out/);
+});
+
+test("a credit that a waiting payout covers does not show a payout that came back after it", () => {
+  const bills = [
+    monthlyBill(1, -1_000),
+    monthlyBill(2, -1_000, { openingCents: -1_000, payments: [PAYOUT] }),
+  ];
+  const movements = [PAYOUT, movement("payment", -1_000, "2027-03-05")];
+  const [{ commands }] = findings(bills, movements, [order(1, -1_000), order(2, -1_000)], {
+    today: "2027-03-20",
+  });
+  assert.equal(commands, ["edso bill 0001 --from 2027-03-01 --to 2027-03-20 --out bills", PAYOUTS]);
+});
+
+test("nothing repeats a cancelled order, a return repeats no debit, and an account without bills has no repetition", () => {
+  assert.equal(review([monthlyBill(1, 0)], [DEBIT], [order(1, 1_000, { isCancelled: true })]), []);
+  const back = movement("refund", -1_000, "2027-04-01");
+  const rows = new Map([[back, { order: "RF1-D1-1" }]]);
+  assert.equal(review([monthlyBill(1, 1_000)], [DEBIT, back], [order(1, 1_000)], { rows }), []);
+  assert.equal(review([], [DEBIT, { ...DEBIT }], [order(1, 1_000)]), []);
+});
+
+test("a waiting order is stated in euros, whatever today's currency is", () => {
+  assert.match(textOf([], [], [order(1, 1_000)], { digits: 0 }), "the debit of 10.00 for 2027-02-16");
 });
 
 test.run();
