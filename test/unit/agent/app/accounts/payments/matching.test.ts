@@ -103,4 +103,12 @@ test("a statement's account is the IBAN in any national form, another account, o
   assert.is(isSameAccount("99123499", "DE00370400440000001234"), false);
 });
 
+test("a payment reference has four digits for the ledger and eight for the account", () => {
+  assert.match(ONE, /^RF\d{6}00000001$/);
+  assert.match(referenceOf("12345678"), /^RF\d{6}12345678$/);
+  for (const account of ["house", "123456789"]) assert.match(referenceOf(account), /^RF\d{14}$/);
+  assert.is(referenceOf("house").slice(4, 8), ONE.slice(4, 8));
+  assert.is.not(referenceOf("house").slice(8), referenceOf("other").slice(8));
+});
+
 test.run();

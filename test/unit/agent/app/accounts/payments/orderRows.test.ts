@@ -2,6 +2,8 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { SepaBatch } from "../../../../../../agent/api/printed/sepa.ts";
+import { EMPTY_ROW } from "../../../../../../agent/app/accounts/bank/statement.ts";
+import { orderRows } from "../../../../../../agent/app/accounts/payments/orderRows.ts";
 import { csvOf, outcomes, paid, planOf, referenceOf } from "../../../../../support/accounts/bankFiles.ts";
 
 const ID = "DEBITS-1-20261201-080000";
@@ -61,6 +63,49 @@ test("a return reverses the debit that it names, and a high fee is a question", 
   assert.equal(outcomes(file, terms), ["question return-with-fee 0006"]);
   const answers = { [planOf(file).rows[0]!.id]: "0006" };
   assert.equal(outcomes(file, { ...terms, answers }), ["bounced 0006 -30 fee 16"]);
+});
+
+test("a row that names its order takes the order's amount as the original one only if it returns a debit", () => {
+  const completed = (amount, changes = {}, row = {}) => {
+    const batches = [{ orders: [{ ...ORDERS[0], ...changes }] }];
+    const [{ originalAmount, doubt }] = orderRows(batches, [])(
+      { ...EMPTY_ROW, details: idOf("0001"), amount, ...row },
+      true,
+    );
+    return [originalAmount, doubt];
+  };
+  assert.equal(completed(-10_000_000n), [10_000_000n, undefined]);
+  assert.equal(completed(-25_000_000n), [10_000_000n, undefined]);
+  assert.equal(completed(-9_990_000n), [null, undefined]);
+  assert.equal(completed(-10_000_000n, { mandate: null }), [null, undefined]);
+  assert.equal(completed(-12_000_000n, {}, { originalAmount: 11_000_000n }), [11_000_000n, undefined]);
+});
+
+test("a sum is not split without a date, or for a day that its file does not have", () => {
+  const parts = (row) =>
+    orderRows(recorded().batches, [])({ ...EMPTY_ROW, batchIds: ID, amount: 60_000_000n, ...row }, true);
+  assert.is(parts({ date: null }).length, 1);
+  assert.is(parts({ date: "2026-12-23", batchIds: `${ID}-3`, amount: 0n }).length, 1);
+});
+
+test("a payout is recognised by its order even if the credit note has changed since", () => {
+  const orders = [{ ...ORDERS[0], mandate: null }];
+  const terms = { batches: [{ id: ID, kind: "payout", createdOn: "2026-12-01", orders }] };
+  assert.equal(outcomes(csvOf(`23;;${idOf("0001")};-10`), terms), ["refund 0001 -10"]);
+  assert.equal(outcomes(csvOf(`23;;${idOf("0001")};-11`), terms), ["question money-out 0001"]);
+  assert.equal(outcomes(csvOf(sum("", "-10")), terms), ["refund 0001 -10"]);
+});
+
+test("a stored row names its order only if it is booked to that order's account", () => {
+  const file = csvOf(`23;;${idOf("0006")};-33`);
+  const stored = (answer) => {
+    const answers = { [planOf(file).rows[0]!.id]: answer };
+    const [{ order, feeCents, unknownOrder }] = planOf(file, { ...recorded(), answers }).bankRows;
+    return [order, feeCents, unknownOrder];
+  };
+  assert.equal(stored("0006"), [idOf("0006"), 300, undefined]);
+  assert.equal(stored("0001"), [null, 300, undefined]);
+  assert.equal(stored("skip"), [null, 0, undefined]);
 });
 
 test.run();

@@ -1,7 +1,7 @@
 /** What an import does with rows that cannot be booked, with money going out, and with corrected payments. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { checkDigest } from "../../../../../../agent/app/accounts/payments/planImport.ts";
+import { checkDigest, planImport } from "../../../../../../agent/app/accounts/payments/planImport.ts";
 import {
   camtOf,
   csvOf,
@@ -11,6 +11,8 @@ import {
   planOf,
   referenceOf,
   refusalOf,
+  statementOf,
+  TERMS,
   transactionOf,
 } from "../../../../../support/accounts/bankFiles.ts";
 
@@ -253,6 +255,25 @@ test("a statement that is read again follows a payment that was moved or reverse
     "0001",
     "0001",
   ]);
+});
+
+test("money that comes back is a question unless it undoes a payout, which may be in the same file", () => {
+  assert.equal(outcomes(returned("20", ONE)), ["question money-returned 0001"]);
+  const file = camtOf(
+    entryOf("20", transactionOf(ONE, "<RtrInf/>")) + entryOf("-20", transactionOf(`${ONE} PAYOUT`)),
+  );
+  assert.equal(outcomes(file), ["bounced 0001 20", "refund 0001 -20"]);
+});
+
+test("planning a long file pauses in each of its passes, and reports the progress of the matching", () => {
+  const statement = statementOf(csvOf(...Array(200).fill(GOOD)));
+  const pauses = [...planImport(statement, TERMS)];
+  assert.equal(pauses.filter(Boolean), [
+    [100, 200],
+    [200, 200],
+  ]);
+  // Each of the ten passes over the rows pauses at least once in a hundred rows.
+  assert.ok(pauses.length >= 20);
 });
 
 test.run();
