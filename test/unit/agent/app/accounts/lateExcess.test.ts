@@ -2,27 +2,29 @@
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { lateExcessIn } from "../../../../../agent/app/accounts/lateExcess.ts";
+import { NO_BYLAWS } from "../../../../../agent/core/council/bylaws.ts";
 import { encodeBlock } from "../../../../../agent/core/ledger/blocks/block.ts";
 import { FIRST_INTERVAL as FIRST, testEnrolment } from "../../../../support/ledger/chainBuilder.ts";
 import { RegisterChain } from "../../../../support/ledger/registerChain.ts";
 import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
+import { euroPolicy } from "../../../../support/ledger/testTariff.ts";
 
 const signature = new Uint8Array(64);
 const signedPolicy = (from, changes) => ({
   policy: testPolicy(FIRST + from, { carbon: { grams: [], rate: 0n }, ...changes }),
   signature,
 });
-/** The supplier sells for 0.30 and buys for 0.08, but for 0.40 and 0.06 in interval 2. */
+/** The supplier sells for 0.30 and buys for 0.08, but for 0.40 and 0.06 in interval 2. A trade then costs 0.42. */
 const POLICY = signedPolicy(0, {
   prices: [
     testStep(FIRST),
-    testStep(FIRST + 2, { supplierSells: 400_000n, supplierBuys: 60_000n }),
+    testStep(FIRST + 2, { trade: 417_000n, supplierSells: 400_000n, supplierBuys: 60_000n }),
     testStep(FIRST + 3),
   ],
 });
 
 /** A real block with a late reading for the intervals 1 and 2 is the model of all others. */
-const street = new RegisterChain([testEnrolment("dep1")]);
+const street = new RegisterChain([testEnrolment("dep1", ["consumption"])]);
 const MODEL = [[], ["dep1"], ["dep1"], [], []]
   .map((silent) => street.pass({}, { silent }))
   .find(({ body }) => body.late.length > 0);
@@ -108,9 +110,13 @@ test("there is no excess at the mean price, without a policy, or if the house or
   assert.equal(await excesses({ kind: "community" }, [0, 6]), []);
 });
 
-test("on an island, late generation is worth nothing even at the mean price", async () => {
+test("on an island, the mean is that of the highest prices, and late generation is worth nothing", async () => {
   const bodies = { 4: late({ generated: 1_000n, basis: undefined }) };
-  assert.equal(await inStreet(bodies, { mode: "islanded" }), ["0001 1-3 50000"]);
+  assert.equal(await inStreet(bodies, { mode: "islanded" }), ["0001 1-3 40000"]);
+  // The council's price of 0.20 makes the supplier's price the highest in both intervals.
+  const council = { bylaws: [{ from: FIRST, bylaws: { ...NO_BYLAWS, price: 200_000n } }] };
+  const head = { ...stateWith({ consumed: 1n }), council };
+  assert.equal(await inStreet(bodies, { mode: "islanded", head }), ["0001 1-3 50000"]);
 });
 
 test("an adjustment covers its own interval and the arrears before it", async () => {
@@ -145,6 +151,7 @@ test("a street bills the excess with the period of its block", async () => {
   ])
     counts.push((await inStreet({ 4: late() }, {}, period)).length);
   assert.equal(counts, [0, 1, 0]);
+  assert.equal(await inStreet({ 5: late() }), ["0001 1-3 50000"]);
   assert.equal(await inStreet({ 0: adjusted(0, { since: 0 }) }, {}, [0, 1]), ["0001 0-1 100000"]);
 });
 
@@ -156,6 +163,23 @@ test("a policy that a block deploys counts, unless it was refused", async () => 
   });
   assert.equal(await inStreet(deployed()), ["0001 1-3 80000"]);
   assert.equal(await inStreet(deployed({ refusal: "POLICY_VERSION" })), ["0001 1-3 50000"]);
+});
+
+test("market prices that a block publishes count", async () => {
+  const supplierSells = { permille: 1_000, markup: 0n };
+  const dated = { publisher: MEMBER, zone: null, trade: null, supplierBuys: null, supplierSells };
+  const offsets = [{ ...euroPolicy().tariff.offsets[0], from: FIRST }];
+  const tariff = { ...euroPolicy().tariff, offsets, dated };
+  const series = { from: FIRST, step: 1, prices: [100_000n, 360_000n, 380_000n] };
+  const bodies = { 0: { transactions: [transaction({ kind: "prices", series }, {}, MEMBER)] }, 4: late() };
+  assert.equal(await inStreet(bodies, { base: { policies: [signedPolicy(0, { tariff })] } }), [
+    "0001 1-3 30000",
+  ]);
+});
+
+test("the blocks of a later period are not read", async () => {
+  const unreadable = { intervals: Array(97).fill(MODEL.body.intervals[0]) };
+  assert.equal(await inStreet({ 5: unreadable }, {}, [0, 4]), []);
 });
 
 test("the blocks are read only if late energy was settled or a member has left", async () => {
@@ -182,9 +206,10 @@ test("a site bills the excess to the tenant, with the period in which the outage
   assert.equal(await inSite([2, 3]), ["0007 1-3 50000"]);
   assert.equal([await inSite([0, 2]), await inSite([3, 6])], [[], []]);
   assert.equal(await inSite([0, 6], { points: new Map() }), []);
+  // The meter did not count before this move, so the house has no share.
   const [register] = LATE.signed.reading.content.meters[0].start;
   const moved = { point: MEMBER, account: "0008", from: FIRST + 2, register };
-  assert.equal(await inSite([0, 6], { tenancies: [moved] }), ["house 1-3 50000"]);
+  assert.equal(await inSite([0, 6], { tenancies: [moved] }), ["0008 2-3 50000"]);
 });
 
 test.run();

@@ -223,6 +223,15 @@ test("the treasurer lists each household's own bills with their states, unless i
       ],
     );
     assert.equal([own.bills[1].date, own.transferCents, other.bills], ["2027-02-05", 800, []]);
+    write(`accounts/bills/${bills[1].hash}.json`, "lost");
+    const lost = [...(await lists("own")).values()].flatMap((list) => list.bills);
+    assert.equal(
+      lost.map(({ state, date }) => [state, date]),
+      [
+        ["unknown", null],
+        ["corrected", null],
+      ],
+    );
     await failsWith(() => lists("other"), "TREASURER_OUTDATED");
   }));
 

@@ -145,7 +145,10 @@ test("the stored rows are read from four days before the statement, or before th
       return (await readBankRecords(dataDirectory, { rows: [{ date }] }, "2026-12-26")).rows[0].cents;
     };
     assert.equal([await firstYear("2026-01-05"), await firstYear("2026-01-04")], [2026, 2025]);
-    assert.is(await firstYear("2026-06-01", "2025-06-01", "2026-06-01", "2024-06-01", "2026-07-01"), 2025);
+    assert.is(
+      await firstYear("2026-06-01", "2025-06-01", "2026-06-01", "2024-06-01", "2024-07-01", "2026-07-01"),
+      2025,
+    );
   }));
 
 test("new balances are stored with their IBAN and entry, unless they precede the accounts", () =>

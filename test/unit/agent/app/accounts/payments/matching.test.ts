@@ -46,6 +46,7 @@ test("one reference is certain wherever it stands, and a mistyped or foreign one
 test("a number is certain only with further evidence", () =>
   assertMatches([
     [{ reference: "Strom 0001 2026" }, "account-number 0001"],
+    [{ reference: "Strom 0001 X" }, "account-number 0001"],
     [{ reference: "Strom 0001 4711" }, "number-only 0001"],
     [{ reference: "0001 Müller", payer: "" }, "account-number 0001"],
     [{ reference: "0001 Holding", payer: "Holding" }, "account-number 0001"],
@@ -76,6 +77,10 @@ test("a name needs all its words, of which the first may be an initial", () => {
     [{ reference: "Ada Specimen" }, "name-only 0005"],
     [{ reference: "Ada Specimen", payer: "Other" }, "none"],
   ]);
+  assertMatches(
+    [[{ payer: "A. M. Specimen" }, "name-only 0001"]],
+    [{ ...TERMS.accounts[0], id: "0001", names: ["Ada Maria Specimen"] }],
+  );
   const namesakes = [..."0123456789"].map((id) => ({
     ...TERMS.accounts[0],
     id,

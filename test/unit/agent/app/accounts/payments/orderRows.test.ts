@@ -88,6 +88,19 @@ test("a sum is not split without a date, or for a day that its file does not hav
   assert.is(parts({ date: "2026-12-23", batchIds: `${ID}-3`, amount: 0n }).length, 1);
 });
 
+test("the days of a file that was sent after a cancellation are counted without the cancelled orders", () => {
+  const [batch] = recorded().batches;
+  const orders = ORDERS.map((one) => ({ ...one, isCancelled: one.account !== "0006" }));
+  assert.equal(outcomes(csvOf(sum("-1", "30,00")), { batches: [{ ...batch, orders: orders.slice(1) }] }), [
+    `${ASKED} 0006`,
+  ]);
+});
+
+test("each part of a sum that the bank marks as a return is in doubt", () => {
+  const row = { ...EMPTY_ROW, date: "2026-12-23", batchIds: `${ID}-2`, amount: 30_000_000n, isReturn: true };
+  assert.is(orderRows(recorded().batches, [])(row, true)[0].doubt, "collective-booking");
+});
+
 test("a payout is recognised by its order even if the credit note has changed since", () => {
   const orders = [{ ...ORDERS[0], mandate: null }];
   const terms = { batches: [{ id: ID, kind: "payout", createdOn: "2026-12-01", orders }] };

@@ -120,6 +120,7 @@ test("a plan is signed only with the digest that was shown", () => {
 
 test("a return without an account, or with an uncertain one, is a question", () => {
   assert.equal(outcomes(returned("-5", "Other")), ["question money-out"]);
+  assert.equal(outcomes(returned("5", "Other")), ["question money-returned"]);
   assert.equal(outcomes(csvOf("15;;Retoure 0001;5", "15;Jörg Müller;Danke;-5")), [
     "question money-returned 0001",
     "question name-only 0001",
@@ -140,6 +141,7 @@ test("money going out is a payout if a credit note or its text says so, and othe
     ["Retoure 0001;-35,01", "question money-out 0001"],
   ])
     assert.equal(outcomes(csvOf(`20;;${row}`), { earlier }), [expected], row);
+  assert.equal(outcomes(csvOf("20;Jörg Müller;Strom Guthaben 0001;-20")), ["question money-out 0001"]);
   assert.equal(
     outcomes(list("2026-12-20;6;-12,30", "2026-12-20;1;-23;Retoure", "2026-12-20;1;-7"), { earlier }),
     [...["bounced 0006 -12.30", "bounced 0001 -23", "refund 0001 -7"]],

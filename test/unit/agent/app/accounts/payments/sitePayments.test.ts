@@ -135,6 +135,7 @@ test("the rest settles a tenant's balance, and only the GridAdmin first corrects
     stepTexts(transferOf(siteOf({ posted: { "0002": EURO }, ...more }), ...transfer).value.steps);
   assert.equal(steps({}, "0002", "cash", "rest"), ["move 0002>house 1", "refund 0002>cash 2"]);
   assert.equal(steps({ byCashier: true }, "cash", "0001", "rest"), ["payment cash>0001 7"]);
+  assert.equal(steps({ byCashier: true }, "house", "0001", "rest"), ["other house>0001 7"]);
   assert.equal(steps({}, "cash", "0001", EURO), ["payment cash>0001 1"]);
 });
 
