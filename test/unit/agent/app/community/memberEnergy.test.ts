@@ -136,4 +136,22 @@ test("purchases and sales may differ by rounding, and provisional values are dou
   assert.equal(doubts(1, 1, QUALITIES.indexOf("provisional")), ["provisional"]);
 });
 
+test("a first day without any value is not incomplete, and one without a date has that of its file", () => {
+  const add = (shared) =>
+    dailyAdder(new LocalTime("UTC"), 99)({ edgesMs: [10 * DAY_MS, 11 * DAY_MS], shared, quality: [] });
+  assert.equal([add([Number.NaN]).incomplete, add([1]).amounts[0].createdMs], [[], 99]);
+});
+
+test("a sum is rounded once, to the nearest Wh", () => {
+  assert.equal(
+    [249, 250].map((milliWh) => whOf([{ milliWh: 250 }, { milliWh }])),
+    [0, 1],
+  );
+});
+
+test("the days that no member held are named from the first to the last", () => {
+  const { faults } = allEnergy(membersOf(), valuesOf(["A", "consumption", ...days(10, 11, 13)]), SPAN);
+  assert.match(faults.join(), /from 1970-01-11 to 1970-01-14/);
+});
+
 test.run();

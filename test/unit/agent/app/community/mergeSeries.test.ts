@@ -86,4 +86,8 @@ test("a cancellation leaves a value that the operator has stated later, and with
   );
 });
 
+test("a cancellation no longer counts for a day that has a value again", () => {
+  assert.is(outcome([amount(null, { createdMs: 2 }), amount(5)], [amount(6, { createdMs: 1 })]), "replacing");
+});
+
 test.run();
