@@ -135,7 +135,7 @@ async function dailyFiles(
 function assertOwnPoints({ members }: Community, files: readonly DailyFile[]): void {
   const held = new Set(Object.values(members).flatMap(({ holdings }) => holdings.map(({ point }) => point)));
   const listed = files.flatMap(({ series }) => series.map(({ point }) => point));
-  if (held.size === 0 || listed.length === 0 || listed.some((point) => held.has(point))) return;
+  if (held.size === 0 || listed.some((point) => held.has(point))) return;
   if (files.every(({ isCancellation }) => isCancellation)) return;
   throw new CommunityError("COMMUNITY_INCOMPLETE", {
     why: msg`no metering point of the import belongs to a member, such as ${listed[0]}`,

@@ -238,7 +238,7 @@ function clearAll(
     ...since.filter(({ cents }) => cents < 0),
     ...refunds,
   ]);
-  clear([...billed, ...since.filter(({ isBilled }) => !isBilled)]);
+  clear([...billed, ...since]);
 }
 
 /** Sets the open debts off against the open credits, each in the given order. */

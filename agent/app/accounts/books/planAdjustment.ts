@@ -77,7 +77,7 @@ export async function planAdjustment(
   const recipient = (await readBankDetails(dataDirectory))[account];
   const taxPercent = adjustmentTaxPercent(adjustment, settings, recipient);
   // One line has one rate, so its days must not include a change.
-  const changes = days ? [...settings.changes.map(({ from }) => from), ...taxChangeDays(recipient)] : [];
+  const changes = [...settings.changes.map(({ from }) => from), ...taxChangeDays(recipient)];
   for (const day of changes.filter((one) => days && days.from < one && one < days.to).sort())
     if (adjustmentTaxPercent({ isSale, tax: await taxOf(day, bill) }, settings, recipient) !== taxPercent)
       throw invalid(

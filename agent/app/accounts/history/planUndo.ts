@@ -132,9 +132,7 @@ async function withdrawBankFile(
       msg`undo the later change first`,
     );
   // A payment that was moved since is reversed on the account that has it now.
-  const rows = (await readBankRows(dataDirectory)).filter(
-    (row) => row.entry === number && row.formerAccounts,
-  );
+  const rows = (await readBankRows(dataDirectory)).filter((row) => row.entry === number);
   const moved = action.bookings.map((one) => {
     const cents = centsOf(BigInt(one.microCoins), settings);
     const at = rows.findIndex(

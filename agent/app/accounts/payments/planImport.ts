@@ -141,7 +141,7 @@ function* claimEarlier(
   const exact = (row: OpenRow) => [row.amount, -(statedOriginal(row) ?? -row.amount)];
   // A return was booked without its fee, which this file may not state.
   const withoutFee = ({ date, amount, match }: OpenRow, account: string) =>
-    amount > 0n || !match.purpose.isReturn
+    !match.purpose.isReturn
       ? []
       : unclaimed
           .amountsOn(account, date)
