@@ -101,8 +101,10 @@ test("a balance in another currency needs an exchange rate, unless it is zero", 
     [bill.figures.openingCents, bill.converted],
     [36, { currency: "CZK", digits: 2, cents: 900, rate: "25" }],
   );
+  assert.is(bill.figures.dueCents, 536);
   for (const settings of [
     {},
+    { changes: [{ ...CROWNS.changes[0], from: "2027-01-01" }] },
     { changes: [{ ...CROWNS.changes[0], formerCurrency: "BGN" }] },
     { changes: [{ ...CROWNS.changes[0], from: "2027-03-01" }] },
   ])
@@ -141,6 +143,28 @@ test("the ledger's other balance is explained by late payments first, and then b
   ]);
   assert.equal(await changesOf({ ...march(1_403), followsCommunity: true }, bills), [[], 0, 0]);
   assert.equal(await changesOf(march(533), [JANUARY, monthlyBill(2, 500)], { 1: now[1] }), [[], 0, 33]);
+});
+
+test("payments in the period, fees and postings since the previous bill leave nothing unexplained", async () => {
+  const paid = ["02-10", "03-01"].map((day) => movement("payment", -40, `2027-${day}`));
+  const posted = movement("transfer", 7, "2027-02-10", OFF_LEDGER);
+  const now = { 1: [line("local", 1_000, 930), line("member-fee", 0, 5)] };
+  const draft = monthlyBill(2, 500, { openingCents: 930, payments: [paid[0]] });
+  assert.equal(await changesOf(draft, [JANUARY], now, paid), [
+    ["1 local 0 30 0%", "1 member-fee 0 5 0%"],
+    0,
+    0,
+  ]);
+  assert.equal(await changesOf(monthlyBill(3, 1, { openingCents: 907 }), [JANUARY], {}, [posted]), [
+    [],
+    0,
+    0,
+  ]);
+  assert.equal(await changesOf(monthlyBill(3, 1, { openingCents: 860 }), [JANUARY], {}, [paid[0]]), [
+    [],
+    1,
+    0,
+  ]);
 });
 
 test("a difference leaves out what later bills have carried, and takes back tax at the billed rate", async () => {
@@ -199,6 +223,16 @@ test("an adjustment is converted to its bill's currency, and a cancellation has 
       adjustment: { number: 3, text: "Key", days },
     }),
   );
+  const plain = {
+    number: 4,
+    text: "Key",
+    date: "2027-02-20",
+    microCoins: "10000",
+    taxPercent: 7,
+    isSale: false,
+  };
+  const expected = line("adjustment", 0, 1, 7, { adjustment: { number: 4, text: "Key" } });
+  assert.equal(adjustmentLine(plain, monthlyBill(2, 0), ITEM_TERMS), expected);
   const lines = [
     line("local", 1, 5, 7),
     line("late", 1, 6, 7),
@@ -206,6 +240,7 @@ test("an adjustment is converted to its bill's currency, and a cancellation has 
     line("fee", 0, 0),
   ];
   const cancelling = cancellingLines(lines, { ...JANUARY, cancels: 1 });
+  assert.ok(cancelling.every(({ wh }) => wh === 0));
   assert.equal(
     cancelling.map(({ cents, microCoins, isSale, adjustment }) => [
       cents,
@@ -221,7 +256,7 @@ test("an adjustment is converted to its bill's currency, and a cancellation has 
 });
 
 test("missing cents go to the open totals that were rounded furthest the other way", () => {
-  const totals = [3n, 4n, -2n, 0n, 3n, 9n].map((remainder, at) => ({ cents: 10, remainder, isOpen: at < 5 }));
+  const totals = [3n, 4n, -1n, 0n, 3n, 9n].map((remainder, at) => ({ cents: 10, remainder, isOpen: at < 5 }));
   assert.equal(
     [62, 66, 58, 60].map((cents) => roundingShares(totals, cents).join(" ")),
     ["1 1 0 0 0 0", "1 1 0 0 1 0", "0 0 -1 0 0 0", "0 0 0 0 0 0"],

@@ -129,6 +129,12 @@ test("a bill is unchanged if only the division of its lines or an erased recipie
     assert.ok(affectsLaterBills(draft, KEPT));
 });
 
+test("a share of the rounding outdates only a bill that was issued with another share", () => {
+  const shared = (cents) => changed("figures", { totalCents: 900 + cents, balanceRoundingCents: 0 - cents });
+  assert.equal([isUnchanged(KEPT, shared(1)), isUnchanged(shared(1), shared(1))], [true, true]);
+  assert.not.ok(isUnchanged(shared(0), shared(1)));
+});
+
 test("a seller's status and number matter only on a bill with sales", () => {
   const taxDetails = { status: "taxable", recipientNumber: "1" };
   const [sale, purchase] = [{ isSale: true }, {}].map((more) =>

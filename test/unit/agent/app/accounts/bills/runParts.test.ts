@@ -7,6 +7,7 @@ import {
   dividedAtBills,
   firstDayOf,
   isFollowed,
+  issuedPart,
   partsOf,
   periodSettings,
   without,
@@ -181,6 +182,13 @@ test("an issued bill keeps its settings, unless a dated change covers its first 
   assert.equal([dayOf(-2, 100), dayOf(20, 24), dayOf(11, 100)], Array(3).fill("2027-01-01"));
 });
 
+test("the part of an issued bill has the prices that the bill records", async () => {
+  const kept = monthlyBill(1, 5, { rates: { taxPercent: {}, buyerPrice: "0.2" } });
+  const calendar = { ...calendarOf({ taxPercent: { usual: 20 } }), issued: { load: async () => kept } };
+  const { settings } = await issuedPart(calendar, span(0, 24));
+  assert.equal([settings.buyerPrice, settings.taxPercent], ["0.2", { usual: 0 }]);
+});
+
 test("the settings of a bill of release 0.2.0 are read from its lines", () => {
   const today = {
     ...settingsOf({ taxPercent: { usual: 20, standing: 20 } }),
@@ -196,6 +204,8 @@ test("the settings of a bill of release 0.2.0 are read from its lines", () => {
     line("late", 1, 1, 5),
   ];
   assert.equal(read(lines).taxPercent, { usual: 7, standing: 7, sold: 0, late: 5 });
+  const ownRates = [line("standing", 0, 1, 3), line("fed-in", -1, -1, 5), line("local", 1, 1, 7)];
+  assert.equal(read(ownRates).taxPercent, { usual: 7, standing: 3, "fed-in": 5 });
   const energy = (wh) => [line("standing", 0, 1), line("energy", wh, 60)];
   const stated = [
     { kind: "standing", priceMicroCoins: 1 },

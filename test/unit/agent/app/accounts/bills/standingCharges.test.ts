@@ -33,6 +33,7 @@ test("the daily charge is recovered from a part of a day, at the coarsest precis
   for (const daily of [250_000, 251_000, 251_300, 251_330])
     assert.is(linesOf(charged(10, 5, daily))[0][0], daily);
   assert.is(linesOf(charged(10, 24, 251_337))[0][0], 251_337);
+  assert.is(linesOf(charged(10, 12, 250_002))[0][0], 250_002);
 });
 
 test("only a whole short day is made up for, once, and never for the house", () => {

@@ -6,7 +6,11 @@ import type { Bill, Figures } from "../../../../../../agent/api/printed/bills.ts
 import { asCorrection, isUnchanged } from "../../../../../../agent/app/accounts/bills/billChanges.ts";
 import { documentOf } from "../../../../../../agent/app/accounts/bills/documentOf.ts";
 import { figuresOf, taxesOf } from "../../../../../../agent/app/accounts/bills/figures.ts";
-import { taxDetailsOf, taxWarnings } from "../../../../../../agent/app/accounts/bills/taxDetails.ts";
+import {
+  hasStatusChange,
+  taxDetailsOf,
+  taxWarnings,
+} from "../../../../../../agent/app/accounts/bills/taxDetails.ts";
 import { centsIn } from "../../../../../../agent/app/accounts/document/billDocument.ts";
 import { billHtml } from "../../../../../../agent/app/accounts/document/billHtml.ts";
 import { bookkeepingCsv } from "../../../../../../agent/app/accounts/document/bookkeepingCsv.ts";
@@ -293,6 +297,77 @@ test("a status applies from a tenant's first day, also on a bill in a time zone 
     }).status;
   };
   assert.equal(["2027-10-14", "2027-10-15"].map(statusFrom), ["private", "taxable"]);
+});
+
+test("a detail is asked for only where a bill needs it", () => {
+  const free = line("local", 1, 1, 0);
+  const sale = line("sold", -1, -1, 0, SALE);
+  const taxedSale = { ...sale, taxPercent: 1 };
+  const unnamed = (bill) => ({ ...bill, letter: { ...bill.letter, name: "" } });
+  const bare = billOf([PURCHASE], { issuerAddress: "" });
+  const seller = { status: "taxable", recipientNumber: "1", exemption: "Exempt" };
+  for (const [index, [bill, count, taxPercent = {}]] of [
+    [unnamed(billOf([free, sale], { issuerNumber: "", issuerAddress: "" })), 0],
+    [unnamed(billOf([free], { status: "exempt" })), 0],
+    [unnamed(billOf([sale], { status: "exempt", recipientNumber: "1" })), 1],
+    [unnamed(billOf([line("local", 1, 1, 1)], { exemption: "Exempt" })), 2],
+    [unnamed(releasedBill(PURCHASE)), 0],
+    [{ ...bare, letter: { ...bare.letter, issuer: "Oak Road Energy, 1 Oak Road" } }, 0],
+    [billOf([PURCHASE, free, taxedSale], seller), 0, { sold: 1 }],
+    [billOf([taxedSale], seller), 0],
+    [billOf([sale], { exemption: "Exempt" }), 0],
+    [billOf([PURCHASE]), 0, { sold: 19 }],
+    [billOf([sale]), 1, { "fed-in": 19 }],
+  ].entries())
+    assert.is(taxWarnings([bill], { taxPercent }, {}).length, count, `case ${index}`);
+  assert.equal(
+    taxWarnings([billOf([PURCHASE]), billOf([taxedSale], seller)], { taxPercent: { sold: 1 } }, {}),
+    [],
+  );
+});
+
+test("a warning names up to eight accounts, and counts the others", () => {
+  const named = (length) => {
+    const bills = Array.from({ length }, (_, at) => ({
+      ...billOf([PURCHASE]),
+      account: `${at + 1}`,
+      letter: { issuer: "" },
+    }));
+    return taxWarnings(bills, { taxPercent: {} }, {})[0].split(" for ")[1];
+  };
+  const eight = "accounts 1, 2, 3, 4, 5, 6, 7, 8";
+  assert.equal([2, 8, 9].map(named), ["accounts 1, 2", eight, `${eight} and 1 more`]);
+});
+
+test("the issuer's address is added unless the issuer's text has its postcode", () => {
+  const address = { street: "1 Oak Road", postcode: "12345", town: "Exampletown" };
+  const addressOf = (settings) => taxDetailsOf(settings, undefined, {}).issuerAddress;
+  assert.equal(
+    [{ issuer: "Oak", address }, { issuer: "Oak, 12345 Exampletown", address }, { issuer: "Oak" }].map(
+      addressOf,
+    ),
+    ["1 Oak Road\n12345 Exampletown", "", ""],
+  );
+});
+
+test("a seller's status changes within a bill on the days after the first noon of supply, up to the last", () => {
+  const changeDays = (lines, ...spans) => {
+    const bill = billOf(lines);
+    const stays = spans.map(([from, to]) => ({
+      fromMs: Date.UTC(2026, 2, 1, from),
+      toMs: Date.UTC(2026, 2, 1, to),
+    }));
+    return [1, 2, 3, 4, 5].filter((day) =>
+      hasStatusChange(
+        { ...bill, figures: { ...bill.figures, stays } },
+        { "0003": { taxStatus: "taxable", taxFrom: `2026-03-0${day}` } },
+      ),
+    );
+  };
+  const sale = [line("sold", -1, -1, 0, SALE)];
+  assert.equal(changeDays(sale, [12, 30], [40, 84]), [2, 3, 4]);
+  assert.equal(changeDays(sale, [13, 83]), [3]);
+  assert.equal([changeDays(sale, [20, 24]), changeDays([PURCHASE], [0, 96])], [[], []]);
 });
 
 test.run();
