@@ -13,16 +13,6 @@ import type { BillMessages } from "./billMessages.ts";
 
 export const SOURCES = ["local", "supplier", "late"] as const;
 
-/** Builds a table row whose first cell is the row header. `kind` is its CSS class. */
-export function tableRow([name = "", ...cells]: readonly Child[], kind?: string): MarkupElement {
-  return h(
-    "tr",
-    { class: kind },
-    h("th", { scope: "row" }, name),
-    cells.map((cell) => h("td", {}, cell)),
-  );
-}
-
 /** Builds a table with optional column headings. `kind` is its CSS class. */
 export function tableOf(kind: string, headings: readonly string[], ...rows: readonly Child[]): MarkupElement {
   const head = headings.map((text) => (text === "" ? h("td") : h("th", { scope: "col" }, text)));
