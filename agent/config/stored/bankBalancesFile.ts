@@ -12,10 +12,10 @@ import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 const FILE = `${ACCOUNTS_DIRECTORY}/bank-balances.json`;
 
 const statedBalances = z.object({
-  /** Null if the statement does not show whose it is. */
+  /** The IBAN, or else the account as the statement writes it. It is null if the statement does not show whose it is. */
   iban: z.string().nullable(),
   currency: z.string().nullable(),
-  /** The days of the first and the last row. */
+  /** The days of the first and the last row. A statement without rows has the day of its closing balance. */
   first: z.iso.date(),
   last: z.iso.date(),
   openingCents: z.int(),

@@ -116,6 +116,24 @@ test("an import with a returned payment is withdrawn only if the return was impo
     assert.equal(await balances(), [-3000, 12_000]);
   }));
 
+test("the journal follows the bank's balance across the pages of one day, and the review names a missing page", () =>
+  withOak(async ({ month, pay, run, bank }) => {
+    await month("2026-10", "2026-11");
+    const findings = async () =>
+      (await run("books", "review", "--json")).json().findings.map(({ what }) => what);
+    await pay(mt940(100, ["02", 20, "Gift"]));
+    await pay(mt940(120, ["02", 3, "Gift"], ["03", 4, "Gift"]));
+    assert.equal([await bank(), await findings()], [12_700, []]);
+    await pay(mt940(135, ["03", 1, "Gift"]));
+    assert.is(await bank(), 13_600);
+    assert.match(
+      (await findings()).join(),
+      /changed by 36.00 from 2026-12-02 to 2026-12-03.* add up to 28.00/,
+    );
+    await pay(mt940(127, ["03", 8, "Gift"]));
+    assert.equal([await bank(), await findings()], [13_600, []]);
+  }));
+
 test("a reversed payment that a bill has counted is on the next bill, and is not debited unannounced", () =>
   withOak(async ({ month, ok, orders, balances }) => {
     await ok("community payment 2 --paid-in 25 --on 2026-10-10 --yes");

@@ -51,6 +51,7 @@ export function* readCamt(name: string, bytes: Uint8Array): Pausable<readonly Se
       ownAccount: oneLine(textAt(section, "Acct/Id/IBAN", "Acct/Id/Othr/Id", "Acct/Id/PrtryAcct/Id")),
       opening: balanceOf(name, section, "OPBD") ?? balanceOf(name, section, "PRCD"),
       closing: balanceOf(name, section, "CLBD"),
+      closedOn: dayIn(balanceIn(section, "CLBD")),
       rows,
     });
     rows = [];
@@ -60,8 +61,16 @@ export function* readCamt(name: string, bytes: Uint8Array): Pausable<readonly Se
   return sections;
 }
 
+function balanceIn(section: XmlElement, code: string): XmlElement | undefined {
+  return elementsAt(section, "Bal").find((one) => textAt(one, "Tp/CdOrPrtry/Cd", "Tp/Cd") === code);
+}
+
+function dayIn(balance: XmlElement | undefined): string {
+  return (balance && /^\d{4}-\d\d-\d\d/.exec(textAt(balance, "Dt/Dt", "Dt/DtTm"))?.[0]) ?? "";
+}
+
 function balanceOf(name: string, section: XmlElement, code: string): bigint | null {
-  const balance = elementsAt(section, "Bal").find((one) => textAt(one, "Tp/CdOrPrtry/Cd", "Tp/Cd") === code);
+  const balance = balanceIn(section, code);
   if (balance === undefined) return null;
   const size = amountOf(textAt(balance, "Amt"));
   const amount = size === 0n ? size : signed(size, textAt(balance, "CdtDbtInd"));

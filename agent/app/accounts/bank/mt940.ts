@@ -15,7 +15,7 @@ import { EMPTY_ROW, oneLine, type StatementRow } from "./statement.ts";
 const TAG = /^:(\d\d[A-Z]?|NS):/;
 /** Matches the line that ends a message, and the header blocks of the next one. */
 const ENVELOPE = /^(-\p{Cc}?$|-\}|-XXX|\p{Cc}?\{\d:)/u;
-const BALANCE = /^([CD])\d{6}([A-Z]{3})0*(\d{1,15}(?:,\d{0,6})?)$/;
+const BALANCE = /^([CD])(\d{6})([A-Z]{3})0*(\d{1,15}(?:,\d{0,6})?)$/;
 /** Matches the value date, the entry date, the mark, the funds code, the amount and the transaction type. */
 const ENTRY =
   /^(\d\d)(\d\d)(\d\d)(?:(\d\d)(\d\d)| {4})?(R?[CD])[A-Z]?0*(\d{1,15}(?:,\d{0,6})?)[NFS](.{3})(.*)$/;
@@ -70,13 +70,17 @@ function* sectionOf(name: string, fields: readonly Field[]): Pausable<Section> {
   const line = fields[0]?.line ?? 1;
   const balance = (tag: string, which: string) => {
     const field = fields.find((one) => one.tag.startsWith(tag));
-    const [, mark, currency = "", amount = ""] = BALANCE.exec(field?.lines[0]?.trim() ?? "") ?? [];
+    const [, mark, day = "", currency = "", amount = ""] = BALANCE.exec(field?.lines[0]?.trim() ?? "") ?? [];
     if (mark === undefined)
       throw invalidFile(
         name,
         msg`has no valid ${which} balance (:${tag}F:) for the statement in line ${line}`,
       );
-    return { currency, amount: amountOf(amount, mark === "D") };
+    return {
+      currency,
+      date: day.replace(/(..)(..)(..)/, "20$1-$2-$3"),
+      amount: amountOf(amount, mark === "D"),
+    };
   };
   const opening = balance("60", "opening");
   const closing = balance("62", "closing");
@@ -93,6 +97,7 @@ function* sectionOf(name: string, fields: readonly Field[]): Pausable<Section> {
     ownAccount: oneLine(fields.find(({ tag }) => tag === "25")?.lines[0] ?? ""),
     opening: opening.amount,
     closing: closing.amount,
+    closedOn: closing.date,
     rows: rows.flat(),
   };
 }

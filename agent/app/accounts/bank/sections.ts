@@ -2,6 +2,7 @@
 
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { shortCoins } from "../../../core/market/coins.ts";
+import { isDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { BillingError } from "../billingError.ts";
 import {
@@ -20,6 +21,8 @@ export type Section = {
   readonly ownAccount: string;
   readonly opening: bigint | null;
   readonly closing: bigint | null;
+  /** The day of the closing balance, as it is written. */
+  readonly closedOn: string;
   readonly rows: readonly StatementRow[];
 };
 
@@ -76,22 +79,28 @@ export function* joinSections(
 /** Joins the statements that continue each other, so that a month of daily ones is stored once. */
 function balancesOf(sections: readonly Section[]): readonly Balances[] {
   const all: Balances[] = [];
-  for (const { ownAccount, opening, closing, rows } of sections) {
+  for (const { ownAccount, closing, closedOn, rows } of sections) {
+    if (closing === null) continue;
+    const opening = closing - totalOfFinal(rows);
     const days = rows.flatMap(({ status, date }) => (status.kind === "final" && date) || []).sort();
-    const [first] = days;
-    if (opening === null || closing === null || first === undefined) continue;
-    const last = days.at(-1) ?? first;
     const before = all.at(-1);
-    if (before?.ownAccount === ownAccount && before.closing === opening && before.last <= first)
-      all[all.length - 1] = { ...before, last, closing };
+    const continues = before?.ownAccount === ownAccount && before.closing === opening;
+    const [first = closedOn] = days;
+    if ((continues && days.length === 0) || !isDate(first)) continue;
+    const last = days.at(-1) ?? first;
+    if (continues && before.last <= first) all[all.length - 1] = { ...before, last, closing };
     else all.push({ ownAccount, first, last, opening, closing });
   }
   return all;
 }
 
+function totalOfFinal(rows: Section["rows"]): bigint {
+  return rows.reduce((sum, row) => sum + (row.status.kind === "final" ? (row.amount ?? 0n) : 0n), 0n);
+}
+
 function checkBalances(name: string, { line, opening, closing, rows }: Section): void {
   if (opening === null || closing === null) return;
-  const total = rows.reduce((sum, row) => sum + (row.status.kind === "final" ? (row.amount ?? 0n) : 0n), 0n);
+  const total = totalOfFinal(rows);
   if (opening + total !== closing)
     throw invalidFile(
       name,

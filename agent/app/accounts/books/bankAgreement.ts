@@ -7,56 +7,80 @@
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { StatedBalances } from "../../../config/stored/bankBalancesFile.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
+import { laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { groupsOf } from "../bills/priceLines.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { signedAmountText } from "./reviewAdvice.ts";
 
-/** `cents` is what the bank has booked between two statements beyond the imported rows. */
+/** The balance at the end of a day. */
+type Closing = Pick<StatedBalances, "last" | "closingCents">;
+
+/** `cents` is what the bank has booked from `before` to the end of `after`, beyond the imported rows. */
 export type StatementGap = {
-  readonly before: StatedBalances;
+  readonly before: Closing;
   readonly after: StatedBalances;
   readonly cents: number;
 };
 
+type Statements = readonly [StatedBalances, ...StatedBalances[]];
+
 const ORDERED_BILL = /-[DP](\d+)-\d+$/;
 
-/** Returns each bank account's statements in the order of their days. One that names none counts for the first. */
-export function byBankAccount(
-  statements: readonly StatedBalances[],
-): readonly (readonly [StatedBalances, ...StatedBalances[]])[] {
-  const sorted = statements.toSorted(
-    (one, other) => one.first.localeCompare(other.first) || one.last.localeCompare(other.last),
-  );
+/**
+ * Returns each bank account's balances in the order of their days. One that names no account counts for the first.
+ * Statements that share a day are joined, because no row tells which of them it belongs to.
+ */
+export function byBankAccount(statements: readonly StatedBalances[]): readonly Statements[] {
+  const sorted = statements.toSorted((one, other) => one.first.localeCompare(other.first));
   const usual = sorted.find(({ iban }) => iban !== null)?.iban;
-  return groupsOf(sorted, ({ iban }) => `${iban ?? usual}`);
+  return groupsOf(sorted, ({ iban }) => `${iban ?? usual}`).map(([oldest, ...later]) => {
+    const series: [StatedBalances, ...StatedBalances[]][] = [[oldest]];
+    for (const one of later) {
+      const open = series.at(-1);
+      if (open?.some(({ last }) => one.first <= last)) open.push(one);
+      else series.push([one]);
+    }
+    return series.map(joined) as [StatedBalances, ...StatedBalances[]];
+  });
 }
 
-/** Finds the statements that neither overlap nor continue the earlier ones, nor follow from the rows in between. */
+/** Finds the statements that neither continue the earlier ones, nor follow from the rows in between. */
 export function statementGaps(
   statements: readonly StatedBalances[],
   rows: readonly BankRow[],
 ): readonly StatementGap[] {
-  const gaps: StatementGap[] = [];
-  for (const [oldest, ...later] of byBankAccount(statements)) {
-    let before = oldest;
-    for (const after of later) {
-      const isContinued = after.first <= before.last || after.openingCents === before.closingCents;
-      if (!isContinued && after.currency === before.currency) {
-        const since = rows.filter(({ date }) => date > before.last && date <= after.last);
-        const cents = after.closingCents - before.closingCents - centsIn(since);
-        if (cents !== 0) gaps.push({ before, after, cents });
-      }
-      if (after.last >= before.last) before = after;
-    }
-  }
-  return gaps;
+  return byBankAccount(statements).flatMap((own) => differencesIn(own, rows, false));
+}
+
+/**
+ * Finds the days whose rows do not add up to their balances, although no statement is missing before them. It finds none
+ * with several bank accounts, because a row does not name its account.
+ *
+ * @param rows those of all years
+ */
+export function unexplainedBalances(
+  statements: readonly StatedBalances[],
+  rows: readonly BankRow[],
+): readonly StatementGap[] {
+  const [own, other] = byBankAccount(statements);
+  return own === undefined || other !== undefined ? [] : differencesIn(own, rows, true);
 }
 
 export function gapText({ before, after }: StatementGap, unit: Pick<BillSettings, "digits">): string {
   const closing = signedAmountText(before.closingCents, unit);
   const opening = signedAmountText(after.openingCents, unit);
   return msg`a statement is missing: the bank's balance was ${closing} after ${before.last}, but ${opening} before ${after.first}; import the days in between`;
+}
+
+export function unexplainedText(
+  { before, after, cents }: StatementGap,
+  unit: Pick<BillSettings, "digits">,
+): string {
+  const change = after.closingCents - before.closingCents;
+  const stated = signedAmountText(change, unit);
+  const imported = signedAmountText(change - cents, unit);
+  return msg`the bank's balance changed by ${stated} from ${laterDate(before.last, 1)} to ${after.last}, but the imported rows add up to ${imported}; import all pages of these days as one file, and the details of any batch`;
 }
 
 /** Returns a row whose order is for a later bill than the last one, which proves that these accounts are an old copy. */
@@ -66,4 +90,42 @@ export function rowOfLaterBill(rows: readonly BankRow[], lastBill: number): Bank
 
 export function unknownOrderText({ unknownOrder }: BankRow): string {
   return msg`the bank has executed the order ${unknownOrder}, which these accounts have not made, so they are an old copy; continue with the newest copy, or bill numbers and orders will be repeated`;
+}
+
+/** The statements of one day may be imported in any order, so their balances decide which is the first and the last. */
+function joined(series: Statements): StatedBalances {
+  const [oldest] = series;
+  const lastDay =
+    series
+      .map(({ last }) => last)
+      .sort()
+      .at(-1) ?? oldest.last;
+  const starts = series.filter(({ first }) => first === oldest.first);
+  const ends = series.filter(({ last }) => last === lastDay);
+  const changes = ({ openingCents, closingCents }: StatedBalances) => openingCents !== closingCents;
+  const reached = new Set(starts.filter(changes).map(({ closingCents }) => closingCents));
+  const left = new Set(ends.filter(changes).map(({ openingCents }) => openingCents));
+  const start = starts.find(({ openingCents }) => !reached.has(openingCents)) ?? oldest;
+  const end = ends.findLast(({ closingCents }) => !left.has(closingCents)) ?? ends.at(-1) ?? oldest;
+  return { ...start, last: lastDay, closingCents: end.closingCents };
+}
+
+/** Compares the rows with the balances, for the statements that continue the previous one, or for the others. */
+function differencesIn(
+  own: Statements,
+  rows: readonly BankRow[],
+  isContinued: boolean,
+): readonly StatementGap[] {
+  return own.flatMap((after, at) => {
+    const before = own[at - 1] ?? {
+      ...after,
+      last: laterDate(after.first, -1),
+      closingCents: after.openingCents,
+    };
+    if (after.currency !== before.currency || (after.openingCents === before.closingCents) !== isContinued)
+      return [];
+    const since = rows.filter(({ date }) => date > before.last && date <= after.last);
+    const cents = after.closingCents - before.closingCents - centsIn(since);
+    return cents === 0 ? [] : [{ before, after, cents }];
+  });
 }

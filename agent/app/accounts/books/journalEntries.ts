@@ -6,39 +6,30 @@
 
 import type { Bill } from "../../../api/printed/bills.ts";
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
-import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { conversionsOf, converted, formerCurrencyOn } from "../../../config/policy/datedSettings.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
 import { microCoinsPerCent, SALE_KINDS } from "../bills/figures.ts";
-import { groupsOf } from "../bills/priceLines.ts";
 import { firstDayOf } from "../bills/runParts.ts";
 import { centsIn } from "../document/billDocument.ts";
 import { totalOf } from "../site/tally.ts";
-import { byBankAccount, statementGaps } from "./bankAgreement.ts";
+import { bankEntries } from "./bankEntries.ts";
 import { isReturn, type Links, linkOrders } from "./linkOrders.ts";
 import { matchBankRows } from "./matchBankRows.ts";
 import { dayOf, isReversal, type Movement, timeOf, unlistedMovements } from "./movement.ts";
-import { type ItemTerms, openSum } from "./openItems.ts";
+import { openSum } from "./openItems.ts";
+import {
+  type Amounts,
+  BANK,
+  balanced,
+  type JournalEntry,
+  type JournalPosting,
+  SUSPENSE,
+  type Terms,
+  type Unit,
+} from "./postings.ts";
 import { type AccountHistory, closingOn, type History, openingGaps } from "./readHistory.ts";
-
-export type Unit = Pick<BillSettings, "currency" | "digits">;
-
-/** `amount` is in micro-coins. It is positive for a debit and negative for a credit. */
-export type JournalPosting = { readonly account: string; readonly amount: bigint; readonly unit: Unit };
-
-/** A transaction whose postings add up to 0 in each currency. */
-export type JournalEntry = {
-  readonly date: string;
-  readonly title: string;
-  /** The number of the recipient's account. */
-  readonly party: string | null;
-  /** Text that a user has entered. */
-  readonly note?: string | undefined;
-  readonly tags: Readonly<Record<string, string | number | null | undefined>>;
-  readonly postings: readonly JournalPosting[];
-};
 
 export type Journal = {
   /** In the order of their dates. */
@@ -48,11 +39,6 @@ export type Journal = {
   readonly today: string;
 };
 
-type Terms = ItemTerms & { readonly unitOn: (date: string) => Unit };
-type Amounts = readonly (readonly [account: string, cents: number])[];
-
-const BANK = "Assets:Bank";
-const SUSPENSE = "Assets:Suspense";
 const FEES = "Expenses:Bank fees";
 const ROUNDING = "Expenses:Rounding";
 const CONVERSION = "Equity:Conversion";
@@ -81,7 +67,7 @@ export function* journalEntries(history: History, unit: Unit): Pausable<Journal>
     ...(yield* mapPausably(accounts, (one) => accountEntries(one, rows, terms), { every: 1 })).flat(),
     ...bankRows.filter((row) => !matched.has(row)).map((row) => suspenseEntry(row, terms)),
   ];
-  entries.push(...balanceEntries(history, entries, terms));
+  entries.push(...bankEntries(history, entries, terms));
   for (const { from } of conversionsOf(terms.settings).filter((one) => one.from <= terms.today))
     entries.push(...conversionEntries(accounts, entries, from, terms));
   return {
@@ -97,14 +83,6 @@ export function* journalEntries(history: History, unit: Unit): Pausable<Journal>
 
 function receivable(account: string): string {
   return `Assets:Receivable:${account}`;
-}
-
-/** Gives the account `rest` what balances the amounts, and leaves out those of 0. */
-function balanced(amounts: Amounts, rest: string, unit: Unit, scale: Pick<Unit, "digits"> = unit) {
-  const all: Amounts = [...amounts, [rest, amounts.reduce((sum, [, cents]) => sum - cents, 0)]];
-  return all
-    .filter(([, cents]) => cents !== 0)
-    .map(([account, cents]) => ({ account, amount: BigInt(cents) * microCoinsPerCent(scale), unit }));
 }
 
 function accountEntries(history: AccountHistory, rows: ReadonlyMap<Movement, BankRow>, terms: Terms) {
@@ -215,56 +193,6 @@ function suspenseEntry({ date, cents, feeCents, account, order }: BankRow, terms
   ];
   const postings = balanced(amounts, SUSPENSE, terms.unitOn(date));
   return { date, title: "Unassigned bank row", party: account, tags: { order }, postings };
-}
-
-/** Posts what the bank's balances include beyond the other entries: each account's opening balance, and each gap. */
-function balanceEntries(
-  { statements, bankRows }: History,
-  others: readonly JournalEntry[],
-  terms: Terms,
-): readonly JournalEntry[] {
-  const bookedIn = (isWithin: (date: string) => boolean, date: string) => {
-    const postings = others.flatMap((entry) => (isWithin(entry.date) ? entry.postings : []));
-    return terms.round(
-      totalOf(postings, ({ account, amount }) => (account === BANK ? amount : 0n)),
-      terms.unitOn(date),
-    );
-  };
-  const entryOf = (title: string, date: string, cents: number, other: string): JournalEntry => ({
-    date,
-    title,
-    party: null,
-    tags: {},
-    postings: balanced([[BANK, cents]], other, terms.unitOn(date)),
-  });
-  const openings = byBankAccount(statements).map(([{ first, last, openingCents, closingCents }], at) => {
-    // Only the oldest account can have rows from before its first statement with balances.
-    const cents = at === 0 ? closingCents - rowCentsUpTo(last, bankRows, terms) : openingCents;
-    return entryOf("Opening balance of the bank", first, cents, "Equity:Opening balances");
-  });
-  const gaps = statementGaps(statements, bankRows).map(({ before, after }) => {
-    const booked = bookedIn((date) => date > before.last && date <= after.last, after.last);
-    return entryOf(
-      "Missing statement",
-      after.first,
-      after.closingCents - before.closingCents - booked,
-      SUSPENSE,
-    );
-  });
-  return [...openings, ...gaps].filter(({ postings }) => postings.length > 0);
-}
-
-/** Adds up the rows up to a day in that day's currency. The bank converts a balance, and not each row. */
-function rowCentsUpTo(day: string, rows: readonly BankRow[], terms: Terms): number {
-  const byCurrency = groupsOf(
-    rows.filter(({ date }) => date <= day),
-    ({ date }) => `${terms.unitOn(date).currency}`,
-  );
-  return byCurrency.reduce((sum, same) => {
-    const [{ date }] = same;
-    const amount = BigInt(centsIn(same)) * microCoinsPerCent(terms.unitOn(date));
-    return sum + terms.round(converted(terms.settings, amount, date, day), terms.unitOn(day));
-  }, 0);
 }
 
 /** Converts the balances of the bank and the recipients on the first day of a new currency. */

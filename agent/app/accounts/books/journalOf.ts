@@ -8,13 +8,8 @@ import { mapPausably, type Pausable, withPauses } from "../../../base/pausable.t
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import { escapeControls } from "../../failures/escapeControls.ts";
 import type { Accounting } from "../accounting.ts";
-import {
-  type Journal,
-  type JournalEntry,
-  type JournalPosting,
-  journalEntries,
-  type Unit,
-} from "./journalEntries.ts";
+import { type Journal, journalEntries } from "./journalEntries.ts";
+import type { JournalEntry, JournalPosting, Unit } from "./postings.ts";
 import { readHistory } from "./readHistory.ts";
 
 const COIN_DIGITS = 6;

@@ -15,7 +15,14 @@ import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
 import { isOfEarlierRelease } from "../bills/billChanges.ts";
 import { currenciesOf } from "../bills/currencies.ts";
-import { gapText, rowOfLaterBill, statementGaps, unknownOrderText } from "./bankAgreement.ts";
+import {
+  gapText,
+  rowOfLaterBill,
+  statementGaps,
+  unexplainedBalances,
+  unexplainedText,
+  unknownOrderText,
+} from "./bankAgreement.ts";
 import { matchBankRows } from "./matchBankRows.ts";
 import { timeOf } from "./movement.ts";
 import { type History, readHistory } from "./readHistory.ts";
@@ -87,6 +94,9 @@ function bankFindings({ settings, issued }: Accounting, { statements, bankRows }
     ...(later ? [findingOf("old-copy", later.cents, unknownOrderText(later))] : []),
     ...statementGaps(statements, bankRows).map((gap) =>
       findingOf("missing-statement", gap.cents, gapText(gap, settings)),
+    ),
+    ...unexplainedBalances(statements, bankRows).map((gap) =>
+      findingOf("missing-statement", gap.cents, unexplainedText(gap, settings)),
     ),
   ];
 }

@@ -59,8 +59,8 @@ export function planBankRecords(
   const rows = withBankRows(stored.rows, added);
   const listed = new Set(added.map(({ date, cents }) => `${date} ${cents}`));
   const stated = newBalances(statement, terms, stored.balances);
-  const gaps = statementGaps([...stored.balances, ...stated], rows).filter(
-    ({ before, after }) => stated.includes(before) || stated.includes(after),
+  const gaps = statementGaps([...stored.balances, ...stated], rows).filter(({ before, after }) =>
+    stated.some(({ first, last }) => first <= after.last && last >= before.last),
   );
   // The orders of a SEPA file that is known to be lost prove nothing new.
   const hasLostFiles = terms.batches?.some(({ orders }) => orders.length === 0);
@@ -92,17 +92,21 @@ export function planBankRecords(
   };
 }
 
-/** Returns the statement's balances that are not stored yet. Those from before the accounts began are left out. */
+/** Returns the statement's balances that are not stored yet. Those that begin before the accounts are left out. */
 function newBalances(
   { balances = [], currency }: Statement,
   terms: ImportTerms,
   stored: readonly StatedBalances[],
 ): readonly StatedBalances[] {
-  const known = [terms.ownIban ?? [], terms.formerIbans ?? []].flat();
+  const known = [
+    ...stored.map(({ iban }) => iban ?? []),
+    terms.ownIban ?? [],
+    terms.formerIbans ?? [],
+  ].flat();
   return balances
-    .filter(({ last }) => last >= terms.days[0])
+    .filter(({ first }) => first >= terms.days[0])
     .map(({ ownAccount, first, last, opening, closing }) => ({
-      iban: known.find((iban) => isSameAccount(ownAccount, iban)) ?? (isIban(ownAccount) ? ownAccount : null),
+      iban: bankAccountOf(ownAccount, known, terms),
       currency,
       first,
       last,
@@ -110,6 +114,14 @@ function newBalances(
       closingCents: centsOf(closing, terms),
     }))
     .filter((one) => !stored.some(({ entry: _, ...other }) => isDeepStrictEqual(one, other)));
+}
+
+/** One account may be written as an IBAN or as a national number. With an IBAN in the settings, any other form means it. */
+function bankAccountOf(written: string, known: readonly string[], { ownIban }: ImportTerms): string | null {
+  const isSame = (one: string) =>
+    isIban(one) ? isSameAccount(written, one) : isIban(written) && isSameAccount(one, written);
+  const isOwnName = isIban(written) || (ownIban === null && written !== "");
+  return known.find((one) => one === written || isSame(one)) ?? (isOwnName ? written : null);
 }
 
 /** With an IBAN in the settings, the statement of another account is refused instead. */

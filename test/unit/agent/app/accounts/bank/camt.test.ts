@@ -176,11 +176,11 @@ test("statements that continue each other have one pair of balances", () => {
   assert.equal(balancesOf(first, [OWN, 8, 9, entry(13, 1)]), ["11-12 -2>9", "13-13 8>9"]);
   assert.equal(balancesOf(first, [OTHER, 9, 10, entry(13, 1)]), ["11-12 -2>9", "13-13 9>10"]);
   assert.equal(balancesOf(first, [OWN, 9, 10, entry(11, 1)]), ["11-12 -2>9", "11-11 9>10"]);
-  for (const partial of [
-    [OWN, null, 1, entry(13, 3)],
-    [OWN, 1, null, entry(13, 3)],
+  for (const [partial, ...own] of [
+    [[OWN, null, 1, entry(13, 3)], "13-13 -2>1"],
+    [[OWN, 1, null, entry(13, 3)]],
   ]) {
-    assert.equal(balancesOf(first, partial), ["11-12 -2>9"]);
+    assert.equal(balancesOf(first, partial), ["11-12 -2>9", ...own]);
     assert.is(statementOf(fileOf(first, partial)).isBalanceChecked, false);
   }
   assert.equal(statementOf(fileOf(first, [OTHER, 0, 0], ["", 0, 0], [OWN, 0, 0])).ownAccounts, [OWN, OTHER]);
@@ -226,6 +226,15 @@ test("a statement is refused beyond its size, and with a mapping of columns", ()
       refusalOf(file, {}, { mapping: { columns: {}, ...more } }),
       "is camt.053, which has no columns",
     );
+});
+
+test("a closing balance counts without an opening one, and gives a statement without entries its day", () => {
+  const closing =
+    "<Bal><Tp><Cd>CLBD</Cd></Tp><Amt>9</Amt><CdtDbtInd>CRDT</CdtDbtInd><Dt><DtTm>2026-12-20T23:00:00</DtTm></Dt></Bal>";
+  const balancesOf = (entries) =>
+    statementOf(camtOf(closing + entries)).balances.map(({ first, opening }) => [first, opening]);
+  assert.equal(balancesOf(entryOf("5", "")), [["2026-12-15", 4_000_000n]]);
+  assert.equal(balancesOf(""), [["2026-12-20", 9_000_000n]]);
 });
 
 test.run();

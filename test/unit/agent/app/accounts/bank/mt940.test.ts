@@ -140,6 +140,15 @@ test("after the text below a closing balance, only an account or a known field i
   assert.is(statementOf(`${message(0, 5, ENTRY)}:86:At 12\n:21:15`).rows.length, 1);
 });
 
+test("a statement without entries has balances of its own, unless it continues the one before", () => {
+  const balances = (text) => statementOf(text).balances.map(({ last, closing }) => `${last} ${closing}`);
+  const empty = (euros) => `:20:X\n:25:123456\n:60F:C261220EUR${euros},\n:62F:C261221EUR${euros},\n`;
+  const [own] = balances(message(0, 5, ENTRY));
+  assert.equal(balances(message(0, 5, ENTRY) + empty(5)), [own]);
+  assert.equal(balances(message(0, 5, ENTRY) + empty(7)), [own, "2026-12-21 7000000"]);
+  assert.equal(balances(empty(7).replace("261221", "000000")), []);
+});
+
 test("a field keeps at most 64 lines", () => {
   assert.is(rowOf(5, ENTRY, ...Array(70).fill("a")).details.split(" ").length, 64);
 });

@@ -5,6 +5,7 @@ import {
   byBankAccount,
   rowOfLaterBill,
   statementGaps,
+  unexplainedBalances,
 } from "../../../../../../agent/app/accounts/books/bankAgreement.ts";
 import { matchBankRows } from "../../../../../../agent/app/accounts/books/matchBankRows.ts";
 import { dayOf, movement, rowOf } from "../../../../../support/accounts/inventedBooks.ts";
@@ -84,9 +85,33 @@ test("only an order of a bill that these accounts lack proves them to be old", (
   assert.equal([rowOfLaterBill(rows, 11), rowOfLaterBill(rows, 12)], [rows[0], undefined]);
 });
 
-test("statements are ordered by their first day, and then by their last", () => {
-  const ordered = [statement(1, 9, 0, 0), statement(1, 25, 0, 0), statement(5, 6, 0, 0)];
-  assert.equal(byBankAccount(ordered.toReversed()), [ordered]);
+test("statements that share a day are joined, in whatever order they were imported", () => {
+  const pages = [
+    statement(1, 5, 0, 10),
+    statement(1, 1, -3, 0),
+    statement(5, 5, 10, 30),
+    statement(5, 5, 30, 30),
+  ];
+  const next = statement(6, 9, 30, 40);
+  for (const stored of [
+    [next, ...pages],
+    [...pages.toReversed(), next],
+  ])
+    assert.equal(byBankAccount(stored), [[statement(1, 5, -3, 30), next]]);
+  const overlapping = [statement(1, 25, 0, 9), statement(5, 6, 2, 3), statement(20, 21, 4, 5)];
+  assert.equal(byBankAccount(overlapping), [[overlapping[0]]]);
+});
+
+test("with one bank account, the rows of statements that continue each other must add up to their balances", () => {
+  const rows = [100, 20].map((cents, at) => ({ date: dayOf(1, 1 + 9 * at), cents }));
+  const found = (...statements) => unexplainedBalances(statements, rows).map(({ cents }) => cents);
+  const first = statement(1, 5, 7, 107);
+  assert.equal(found(first, statement(10, 10, 107, 127)), []);
+  assert.equal(found(first, statement(10, 10, 107, 121)), [-6]);
+  // The second page of 5 January is missing.
+  assert.equal(found(first, statement(5, 10, 150, 170)), [43]);
+  assert.equal(found(first, statement(10, 10, 150, 170)), [], "a missing statement is reported as such");
+  assert.equal(found(first, statement(10, 10, 107, 121), statement(1, 1, 0, 1, { iban: "B" })), []);
 });
 
 test.run();

@@ -207,6 +207,25 @@ test("accounts without an IBAN warn of a bank account that no earlier statement 
   );
 });
 
+test("accounts without an IBAN tell national account numbers apart, and recognise one in its IBAN", () => {
+  const warnings = (first, second) =>
+    recordsPlan({
+      balances: [stored(10, 0, 0, first)],
+      statement: [stated(12, 5, 5, second)],
+      terms: { ownIban: null },
+    }).warnings.join();
+  const national = "12030000/202051";
+  for (const pair of [
+    [national, national],
+    [national, OTHER],
+    [OTHER, national],
+    [OTHER, ""],
+  ])
+    assert.match(warnings(...pair), /^a statement is missing[^,]*,[^,]*$/);
+  for (const first of ["37040044/532013000", OWN])
+    assert.match(warnings(first, national), /^the earlier statements are not of the account 12030000[^,]*$/);
+});
+
 test("an unknown order shows that the accounts are an old copy, unless a SEPA file is lost", () => {
   const added = [row("2026-12-15", 1, { unknownOrder: orderId(9) })];
   const warnings = (orders) => recordsPlan({ added, terms: { batches: [{ orders }] } }).warnings.join();
