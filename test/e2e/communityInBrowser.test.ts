@@ -111,7 +111,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await does("to pay out", "Balances");
         await tab.sees("0.48");
         await does("is no longer charged", "No. 3", "Cancel this bill");
-        await does("issued bill 4", "Undo");
+        await does("bill 3 is cancelled", "Undo");
         await does("14.88", "Balances");
         assert.equal(
           tab.faults.filter((fault) => !/ERR_CONNECTION|status of 401/.test(fault)),

@@ -135,6 +135,10 @@ function partOf<Part extends keyof RecipientChange>(
   );
 }
 
+export function newTenantCode(): Tenant["code"] {
+  return shortCodeOf(randomBytes(SHORT_CODE_BYTES));
+}
+
 /** Gives a tenant a new code, which ends the sessions of the old one. A community's server has no `audit`. */
 export async function replaceTenantCode(
   accounting: Accounting,
@@ -142,7 +146,7 @@ export async function replaceTenantCode(
   audit: Audit | undefined,
   details: Partial<Tenant> = {},
 ): Promise<void> {
-  const code = shortCodeOf(randomBytes(SHORT_CODE_BYTES));
+  const code = newTenantCode();
   await (await planRecipients(accounting, [[account, { tenant: { ...details, code } }]])).commit();
   await audit?.({ action: "tenant-code-created", subject: account });
 }

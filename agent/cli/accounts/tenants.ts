@@ -11,7 +11,7 @@ import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { readTenants } from "../../config/stored/tenantsFile.ts";
-import { HOUSE, type SiteAccount } from "../../core/market/siteAccount.ts";
+import { HOUSE, readSiteAccount, type SiteAccount } from "../../core/market/siteAccount.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
@@ -77,9 +77,15 @@ export function tenantCommand(dependencies: CliDependencies): Command {
     )
     .action((number: string, flags: Flags) =>
       withAccountsSession(flags, dependencies, (session) =>
-        change(session, knownAccount(session, number), flags),
+        change(session, tenantAccount(session, number), flags),
       ),
     );
+}
+
+/** The account of a withdrawn move is no longer on the ledger, but its tenant must stay erasable. */
+function tenantAccount(session: AccountsSession, text: string): SiteAccount {
+  const account = readSiteAccount(text);
+  return account !== null && account in session.tenants ? account : knownAccount(session, text);
 }
 
 async function change(session: AccountsSession, account: SiteAccount, flags: Flags): Promise<void> {

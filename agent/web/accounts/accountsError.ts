@@ -20,7 +20,7 @@ export class AccountsError extends AgentError<
 > {}
 
 /** Matches the codes whose explanations are worded with `msg`. Other layers explain theirs in English only. */
-const TRANSLATED = /^(ACCOUNT|BANK|BILL|BOOKS|COMMUNITY|ENTRY|MOVE|OPERATOR|SEPA|TABLE|TREASURER)_/;
+const TRANSLATED = /^(ACCOUNT|BANK|BILL|BOOKS|COMMUNITY|ENTRY|HISTORY|MOVE|OPERATOR|SEPA|TABLE|TREASURER)_/;
 
 /** Describes an error to the owner, with the faults and the columns of a file that cannot be read. */
 export function refusalOf(error: unknown): JobRefusal {

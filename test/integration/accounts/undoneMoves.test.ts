@@ -92,6 +92,25 @@ test("a move does not return to an account that another person has got since", (
     assert.match((await house.run(`books undo ${number}`)).error, "belongs to Other, not to Wrong");
   }));
 
+test("after a move is undone, the next person gets neither its tenant's mandate nor its code", () =>
+  withBilledHouse(async (house) => {
+    const other = "site move flat-3 --to 7 --on 2025-03-30 --name Other";
+    const code = async () => /code +(\S+)/.exec(await house.ok("site tenant 7"))[1];
+    await house.ok("site move flat-3 --to 7 --on 2025-03-30 --name Wrong");
+    const first = await code();
+    await undo(house);
+    assert.is.not(await code(), first);
+
+    await house.ok("site move flat-3 --to 7 --on 2025-03-30 --name Wrong");
+    const entry = await newest(house);
+    await house.ok("sepa details 7 --iban AT611904300234573201");
+    await undo(house, entry);
+    assert.match((await house.run(other)).error, "belongs to Wrong, not to Other");
+    await house.ok("site tenant 7 --forget");
+    assert.not.match(await house.ok("books history"), /Wrong|AT61/);
+    await house.ok(other);
+  }));
+
 test("a move that has changed again is undone in steps, and the undoing can be undone", () =>
   withBilledHouse(async (house) => {
     await house.until("2025-03-30 06:00");

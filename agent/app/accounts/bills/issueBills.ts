@@ -39,7 +39,8 @@ export async function issueBills(
 
 /** Describes new bills with consecutive numbers for the history. */
 export function billsAction(bills: readonly Bill[]): Action {
-  return { kind: "bills", first: bills[0]?.number ?? 0, last: bills.at(-1)?.number ?? 0 };
+  const { number, cancels } = bills[0] ?? {};
+  return { kind: "bills", first: number ?? 0, last: bills.at(-1)?.number ?? 0, ...(cancels && { cancels }) };
 }
 
 function entryOf(bill: Bill, intervalMs: number): BillEntry {

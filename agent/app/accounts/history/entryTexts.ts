@@ -60,6 +60,7 @@ export async function detailTexts(accounting: Accounting, action: Action): Promi
   if (action.kind === "erasure") return action.values.flatMap(valueChangeTexts);
   if (action.kind === "settings") return action.values.flatMap(settingChangeTexts);
   if (action.kind === "reversal") return reversalLines(action, settings);
+  if (action.kind === "bills") return action.cancels ? [msg`bill ${action.cancels} is cancelled`] : [];
   if (action.kind === "sepa-cancel") return action.accounts.map((one) => msg`account ${one}`);
   if (action.kind !== "adjustment")
     return "bookings" in action ? action.bookings.map((one) => bookingText(one, settings)) : [];

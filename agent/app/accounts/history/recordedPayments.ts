@@ -26,7 +26,7 @@ export async function areReversed(
 export async function hasTakenEffect(accounting: Accounting, action: Action): Promise<boolean> {
   if (action.kind === "recipients" && action.moved && accounting.kind === "site")
     return areOnLedger(accounting.site.siteAccounts, action.moved);
-  if (action.kind !== "reversal") return true;
+  if (action.kind !== "reversal" || accounting.kind === "community") return true;
   const { reversed, bookings } = action;
   const movements = await movementsFor(accounting, bookings);
   return (

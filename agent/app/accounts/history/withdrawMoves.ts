@@ -3,6 +3,7 @@
 import { isDeepStrictEqual } from "node:util";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { ChangedValues, RecordedMoves } from "../../../config/stored/accountsHistory.ts";
+import { readBankDetails } from "../../../config/stored/bankDetailsFile.ts";
 import type { SiteAccount } from "../../../core/market/siteAccount.ts";
 import type { MemberId } from "../../../core/membership/address.ts";
 import type { AccountStep } from "../../../core/site/accountSteps.ts";
@@ -13,7 +14,7 @@ import { amountText } from "../books/reviewAdvice.ts";
 import { areOnLedger, type MoveChange, readMoveHistory } from "../moves/moveHistory.ts";
 import { backdatedPostings } from "../moves/movePreview.ts";
 import { planMoveChanges } from "../moves/planMoves.ts";
-import { planRecipients, type RecipientChange } from "../recipients.ts";
+import { newTenantCode, planRecipients, type RecipientChange } from "../recipients.ts";
 import { planSteps, type StepsPlan } from "../site/openAccounts.ts";
 import { ALL_TIME, localText, pointName, staysIn, withSteps } from "../site/siteAccounts.ts";
 import { moveTexts } from "./entryTexts.ts";
@@ -42,7 +43,11 @@ export async function planWithdrawnMoves(
   const changes = moves.map(({ point, from, before }) => ({ point, from, after: before }));
   const { steps, moved } = await planMoveChanges(site, history, changes);
   const staying = staysIn(withSteps(siteAccounts, steps), ALL_TIME);
-  const inUse = new Set<string>([...staying, ...issued.entries].map(({ account }) => account));
+  // The name keeps an account with bank details from being given to somebody else.
+  const inUse = new Set<string>([
+    ...[...staying, ...issued.entries].map(({ account }) => account),
+    ...Object.keys(await readBankDetails(accounting.dataDirectory)),
+  ]);
   const details = await planRecipients(accounting, formerDetails(accounting, values, inUse), {
     moved,
     undoes,
@@ -100,6 +105,9 @@ function formerDetails(
       .filter((field) => field in after && after[field] === now?.[field])
       .filter((field) => before?.[field] !== "" || !inUse.has(account))
       .map((field) => [field, `${before?.[field] ?? ""}`]);
-    return former.length === 0 ? [] : [[account, { tenant: Object.fromEntries(former) }] as const];
+    const tenant = Object.fromEntries(former);
+    // The next person with this account must not share its code with the former one.
+    if (tenant.name === "") tenant.code = newTenantCode();
+    return former.length === 0 ? [] : [[account, { tenant }] as const];
   });
 }

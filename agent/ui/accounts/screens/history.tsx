@@ -16,6 +16,8 @@ type Entry = HistoryView["entries"][number];
 const PAGE_ENTRIES = 20;
 /** Longer lists of details are folded away. */
 const SHOWN_DETAILS = 4;
+/** Precedes the number of an entry that has a single payment. */
+const PAYMENT_ENTRY = "entry-";
 
 export function History(): VNode {
   const actions = useContext(Actions);
@@ -37,8 +39,9 @@ export function History(): VNode {
   );
 }
 
-/** The item is the number of an entry, the id of a bill, or that of a payment, which can also go to another account. */
-export function Undo({ accounts, item: target }: ScreenProps): VNode {
+/** The item is the number of an entry, or the id of a bill or a payment. A payment can also go to another account. */
+export function Undo({ accounts, item }: ScreenProps): VNode {
+  const target = item.replace(PAYMENT_ENTRY, "");
   const actions = useContext(Actions);
   const open = actions.reviewOf("undo");
   const [to, setTo] = useState("");
@@ -50,10 +53,10 @@ export function Undo({ accounts, item: target }: ScreenProps): VNode {
       <Head title={t.history.undo}>
         <LinkButton href="#/accounts/history" text={t.history.title} />
       </Head>
-      {!/^(bill-)?\d+$/.test(target) && (
+      {!/^(bill-)?\d+$/.test(item) && (
         <Select id="to" label={t.history.moveTo} options={options} value={to} onChange={setTo} />
       )}
-      {open && <Lines lines={open.preview} />}
+      {open && <Lines lines={open.preview} isWhole />}
       {open?.needsPassword && <DetailsForm asked={open.change} hint={t.history.password} onDone={onDone} />}
       {open && !open.needsPassword && (
         <Confirmation open={open} text={t.history.undo} done={t.saved} onDone={onDone} />
@@ -76,9 +79,12 @@ function entryColumns(): readonly Column<Entry>[] {
       <Lines lines={entry.details} />
     </>
   );
-  const undo = ({ number, canUndo }: Entry) =>
+  const undo = ({ number, kind, details, canUndo }: Entry) =>
     canUndo && (
-      <a href={`#/accounts/undo/${number}`} aria-label={`${t.history.undo} ${number}`}>
+      <a
+        href={`#/accounts/undo/${kind === "payments" && details.length === 1 ? PAYMENT_ENTRY : ""}${number}`}
+        aria-label={`${t.history.undo} ${number}`}
+      >
         {t.history.undo}
       </a>
     );
@@ -89,13 +95,13 @@ function entryColumns(): readonly Column<Entry>[] {
   ];
 }
 
-function Lines({ lines }: { readonly lines: readonly string[] }): VNode {
+function Lines({ lines, isWhole }: { readonly lines: readonly string[]; readonly isWhole?: true }): VNode {
   const shown = lines.map((line) => (
     <div class="point">
       <bdi>{line}</bdi>
     </div>
   ));
-  return lines.length <= SHOWN_DETAILS ? (
+  return isWhole || lines.length <= SHOWN_DETAILS ? (
     <div>{shown}</div>
   ) : (
     <details>

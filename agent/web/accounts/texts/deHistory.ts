@@ -10,6 +10,7 @@ export const deHistory = {
   "entered an adjustment": "Berichtigung erfasst",
   "issued bill {0}": "Rechnung {0} ausgestellt",
   "issued the bills {0} to {1}": "Rechnungen {0} bis {1} ausgestellt",
+  "bill {0} is cancelled": "Rechnung {0} ist storniert",
   "created SEPA file {0}": "SEPA-Datei {0} erstellt",
   "cancelled orders of SEPA file {0}": "Aufträge der SEPA-Datei {0} storniert",
   "imported {0} as import {1}": "{0} als Import {1} eingelesen",

@@ -2,6 +2,7 @@
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { notUndone } from "../../../../../agent/app/accounts/history/historyError.ts";
 import { parseMemberList } from "../../../../../agent/app/community/memberList.ts";
 import { Turns } from "../../../../../agent/base/turns.ts";
 import { FileError } from "../../../../../agent/files/fileError.ts";
@@ -19,7 +20,7 @@ const EXEMPT = {
     /Messages\.ts|(mail|report)Texts\.ts|\/texts\/|lateCredits.ts TEXTS| (OBSTACLES|FAULTS|MEANINGS)$/,
   "are looked for in files": /\/(cellWords|headings|purposeWords)\.ts|HEADINGS$/,
   "are written to files":
-    /\/(billCsv|billStyle|billHtml|bookkeepingCsv|journalEntries|journalOf|sepaXml|reportHtml)\.ts| (OFF_LEDGER_TEXT|REVERSAL_TEXT|BANK_CHARGES)$/,
+    /\/(bankEntries|billCsv|billStyle|billHtml|bookkeepingCsv|journalEntries|journalOf|sepaXml|reportHtml)\.ts| (OFF_LEDGER_TEXT|REVERSAL_TEXT|BANK_CHARGES)$/,
   "are quoted as a mail server's reply": /\/smtpSession\.ts/,
   "are commands to type": /Command$/,
   "reach only commands": /\/(reasonText|rowTimes)\.ts| (UNGUARDED|columnLines|createCommunity|timeZoneFix)$/,
@@ -114,6 +115,7 @@ test("a refusal says whether it is translated, and names columns in German", () 
     const { detail } = refusalOf(await parseMemberList(list, {}).catch((error) => error));
     assert.ok(detail.isTranslated);
     assert.match(JSON.stringify(detail.faults), "hat keine Spalte Zählpunkt");
+    assert.ok(refusalOf(notUndone("")).detail.isTranslated);
     assert.not.ok(refusalOf(new FileError("CLI_FILE_UNREADABLE", { why: "damaged" })).detail.isTranslated);
   }));
 

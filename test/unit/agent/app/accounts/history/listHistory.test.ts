@@ -55,6 +55,7 @@ test("each kind of change says what it did, and whether it can be undone", async
     ],
     [{ kind: "bills", first: 3, last: 3 }, false, "issued bill 3"],
     [{ kind: "bills", first: 3, last: 4 }, false, "issued the bills 3 to 4"],
+    [{ kind: "bills", first: 3, last: 3, cancels: 1 }, false, "issued bill 3", "bill 1 is cancelled"],
     [{ kind: "sepa", number: 2, accounts: ["7"] }, false, "created SEPA file 2"],
     [
       { kind: "sepa-cancel", number: 2, accounts: ["7"] },
@@ -117,12 +118,9 @@ test("a correction of payments undoes its entry only once the ledger has all of 
     { kind: "reversal", reversed: [bookingOf(PAID)], bookings: [bookingOf(MOVED)], undoes: 1 },
   ];
   const states = async (...movements) =>
-    (await list({ history, movements })).entries.map(({ undoes, undoneBy, canUndo, details }) => [
-      undoes,
-      undoneBy,
-      canUndo,
-      details.includes(NOT_RECORDED),
-    ]);
+    (await list({ kind: "street", history, movements })).entries.map(
+      ({ undoes, undoneBy, canUndo, details }) => [undoes, undoneBy, canUndo, details.includes(NOT_RECORDED)],
+    );
   assert.equal(await states(PAID, reversalOf(PAID), MOVED), [
     [1, null, true, false],
     [null, 2, false, false],

@@ -139,7 +139,9 @@ test("an entry is undone only once, unless the ledger has not recorded the first
     await refusal({ history, movements: [PAID, reversalOf(PAID)] }, "1"),
     "entry 2 has already undone entry 1",
   );
-  assert.equal(await previewOf({ history, movements: [PAID] }, "1"), [text("reversed", "0001")]);
+  assert.equal(await previewOf({ kind: "street", history, movements: [PAID] }, "1"), [
+    text("reversed", "0001"),
+  ]);
 });
 
 test("undoing a correction records the reversed payment again", async () => {
