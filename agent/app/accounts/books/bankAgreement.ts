@@ -80,7 +80,7 @@ export function unexplainedText(
   const change = after.closingCents - before.closingCents;
   const stated = signedAmountText(change, unit);
   const imported = signedAmountText(change - cents, unit);
-  return msg`the bank's balance changed by ${stated} from ${laterDate(before.last, 1)} to ${after.last}, but the imported rows add up to ${imported}; import all pages of these days as one file, and the details of any batch`;
+  return msg`the bank's balance changed by ${stated} from ${laterDate(before.last, 1)} to ${after.last}, but the imported rows add up to ${imported}; import all pages of these days as one file and the details of any batch, or undo an import with repeated rows or cash`;
 }
 
 /** Returns a row whose order is for a later bill than the last one, which proves that these accounts are an old copy. */
@@ -92,22 +92,17 @@ export function unknownOrderText({ unknownOrder }: BankRow): string {
   return msg`the bank has executed the order ${unknownOrder}, which these accounts have not made, so they are an old copy; continue with the newest copy, or bill numbers and orders will be repeated`;
 }
 
-/** The statements of one day may be imported in any order, so their balances decide which is the first and the last. */
+/** Rows may be backdated and pages imported in any order, so the balances decide which statement begins and ends. */
 function joined(series: Statements): StatedBalances {
   const [oldest] = series;
-  const lastDay =
-    series
-      .map(({ last }) => last)
-      .sort()
-      .at(-1) ?? oldest.last;
-  const starts = series.filter(({ first }) => first === oldest.first);
-  const ends = series.filter(({ last }) => last === lastDay);
-  const changes = ({ openingCents, closingCents }: StatedBalances) => openingCents !== closingCents;
-  const reached = new Set(starts.filter(changes).map(({ closingCents }) => closingCents));
-  const left = new Set(ends.filter(changes).map(({ openingCents }) => openingCents));
-  const start = starts.find(({ openingCents }) => !reached.has(openingCents)) ?? oldest;
-  const end = ends.findLast(({ closingCents }) => !left.has(closingCents)) ?? ends.at(-1) ?? oldest;
-  return { ...start, last: lastDay, closingCents: end.closingCents };
+  const byLastDay = series.toSorted((one, other) => one.last.localeCompare(other.last));
+  const newest = byLastDay.at(-1) ?? oldest;
+  const changing = series.filter(({ openingCents, closingCents }) => openingCents !== closingCents);
+  const reached = new Set(changing.map(({ closingCents }) => closingCents));
+  const left = new Set(changing.map(({ openingCents }) => openingCents));
+  const { openingCents } = series.find((one) => !reached.has(one.openingCents)) ?? oldest;
+  const { closingCents } = byLastDay.findLast((one) => !left.has(one.closingCents)) ?? newest;
+  return { ...oldest, last: newest.last, openingCents, closingCents };
 }
 
 /** Compares the rows with the balances, for the statements that continue the previous one, or for the others. */
@@ -122,8 +117,8 @@ function differencesIn(
       last: laterDate(after.first, -1),
       closingCents: after.openingCents,
     };
-    if (after.currency !== before.currency || (after.openingCents === before.closingCents) !== isContinued)
-      return [];
+    const isConverted = after.currency && before.currency && after.currency !== before.currency;
+    if (isConverted || (after.openingCents === before.closingCents) !== isContinued) return [];
     const since = rows.filter(({ date }) => date > before.last && date <= after.last);
     const cents = after.closingCents - before.closingCents - centsIn(since);
     return cents === 0 ? [] : [{ before, after, cents }];

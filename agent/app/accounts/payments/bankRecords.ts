@@ -20,6 +20,7 @@ import type { Statement } from "../bank/statement.ts";
 import { centsOf } from "../bills/figures.ts";
 import { gapText, statementGaps, unknownOrderText } from "../books/bankAgreement.ts";
 import { earliestDay } from "../books/movement.ts";
+import { totalOf } from "../site/tally.ts";
 import type { ImportTerms } from "./importPlan.ts";
 import { NEARBY_DAYS } from "./paymentHistory.ts";
 import { isSameAccount } from "./screenRows.ts";
@@ -92,9 +93,9 @@ export function planBankRecords(
   };
 }
 
-/** Returns the statement's balances that are not stored yet. Those that begin before the accounts are left out. */
+/** Returns the statement's balances that are not stored yet. They leave out the time before the accounts. */
 function newBalances(
-  { balances = [], currency }: Statement,
+  { balances = [], currency, rows }: Statement,
   terms: ImportTerms,
   stored: readonly StatedBalances[],
 ): readonly StatedBalances[] {
@@ -103,14 +104,18 @@ function newBalances(
     terms.ownIban ?? [],
     terms.formerIbans ?? [],
   ].flat();
+  const [begin] = terms.days;
+  const early = rows.filter(({ status, date }) => status.kind === "final" && date !== null && date < begin);
+  const earlyTotal = (first: string) =>
+    totalOf(early, ({ date, amount }) => (`${date}` >= first && amount) || 0n);
   return balances
-    .filter(({ first }) => first >= terms.days[0])
+    .filter(({ last }) => last >= begin)
     .map(({ ownAccount, first, last, opening, closing }) => ({
       iban: bankAccountOf(ownAccount, known, terms),
-      currency,
-      first,
+      currency: currency ?? terms.currency,
+      first: first.localeCompare(begin) < 0 ? begin : first,
       last,
-      openingCents: centsOf(opening, terms),
+      openingCents: centsOf(opening + earlyTotal(first), terms),
       closingCents: centsOf(closing, terms),
     }))
     .filter((one) => !stored.some(({ entry: _, ...other }) => isDeepStrictEqual(one, other)));

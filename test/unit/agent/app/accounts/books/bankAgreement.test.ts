@@ -76,6 +76,7 @@ test("a statement is missing if the balances differ by more than the rows since"
   assert.equal(gaps([first, statement(2, 3, 10, 20), statement(20, 25, 100, 150)]), []);
   assert.equal(gaps([first, statement(5, 5, 100, 130), third]), []);
   assert.equal(gaps([first, { ...third, currency: "CZK" }]), []);
+  assert.equal(gaps([first, { ...third, currency: null }, statement(26, 26, 170, 170)]), [50, 20]);
   assert.equal(gaps([first, { ...third, iban: "B" }]), []);
   assert.equal(gaps([{ ...first, iban: null }, third]), [50]);
 });
@@ -98,6 +99,11 @@ test("statements that share a day are joined, in whatever order they were import
     [...pages.toReversed(), next],
   ])
     assert.equal(byBankAccount(stored), [[statement(1, 5, -3, 30), next]]);
+  const backdated = (first, last) => byBankAccount([statement(2, 5, 0, 10), statement(first, last, 10, 13)]);
+  assert.equal(
+    [...backdated(1, 6), ...backdated(4, 4)],
+    [[statement(1, 6, 0, 13)], [statement(2, 5, 0, 13)]],
+  );
   const overlapping = [statement(1, 25, 0, 9), statement(5, 6, 2, 3), statement(20, 21, 4, 5)];
   assert.equal(byBankAccount(overlapping), [[overlapping[0]]]);
 });

@@ -33,8 +33,8 @@ const stated = (day, opening, closing, ownAccount = OWN) => {
     closing: BigInt(closing) * 10_000n,
   };
 };
-const recordsPlan = ({ rows = [], balances = [], statement = [], added = [], terms = {} }) =>
-  planBankRecords({ rows, balances }, { balances: statement, currency: "EUR" }, added, {
+const recordsPlan = ({ rows = [], balances = [], statement = [], read = [], added = [], terms = {} }) =>
+  planBankRecords({ rows, balances }, { balances: statement, currency: null, rows: read }, added, {
     ...TERMS,
     ...terms,
   });
@@ -171,6 +171,25 @@ test("new balances are stored with their IBAN and entry, unless they precede the
       ...balances,
       ...added.map((one) => ({ ...one, entry: 1 })),
     ]);
+  }));
+
+test("a statement that begins before the accounts opens with the balance of their first day", () =>
+  withAccountsFolder(async ({ dataDirectory, change }) => {
+    const read = [
+      [8, "final"],
+      [9, "final"],
+      [10, "not-final"],
+      [11, "final"],
+    ].map(([day, kind]) => {
+      return {
+        date: `2026-12-${`${day}`.padStart(2, "0")}`,
+        amount: BigInt(day) * 10_000n,
+        status: { kind },
+      };
+    });
+    const statement = [{ ...stated(11, 100, 120), first: "2026-12-09" }];
+    await change({}, recordsPlan({ statement, read, terms: { days: ["2026-12-11", "2026-12-26"] } }).stage);
+    assert.equal(await readBankBalances(dataDirectory), [{ ...stored(11, 109, 120), entry: 1 }]);
   }));
 
 test("a stored row keeps its entry, and an import names the entries that it overlaps", () =>
