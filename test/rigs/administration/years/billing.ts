@@ -64,6 +64,12 @@ export async function adjust(world: World): Promise<void> {
   const cents = draw.whole(1, 5_000);
   const isCredit = draw.chance(0.5);
   if (party === undefined || from === undefined) return;
+  // The next bill of a former member may be for a time in the former currency, which the oracle cannot follow.
+  if (
+    party.to !== null &&
+    audit.billsOf(party.account).at(-1)?.style.currency !== termsOn(world.plan, from).currency
+  )
+    return;
   const amount = [isCredit ? "--credit" : "--charge", decimal(cents)];
   // Every second one corrects the last billed day, and has that day's tax rate.
   const day = cents % 2 === 0 ? addDays(from, -1) : undefined;
