@@ -74,7 +74,7 @@ export class SimRules {
     const blocks = [...disk.blocks.read().records, ...(context.adopted === null ? [] : [context.adopted])];
     const isBarred = () =>
       blocks.some(({ block }) => releaseForBlock(block) > release) ||
-      disk.ownVotes.some(({ message }) => checkers.releases.releaseForVote(message) > release);
+      disk.votes.read().records.some(({ message }) => checkers.releases.releaseForVote(message) > release);
     if (release < gateway.release && isBarred()) return;
     counts[release < gateway.release ? "rollbacks" : "updates"] += 1;
     if (gateway.release < checkers.chain.rules.needed && release === NEWEST)

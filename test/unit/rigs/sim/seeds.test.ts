@@ -46,6 +46,11 @@ seeds("pass when a member replays a proposal that names a replaced voter", () =>
   assert.equal(runChunk({ mode: "rules", from: seed, to: seed, members: 4, byzantine: null }).failures, []);
 });
 
+seeds("pass when a rollback meets a vote that later rounds have superseded", () => {
+  const seed = 511_395_707;
+  assert.equal(runChunk({ mode: "rules", from: seed, to: seed, members: 5, byzantine: null }).failures, []);
+});
+
 seeds("give the same result again", () => {
   const spec = specOf({ mode: "safety", members: 4, byzantine: 1 }, 7);
   assert.equal(runSeed(spec), runSeed(spec));
