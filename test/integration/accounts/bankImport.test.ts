@@ -69,10 +69,10 @@ test("a payment that was entered by hand weeks after the bank's date is a questi
     for (const blocks of [0, 1]) {
       if (blocks > 0) await past.settle(blocks);
       const view: BankImportView = JSON.parse(await ok(`site pay ${path} --preview --json`)).import;
-      // The second row is more than 45 days earlier. The third was entered with a day of its own.
+      // The second row is more than 45 days earlier. The third may have been entered with a guessed day.
       assert.equal(
         view.rows.map(({ reason }) => reason),
-        ["possible-duplicate", "account-number", "account-number"],
+        ["possible-duplicate", "account-number", "possible-duplicate"],
       );
     }
   }));
