@@ -78,19 +78,8 @@ for (const [release, streetFolder] of Object.entries(RELEASES)) {
 function answersAsBefore(data: string, { at, answers }: Accounts): Promise<void> {
   return withCommands(data, clockAt(Date.parse(at)), async (command) => {
     for (const [line, answer] of Object.entries(answers))
-      assert.equal(
-        notHeld(parsed(JSON.stringify(answer)), parsed(await command(`${line} --json`))),
-        [],
-        line,
-      );
+      assert.equal(notHeld(answer, JSON.parse(await command(`${line} --json`))), [], line);
   });
-}
-
-/** Items clear each other in the order of their times, whereas release 0.3.0 took bills first. */
-function parsed(json: string) {
-  return JSON.parse(json, (key, value) =>
-    key === "clearedBy" ? value.toSorted((one, other) => one.id.localeCompare(other.id)) : value,
-  );
 }
 
 async function restore(directory: string, backup: string): Promise<string> {

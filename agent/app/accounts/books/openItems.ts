@@ -71,7 +71,7 @@ export function openItemsOf(records: AccountRecords, terms: ItemTerms): AccountI
   );
   const closed = [...money].flatMap(([movement, item]) => (later.has(movement) ? [] : item));
   const documents = documentItems(records, movements, closed, terms);
-  clearAll(oldestFirst(documents, money, later, bills), money, later, links);
+  clearAll(documents, money, later, links);
   const items = [...documents, ...money.values()].sort((one, other) => one.date.localeCompare(other.date));
   // A reversal opens something again only if the newest bill had counted what it takes back.
   const wasCounted = (original?: Movement) =>
@@ -199,25 +199,9 @@ function documentItems(
   return [...forward, ...older, ...documents, ...pruned];
 }
 
-/** Orders what the newest closing balance includes. A bill counts from the end of its period, also as a correction. */
-function oldestFirst(
-  documents: readonly OpenItem[],
-  money: Items,
-  later: ReadonlySet<Movement>,
-  bills: readonly Bill[],
-): readonly OpenItem[] {
-  const endMs = new Map(bills.map(({ number, figures }) => [number, figures.toMs]));
-  return [
-    ...documents.map((item) => ({ item, atMs: endMs.get(item.bill) ?? 0 })),
-    ...[...money].flatMap(([movement, item]) => (later.has(movement) ? [] : { item, atMs: movement.atMs })),
-  ]
-    .sort((one, other) => one.atMs - other.atMs)
-    .map(({ item }) => item);
-}
-
 /** Clears first by identifier, and then the oldest items with each other. */
 function clearAll(
-  closed: readonly OpenItem[],
+  documents: readonly OpenItem[],
   money: Items,
   later: ReadonlySet<Movement>,
   links: Links,
@@ -227,7 +211,8 @@ function clearAll(
   for (const [back, original] of links.undone) clear(itemsOf(back, original));
   for (const { bill, payment } of links.orders)
     if (payment !== null && !later.has(payment))
-      clear([...closed.filter((one) => `${one.bill}` === bill), ...itemsOf(payment)]);
+      clear([...documents.filter((one) => `${one.bill}` === bill), ...itemsOf(payment)]);
+  const closed = [...documents, ...itemsOf(...[...money.keys()].filter((one) => !later.has(one)))];
   clear(closed);
   const since = itemsOf(...later);
   const refunds = since.filter(({ kind, cents }) => kind === "refund" && cents > 0);
@@ -238,7 +223,7 @@ function clearAll(
     ...since.filter(({ cents }) => cents < 0),
     ...refunds,
   ]);
-  clear([...billed, ...since]);
+  clear([...billed, ...since.filter(({ isBilled }) => !isBilled)]);
 }
 
 /** Sets the open debts off against the open credits, each in the given order. */

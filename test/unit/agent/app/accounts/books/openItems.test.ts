@@ -41,20 +41,6 @@ const row = (order: string | null, cents: number, date = "2027-02-02") => ({
 const linked = (orders: RecordedOrder[], movements: Movement[], bankRows: ReturnType<typeof row>[]) =>
   linkOrders({ orders, movements, bankRows, knownFromMs: 0 }).orders;
 
-test("what stays open is the newest debt or credit, be it a document or a payment", () => {
-  const openOf = (sign, kind) => {
-    const paid = invented.movement(kind, -100 * sign, "2027-02-10");
-    const bills = [
-      invented.monthlyBill(1, 100 * sign),
-      invented.monthlyBill(2, 0, { openingCents: 100 * sign, payments: [paid] }),
-      invented.monthlyBill(3, -30 * sign),
-    ];
-    const { items } = invented.historyOf(bills, [paid]).open;
-    return items.flatMap(({ id, openCents }) => (openCents === 0 ? [] : `${id} ${openCents}`));
-  };
-  assert.equal([openOf(1, "payment"), openOf(-1, "refund")], [["bill-3 -30"], ["bill-3 30"]]);
-});
-
 test("the open items add up to the balance, and what is collected equals what the bill asks for", () => {
   const since = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 30 })), { maxLength: 4 });
   const property = fc.property(fc.integer({ min: -30, max: 30 }), since, (dueCents, drawn) => {
@@ -233,9 +219,9 @@ test("a debit of more than a credit note has left to pay waits for the next bill
   assert.equal([openOf(...input), booksOf(...input).billedCents], [["payment-03-16 -300"], 0]);
 });
 
-test("a payment clears a transfer within the period before the period's bill, and a later transfer after it", () => {
+test("a payment clears a bill before a transfer", () => {
   const payments = [moved("transfer", 300, "2027-01-10"), moved("payment", -400, "2027-01-20")];
-  assert.equal(openOf([monthlyBill(1, 1_000, { payments })], payments), ["bill-1 900"]);
+  assert.equal(openOf([monthlyBill(1, 1_000, { payments })], payments), ["transfer-01-10 300", "bill-1 600"]);
   const later = [moved("transfer", 300, "2027-02-04"), moved("bounced", 50, "2027-02-05"), DEBIT];
   assert.equal(openOf([JANUARY], later), ["transfer-02-04 300", "bounced-02-05 50"]);
   assert.equal(openOf([monthlyBill(1, 950)], later), ["transfer-02-04 300"]);
