@@ -16,12 +16,11 @@ import { signedAmountText } from "./reviewAdvice.ts";
 /** The balance at the end of a day. */
 type Closing = Pick<StatedBalances, "last" | "closingCents">;
 
+/** A statement, and the last known balance before it. */
+type Step = { readonly before: Closing; readonly after: StatedBalances };
+
 /** `cents` is what the bank has booked from `before` to the end of `after`, beyond the imported rows. */
-export type StatementGap = {
-  readonly before: Closing;
-  readonly after: StatedBalances;
-  readonly cents: number;
-};
+export type StatementGap = Step & { readonly cents: number };
 
 type Statements = readonly [StatedBalances, ...StatedBalances[]];
 
@@ -35,13 +34,14 @@ export function byBankAccount(statements: readonly StatedBalances[]): readonly S
   const sorted = statements.toSorted((one, other) => one.first.localeCompare(other.first));
   const usual = sorted.find(({ iban }) => iban !== null)?.iban;
   return groupsOf(sorted, ({ iban }) => `${iban ?? usual}`).map(([oldest, ...later]) => {
-    const series: [StatedBalances, ...StatedBalances[]][] = [[oldest]];
+    const first: [StatedBalances, ...StatedBalances[]] = [oldest];
+    const others: (typeof first)[] = [];
     for (const one of later) {
-      const open = series.at(-1);
-      if (open?.some(({ last }) => one.first <= last)) open.push(one);
-      else series.push([one]);
+      const open = others.at(-1) ?? first;
+      if (open.some(({ last }) => one.first <= last)) open.push(one);
+      else others.push([one]);
     }
-    return series.map(joined) as [StatedBalances, ...StatedBalances[]];
+    return [joined(first), ...others.map(joined)];
   });
 }
 
@@ -50,7 +50,10 @@ export function statementGaps(
   statements: readonly StatedBalances[],
   rows: readonly BankRow[],
 ): readonly StatementGap[] {
-  return byBankAccount(statements).flatMap((own) => differencesIn(own, rows, false));
+  return byBankAccount(statements)
+    .flatMap(stepsOf)
+    .filter((step) => !isContinued(step))
+    .flatMap((step) => differenceIn(step, rows));
 }
 
 /**
@@ -64,7 +67,10 @@ export function unexplainedBalances(
   rows: readonly BankRow[],
 ): readonly StatementGap[] {
   const [own, other] = byBankAccount(statements);
-  return own === undefined || other !== undefined ? [] : differencesIn(own, rows, true);
+  if (own === undefined || other !== undefined) return [];
+  return stepsOf(own)
+    .filter(isContinued)
+    .flatMap((step) => differenceIn(step, rows));
 }
 
 export function gapText({ before, after }: StatementGap, unit: Pick<BillSettings, "digits">): string {
@@ -105,12 +111,8 @@ function joined(series: Statements): StatedBalances {
   return { ...oldest, last: newest.last, openingCents, closingCents };
 }
 
-/** Compares the rows with the balances, for the statements that continue the previous one, or for the others. */
-function differencesIn(
-  own: Statements,
-  rows: readonly BankRow[],
-  isContinued: boolean,
-): readonly StatementGap[] {
+/** Balances in different currencies cannot be compared, so the first statement in a new currency is left out. */
+function stepsOf(own: Statements): readonly Step[] {
   return own.flatMap((after, at) => {
     const before = own[at - 1] ?? {
       ...after,
@@ -118,9 +120,16 @@ function differencesIn(
       closingCents: after.openingCents,
     };
     const isConverted = after.currency && before.currency && after.currency !== before.currency;
-    if (isConverted || (after.openingCents === before.closingCents) !== isContinued) return [];
-    const since = rows.filter(({ date }) => date > before.last && date <= after.last);
-    const cents = after.closingCents - before.closingCents - centsIn(since);
-    return cents === 0 ? [] : [{ before, after, cents }];
+    return isConverted ? [] : { before, after };
   });
+}
+
+function isContinued({ before, after }: Step): boolean {
+  return after.openingCents === before.closingCents;
+}
+
+function differenceIn({ before, after }: Step, rows: readonly BankRow[]): readonly StatementGap[] {
+  const since = rows.filter(({ date }) => date > before.last && date <= after.last);
+  const cents = after.closingCents - before.closingCents - centsIn(since);
+  return cents === 0 ? [] : [{ before, after, cents }];
 }
