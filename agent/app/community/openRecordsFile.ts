@@ -16,7 +16,7 @@ const FILE = `${ACCOUNTS_DIRECTORY}/.open-records`;
 const MAX_BYTES = 67_108_864;
 const HASH_DIGITS = 64;
 /** Raise this whenever the content or its rules change. A file of another format is written anew. */
-const FORMAT = 1;
+const FORMAT = 2;
 
 /** The versions of the files that were read. */
 export type Sources = {

@@ -1,6 +1,7 @@
 /** Compares what a community derives from its open records with what the records of all years give. */
 import { isDeepStrictEqual } from "node:util";
 import { ONLY_OPEN, readAllRecords } from "../../../agent/app/accounts/books/accountRecords.ts";
+import { openSum } from "../../../agent/app/accounts/books/openItems.ts";
 import {
   type AccountBooks,
   booksOf,
@@ -34,12 +35,14 @@ export async function closingFaults(data: string, nowMs: number): Promise<readon
   return faults;
 }
 
+/** The overview and the SEPA files use the sums and the due dates of the debts, and no single credit. */
 function openPart({ items, orders, billedCents, returnedCents }: AccountBooks) {
   return {
     billedCents,
     returnedCents,
-    items: items
-      .flatMap(({ id, openCents, dueDate }) => (openCents === 0 ? [] : `${id} ${openCents} ${dueDate}`))
+    balanceCents: openSum(items),
+    debts: items
+      .flatMap(({ id, openCents, dueDate }) => (openCents > 0 ? `${id} ${openCents} ${dueDate}` : []))
       .sort(),
     waiting: orders.flatMap(({ state, endToEndId }) => (state === "waiting" ? endToEndId : [])),
     lastDebit: lastAcceptedDebit(orders.filter(({ mandate }) => mandate !== null))?.endToEndId,
