@@ -4,6 +4,7 @@ import { Command } from "commander";
 import type { HistoryView } from "../../api/printed/booksHistory.ts";
 import { listHistory } from "../../app/accounts/history/listHistory.ts";
 import { planUndo } from "../../app/accounts/history/planUndo.ts";
+import { warnUnlessCurrent } from "../../app/accounts/street/treasurer.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { withAdminKey } from "../admin/adminKey.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
@@ -24,8 +25,10 @@ export function historyCommand(dependencies: CliDependencies): Command {
     .action((flags: AccountsFlags & { readonly count: string }) => {
       const count = wholeNumber("--count", flags.count, 1, Number.MAX_SAFE_INTEGER);
       return withSession(flags, dependencies, async (session) => {
-        const view = await listHistory(session.accounting, count);
-        printLines(session, historyLines(view, new LocalTime(session.accounting.settings.timeZone)));
+        const { accounting } = session;
+        if (accounting.kind === "street") await warnUnlessCurrent(accounting.street);
+        const view = await listHistory(accounting, count);
+        printLines(session, historyLines(view, new LocalTime(accounting.settings.timeZone)));
         print(flags, dependencies, view, () => "");
       });
     });

@@ -78,7 +78,7 @@ function accountLines(session: Session, view: AccountItemsView, isWhole: boolean
 }
 
 function nameOf({ kind, bill, cents, isReversal }: OpenItem): string {
-  if (isReversal) return "reversal";
+  if (isReversal) return bill === null ? "reversal" : `cancellation, bill ${bill}`;
   return kind === "refund" && cents < 0 ? "returned payout" : `${NAMES[kind]} ${bill ?? ""}`.trim();
 }
 

@@ -89,6 +89,7 @@ test("a deputy is refused, takes over from the neighbours' copy, and repeats no 
     await street.nextBlock();
 
     assert.match((await second.ok("books items")).error, /figures may be wrong.*dep2/s);
+    assert.match((await second.ok("books history")).error, /figures may be wrong.*dep2/s);
     assert.not.match((await first.ok("books items")).error, "figures may be wrong");
     const shown = await shownAt(second);
     assert.equal([shown.treasurer, shown["last bill"], shown["last SEPA file"]], ["dep2", "6", "1"]);

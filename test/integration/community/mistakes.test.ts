@@ -156,7 +156,7 @@ test("a cancelled bill charges nothing and no tax, also after a correction or a 
     await ok(`sepa debits --out ${data}-sepa`);
     const said = oneLine((await ok("books undo bill-2 --yes")).out);
     assert.match(said, "bill 5 replaces bill 2, with a total of 0.00");
-    assert.match(said, "bill 6 replaces bill 4, with a total of 61.00 and a closing balance of 61.00");
+    assert.match(said, "bill 6 replaces bill 4, with a total of 61.00 and an amount due of 61.00");
     assert.match(said, "SEPA file 1 has an order for the former amount");
     await ok("sepa cancel 1 --yes");
     assert.equal([await balances(), await orders("debits")], [[-5800, 6100], ["0002 6100"]]);

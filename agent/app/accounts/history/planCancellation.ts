@@ -11,6 +11,7 @@ import type { Accounting } from "../accounting.ts";
 import { ONLY_OPEN } from "../books/accountRecords.ts";
 import { linkOrders } from "../books/linkOrders.ts";
 import { signedAmountText } from "../books/reviewAdvice.ts";
+import { openCents } from "../document/billDocument.ts";
 import { notUndone } from "./historyError.ts";
 
 /** `isSigned` is true if the ledger records the new bills. @throws HistoryError `HISTORY_NOT_UNDONE` */
@@ -51,10 +52,10 @@ export async function planCancellation(
   return { preview, commit, isSigned: onLedger !== null };
 }
 
-function newBillText({ number, corrects, figures, style }: Bill): string {
+function newBillText({ number, corrects, figures, paymentsSince = [], style }: Bill): string {
   const total = signedAmountText(figures.totalCents, style);
-  const due = signedAmountText(figures.dueCents, style);
-  return msg`bill ${number} replaces bill ${corrects}, with a total of ${total} and a closing balance of ${due}`;
+  const due = signedAmountText(openCents({ ...figures, paymentsSince }), style);
+  return msg`bill ${number} replaces bill ${corrects}, with a total of ${total} and an amount due of ${due}`;
 }
 
 /** An order for a later bill includes the amounts of the earlier ones. */

@@ -7,7 +7,6 @@ import type { TransactionContent } from "../../../core/ledger/state/transaction.
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
-import { msg } from "../../../input/message.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
 import type { LedgerPlan } from "../../plan.ts";
 import type { Accounting, Days, StoredChange } from "../accounting.ts";
@@ -28,7 +27,7 @@ import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAc
 import { offLedgerContent, paymentContents, streetImportTerms } from "./streetImport.ts";
 import { owedCents, roundOwed } from "./streetPayments.ts";
 import { assertCurrent, submitPlanned } from "./submitPlanned.ts";
-import { asTreasurer, commitInStreet, lacksConfirmation, whyNotCurrent } from "./treasurer.ts";
+import { asTreasurer, commitInStreet, lacksConfirmation, warnUnlessCurrent } from "./treasurer.ts";
 
 export function streetAccounting(street: StreetAccounts): Accounting {
   const { modules, settings, tenants, genesis } = street;
@@ -182,11 +181,4 @@ function paymentsPlan(
 
 function periodOf({ time, genesis }: StreetAccounts, { from, to }: Days): Period {
   return { from: firstOfDate(time, from, genesis.intervalMs), to: firstOfDate(time, to, genesis.intervalMs) };
-}
-
-async function warnUnlessCurrent(street: StreetAccounts): Promise<void> {
-  const { warn } = street.modules;
-  if (warn === undefined) return;
-  const why = (await whyNotCurrent(street))?.detail.why;
-  if (why) warn(msg`this gateway does not have the current accounts, so the figures may be wrong: ${why}`);
 }

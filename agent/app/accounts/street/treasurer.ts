@@ -167,3 +167,10 @@ async function refusalOf(
   const why = msg`the ledger has revision ${newest.number}, with bills up to ${newest.lastBill} and SEPA files up to ${newest.lastSepaFile}`;
   return self === null ? other : new TreasuryError("TREASURER_OUTDATED", { why });
 }
+
+export async function warnUnlessCurrent(street: StreetAccounts): Promise<void> {
+  const { warn } = street.modules;
+  if (warn === undefined) return;
+  const why = (await whyNotCurrent(street))?.detail.why;
+  if (why) warn(msg`this gateway does not have the current accounts, so the figures may be wrong: ${why}`);
+}

@@ -36,7 +36,7 @@ export const deHistory = {
   "enter an adjustment instead": "erfassen Sie stattdessen eine Berichtigung",
   "the time of bill {0} of account {1} is charged again": "der Zeitraum von Rechnung {0} für Konto {1} wird wieder berechnet",
   "the time of bill {0} of account {1} is no longer charged; adjustments and amounts for earlier bills stay": "der Zeitraum von Rechnung {0} für Konto {1} wird nicht mehr berechnet; Berichtigungen und Beträge für frühere Rechnungen bleiben",
-  "bill {0} replaces bill {1}, with a total of {2} and a closing balance of {3}": "Rechnung {0} ersetzt Rechnung {1}, mit einer Summe von {2:number} und einem Schlusssaldo von {3:number}",
+  "bill {0} replaces bill {1}, with a total of {2} and an amount due of {3}": "Rechnung {0} ersetzt Rechnung {1}, mit einer Summe von {2:number} und einem Zahlbetrag von {3:number}",
   "SEPA file {0} has an order for the former amount, and this does not stop it": "SEPA-Datei {0} enthält einen Auftrag über den bisherigen Betrag, der dadurch nicht gestoppt wird",
   "send the new bills to their recipient as you send all bills": "senden Sie dem Empfänger die neuen Rechnungen wie alle Rechnungen",
   "the bank may have this SEPA file, so cancel it only if the bank will not execute it": "die Bank hat diese SEPA-Datei vielleicht schon; stornieren Sie sie nur, wenn die Bank sie nicht ausführt",

@@ -292,7 +292,7 @@ test("a bill is cancelled by a correction of its period, with a warning about ea
   ]);
   const expected = [
     "the time of bill 2 of account 0001 is no longer charged",
-    "bill 5 replaces bill 2, with a total of 0.00 and a closing balance of -0.30",
+    "bill 5 replaces bill 2, with a total of 0.00 and an amount due of -0.30",
     "SEPA file 2 has an order",
     "SEPA file 4 has an order",
     "send the new bills",
