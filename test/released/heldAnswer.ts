@@ -19,6 +19,22 @@ export function notHeld(before: unknown, today: unknown, path = ""): readonly st
   return before === today ? [] : [`${path} is ${JSON.stringify(today)}, and was ${JSON.stringify(before)}`];
 }
 
+/**
+ * Leaves out which item of an account with a payout is open, and keeps the sums. Release 0.3.0 could leave an old payout
+ * open in place of a new bill, and then sent reminders too early.
+ */
+export function withoutCorrected<Answer>(answer: Answer): Answer {
+  return JSON.parse(JSON.stringify(answer), (key, value) =>
+    key === "items" && Array.isArray(value) && hasPayoutAndBill(value)
+      ? value.map(({ openCents: _, clearedBy: __, ...item }) => item)
+      : value,
+  );
+}
+
+function hasPayoutAndBill(items: readonly { readonly kind: string }[]): boolean {
+  return ["refund", "bill"].every((wanted) => items.some(({ kind }) => kind === wanted));
+}
+
 function isMap(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }

@@ -17,7 +17,7 @@ import {
   linkOrders,
 } from "../accounts/books/linkOrders.ts";
 import { isReversal, type Movement } from "../accounts/books/movement.ts";
-import { NEWEST_BILLS, newestItems, raisesDebtSince } from "../accounts/books/newestItems.ts";
+import { NEWEST_BILLS, newestItems } from "../accounts/books/newestItems.ts";
 import { type ItemTerms, type MoneyRecords, openItemsOf } from "../accounts/books/openItems.ts";
 import { lastAcceptedDebit } from "../accounts/sepa/mandateHistory.ts";
 
@@ -47,10 +47,9 @@ export async function closeRecords(records: GivenRecords, { issued, terms }: Clo
   const { account, movements, orders, bankRows } = records;
   const current = issued.current(account);
   const recentFromMs = issued.recentFromMs(account);
-  // In these cases, only the recent bills themselves show which of them are open.
+  // In these two cases, only the recent bills themselves show which of them are open.
   const needsRecent =
     conversionsOf(terms.settings).length > 0 ||
-    raisesDebtSince(recentFromMs, records) ||
     movements.some((one) => one.atMs >= recentFromMs && takesBack(one));
   const newestFromMs = current.length <= NEWEST_BILLS ? 0 : issued.startMs(current.at(-NEWEST_BILLS));
   const links = linkOrders(records);

@@ -5,7 +5,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import type { Bill } from "../../../agent/api/printed/bills.ts";
-import { notHeld } from "../../released/heldAnswer.ts";
+import { notHeld, withoutCorrected } from "../../released/heldAnswer.ts";
 import { ANSWERS_FILE, type Answers, answersOf } from "../../released/laterAccounts/answers.ts";
 import { withUnpacked } from "../../released/recordedFiles.ts";
 import { buildProgram } from "../../support/processes/demoProcess.ts";
@@ -42,7 +42,7 @@ async function assertSameAnswers(directory: string): Promise<void> {
   const recorded: Record<string, Answers> = JSON.parse(await readFile(join(directory, ANSWERS_FILE), "utf8"));
   for (const [name, before] of Object.entries(recorded)) {
     const today = await answersOf(join(directory, name), before.at, Object.keys(before.answers));
-    assert.equal(notHeld(before.answers, today.answers), [], name);
+    assert.equal(notHeld(withoutCorrected(before.answers), today.answers), [], name);
   }
 }
 

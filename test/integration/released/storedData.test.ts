@@ -5,7 +5,7 @@ import * as assert from "uvu/assert";
 import { existingStorage } from "../../../agent/region/operator/dataDirectory.ts";
 import { startService } from "../../../agent/region/service/startService.ts";
 import { clockAt, withCommands } from "../../released/commandsOn.ts";
-import { notHeld } from "../../released/heldAnswer.ts";
+import { notHeld, withoutCorrected } from "../../released/heldAnswer.ts";
 import { migrationDigests } from "../../released/migrationDigests.ts";
 import { recorded, recordedPath, withUnpacked } from "../../released/recordedFiles.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
@@ -78,7 +78,7 @@ for (const [release, streetFolder] of Object.entries(RELEASES)) {
 function answersAsBefore(data: string, { at, answers }: Accounts): Promise<void> {
   return withCommands(data, clockAt(Date.parse(at)), async (command) => {
     for (const [line, answer] of Object.entries(answers))
-      assert.equal(notHeld(answer, JSON.parse(await command(`${line} --json`))), [], line);
+      assert.equal(notHeld(withoutCorrected(answer), JSON.parse(await command(`${line} --json`))), [], line);
   });
 }
 

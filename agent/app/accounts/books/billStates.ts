@@ -7,7 +7,9 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import type { OpenItem } from "../../../api/printed/books.ts";
 import type { ListedBill } from "../../../core/records/billDelivery.ts";
+import { dateAt } from "../../../input/calendar.ts";
 import { centsIn } from "../document/billDocument.ts";
+import { timeOf } from "./movement.ts";
 import type { AccountBooks } from "./readBooks.ts";
 
 export type BillState = Pick<ListedBill, "state" | "date" | "openCents">;
@@ -50,12 +52,13 @@ export function isPaidInFull(books: AccountBooks, number: number): boolean {
 
 /** Returns the open items that the recipient should have transferred before today. */
 export function overdueItems(books: AccountBooks, hasMandate: boolean, today: string): readonly OpenItem[] {
-  return books.items.filter(({ bill, isBilled, openCents, dueDate }) => {
+  return books.items.filter(({ bill, isBilled, openCents, date, dueDate }) => {
     if (!isBilled || openCents <= 0) return false;
     if (bill !== null)
       return (dueDate ?? today) < today && billStateOf(books, bill, hasMandate).state === "open";
-    // An amount that is not a bill's own, such as one brought forward, is due with the oldest listed bill.
-    return (books.bills[0]?.terms?.dueDate ?? today) < today;
+    // An amount that is not a bill's own, such as one brought forward, is due with the first bill that shows it.
+    const asking = books.bills.find((one) => dateAt(timeOf(one), one.issuedMs) >= date) ?? books.bills.at(-1);
+    return (asking?.terms?.dueDate ?? today) < today;
   });
 }
 

@@ -8,14 +8,9 @@ import { type AccountItems, type ItemTerms, type MoneyRecords, openItemsOf } fro
 /** A bill is usually paid after the next one's period has begun, so two suffice for an account that pays in time. */
 export const NEWEST_BILLS = 2;
 
-/** Bills are cleared before payouts and returns, so a debt can stay open on an older one of those instead. */
-export function raisesDebtSince(fromMs: number, { movements }: MoneyRecords): boolean {
-  return movements.some(({ atMs, amount }) => atMs >= fromMs && amount > 0n);
-}
-
 /**
  * Returns the open items, and only the newest cleared ones. A bill's closing balance includes everything before it, so
- * older bills are read only if an amount from their time may be open, and their open items are not stored. An open
+ * older bills are read only if an amount from their time is open, and their open items are not stored. An open
  * credit has the right sum, but the list of all recent bills may show it on an older payment.
  *
  * @param entries the account's bills, oldest first
@@ -32,11 +27,8 @@ export async function newestItems(
   const isOlderOpen = newest.items.some(
     ({ kind, openCents }) => kind === "brought-forward" && openCents !== 0,
   );
-  const mayBeOlderDebt =
-    newest.items.some(({ openCents }) => openCents > 0) &&
-    raisesDebtSince(issued.recentFromMs(records.account), records);
   // Each amount in a former currency is rounded on its own, so the sum depends on the list.
-  return isOlderOpen || mayBeOlderDebt || conversionsOf(terms.settings).length > 0
+  return isOlderOpen || conversionsOf(terms.settings).length > 0
     ? openItemsOf({ ...records, bills: await issued.recent(entries) }, terms)
     : newest;
 }

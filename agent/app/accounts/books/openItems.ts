@@ -10,9 +10,9 @@ import { converted } from "../../../config/policy/datedSettings.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { microCoinsPerCent } from "../bills/figures.ts";
 import { centsIn } from "../document/billDocument.ts";
+import { repeatedOriginals, returnsSince, shownSince } from "./laterMovements.ts";
 import { isReturn, type LinkedOrder, type LinkedRecords, type Links, linkOrders } from "./linkOrders.ts";
 import {
-  asPayment,
   dayOf,
   isOffLedger,
   isReversal,
@@ -59,27 +59,23 @@ export function openItemsOf(records: AccountRecords, terms: ItemTerms): AccountI
   const isListed = (one: Movement) => later.has(one) || one.atMs >= (bills[0]?.figures.fromMs ?? 0);
   const reversed = new Set(movements.filter(isListed).map((one) => links.undone.get(one)));
   const worth = centsAfter(bills.at(-1), later, terms);
+  const repeats = repeatedOriginals(later, links);
+  // An advance, and a refund of more than was due, wait for the bill that carries them forward.
+  const isBilled = (one: Movement) =>
+    !later.has(one) || isReturn(one) || (shown.has(one) && one.amount > 0n && one.kind !== "refund");
   const money: Items = new Map(
     movements
       .filter((one) => isListed(one) || reversed.has(one))
       .map((one) => {
-        // An advance, and a refund of more than was due, wait for the bill that carries them forward.
-        const raisesDebt = shown.has(one) && one.amount > 0n && one.kind !== "refund";
         const cents = worth.get(one) ?? terms.round(inToday(one, terms), terms);
-        return [one, movementItem(one, cents, !later.has(one) || isReturn(one) || raisesDebt, links)];
+        return [one, movementItem(one, cents, isBilled(repeats.get(one) ?? one), links)];
       }),
   );
   const closed = [...money].flatMap(([movement, item]) => (later.has(movement) ? [] : item));
   const documents = documentItems(records, movements, closed, terms);
-  clearAll(documents, money, later, links);
+  clearAll(inClearingOrder(documents, money, later, bills), money, later, links);
   const items = [...documents, ...money.values()].sort((one, other) => one.date.localeCompare(other.date));
-  // A reversal opens something again only if the newest bill had counted what it takes back.
-  const wasCounted = (original?: Movement) =>
-    original === undefined || !later.has(original) || shown.has(original);
-  const reopens = (one: Movement) => (isReversal(one) ? wasCounted(links.undone.get(one)) : isReturn(one));
-  const returns = [...money].flatMap(([one, item]) =>
-    later.has(one) && !shown.has(one) && reopens(one) ? item : [],
-  );
+  const returns = returnsSince(later, shown, repeats, links).flatMap((one) => money.get(one) ?? []);
   return {
     account,
     bills,
@@ -92,22 +88,6 @@ export function openItemsOf(records: AccountRecords, terms: ItemTerms): AccountI
 
 export function openSum(items: readonly OpenItem[]): number {
   return items.reduce((sum, { openCents }) => sum + openCents, 0);
-}
-
-/** Finds the movements that a bill lists after its period. One that was waiting for its block has a later time now. */
-function shownSince(bill: Bill | undefined, later: Movement[], valuation: Valuation): ReadonlySet<Movement> {
-  const shown = new Set<Movement>();
-  for (const { kind, cents, atMs } of bill?.paymentsSince ?? []) {
-    const fits = (one: Movement) =>
-      !shown.has(one) &&
-      one.kind === kind &&
-      one.atMs >= atMs &&
-      bill &&
-      asPayment(one, bill, valuation).cents === cents;
-    const found = later.find(fits);
-    if (found !== undefined) shown.add(found);
-  }
-  return shown;
 }
 
 function itemOf(facts: Pick<OpenItem, "id" | "kind" | "date" | "cents"> & Partial<OpenItem>): OpenItem {
@@ -199,9 +179,28 @@ function documentItems(
   return [...forward, ...older, ...documents, ...pruned];
 }
 
+/**
+ * Orders what the newest closing balance includes. The debts are in the order of their times, or an old payout would stay
+ * open in place of a new bill. A bill counts from the end of its period, also as a correction.
+ */
+function inClearingOrder(
+  documents: readonly OpenItem[],
+  money: Items,
+  later: ReadonlySet<Movement>,
+  bills: readonly Bill[],
+): readonly OpenItem[] {
+  const endMs = new Map(bills.map(({ number, figures }) => [number, figures.toMs]));
+  const closed = [
+    ...documents.map((item) => ({ item, atMs: endMs.get(item.bill) ?? 0 })),
+    ...[...money].flatMap(([movement, item]) => (later.has(movement) ? [] : { item, atMs: movement.atMs })),
+  ];
+  const debts = closed.filter(({ item }) => item.cents > 0).sort((one, other) => one.atMs - other.atMs);
+  return [...debts, ...closed.filter(({ item }) => item.cents <= 0)].map(({ item }) => item);
+}
+
 /** Clears first by identifier, and then the oldest items with each other. */
 function clearAll(
-  documents: readonly OpenItem[],
+  closed: readonly OpenItem[],
   money: Items,
   later: ReadonlySet<Movement>,
   links: Links,
@@ -211,8 +210,7 @@ function clearAll(
   for (const [back, original] of links.undone) clear(itemsOf(back, original));
   for (const { bill, payment } of links.orders)
     if (payment !== null && !later.has(payment))
-      clear([...documents.filter((one) => `${one.bill}` === bill), ...itemsOf(payment)]);
-  const closed = [...documents, ...itemsOf(...[...money.keys()].filter((one) => !later.has(one)))];
+      clear([...closed.filter((one) => `${one.bill}` === bill), ...itemsOf(payment)]);
   clear(closed);
   const since = itemsOf(...later);
   const refunds = since.filter(({ kind, cents }) => kind === "refund" && cents > 0);

@@ -36,12 +36,11 @@ test("payments stay open from the start of the second newest bill", async () => 
   assert.equal([(await closed(2)).fromMs, (await closed(3)).fromMs], [0, Date.parse("2027-02-01")]);
 });
 
-test("a recent payout, a return, a reversal or a change of currency keeps the time of all recent bills open", async () => {
+test("a recent return, a reversal or a change of currency keeps the time of all recent bills open", async () => {
   const changes = [{ from: "2026-01-01", formerCurrency: "BGN", exchangeRate: "1.95583" }];
   for (const given of [
-    { movements: [movement("refund", 1_000, "2027-01-01")] },
-    { movements: [movement("bounced", -1_000, "2027-01-01")] },
-    { movements: [movement("refund", -1_000, "2027-02-01", { text: REVERSAL_TEXT })] },
+    { movements: [paid("2027-02-16"), returned("2027-01-01")] },
+    { movements: [movement("payment", 1_000, "2027-02-01", { text: REVERSAL_TEXT })] },
     { terms: { ...ITEM_TERMS, settings: { changes } } },
   ]) {
     const { fromMs, olderBill } = await closed(4, given);
@@ -61,14 +60,10 @@ test("old orders are closed, except the last one and the last debit under each m
       isCancelled: true,
       batch: { kind: "debit", createdOn, createdMs: Date.parse(createdOn) },
     });
-  const orders = [
-    order(1, 100),
-    order(2, 200),
-    order(3, 300, { mandate }),
-    order(4, 400, { mandate: null }),
-    order(5, 500, { mandate: null }),
-  ];
-  const movements = orders.map(({ date, cents }) => paid(date, cents));
+  const orders = [order(1, 100), order(2, 200), order(3, 300, { mandate }), order(4, -400), order(5, -500)];
+  const movements = orders.map(({ date, cents, mandate }) =>
+    mandate ? paid(date, cents) : movement("refund", cents, date),
+  );
   const records = await closed(8, {
     movements,
     orders: [...orders, cancelled(6, "2027-06-30"), cancelled(7, "2027-07-01")],

@@ -112,6 +112,13 @@ test("an item is overdue from the day after its due date, unless a debit will co
   assert.equal(overdue(booksOf([JANUARY], settled), "2027-03-17"), []);
 });
 
+test("a payout of too much is due with the bill that shows it, and not with an older one", () => {
+  const payout = movement("refund", 700, "2027-02-10");
+  const bills = [monthlyBill(1, -500), monthlyBill(2, 0, { openingCents: -500, payments: [payout] })];
+  const overdue = (today) => overdueItems(booksOf(bills, [payout]), false, today).map(({ id }) => id);
+  assert.equal([overdue("2027-03-16"), overdue("2027-03-17")], [[], ["refund-02-10"]]);
+});
+
 test("a bill is settled on the day of its own last payment, whatever is recorded later", () => {
   const books = booksOf(
     [JANUARY],

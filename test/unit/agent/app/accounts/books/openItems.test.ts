@@ -41,6 +41,42 @@ const row = (order: string | null, cents: number, date = "2027-02-02") => ({
 const linked = (orders: RecordedOrder[], movements: Movement[], bankRows: ReturnType<typeof row>[]) =>
   linkOrders({ orders, movements, bankRows, knownFromMs: 0 }).orders;
 
+test("a bill stays open after a credit note that was paid out without an order", () => {
+  const payout = invented.movement("refund", 100, "2027-02-10");
+  const bills = [
+    invented.monthlyBill(1, -100),
+    invented.monthlyBill(2, 30, { openingCents: -100, payments: [payout] }),
+  ];
+  const { items } = invented.historyOf(bills, [payout]).open;
+  assert.equal(
+    items.flatMap(({ id, openCents }) => (openCents === 0 ? [] : `${id} ${openCents}`)),
+    ["bill-2 30"],
+  );
+});
+
+test("a payment or a payout that is reversed and recorded again leaves the amounts of the next order as they were", () => {
+  for (const [kind, sign] of [
+    ["payment", 1],
+    ["refund", -1],
+  ]) {
+    const original = invented.movement(kind, -100 * sign, "2027-02-10");
+    const later = (id, more) => ({ ...original, id, atMs: Date.parse("2027-03-05"), ...more });
+    const reversal = (id) => later(id, { kind: "bounced", amount: -original.amount, text: "entry reversed" });
+    const amountsAfter = (cents, ...since) => {
+      const second = invented.monthlyBill(2, cents, { openingCents: 100 * sign, payments: [original] });
+      const bills = [invented.monthlyBill(1, 100 * sign), second];
+      const { billedCents, returnedCents } = invented.historyOf(bills, [original, ...since]).open;
+      return [billedCents, returnedCents];
+    };
+    const again = [reversal("a"), later("b")];
+    for (const cents of [30, -30]) {
+      assert.equal(amountsAfter(cents, ...again), [cents, 0]);
+      assert.equal(amountsAfter(cents, ...again, reversal("c"), later("d")), [cents, 0]);
+      assert.equal(amountsAfter(cents, ...again, reversal("c")), [cents + 100 * sign, 100 * sign]);
+    }
+  }
+});
+
 test("the open items add up to the balance, and what is collected equals what the bill asks for", () => {
   const since = fc.array(fc.tuple(fc.boolean(), fc.integer({ min: 1, max: 30 })), { maxLength: 4 });
   const property = fc.property(fc.integer({ min: -30, max: 30 }), since, (dueCents, drawn) => {
@@ -219,9 +255,9 @@ test("a debit of more than a credit note has left to pay waits for the next bill
   assert.equal([openOf(...input), booksOf(...input).billedCents], [["payment-03-16 -300"], 0]);
 });
 
-test("a payment clears a bill before a transfer", () => {
+test("a payment clears a transfer within the period before the period's bill, and a later transfer after it", () => {
   const payments = [moved("transfer", 300, "2027-01-10"), moved("payment", -400, "2027-01-20")];
-  assert.equal(openOf([monthlyBill(1, 1_000, { payments })], payments), ["transfer-01-10 300", "bill-1 600"]);
+  assert.equal(openOf([monthlyBill(1, 1_000, { payments })], payments), ["bill-1 900"]);
   const later = [moved("transfer", 300, "2027-02-04"), moved("bounced", 50, "2027-02-05"), DEBIT];
   assert.equal(openOf([JANUARY], later), ["transfer-02-04 300", "bounced-02-05 50"]);
   assert.equal(openOf([monthlyBill(1, 950)], later), ["transfer-02-04 300"]);

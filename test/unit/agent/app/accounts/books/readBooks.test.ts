@@ -73,22 +73,6 @@ test("the open items need only two bills, unless an older amount is open or the 
   assert.equal(await numbers(99, {}, { olderItems: [] }), [2, 3]);
 });
 
-test("the open debts after a payout are those of the list of all recent bills", async () => {
-  const payout = movement("refund", 300, "2027-02-16");
-  const bills = [
-    monthlyBill(1, -300),
-    monthlyBill(2, 0, { openingCents: -300, payments: [payout] }),
-    monthlyBill(3, 0),
-    monthlyBill(4, 100),
-  ];
-  const debtsOf = ([{ items }]) => items.flatMap(({ id, openCents }) => (openCents > 0 ? id : []));
-  await withAccounting({ bills, movements: [payout] }, async (accounting) => {
-    const open = await readOpenBooks(accounting, await accounting.records(() => 0));
-    assert.equal(debtsOf(open), debtsOf(await readBooks(accounting)));
-    assert.is(open[0].billedCents, 100);
-  });
-});
-
 test("the history has replaced bills and the payments that only a bill lists, and marks a lost bill", async () => {
   const payments = [movement("payment", -40, "2027-03-05"), movement("refund", 7, "2027-03-06")];
   const known = movement("payment", -5, "2027-04-05");
