@@ -34,6 +34,7 @@ export async function tryOldCopy(world: World, path: string, listed: readonly Pa
 /** The review must name a missing statement exactly while money has moved between two imported ones. */
 export async function checkGap(world: World, isMissing: boolean): Promise<void> {
   const { out } = await attempt(world, ["books", "review", "--json"]);
-  if (out.includes("missing-statement") !== isMissing)
+  // Another bank account's file that is not undone yet rightly gives a finding of the same kind.
+  if (out.includes("a statement is missing") !== isMissing)
     world.report("books", `a statement is ${isMissing ? "" : "not "}missing, but the review says ${out}`);
 }
