@@ -5,6 +5,9 @@ import type { Payment } from "./bank.ts";
 import { OFFICERS } from "./plan.ts";
 import { attempt, signing, treasurerOf, type World } from "./world.ts";
 
+/** The one row of the treasurer's private bank file. */
+export const SALARY_CENTS = 240_000;
+
 /** Copies a community's directory, as its guide advises. */
 export async function keepCopy(world: World): Promise<void> {
   if (world.kind !== "community") return;
@@ -34,7 +37,9 @@ export async function tryOldCopy(world: World, path: string, listed: readonly Pa
 /** The review must name a missing statement exactly while money has moved between two imported ones. */
 export async function checkGap(world: World, isMissing: boolean): Promise<void> {
   const { out } = await attempt(world, ["books", "review", "--json"]);
-  // Another bank account's file that is not undone yet rightly gives a finding of the same kind.
-  if (out.includes("a statement is missing") !== isMissing)
+  // Until the treasurer undoes the file of another bank account, the review rightly reports its row too.
+  const isGap = ({ kind, cents }: { kind: string; cents: number }) =>
+    kind === "missing-statement" && cents !== SALARY_CENTS;
+  if (JSON.parse(out).findings.some(isGap) !== isMissing)
     world.report("books", `a statement is ${isMissing ? "" : "not "}missing, but the review says ${out}`);
 }

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { OpenItemsView } from "../../../../agent/api/printed/books.ts";
 import type { Payment } from "./bank.ts";
 import { addDays } from "./calendar.ts";
-import { keepCopy } from "./continuity.ts";
+import { keepCopy, SALARY_CENTS } from "./continuity.ts";
 import { HOME_NAMES } from "./founding.ts";
 import { newestEntry } from "./kills.ts";
 import type { Party } from "./oracle.ts";
@@ -116,7 +116,7 @@ async function importOtherFile(world: World): Promise<void> {
   const path = join(world.directory, "private.csv");
   await writeFile(
     path,
-    `Booking date;Name;Description;Amount\n${addDays(world.today, -1)};Employer;Salary;2400.00\n`,
+    `Booking date;Name;Description;Amount\n${addDays(world.today, -1)};Employer;Salary;${decimal(SALARY_CENTS)}\n`,
   );
   await command(world, ["pay", path, ...signing(world)]);
   const entry = await newestEntry(world);
