@@ -24,7 +24,9 @@ export function RefusalNotice({ code, detail }: JobRefusal): VNode {
   const isExplained = advice || isOfMail || Object.hasOwn(t.mail.server.labels, `${name}`);
   return (
     <div class="notice bad" role="alert">
-      <b>{(typeof name === "string" && t.faults[name]) || refusalText(code)}</b>
+      <b>
+        {(typeof name === "string" && t.faults[name]) || t.mailObstacles[`${obstacle}`] || refusalText(code)}
+      </b>
       {advice && <p>{advice}</p>}
       {!isExplained && <Explanation code={code} detail={detail} />}
       {isOfMail && typeof why === "string" && (

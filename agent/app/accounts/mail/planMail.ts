@@ -20,7 +20,7 @@ import { readBooks } from "../books/readBooks.ts";
 import { type BillDocument, openCents } from "../document/billDocument.ts";
 import { billFileName } from "../document/billExports.ts";
 import { EntryError } from "../entryError.ts";
-import { MailError } from "./mailError.ts";
+import { mailRefusal, obstacleOf } from "./mailError.ts";
 import { mailLogin } from "./mailServer.ts";
 import { billMailText, type MailText, reminderText } from "./mailTexts.ts";
 import type { MailOutcome } from "./sendMails.ts";
@@ -172,9 +172,11 @@ async function sendPlanned(
   );
   if (failures.length > 0) throw failures[0];
   const refused = outcomes.filter(({ state }) => state === "refused");
-  if (refused.length === 0) return outcomes.filter(({ state }) => state === "sent").length;
-  const why = msg`${refused.length} of ${planned.length} messages; ${refused[0]?.to}: ${refused[0]?.reply}`;
-  throw new MailError("MAIL_REFUSED", { why });
+  // A lasting refusal comes first, because the treasurer has to act on it.
+  const named = refused.find(({ reply }) => obstacleOf(reply) !== "temporary") ?? refused[0];
+  if (named === undefined) return outcomes.filter(({ state }) => state === "sent").length;
+  const why = msg`${refused.length} of ${planned.length} messages; ${named.to}: ${named.reply}`;
+  throw mailRefusal("MAIL_REFUSED", why, obstacleOf(named.reply));
 }
 
 async function* batchesOf(

@@ -11,7 +11,7 @@ import {
   type MailRecord,
   type OutgoingMail,
 } from "../../../config/stored/mailFiles.ts";
-import { MailError } from "./mailError.ts";
+import { MailError, mailRefusal, obstacleOf } from "./mailError.ts";
 import { mailLogin } from "./mailServer.ts";
 import { MAIL_TEXTS } from "./mailTexts.ts";
 import { openSmtp, type SmtpSession } from "./smtpSession.ts";
@@ -68,7 +68,7 @@ export async function sendTestMail(
   };
   const { state, reply } = await session.send(mail).finally(session.close);
   if (state === "sent") return server.from;
-  throw new MailError(state === "refused" ? "MAIL_REFUSED" : "MAIL_UNREACHABLE", { why: reply });
+  throw mailRefusal(state === "refused" ? "MAIL_REFUSED" : "MAIL_UNREACHABLE", reply, obstacleOf(reply));
 }
 
 async function sendOnce(

@@ -9,7 +9,7 @@ import { BlockList, isIP } from "node:net";
 import MailComposer from "nodemailer/lib/mail-composer";
 import SMTPConnection from "nodemailer/lib/smtp-connection";
 import type { MailRecord, MailServer, OutgoingMail } from "../../../config/stored/mailFiles.ts";
-import { MailError } from "./mailError.ts";
+import { type MailError, mailRefusal, obstacleOf } from "./mailError.ts";
 
 export type MailContent = Omit<OutgoingMail, "key" | "attempt">;
 
@@ -30,6 +30,8 @@ const SILENCE_MS = 300_000;
 const MAX_REPLY_CHARACTERS = 300;
 /** Node reports a failed handshake or certificate check as an ordinary socket error. */
 const TLS_FAILURE = /certificate|SSL|TLS/;
+/** Matches a reply to EHLO that offers a login with OAuth, and none with a password. */
+const ONLY_OAUTH = /^250[ -]AUTH(?!.*\b(PLAIN|LOGIN|CRAM-MD5)\b).*OAUTH/im;
 
 /** Resolves `auto` for a server. */
 export function securityOf({ host, port, security }: MailServer): Exclude<MailServer["security"], "auto"> {
@@ -64,12 +66,14 @@ export async function openSmtp(server: MailServer, password: string | null): Pro
     dnsTimeout: CONNECT_MS,
   });
   const step = stepsOf(connection);
+  let offers = "";
   try {
     await step((done) => connection.connect(done));
+    offers = connection.lastServerResponse || "";
     if (password !== null) await step((done) => connection.login({ user, pass: password }, done));
   } catch (error) {
     connection.close();
-    throw refusalOf(error as SmtpFailure, password);
+    throw refusalOf(error as SmtpFailure, password, offers);
   }
   const send: SmtpSession["send"] = async (mail) => {
     const message = composed(from, mail);
@@ -118,10 +122,14 @@ function composed(from: string, { sender, to, subject, text, pdf }: MailContent)
   }).compile();
 }
 
-function refusalOf(error: SmtpFailure, password: string | null): MailError {
+function refusalOf(error: SmtpFailure, password: string | null, offers: string): MailError {
   const isTls = error.code === "ETLS" || (error.code === "ESOCKET" && TLS_FAILURE.test(error.message));
   const code = error.code === "EAUTH" ? "MAIL_LOGIN" : isTls ? "MAIL_TLS" : "MAIL_UNREACHABLE";
-  return new MailError(code, { why: replyOf(error, password) });
+  return mailRefusal(
+    code,
+    replyOf(error, password),
+    ONLY_OAUTH.test(offers) ? "oauth" : obstacleOf(error.message),
+  );
 }
 
 /** The reply is stored and shown, and a server may repeat what it has received. */

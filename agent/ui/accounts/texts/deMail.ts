@@ -34,7 +34,7 @@ export const deMail: typeof enMail = {
   sent: (count) => `Der Mailserver hat ${messages(count)} angenommen.`,
   server: {
     title: "Mailserver",
-    text: "edso sendet Rechnungen und Erinnerungen über Ihr Postfach. Ihr E-Mail-Anbieter nennt diese Angaben unter „SMTP“ und verlangt vielleicht ein App-Passwort.",
+    text: "edso sendet Rechnungen und Erinnerungen über Ihr Postfach. Ihr E-Mail-Anbieter nennt diese Angaben unter „SMTP“ und verlangt vielleicht ein App-Passwort. Outlook.com und viele Postfächer von Microsoft 365 funktionieren nicht, weil sie OAuth verlangen.",
     labels: {
       from: "Absenderadresse",
       host: "Server",

@@ -14,6 +14,11 @@ export const deRefusals: typeof enRefusals = {
     debitArea: "edso erstellt Lastschriften nur für eine IBAN aus dem Europäischen Wirtschaftsraum.",
     bic: "Ihre Bank liegt außerhalb des Europäischen Wirtschaftsraums. Tragen Sie unter „Angaben“ ihre BIC ein.",
   },
+  mailObstacles: {
+    temporary: "Der Mailserver hat nur vorübergehend abgelehnt. Warten Sie und senden Sie später erneut.",
+    oauth:
+      "Dieses Postfach nimmt kein Passwort an und verlangt OAuth, das edso nicht unterstützt. Tragen Sie ein Postfach eines anderen Anbieters ein.",
+  },
   faults: {
     name: "Der Name muss eine Zeile mit höchstens 160 Zeichen sein.",
     address: "Die Anschrift muss eine Zeile mit höchstens 160 Zeichen sein.",

@@ -32,7 +32,7 @@ export const enMail = {
   sent: (count: number) => `The mail server has accepted ${messages(count)}.`,
   server: {
     title: "Mail server",
-    text: "edso sends bills and reminders through your mailbox. Your e-mail provider lists these details under “SMTP”, and may require an app password.",
+    text: "edso sends bills and reminders through your mailbox. Your e-mail provider lists these details under “SMTP”, and may require an app password. Outlook.com and many Microsoft 365 mailboxes do not work, because they need OAuth.",
     labels: {
       from: "Sender’s address",
       host: "Server",

@@ -1,5 +1,6 @@
 /** The English texts for invalid fields and for error codes. */
 
+import type { MailObstacle } from "../../../app/accounts/mail/mailError.ts";
 import type { SepaObstacle } from "../../../app/accounts/sepa/sepaIssuer.ts";
 
 type ByKey = Readonly<Partial<Record<string, string>>>;
@@ -16,6 +17,11 @@ export const enRefusals = {
     debitArea: "edso creates direct debits only for an IBAN from the European Economic Area.",
     bic: "Your bank is outside the European Economic Area. Enter its BIC under “Details”.",
   } satisfies Record<SepaObstacle, string> as ByKey,
+  mailObstacles: {
+    temporary: "The mail server has refused only temporarily. Wait, and send again later.",
+    oauth:
+      "This mailbox accepts no password and needs OAuth, which edso does not support. Enter a mailbox of another provider.",
+  } satisfies Record<MailObstacle, string> as ByKey,
   faults: {
     name: "The name must be one line of at most 160 characters.",
     address: "The address must be one line of at most 160 characters.",

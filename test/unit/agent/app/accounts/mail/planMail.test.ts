@@ -176,6 +176,19 @@ test("a run counts the accepted messages, and ends with the first refusal or fai
     assert.is(await commit(() => Promise.reject(failure)).catch((error) => error), failure);
   }));
 
+test("a run advises waiting only if all of its refusals are temporary", () =>
+  withBills({ bills: [billOf(1), billOf(2)] }, async ({ plan }) => {
+    const { commit } = await plan(REMINDERS);
+    const refusing = (...replies) => {
+      const outcomes = replies.map((reply) => ({ state: "refused", to: "a", reply: `failed: ${reply}` }));
+      return failsWith(() => commit(async () => outcomes), "MAIL_REFUSED");
+    };
+    assert.is((await refusing("452 later", "421 later")).detail.obstacle, "temporary");
+    assert.equal((await refusing("452 later", "550 no")).detail, {
+      why: "2 of 2 messages; a: failed: 550 no",
+    });
+  }));
+
 test("a run needs a mail server only if it has something to send", () =>
   withAccountsFolder(async ({ dataDirectory, write }) =>
     withBills({ dataDirectory }, async ({ plan }) => {

@@ -10,6 +10,7 @@ import {
 } from "../../../../../../agent/app/accounts/mail/mailServer.ts";
 import { sendMails, sendTestMail } from "../../../../../../agent/app/accounts/mail/sendMails.ts";
 import { securityOf } from "../../../../../../agent/app/accounts/mail/smtpSession.ts";
+import { explain } from "../../../../../../agent/app/failures/failures.ts";
 import { lastMailAttempts, writeMailServer } from "../../../../../../agent/config/stored/mailFiles.ts";
 import { withAccountsFolder } from "../../../../../support/accounts/accountsFolder.ts";
 import { failsWith } from "../../../../../support/base/failure.ts";
@@ -216,6 +217,30 @@ test("a test message goes to the sender, and tells a refusal from an unclear ans
     await withServer({ replies }, async ({ dataDirectory, commands }) => {
       await failsWith(() => sendTestMail(dataDirectory, "en"), code);
       assert.is(commands.includes("QUIT"), code === "MAIL_REFUSED");
+    });
+});
+
+test("the advice tells a temporary refusal, a wrong password and a mailbox that needs OAuth apart", async () => {
+  const advice = { temporary: /^wait/, oauth: /OAuth/, password: /password again/, address: /the address/ };
+  for (const [replies, code, kind] of [
+    [
+      { AUTH: "550 5.7.30 Basic authentication is not supported for Client Submission" },
+      "MAIL_LOGIN",
+      "oauth",
+    ],
+    [{ AUTH: "535 5.7.139 SmtpClientAuthentication is disabled for the Tenant" }, "MAIL_LOGIN", "oauth"],
+    [{ EHLO: "250-hello\r\n250 AUTH XOAUTH2 OAUTHBEARER", AUTH: "504 what?" }, "MAIL_LOGIN", "oauth"],
+    [{ EHLO: "250-hello\r\n250 AUTH XOAUTH2 PLAIN", AUTH: "535 no" }, "MAIL_LOGIN", "password"],
+    [{ AUTH: "535 5.7.139 the user credentials were incorrect" }, "MAIL_LOGIN", "password"],
+    [{ AUTH: "454 4.7.0 Temporary authentication failure" }, "MAIL_LOGIN", "temporary"],
+    [{ EHLO: "421 too many connections" }, "MAIL_UNREACHABLE", "temporary"],
+    [{ RCPT: "450-4.2.0 greylisted\r\n450 4.2.0 come back" }, "MAIL_REFUSED", "temporary"],
+    [{ RCPT: "550 oauth@example.org is unknown, the next server said: 450 no" }, "MAIL_REFUSED", "address"],
+  ])
+    await withServer({ user: "oak", replies }, async ({ dataDirectory }) => {
+      const { next, detail } = explain(await failsWith(() => sendTestMail(dataDirectory, "en"), code));
+      assert.match(next, advice[kind], JSON.stringify(replies));
+      assert.is(detail.obstacle, ["temporary", "oauth"].includes(kind) ? kind : undefined);
     });
 });
 
