@@ -9,6 +9,10 @@ import { dirname, resolve } from "node:path";
 /** Only the agent's user may read the agent's files. */
 const FILE_MODE = 0o600;
 const DIRECTORY_MODE = 0o700;
+/** Windows gives these errors while a program, such as a virus scanner, has one of a rename's files open. */
+const IN_USE: readonly unknown[] = ["EPERM", "EACCES", "EBUSY"];
+/** The pauses between the attempts of such a rename. */
+const IN_USE_PAUSES_MS = [10, 20, 50, 100, 200, 500, 1_000, 1_000, 2_000];
 
 /** How a file is written. */
 export type WriteOptions = {
@@ -44,7 +48,7 @@ export async function replaceAtomically(
   content: string | Uint8Array,
   options: WriteOptions = {},
 ): Promise<void> {
-  await rename(await writeTemporary(path, content, options), path);
+  await renameWhenClosed(await writeTemporary(path, content, options), path);
 }
 
 /**
@@ -68,8 +72,21 @@ export async function createDurably(path: string, content: string | Uint8Array):
 
 /** Renames a file or directory within its parent directory. The caller must have flushed its content. */
 export async function renameDurably(from: string, to: string): Promise<void> {
-  await rename(from, to);
+  await renameWhenClosed(from, to);
   await syncDirectory(dirname(to));
+}
+
+/** Renames without a flush. On Windows, it waits up to five seconds for other programs to close the files. */
+export async function renameWhenClosed(from: string, to: string): Promise<void> {
+  for (const pauseMs of process.platform === "win32" ? IN_USE_PAUSES_MS : []) {
+    try {
+      return await rename(from, to);
+    } catch (error) {
+      if (!IN_USE.includes((error as NodeJS.ErrnoException).code)) throw error;
+    }
+    await new Promise((resume) => setTimeout(resume, pauseMs));
+  }
+  await rename(from, to);
 }
 
 /** Removes a file, if it exists. */
@@ -103,7 +120,8 @@ export async function syncDirectories(from: string, upTo: string): Promise<void>
 
 /** Flushes a file that a library has written without flushing it. */
 export async function syncFile(path: string): Promise<void> {
-  const file = await open(path, "r");
+  // Windows flushes only a file that is open for writing.
+  const file = await open(path, process.platform === "win32" ? "r+" : "r");
   await file.sync().finally(() => file.close());
 }
 

@@ -7,10 +7,15 @@
  */
 
 import { existsSync } from "node:fs";
-import { link, rename, rm } from "node:fs/promises";
+import { link, rm } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { hashOf } from "../../core/hash.ts";
-import { makeDirectoryDurably, replaceAtomically, syncDirectory } from "../../files/durableFile.ts";
+import {
+  makeDirectoryDurably,
+  renameWhenClosed,
+  replaceAtomically,
+  syncDirectory,
+} from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { BILL_FILE_NAME } from "../policy/billFileName.ts";
@@ -151,7 +156,8 @@ async function finish(dataDirectory: string, attempt: string, entry: HistoryEntr
   try {
     if (isCommitted) await syncDirectory(join(dataDirectory, HISTORY_DIRECTORY));
     // A file that is missing was renamed by another process, which can therefore never undo a later change.
-    for (const [at, path] of paths.entries()) await rename(join(folder, `${at}`), path).catch(unlessMissing);
+    for (const [at, path] of paths.entries())
+      await renameWhenClosed(join(folder, `${at}`), path).catch(unlessMissing);
     for (const directory of new Set(paths.map((path) => dirname(path)))) await syncDirectory(directory);
   } catch (cause) {
     throw unwritable(folder, cause);
