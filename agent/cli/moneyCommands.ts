@@ -56,6 +56,7 @@ export const MONEY: Rows = {
   },
   community: {
     summary: "bill a registered community from its grid operator's files",
+    isMain: true,
     load: async (base) => (await import("./community/community.ts")).communityCommand(await withVerify(base)),
   },
 };

@@ -19,7 +19,6 @@ export function overviewText(columns = NARROW_COLUMNS): string {
     USAGE,
     "Peer-to-peer energy sharing for neighbourhoods.",
     ...sectionTexts(commandSections(false), columns),
-    "",
     ABOUT_COMMAND,
     "Run `edso help --all` for all commands, and `edso --version` for the version.",
     "On a gateway, use `sudo -u edso`, or `sudo` for doctor, logs and update.",

@@ -7,6 +7,7 @@ import { programOf, runProgram } from "./shared/commandLine.ts";
 import type { BaseDependencies } from "./shared/dependencies.ts";
 import type { HelpTexts } from "./shared/help.ts";
 import { examplesOf } from "./shared/manual/examples.ts";
+import { assertRunsHere } from "./shared/needsLinux.ts";
 import { VERSION_ARGUMENTS } from "./shared/options/helpArguments.ts";
 
 const HELP: HelpTexts = { overview: overviewText, examples: examplesOf, isFull: false };
@@ -25,7 +26,8 @@ export async function createProgram(
       .name(name)
       .aliases(alias === undefined ? [] : [alias])
       .description(summary)
-      .helpGroup(group),
+      .helpGroup(group)
+      .hook("preAction", () => assertRunsHere(name)),
   );
   return programOf(await Promise.all(commands), dependencies, help).hook("preAction", async (_, command) => {
     const { warnOfHiddenConfig } = await import("./shared/options/hiddenConfig.ts");

@@ -10,6 +10,7 @@ export const COMMANDS = {
   CLI_FILE_MISSING: { exit: 66, what: "a file was not found", next: "check the path" },
   CLI_FILE_UNREADABLE: { exit: 66, what: "a file cannot be read", next: "check the file's permissions" },
   CLI_FILE_UNWRITABLE: { exit: 73, what: "a file cannot be written", next: CHECK_DISK },
+  CLI_NEEDS_LINUX: { exit: 69, what: "this command needs Linux", next: "run it on a gateway or another Linux computer; `edso community` and `edso estimate` also run on Windows and macOS" },
   CLI_USAGE: { exit: 64, what: "the command line is invalid", next: "see `edso --help`" },
   CONFIG_CHOICE: { exit: 78, what: "a setting is not one of the allowed values", next: CHECK_CONFIG },
   CONFIG_DEFINITION_FILE: { exit: 78, what: "a custom meter definition file cannot be used", next: CHECK_CONFIG },

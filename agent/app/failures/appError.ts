@@ -5,6 +5,7 @@ import type { ProofRefusal } from "../../core/ledger/proofs/checkProof.ts";
 /** The codes of {@link AppError}. `agent/codes/` explains each of them. */
 export type AppErrorCode =
   | "CLI_USAGE"
+  | "CLI_NEEDS_LINUX"
   | "ADMIN_KEYS_OTHER"
   | "REGULATOR_KEYS_OTHER"
   | "BOARD_CONFLICT"

@@ -45,6 +45,8 @@ export class ExplainedFailure extends Error {
 const DETAILS_SHOWN_ELSEWHERE: readonly string[] = ["errno", "fact", "faults", "fix", "hint"];
 const AGENT_REPLACES_LEDGER =
   "the agent moves the damaged ledger aside and downloads it again; run `edso status` to see its progress";
+const WITHOUT_LINUX =
+  "a gateway needs Linux, so run the command there, or name a community's directory with --data";
 /**
  * The exit code for an internal error.
  *
@@ -68,6 +70,7 @@ export function explain(error: unknown): Explanation {
     ...refusedByAgent(code, detail),
     ...deniedPermission(error),
     ...freshInstallation(code, detail),
+    ...(code === "CONFIG_MISSING" && process.platform !== "linux" && { next: WITHOUT_LINUX }),
     exit: exitOf(detail, known),
     detail,
     faults: error instanceof ConfigError ? error.faults : [],

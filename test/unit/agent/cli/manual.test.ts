@@ -15,13 +15,13 @@ import { edsoArguments, inertProgram, usageFault } from "../../../support/comman
 
 const tooWide = (text: string) => text.split("\n").filter((line) => line.length > 80);
 
-test("`edso --help` fits a screen of 24 lines with the prompt, and lists a dozen commands", async () => {
+test("`edso --help` fits a screen of 24 lines with the prompt, and lists the main commands", async () => {
   const { out } = await edso(["--help"]);
   assert.ok(out.split("\n").length <= 24);
   assert.equal(tooWide(out), []);
   assert.is(
     [...out.matchAll(/^ {2}(\S+)/gm)].map(([, name]) => name).join(" "),
-    "demo meter street site status doctor logs update backup tariff estimate bill",
+    "demo meter street site status doctor logs update backup tariff estimate bill community",
   );
 });
 

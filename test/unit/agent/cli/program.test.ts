@@ -4,6 +4,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { MODE_RULES, pathOf } from "../../../../agent/cli/shared/options/ignoredOptions.ts";
 import { AgentError } from "../../../../agent/core/errors.ts";
+import { onPlatform } from "../../../support/base/onPlatform.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 import { edso, writeConfig } from "../../../support/commands/cliWorld.ts";
 import { inertProgram } from "../../../support/commands/commandLines.ts";
@@ -21,6 +22,22 @@ test("prints its version and its help on stdout", async () => {
   const inner = await edso(["ledger", "verify", "--help", "--all"]);
   assert.equal([inner.exit, inner.error], [0, ""]);
   assert.match(inner.out, "--config <file>");
+});
+
+test("on another system, a command that needs Linux says so, and still has its help", async () => {
+  const on = (platform: NodeJS.Platform, line: string) => onPlatform(platform, () => edso(line.split(" ")));
+  for (const [platform, line, exit, text] of [
+    ["win32", "start --data missing", 69, /needs Linux.*`edso start`.*CLI_NEEDS_LINUX/s],
+    ["darwin", "logs", 69, /needs Linux/],
+    ["darwin", "start --data missing", 66, /a gateway needs Linux/],
+    ["win32", "books items --data missing", 66, /community's directory with --data/],
+    ["linux", "books items --data missing", 66, /edso init/],
+    ["win32", "community members --data missing", 66, /COMMUNITY_MISSING/],
+    ["win32", "start --help", 0, /^$/],
+  ] as const) {
+    const run = await on(platform, line);
+    assert.equal([run.exit, text.test(run.error)], [exit, true], `${platform} ${line}: ${run.error}`);
+  }
 });
 
 test("warns about each option that has no effect, and about no other", async () => {
