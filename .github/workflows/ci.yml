@@ -35,3 +35,46 @@ jobs:
       # The checkout belongs to the runner's user, and the package build reads the date of the commit.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ inputs.release && '--release' || github.event_name == 'schedule' && '--full' || '' }}
+
+  tarball:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm ci --ignore-scripts --no-audit --no-fund && npm pack
+      - uses: actions/upload-artifact@v4
+        with:
+          name: tarball
+          path: edso-*.tgz
+          if-no-files-found: error
+          retention-days: 1
+
+  # Installs the npm package as a treasurer does, and bills a community's month with it.
+  month:
+    needs: tarball
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-24.04, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 10
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - uses: actions/download-artifact@v4
+        with:
+          name: tarball
+      - run: npm install --global --ignore-scripts ./edso-*.tgz && edso --version
+      - run: node test/support/accounts/installedMonth.ts "$(npm root --global)/edso"
