@@ -144,9 +144,36 @@ export function settledTimes(
       return { ...time, offsetMinutes: null, lengthMinutes: isKept ? time.lengthMinutes : undefined };
     return isKept ? time : { ...time, lengthMinutes: undefined };
   });
-  const has = (minute: number) => times.some(({ minuteOfDay }) => minuteOfDay === minute);
-  const shown = hasRanges ? "start" : (columns.marks ?? (has(DAY_MINUTES) && !has(0) ? "end" : null));
-  return { times, marks: shown ?? usual ?? "start" };
+  if (hasRanges) return { times, marks: "start" };
+  const asEnds = withClosingMidnights(times);
+  const has = (minute: number) => asEnds.some(({ minuteOfDay }) => minuteOfDay === minute);
+  const marks = columns.marks ?? (has(DAY_MINUTES) && !has(0) ? "end" : null) ?? usual ?? "start";
+  return { times: marks === "end" ? asEnds : times, marks };
+}
+
+/** Turns 00:00 into 24:00 on each date whose rows end with 00:00 after a time of the afternoon or the evening. */
+function withClosingMidnights(times: readonly RowTime[]): readonly RowTime[] {
+  let rises = 0;
+  for (const [at, { date, minuteOfDay }] of times.entries()) {
+    const before = times[at - 1];
+    if (before?.date === date && before.minuteOfDay > 0 && minuteOfDay > 0)
+      rises += Math.sign(minuteOfDay - before.minuteOfDay);
+  }
+  const oldestFirst = rises < 0 ? times.toReversed() : times;
+  // A date has several such rows if the file has several meters or registers.
+  const midnights = new Map<string, RowTime[]>();
+  let latest: RowTime | undefined;
+  for (const time of oldestFirst) {
+    if (time.minuteOfDay > 0) latest = time;
+    else if (latest?.date !== time.date || latest.minuteOfDay < DAY_MINUTES / 2) latest = undefined;
+    else if (midnights.get(time.date)?.push(time) === undefined) midnights.set(time.date, [time]);
+  }
+  if (midnights.size === 0) return times;
+  const lastOfDate = new Map(oldestFirst.map((time) => [time.date, time]));
+  const closing = new Set(
+    [...midnights].flatMap(([date, rows]) => (rows.at(-1) === lastOfDate.get(date) ? rows : [])),
+  );
+  return times.map((time) => (closing.has(time) ? { ...time, minuteOfDay: DAY_MINUTES } : time));
 }
 
 /** Parses a time, or a range such as `31.01.2027 18:00 - 31.01.2027 18:15`. */

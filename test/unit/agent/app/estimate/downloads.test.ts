@@ -47,6 +47,15 @@ function clock(hour: number): string {
   return `${String(hour).padStart(2, "0")}:00`;
 }
 
+test("an end of 00:00 after the other rows of its date belongs to the next day", async () => {
+  const rows = HOURS.map((hour) => `2026-06-15 ${clock((hour + 1) % 24)};0,25`);
+  for (const sorted of [rows, rows.toReversed()])
+    for (const options of ["--end-column time --import-column kWh", TIME])
+      assert.is(await read(["time;kWh", sorted], options), DAY);
+  const usual = [...rows.slice(0, -1), "2026-06-16 00:00;0,25"];
+  assert.is(await read(["time;kWh", usual.toReversed()], "--end-column time --import-column kWh"), DAY);
+});
+
 test("a time zone counts wherever the file states it", async () => {
   const files = [
     ["Date/time UTC;kWh", twoHours(10)],
