@@ -66,7 +66,11 @@ const SIGNIFICANT_DIGITS = 15;
 export type SheetRow = { readonly line: number; readonly values: readonly string[] };
 export type Sheet = { readonly name: string; readonly rows: readonly SheetRow[] };
 /** A sheet whose rows are unpacked while they are read. */
-export type StreamedSheet = { readonly name: string; rows(): AsyncGenerator<SheetRow, void> };
+export type StreamedSheet = {
+  readonly name: string;
+  /** `onLastLine` receives the number of the last row before the first row is read, if the sheet states it. */
+  rows(onLastLine?: (line: number) => void): AsyncGenerator<SheetRow, void>;
+};
 /** `createdMs` is from the document's properties, and stays the same when the workbook is saved again. */
 export type StreamedWorkbook = {
   readonly sheets: readonly StreamedSheet[];
@@ -136,7 +140,7 @@ export function* streamWorkbook(
     createdMs: Number.isNaN(createdMs) ? null : createdMs,
     sheets: sheets.map(({ name, part }) => ({
       name,
-      rows: () => streamedRows(files.get(part)?.() ?? [], formats, work, refuse),
+      rows: (onLastLine) => streamedRows(files.get(part)?.() ?? [], formats, work, refuse, onLastLine),
     })),
   };
 }
@@ -189,6 +193,7 @@ async function* streamedRows(
   formats: Formats,
   work: { readonly countRow: RowCounter; parsedCharacters: number },
   refuse: Refusal,
+  onLastLine?: (line: number) => void,
 ): AsyncGenerator<SheetRow, void> {
   const rows: SheetRow[] = [];
   let line = 0;
@@ -204,7 +209,12 @@ async function* streamedRows(
       values: valuesOf(row, formats),
       writtenCells: row.children.length,
     });
-  const parser = xmlParser({ "sheetData/row": onElement }, refuse);
+  const dimension = ({ attributes: { ref = "" } }: XmlElement) => {
+    const lastLine = Number(/:[A-Z]+(\d+)$/.exec(ref)?.[1]);
+    // A sheet in which whole columns have a format states the last row that Excel has.
+    if (lastLine < 1_048_576) onLastLine?.(lastLine);
+  };
+  const parser = xmlParser({ dimension, "sheetData/row": onElement }, refuse);
   for await (const text of rowTexts(chunks)) {
     const row = isBetweenRows ? plainRow(text, formats) : null;
     if (row === null) {

@@ -26,6 +26,8 @@ export type PointSeries = {
   readonly shared: Float64Array;
   /** For each interval, the index in {@link QUALITIES} of its worst value. */
   readonly quality: Uint8Array;
+  /** The quality of `metered` alone, if the layout states it separately. */
+  readonly meteredQuality?: Uint8Array;
   /** For each interval, when the operator stated its shared energy, if the file consists of several messages. */
   readonly createdMs?: Float64Array;
 };

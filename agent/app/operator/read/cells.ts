@@ -24,7 +24,9 @@ const MAX_CACHED_TIMES = 40_000;
 const MAX_CELL_CHARACTERS = 60;
 
 const DECIMAL = /^[-+]?(\d+([.,]\d*)?|[.,]\d+)(e[-+]?\d+)?$/i;
-const NO_VALUE = /^(\p{Pd}*|#?n[/.]?[av]\.?|nan|null|none)$/iu;
+const NO_VALUE = /^(\p{Pd}*|#?n[/.]?[av]\.?|nan|null|none|no_value)$/iu;
+/** The quality that stands beside a zero where the operator has no value. `NO_VALUE` is the EDA portal's word. */
+const MISSING_QUALITY = /^(no[_ ]value|missing)$/i;
 const QUALITY_NAMES = new Map<string, number>([
   ["", MEASURED],
   ...QUALITIES.flatMap((name, at) => [[name, at] as const, [`L${at + 1}`, at] as const]),
@@ -67,6 +69,11 @@ export function energyOf(text: string | undefined, line: number, reading: Readin
   return milliWh;
 }
 
+/** Returns true for a quality which says that the number beside it is not a value. */
+export function marksMissing(quality = ""): boolean {
+  return quality.length > 2 && MISSING_QUALITY.test(quality);
+}
+
 /** Reads a quality by its name or its Austrian code. An unknown one is provisional, so it is not billed unseen. */
 export function qualityOf(text: string | undefined = "", line: number, reading: Reading): number {
   const quality =
@@ -81,6 +88,7 @@ export function timeReader(timeZone: string, reading: Reading): (text: string, l
   const local = new LocalTime(timeZone);
   const known = new Map<string, FileTime>();
   const readDayFirst = dateReader([], "dmy");
+  const readInFileOrder = dateReader(reading.dateExamples);
   const offsetMs = (atMs: number) => local.offsetMinutesAt(atMs) * MINUTE_MS;
   const parse = (text: string, line: number): FileTime => {
     const plain = normalisedCell(text)
@@ -91,9 +99,11 @@ export function timeReader(timeZone: string, reading: Reading): (text: string, l
       );
     const usual = plain.replace(/([T ])24:00(:00)?/, "$123:00");
     // A date with dots always begins with its day, so its year may have two digits.
-    const read = readTime(usual, /^\d\d?\./.test(usual) ? { readDate: readDayFirst } : {});
+    const readDate = /^\d\d?\./.test(usual) ? readDayFirst : /\d{4}/.test(usual) && readInFileOrder;
+    const read = readTime(usual, readDate ? { readDate } : {});
     if (!("value" in read) || read.value.atMs < YEARS.from || read.value.atMs >= YEARS.to) {
       const isAmbiguous = !("value" in read) && "value" in readTime(usual, { readDate: readDayFirst });
+      reading.needsDateOrder = isAmbiguous;
       throw reading.invalid(
         line,
         isAmbiguous ? msg`${quoted(text)} is an ambiguous time` : msg`${quoted(text)} is not a valid time`,

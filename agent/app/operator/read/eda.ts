@@ -9,7 +9,7 @@ import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { PointDirection, PointSeries } from "../operatorFile.ts";
-import { energyOf, MEASURED, pointOf, qualityOf, signedEnergyOf, timeReader } from "./cells.ts";
+import { energyOf, MEASURED, marksMissing, pointOf, qualityOf, signedEnergyOf, timeReader } from "./cells.ts";
 import { quoted, type Reading, type TableLayout } from "./reading.ts";
 import { type PointName, type RowValues, SeriesRows } from "./seriesRows.ts";
 
@@ -67,6 +67,9 @@ async function readEda(
   for await (const row of rows) {
     const [time = ""] = row.values;
     if (/^\d/.test(time)) {
+      // A sheet's stated size includes rows that have only a format, so the portal's own count limits it.
+      const count = table ? 0 : Number(headings("numberofmetering")?.values[1]);
+      if (count > 0) reading.lastLine = Math.min(reading.lastLine ?? Infinity, row.line + count - 1);
       const points = table?.points ?? pointsOf(header, headings, reading);
       table ??= {
         points,
@@ -136,7 +139,9 @@ function valuesOf(
     const milliWh = column === undefined ? Number.NaN : energyOf(values[column.at], line, reading);
     if (column === undefined || Number.isNaN(milliWh)) return milliWh;
     column.sum += milliWh;
-    if (column.hasQuality) quality = Math.max(quality, qualityOf(values[column.at + 1], line, reading));
+    if (!column.hasQuality) return milliWh;
+    if (marksMissing(values[column.at + 1])) return Number.NaN;
+    quality = Math.max(quality, qualityOf(values[column.at + 1], line, reading));
     return milliWh;
   };
   const metered = read(columns.metered);

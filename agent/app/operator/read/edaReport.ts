@@ -9,7 +9,7 @@ import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { PointSeries } from "../operatorFile.ts";
-import { energyOf, PROVISIONAL, pointOf, qualityOf, timeReader } from "./cells.ts";
+import { energyOf, marksMissing, PROVISIONAL, pointOf, qualityOf, timeReader } from "./cells.ts";
 import { EDA_DIRECTIONS, EDA_TIME_ZONE } from "./eda.ts";
 import { quoted, type Reading, type TableLayout } from "./reading.ts";
 import { SeriesRows } from "./seriesRows.ts";
@@ -56,7 +56,8 @@ async function readReport(
     const from = timeOf(first, line);
     const to = timeOf(laterDate(timeOf(last, line).date, 1), line);
     if (to.atMs <= from.atMs) throw reading.invalid(line, msg`the row does not end after it begins`);
-    const quality = cell("quality")
+    const isMissing = marksMissing(cell("quality"));
+    const quality = (isMissing ? "" : cell("quality"))
       .split(",")
       .reduce(
         (worst, code) => Math.max(worst, qualityOf(code.trim(), line, reading)),
@@ -65,7 +66,7 @@ async function readReport(
     const series =
       points.get(point + direction) ?? new SeriesRows([{ point, direction, holder: null }], reading);
     reading.checkSize(points.set(point + direction, series).size, 0);
-    const shared = energyOf(cell(direction), line, reading);
+    const shared = isMissing ? Number.NaN : energyOf(cell(direction), line, reading);
     series.add(line, from, () => to.instantsMs[0] as number, [
       { metered: Number.NaN, eligible: Number.NaN, shared, quality },
     ]);

@@ -4,13 +4,13 @@
  * @source docs/reference/operator-files.md
  */
 
-import { HOUR_MS, MINUTE_MS } from "../../../core/units.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../core/units.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { plainHeading } from "../../../input/tableFile.ts";
 import type { SheetRow } from "../../../input/workbook.ts";
 import type { PointSeries } from "../operatorFile.ts";
-import { energyOf, type FileTime, pointOf, qualityOf, timeReader } from "./cells.ts";
+import { energyOf, type FileTime, marksMissing, pointOf, qualityOf, timeReader } from "./cells.ts";
 import { quoted, type Reading, type TableLayout } from "./reading.ts";
 import { type RowValues, SeriesRows } from "./seriesRows.ts";
 
@@ -21,6 +21,7 @@ const DIRECTIONS = [
 ] as const;
 /** Matches a number whose separator could mark decimals or thousands. */
 const DOUBTFUL = /^[1-9]\d{0,2}([.,])\d{3}$/;
+const MIDNIGHT = /[T ]0?0:00(?!:(?!00))/;
 /** Rows that end at a date stay in memory until the last one is read. A year of days for 270 points fits. */
 const MAX_DATED_ROWS = 100_000;
 
@@ -69,14 +70,15 @@ async function readPlain(
         msg`the row has more cells than the header`,
         msg`put quotes around a decimal comma`,
       );
-    const quality = qualityOf(cell("quality"), line, reading);
+    const isMissing = marksMissing(cell("quality"));
+    const quality = qualityOf(isMissing ? "" : cell("quality"), line, reading);
     const from = timeOf(cell("from"), line);
-    const to = timeOf(cell("to"), line);
+    const to = writtenEnd(from, cell("to"), (text) => timeOf(text, line));
     const isDated = to.form === "day" || to.form === "month";
     const values = DIRECTIONS.map((names) => {
       const [metered = 0, shared = 0] = [cell(names.metered), cell(names.shared)].map((text) => {
         separators.see(text, line, isDated || to.atMs - from.atMs > HOUR_MS);
-        return energyOf(text, line, reading);
+        return isMissing ? Number.NaN : energyOf(text, line, reading);
       });
       return { metered, eligible: metered, shared, quality };
     });
@@ -107,6 +109,19 @@ function columnsOf({ line, values }: SheetRow, reading: Reading): readonly (Colu
   }
   if (columns.includes("bought") || columns.includes("sold")) return columns;
   throw reading.invalid(line, msg`there is no column bought or sold`, msg`add these columns, in kWh`);
+}
+
+/** Reads the column `to`. An end of 00:00 under the date of the row's start belongs to the next day. */
+function writtenEnd(from: FileTime, text: string, timeOf: (text: string) => FileTime): FileTime {
+  const to = timeOf(text);
+  // A workbook gives 00:00 as a date without a time.
+  const isMidnight = to.form === "day" ? from.atMs > to.atMs : MIDNIGHT.test(text);
+  const isAfterStart = to.instantsMs.some((ms) => ms > (from.instantsMs[0] ?? Infinity));
+  if (!isMidnight || isAfterStart || to.date !== from.date) return to;
+  const atMs = to.atMs + DAY_MS;
+  return to.form === "offset"
+    ? { ...to, atMs, instantsMs: [atMs] }
+    : timeOf(`${laterDate(to.date, 1)} 00:00`);
 }
 
 function endOf(

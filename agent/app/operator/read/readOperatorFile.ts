@@ -39,6 +39,7 @@ const MAX_SHEETS = 32;
 const CELLS_PER_PAUSE = 4_000;
 
 const TABLE_LAYOUTS = [EDA, EDA_REPORT, EDC, PLAIN];
+const UNORDERED_DATE = /\b(\d\d?)[/-](\d\d?)[/-]\d{4}\b/g;
 const GZIP = "1f8b";
 const SDAT = /<(\w+:)?ValidatedMeteredData_\d+[\s>]/;
 const SDAT_TOTALS = /<(\w+:)?AggregatedMeteredData_\d+[\s>]/;
@@ -72,6 +73,22 @@ export async function readOperatorFile(
   const read = await (await readerOf(file.bytes, reading))();
   if (read.series.length === 0) throw reading.refuse(msg`has no values of a metering point`);
   return { ...read, warnings: reading.warnings };
+}
+
+/**
+ * Leaves out the E31 messages that a Swiss delivery has beside its values, and returns a note that names them. If
+ * there is no other file, they stay, so that {@link readOperatorFile} refuses them.
+ */
+export function withoutTotalsMessages<File extends InputFile>(
+  given: readonly File[],
+): { readonly files: readonly File[]; readonly notes: readonly string[] } {
+  const totals = given.filter(({ name, bytes }) => SDAT_TOTALS.test(headOf(bytes, new Reading(name, "UTC"))));
+  if (totals.length === 0 || totals.length === given.length) return { files: given, notes: [] };
+  const names = totals.map(({ name }) => name).join(", ");
+  return {
+    files: given.filter((file) => !totals.includes(file)),
+    notes: [msg`SDAT messages E31 have only the community's totals, and were not read: ${names}`],
+  };
 }
 
 /** @throws OperatorFileError `OPERATOR_FILE_TOO_LARGE`; FileError */
@@ -120,7 +137,8 @@ async function readerOf(bytes: Uint8Array, reading: Reading): Promise<Reader> {
   const lines = head.split(/\r*\n/, MAX_TITLE_ROWS);
   for (const separator of SEPARATORS)
     if (lines.some((_, at) => layoutOf(cellsOf(lines, at, separator)?.cells ?? [])))
-      return () => readTable(csvRows(gunzipped(bytes, MAX_CSV_BYTES, reading), separator, reading), reading);
+      return () =>
+        readTable(() => csvRows(gunzipped(bytes, MAX_CSV_BYTES, reading), separator, reading), reading);
   throw reading.otherFormat(msg`has no known header in its first ${MAX_TITLE_ROWS} rows`);
 }
 
@@ -141,17 +159,40 @@ async function workbookReader(bytes: Uint8Array, reading: Reading): Promise<Read
       throw reading.refuse(
         msg`has several sheets with values: ${tables.map(({ name }) => quoted(name)).join(", ")}`,
       );
+    const onLastLine = (line: number) => {
+      reading.lastLine = line;
+    };
+    const file = await readTable(() => sheet.rows(onLastLine), reading);
     for (const { name } of sheets)
       if (name !== sheet.name && !/^(detail)?ubersicht$/.test(plainHeading(name)))
         reading.warn(msg`The sheet ${quoted(name)} was not read`);
-    const file = await readTable(sheet.rows(), reading);
     // The portal creates a new workbook for each export. An earlier date is that of a template.
     const isExported = file.layout === "eda" && (createdMs ?? 0) > (file.series[0]?.edgesMs[0] ?? 0);
     return isExported ? { ...file, createdMs } : file;
   };
 }
 
-async function readTable(rows: AsyncGenerator<SheetRow, void>, reading: Reading): ReturnType<Reader> {
+/** Reads a table again if a date needs the order of day and month, which any other row may show. */
+async function readTable(rowsOf: () => AsyncGenerator<SheetRow, void>, reading: Reading): ReturnType<Reader> {
+  try {
+    return await readRows(rowsOf(), reading);
+  } catch (error) {
+    if (!reading.needsDateOrder) throw error;
+    reading.restart(await dateExamplesIn(rowsOf()));
+    return readRows(rowsOf(), reading);
+  }
+}
+
+/** Returns a date that must begin with its day and one that must begin with its month, if the rows have them. */
+async function dateExamplesIn(rows: AsyncIterable<SheetRow>): Promise<readonly string[]> {
+  const examples = new Map<boolean, string>();
+  for await (const { values } of rows)
+    for (const [date, first, second] of values.join(";").matchAll(UNORDERED_DATE))
+      if (Number(first) > 12 !== Number(second) > 12) examples.set(Number(first) > 12, date);
+  return [...examples.values()];
+}
+
+async function readRows(rows: AsyncGenerator<SheetRow, void>, reading: Reading): ReturnType<Reader> {
   try {
     const found = await headerIn(rows);
     if (found === null) throw reading.otherFormat(msg`has no known header`);
@@ -186,6 +227,7 @@ async function* csvRows(
     throw reading.refuse(msg`is CSV of more than ${MAX_CSV_BYTES} bytes`, "size");
   const lines = tableText(reading.name, bytes).split("\n", MAX_CSV_LINES + 1);
   if (lines.length > MAX_CSV_LINES) throw reading.refuse(msg`has more than ${MAX_CSV_LINES} lines`, "size");
+  reading.lastLine = lines.filter((line) => /\d/.test(line)).length;
   for (let at = 0, width = 0, cells = 0; at < lines.length; cells += width) {
     if (cells >= CELLS_PER_PAUSE) {
       reading.onProgress?.(at, lines.length);

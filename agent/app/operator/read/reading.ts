@@ -34,6 +34,12 @@ export class Reading {
   readonly timeZone: string;
   /** Receives how much of the file has been read. */
   readonly onProgress: Progress | undefined;
+  /** The line of the table's last row, if the file shows it before the rows are read. */
+  lastLine: number | null = null;
+  /** True if the file was refused for a date in which the day or the month could come first. */
+  needsDateOrder = false;
+  /** Dates of the file that show the order of day and month. */
+  dateExamples: readonly string[] = [];
   #warnings = new Map<string, { readonly place: string; count: number }>();
   #values = 0;
 
@@ -48,6 +54,13 @@ export class Reading {
     const inner = new Reading(name, this.timeZone);
     inner.#warnings = this.#warnings;
     return inner;
+  }
+
+  /** Forgets the warnings and the size, so that the file can be read again in the order of these dates. */
+  restart(dateExamples: readonly string[]): void {
+    this.dateExamples = dateExamples;
+    this.#warnings.clear();
+    this.#values = 0;
   }
 
   /** Refuses the whole file. */

@@ -9,6 +9,7 @@ import { MINUTE_MS } from "../../../core/units.ts";
 import { msg } from "../../../input/message.ts";
 import { elementsAt, readXml, textAt, type XmlElement } from "../../../input/xmlElements.ts";
 import type { OperatorFile, PointSeries } from "../operatorFile.ts";
+import { virtualPoints } from "../virtualPoints.ts";
 import { ESTIMATED, energyOf, MEASURED, PROVISIONAL, pointOf, timeReader } from "./cells.ts";
 import { quoted, type Reading } from "./reading.ts";
 
@@ -80,9 +81,10 @@ export function* readSdat(
   const series = yield* mapPausably([...points.values()], (blocks) => seriesOf(blocks, reading), {
     every: 1,
   });
-  for (const { point, shared } of isCancellation ? [] : series)
-    if (shared.every(Number.isNaN))
-      reading.warn(msg`The file has no shared energy for a point`, msg`point ${point}`);
+  const meters = virtualPoints(series).map(({ meter }) => meter);
+  for (const one of isCancellation ? [] : series)
+    if (one.shared.every(Number.isNaN) && !meters.includes(one))
+      reading.warn(msg`The file has no shared energy for a point`, msg`point ${one.point}`);
   return { layout: "sdat", createdMs: messages.at(-1)?.createdMs ?? null, isCancellation, series };
 }
 
@@ -198,6 +200,7 @@ function seriesOf(blocks: readonly DatedBlock[], reading: Reading): PointSeries 
     eligible: null,
     shared: shared.energy,
     quality: shared.quality.map((quality, index) => Math.max(quality, metered.quality[index] as number)),
+    meteredQuality: metered.quality,
     createdMs,
   };
 }

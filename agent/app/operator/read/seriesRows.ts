@@ -1,6 +1,6 @@
 /** Collects the rows of a table in the file's order, and turns them into series in the order of time. */
 
-import { HOUR_MS } from "../../../core/units.ts";
+import { DAY_MS, HOUR_MS } from "../../../core/units.ts";
 import { msg } from "../../../input/message.ts";
 import type { PointSeries } from "../operatorFile.ts";
 import { type FileTime, QUARTER_HOUR_MS } from "./cells.ts";
@@ -19,6 +19,7 @@ export type RowValues = {
   readonly shared: number;
   readonly quality: number;
 };
+type Row = { readonly line: number; readonly startMs: number; readonly endMs: number };
 /** `eligible` is allocated only when it first differs from `metered`. */
 type Columns = {
   metered: Float64Array;
@@ -31,9 +32,9 @@ type Columns = {
 export class SeriesRows {
   readonly #points: readonly PointName[];
   readonly #reading: Reading;
-  readonly #rows: { readonly line: number; readonly startMs: number; readonly endMs: number }[] = [];
-  /** The instants of a repeated hour that a row has taken. */
-  readonly #taken = new Set<number>();
+  readonly #rows: Row[] = [];
+  /** The instants of a repeated hour that a row has taken, each with that row. */
+  readonly #taken = new Map<number, number>();
   #columns: Columns[];
   #capacity: number;
 
@@ -66,21 +67,14 @@ export class SeriesRows {
       this.#reading.warn(msg`A row without energy was left out, because summer time skips its time`, line);
       return;
     }
-    const row = this.#rows.push({ line, startMs, endMs: endOf(startMs) }) - 1;
-    this.#reading.reserve(values.length);
-    if (row === this.#capacity) this.#grow();
-    for (const [at, columns] of this.#columns.entries()) {
-      const { metered, eligible, shared, quality } = values[at] as RowValues;
-      columns.metered[row] = this.#checked(metered, line);
-      if (!Object.is(eligible, metered)) columns.eligible ??= columns.metered.slice();
-      if (columns.eligible !== null) columns.eligible[row] = this.#checked(eligible, line);
-      columns.shared[row] = this.#checked(shared, line);
-      columns.quality[row] = quality;
-    }
+    if (from.instantsMs.length > 1) this.#taken.set(startMs, this.#rows.length);
+    this.#push({ line, startMs, endMs: endOf(startMs) }, values);
   }
 
-  /** Adds the quarter hour that begins at `from`. */
+  /** Adds the quarter hour that begins at `from`. The first one checks the size that the file states. */
   addQuarterHour(line: number, from: FileTime, values: readonly RowValues[]): void {
+    if (this.#rows.length === 0)
+      this.#reading.checkSize(0, values.length * ((this.#reading.lastLine ?? line) - line + 1));
     if (from.atMs % QUARTER_HOUR_MS !== 0)
       throw this.#reading.invalid(line, msg`the row does not begin at a quarter hour`);
     this.add(line, from, (startMs) => startMs + QUARTER_HOUR_MS, values);
@@ -89,6 +83,7 @@ export class SeriesRows {
   /** Returns the series. Intervals between the rows have missing values. */
   finish(): readonly PointSeries[] {
     if (this.#rows.length === 0) return [];
+    this.#completeRepeatedHours();
     const { edgesMs, places } = this.#intervals();
     const count = edgesMs.length - 1;
     const isInOrder = places.every((place, row) => place === row);
@@ -107,11 +102,61 @@ export class SeriesRows {
 
   #startOf({ instantsMs }: FileTime): number | undefined {
     if (instantsMs.length < 2) return instantsMs[0];
-    const isDescending = (this.#rows[0]?.startMs ?? 0) > Math.max(...instantsMs);
-    const inOrder = isDescending ? instantsMs.toReversed() : instantsMs;
-    const startMs = inOrder.find((instantMs) => !this.#taken.has(instantMs)) ?? (inOrder[0] as number);
-    this.#taken.add(startMs);
-    return startMs;
+    const inOrder = this.#isDescendingAt(Math.max(...instantsMs)) ? instantsMs.toReversed() : instantsMs;
+    return inOrder.find((instantMs) => !this.#taken.has(instantMs)) ?? inOrder[0];
+  }
+
+  #push({ line, startMs, endMs }: Row, values: readonly RowValues[]): void {
+    const row = this.#rows.push({ line, startMs, endMs }) - 1;
+    this.#reading.reserve(values.length);
+    if (row === this.#capacity) this.#grow();
+    for (const [at, columns] of this.#columns.entries()) {
+      const { metered, eligible, shared, quality } = values[at] as RowValues;
+      columns.metered[row] = this.#checked(metered, line);
+      if (!Object.is(eligible, metered)) columns.eligible ??= columns.metered.slice();
+      if (columns.eligible !== null) columns.eligible[row] = this.#checked(eligible, line);
+      columns.shared[row] = this.#checked(shared, line);
+      columns.quality[row] = quality;
+    }
+  }
+
+  /**
+   * A file may have the hour that the clocks repeat only once. Its rows then hold the energy of both hours, so the
+   * other hour adds nothing. A value that is missing in the written hour is missing in both.
+   */
+  #completeRepeatedHours(): void {
+    const rowAt = (row: number) => this.#rows[row] as Row;
+    const dayOf = (row: number) => Math.round(rowAt(row).startMs / DAY_MS);
+    const taken = [...this.#taken.values()];
+    for (const day of new Set(taken.map(dayOf))) {
+      const written = taken.filter((row) => dayOf(row) === day);
+      const fromMs = Math.min(...written.map((row) => rowAt(row).startMs));
+      const toMs = Math.max(...written.map((row) => rowAt(row).endMs));
+      const isOnlyGap = (gapMs: number) =>
+        this.#rows.some(({ endMs }) => endMs === gapMs) &&
+        this.#rows.some(({ startMs }) => startMs === gapMs + HOUR_MS) &&
+        !this.#rows.some(({ startMs, endMs }) => startMs < gapMs + HOUR_MS && gapMs < endMs);
+      const shiftMs = this.#isDescendingAt(toMs - 1) ? -HOUR_MS : HOUR_MS;
+      if (toMs - fromMs !== HOUR_MS || !isOnlyGap(fromMs + shiftMs)) continue;
+      for (const row of written) {
+        const { line, startMs, endMs } = rowAt(row);
+        const zeros = this.#columns.map(({ metered, eligible, shared, quality }) => ({
+          metered: 0 * (metered[row] as number),
+          eligible: 0 * ((eligible ?? metered)[row] as number),
+          shared: 0 * (shared[row] as number),
+          quality: quality[row] as number,
+        }));
+        this.#push({ line, startMs: startMs + shiftMs, endMs: endMs + shiftMs }, zeros);
+      }
+      this.#reading.warn(
+        msg`The hour that the clocks repeat appears only once, so its values count as the energy of both hours`,
+        rowAt(written[0] as number).line,
+      );
+    }
+  }
+
+  #isDescendingAt(atMs: number): boolean {
+    return (this.#rows[0]?.startMs ?? 0) > atMs;
   }
 
   #checked(milliWh: number, line: number): number {

@@ -77,4 +77,15 @@ test("cells that are written without a value count too", async () => {
   assert.match(await messageOf(rowsOf(FIRST + row)), "more than 16384 columns");
 });
 
+test("a sheet states its last row, unless that is the last row of Excel", async () => {
+  const stated: number[] = [];
+  for (const ref of ["A1:BZ2992", "A1", "A1:BZ1048576"]) {
+    const xml = `<worksheet><dimension ref="${ref}"/><sheetData/></worksheet>`;
+    const workbook = workbookOf("", { "xl/a.xml": xml });
+    const [sheet] = withoutPauses(streamWorkbook(workbook, refuse)).sheets;
+    for await (const _ of sheet!.rows((line) => stated.push(line)));
+  }
+  assert.equal(stated, [2_992]);
+});
+
 test.run();

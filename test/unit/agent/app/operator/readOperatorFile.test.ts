@@ -6,6 +6,7 @@ import {
   isOperatorFile,
   MAX_OPERATOR_FILE_BYTES,
   readOperatorFile,
+  withoutTotalsMessages,
 } from "../../../../../agent/app/operator/read/readOperatorFile.ts";
 import { type BankFile, zipOf } from "../../../../support/accounts/bankFiles.ts";
 import {
@@ -104,6 +105,38 @@ for (const [name, write] of Object.entries(WRITERS)) {
     }
   });
 }
+
+test("a file that has the repeated hour once keeps its sum, and another absent hour stays missing", async () => {
+  const day = dayOf("2026-10-25T00:00+02:00", 100);
+  const [header, ...rows] = String(edcCsv(day)).trim().split("\n");
+  const missingIn = async (kept: readonly string[]) => {
+    const { series, warnings } = await read([header, ...kept].join("\n"));
+    return [series[0]?.shared.length, series[0]?.shared.filter(Number.isNaN).length, warnings.length];
+  };
+  assert.equal(await missingIn(rows.toSpliced(12, 4)), [100, 0, 1]);
+  assert.equal(await missingIn(rows.toSpliced(12, 4).toReversed()), [100, 0, 1]);
+  assert.equal(await missingIn(rows.toSpliced(12, 5)), [100, 5, 0]);
+  assert.equal(await missingIn(rows.toSpliced(16, 4)), [100, 4, 0]);
+  const hours = [1, 2, 3].map((hour) => `A;2026-10-25 0${hour}:00;2026-10-25 0${hour + 1}:00;${hour}`);
+  const file = await read(plain(...hours));
+  assert.equal(energyOf(file), ["A consumption null 1000000,2000000,0,3000000"]);
+});
+
+test("a number beside a mark for missing data is a missing value", async () => {
+  const eda = await read(editedEda((rows) => rows[9]?.splice(5, 2, 0, "NO_VALUE")));
+  assert.equal([energyOf(eda)[0], eda.warnings], ["1001 consumption 250000,NaN,90000 120001,NaN,NaN", []]);
+  const rows = ["A;2026-01;2026-02;1;", "A;2026-02;2026-03;0;missing", "A;2026-03;2026-04;NO_VALUE;"];
+  const file = await read(`point;from;to;bought;quality\n${rows.join("\n")}\n`);
+  assert.equal([energyOf(file), file.warnings], [["A consumption null 1000000,NaN,NaN"], []]);
+});
+
+test("the E31 messages of a delivery are left out with a note, unless there is no other file", () => {
+  const totals = { name: "a.gz", bytes: gzipSync("<rsm:AggregatedMeteredData_13>") };
+  const values = { name: "b.xml", bytes: sdatXml(JUNE) };
+  const { files, notes } = withoutTotalsMessages([totals, values]);
+  assert.equal([files, notes.map((note) => note.endsWith("a.gz"))], [[values], [true]]);
+  assert.equal(withoutTotalsMessages([totals]), { files: [totals], notes: [] });
+});
 
 test("a participation factor limits the eligible energy, and a sale is what remains of that", async () => {
   const series = JUNE.series.map((one) => ({
@@ -206,6 +239,9 @@ const PERIODS: readonly (readonly [string, readonly string[], readonly string[]]
   ["days up to their last minute", ["2026-01-01 00:00;2026-01-01 23:59:59", "2026-01-02 00:00;2026-01-02 24:00"], ["12-31T23:00", "01-01T23:00", "01-02T23:00"]],
   ["the repeated hour", ["2026-10-25 02:00;2026-10-25 02:00", "2026-10-25 02:00;2026-10-25 03:00"], ["10-25T00:00", "10-25T01:00", "10-25T02:00"]],
   ["the skipped hour", ["2026-03-29 01:45;2026-03-29 02:00", "2026-03-29 03:00;2026-03-29 03:15"], ["03-29T00:45", "03-29T01:00", "03-29T01:15"]],
+  ["an end of 00:00 under the same date", ["2026-01-01 23:30;2026-01-01 23:45", "2026-01-01 23:45;2026-01-01 00:00", "2026-01-02 00:00;2026-01-02 00:00"], ["01-01T22:30", "01-01T22:45", "01-01T23:00", "01-02T23:00"]],
+  ["such an end with an offset, or as a workbook gives it", ["2026-01-01T23:00Z;2026-01-01T00:00Z", "2026-01-02 01:00;2026-01-02"], ["01-01T23:00", "01-02T00:00", "01-02T23:00"]],
+  ["slashes, where a later row shows that the month comes first", ["01/02/2026 00:00;01/03/2026 00:00", "01/03/2026 00:00;01/13/2026 00:00"], ["01-01T23:00", "01-02T23:00", "01-12T23:00"]],
   ["offsets", ["2026-01-01T00:00-0500;2026-01-01 01:00 -05"], ["01-01T05:00", "01-01T06:00"]],
 ];
 for (const [name, periods, edges] of PERIODS)
@@ -303,6 +339,7 @@ const REFUSALS: Readonly<Record<string, readonly (readonly [BankFile, string])[]
     [plain("A;2026-02;2026-01;1"), "does not end after it begins"],
     [plain("A;2026-01;2026-03;1", "A;2026-02;2026-03;1"), "overlaps"],
     [plain("A;01/02/2026;01/03/2026;1"), "is an ambiguous time"],
+    [plain("A;01/02/2026;13/02/2026;1", "B;02/13/2026;02/14/2026;1"), "is an ambiguous time"],
     [plain("A;2026-01;2026-02;1.250", "B;2026-01;2026-02;830"), "could mark decimals or thousands"],
     [plain("A;2026-01;2026-02;1e9"), "is too much"],
     [plain('A;2026-01;2026-02;"1'), "quote is not closed"],
@@ -333,6 +370,8 @@ const REFUSALS: Readonly<Record<string, readonly (readonly [BankFile, string])[]
     [plain("A;2026-01;2026-02;1\n".repeat(100_001)), "more than 100000 rows of days"],
     [gzipSync(Buffer.concat([sdatXml(JUNE), Buffer.alloc(128 * 1_048_576, " ")])), "unpacks to more than"],
     [edc("01.01.2000;00:00;00:15;0;0", "01.01.2099;00:00;00:15;0;0"), "more than 2000000 intervals"],
+    [`Datum;Cas od;Cas do;${Array.from({ length: 700 }, (_, point) => `IN-${point}-O;OUT-${point}-O`).join(";")}\n01.01.2026;00:00;00:15\n${"1;no time\n".repeat(2_975)}`, "more than 2000000 intervals"],
+    [editedEda((rows) => rows.splice(5, 0, ["Number of MeteringIntervals", 1_000_001])), "more than 2000000 intervals"],
     [sdat(/EndDateTime>2026/, "EndDateTime>2099"), "more than 2000000 intervals"],
     [plain(...Array.from({ length: 5_001 }, (_, point) => `${point};2026-01;2026-02;1`)), "more than 5000 metering points"],
     [editedEda((rows) => rows[7]?.push(...Array(16_384).fill(1))), "more than 16384 columns"],
