@@ -2,6 +2,7 @@
 import * as z from "zod";
 
 const date = z.string().describe("A local day, such as 2026-01-31.");
+const dateRange = z.object({ first: date, last: date });
 const stake = {
   energyWh: z.int().describe("The energy by which the figures differ."),
   amount: z.number().describe("The price of the shared energy that depends on the difference."),
@@ -60,6 +61,8 @@ export const reconciliationView = z.object({
     .enum(["proportional", "fixed", "no-shares", "no-readings"])
     .describe("The rule that was recomputed, or why only purchases and sales were compared."),
   uncheckedIntervals: z.int().describe("The intervals that could not be checked because values are missing."),
+  checkedDays: z.array(dateRange).describe("The days on which every interval was checked."),
+  uncheckedDays: z.array(dateRange).describe("The other days of the period, which lack values."),
   days: z
     .array(z.object({ date, allocationWh: z.int(), readingWh: z.int(), amount: stake.amount }))
     .describe("Every day of the period, with the energy of each kind of finding."),
@@ -79,5 +82,6 @@ export const reconciliationView = z.object({
   ),
 });
 export type ReconciliationView = z.infer<typeof reconciliationView>;
+export type DateRange = z.infer<typeof dateRange>;
 export type AllocationFinding = z.infer<typeof allocationFinding>;
 export type ReadingFinding = z.infer<typeof readingFinding>;

@@ -14,15 +14,16 @@ import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import { DAY_MS, HOUR_MS } from "../../core/units.ts";
 import { msg } from "../../input/message.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
 import type { OpenLedger, Progress, StateSource } from "../ledger/source.ts";
 import type { PointSeries } from "../operator/operatorFile.ts";
+import { joinSeries } from "../operator/reconcile/joinSeries.ts";
 import { reconcile } from "../operator/reconcile/reconcile.ts";
 import { reconciliationHtml } from "../operator/reconcile/reportHtml.ts";
 import { readSignedReadings, type StreetReadings } from "../operator/reconcile/signedReadings.ts";
 import { longestIntervalMs } from "../operator/reconcile/steps.ts";
 import { readAgreement } from "../operator/schemes/readAgreement.ts";
 import { SCHEMES, type Scheme } from "../operator/schemes/schemes.ts";
+import { virtualPoints } from "../operator/virtualPoints.ts";
 import type { Community } from "./community.ts";
 import { type DaySpan, dateOfDay, overlaps } from "./days.ts";
 import { heldDays } from "./memberEnergy.ts";
@@ -47,7 +48,7 @@ export async function checkOperator(
   onProgress?: Progress,
 ): Promise<OperatorCheck> {
   const { settings, time, tenants } = community;
-  const series = joined(read);
+  const series = await withPauses(joinSeries(read));
   const members = Object.entries(community.members).flatMap(([account, { holdings, gateway }]) => {
     const points = holdings.filter((one) => overlaps(heldDays(one), span)).map(({ point }) => point);
     const name = `${account} ${tenants[account as SiteAccount]?.name ?? ""}`.trim();
@@ -69,8 +70,9 @@ export async function checkOperator(
   const gateways = members.flatMap(({ gateway }) => gateway ?? []);
   const period = { fromMs: time.instantOf(dateOfDay(span.from)), toMs: time.instantOf(dateOfDay(span.to)) };
   const signed = ledger && (await readSignedReadings(ledger, gateways, period));
+  const repeated = new Set(virtualPoints(series).map(({ meter }) => meter));
   const checking = reconcile({
-    series,
+    series: series.filter((one) => !repeated.has(one)),
     scheme,
     shares,
     members,
@@ -129,40 +131,4 @@ function buyerPrices({ settings, time }: Community, span: DaySpan): (atMs: numbe
     price: microCoinsOf(settingsOn(settings, day).buyerPrice ?? "0"),
   }));
   return (atMs) => prices.findLast(({ fromMs }) => fromMs <= atMs)?.price ?? 0n;
-}
-
-/** Joins the series of each point and direction. Of two that overlap, the later one counts. */
-function joined(all: readonly PointSeries[]): readonly PointSeries[] {
-  const startOf = (one: PointSeries) => one.edgesMs[0] ?? 0;
-  const endOf = (one: PointSeries) => one.edgesMs.at(-1) ?? 0;
-  return groupsOf(all, ({ point, direction }) => `${point} ${direction}`).map((same) => {
-    const parts = same
-      .filter(
-        (one, at) =>
-          !same.slice(at + 1).some((later) => startOf(later) < endOf(one) && startOf(one) < endOf(later)),
-      )
-      .sort((one, other) => startOf(one) - startOf(other));
-    if (parts.length === 1) return parts[0] as PointSeries;
-    // The time between two parts becomes one interval without a value.
-    const isBeforeGap = parts.map((one, at) => endOf(one) < startOf(parts[at + 1] ?? one));
-    const column = (valuesOf: (one: PointSeries) => ArrayLike<number> | null, missing = Number.NaN) =>
-      parts.flatMap((one, at) => [
-        ...Array.from(valuesOf(one) ?? one.shared.map(() => missing)),
-        ...(isBeforeGap[at] ? [missing] : []),
-      ]);
-    const edges = parts.flatMap((one, at) => [
-      ...one.edgesMs.slice(0, isBeforeGap[at] || at + 1 === parts.length ? undefined : -1),
-    ]);
-    const hasReadings = parts.some(({ metered }) => metered !== null);
-    return {
-      ...same[0],
-      edgesMs: Float64Array.from(edges),
-      metered: hasReadings ? Float64Array.from(column(({ metered }) => metered)) : null,
-      eligible: hasReadings
-        ? Float64Array.from(column(({ eligible, metered }) => eligible ?? metered))
-        : null,
-      shared: Float64Array.from(column(({ shared }) => shared)),
-      quality: Uint8Array.from(column(({ quality }) => quality, 0)),
-    };
-  });
 }

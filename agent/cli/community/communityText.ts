@@ -3,6 +3,7 @@
 import type { ImportedFile, MembersPreview, OperatorImportPreview } from "../../api/printed/community.ts";
 import type { ReconciliationView } from "../../api/printed/reconciliation.ts";
 import { causeText } from "../../app/operator/reconcile/reportTexts.ts";
+import { dateRangeText } from "../../app/operator/reconcile/steps.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { kwhText } from "../../core/units.ts";
 import { laterDate } from "../../input/calendar.ts";
@@ -49,7 +50,7 @@ export function importLines(preview: OperatorImportPreview, settings: BillSettin
 }
 
 function checkLines(check: ReconciliationView, { currency, digits }: BillSettings): readonly string[] {
-  const { rule, findings, members, uncheckedIntervals, energyWh, amount } = check;
+  const { rule, findings, members, checkedDays, uncheckedDays, energyWh, amount } = check;
   const compared = members.filter(({ comparedHours }) => comparedHours > 0).length;
   const subjects = [
     rule === "proportional" || rule === "fixed" ? `the ${rule} rule` : "that purchases equal sales",
@@ -62,8 +63,12 @@ function checkLines(check: ReconciliationView, { currency, digits }: BillSetting
     one.amount.toFixed(digits),
   ]);
   const total = ["total", "", kwhText(energyWh), amount.toFixed(digits)];
+  const allClear =
+    checkedDays.length === 0
+      ? "no day could be checked in full"
+      : `no day differs (${checkedDays.map(dateRangeText).join(", ")})`;
   return [
-    `checked ${subjects.join(" and ")}: ${rows.length === 0 ? "no day differs" : "these days differ; --report FILE writes a report for the operator"}`,
+    `checked ${subjects.join(" and ")}: ${rows.length === 0 ? allClear : "these days differ; --report FILE writes a report for the operator"}`,
     ...(rows.length === 0
       ? []
       : figureTable(["day", "difference", "kWh", currency ?? ""], [...rows, total], 2)),
@@ -72,8 +77,10 @@ function checkLines(check: ReconciliationView, { currency, digits }: BillSetting
         one.kind === "reading" ? `${one.member}: ${causeText(one.cause, "en")}` : [],
       ),
     ),
-    ...(uncheckedIntervals > 0
-      ? [`note: ${uncheckedIntervals} intervals are not checked, because values are missing`]
+    ...(uncheckedDays.length > 0
+      ? [
+          `note: these days lack values, and are not checked in full: ${uncheckedDays.map(dateRangeText).join(", ")}`,
+        ]
       : []),
   ];
 }

@@ -48,6 +48,8 @@ export function* checkAllocation(
 ): Pausable<
   Pick<ReconciliationView, "rule" | "uncheckedIntervals"> & {
     readonly findings: readonly AllocationFinding[];
+    /** The dates that have an unchecked interval. */
+    readonly uncheckedDates: ReadonlySet<string>;
   }
 > {
   // The rule cannot be recomputed from longer intervals than its own, so only the totals of each day are compared.
@@ -57,6 +59,7 @@ export function* checkAllocation(
   const intervalsOf = yield* intervalReader(input, rule === "proportional" || rule === "fixed", isDaily);
   const differenceOf = differenceFinder(input, isDaily);
   let uncheckedIntervals = 0;
+  const uncheckedDates = new Set<string>();
   const findings: AllocationFinding[] = [];
   for (const [at, day] of days.entries()) {
     const all = yield* mapPausably(
@@ -65,14 +68,14 @@ export function* checkAllocation(
       FEW,
     );
     // The operator may have used the values that the file lacks.
-    uncheckedIntervals += all.filter(
-      ({ isEmpty, hasGap, milliWh }) => isEmpty || (hasGap && milliWh > 0),
-    ).length;
+    const unchecked = all.filter(({ isEmpty, hasGap, milliWh }) => isEmpty || (hasGap && milliWh > 0));
+    uncheckedIntervals += unchecked.length;
+    if (unchecked.length > 0) uncheckedDates.add(day.date);
     const differing = all.filter(({ hasGap, milliWh }) => !hasGap && milliWh > 0);
     if (differing.length > 0) findings.push(findingOf(input, day, differing, memberOf));
     yield [at + 1, days.length];
   }
-  return { rule, uncheckedIntervals, findings };
+  return { rule, uncheckedIntervals, uncheckedDates, findings };
 }
 
 function ruleOf({ series, scheme, shares = [] }: AllocationInput): ReconciliationView["rule"] {

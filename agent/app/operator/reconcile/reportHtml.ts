@@ -1,5 +1,5 @@
 /** Renders a reconciliation as one HTML file that a community can send to its grid operator. */
-import type { ReadingFinding, ReconciliationView } from "../../../api/printed/reconciliation.ts";
+import type { DateRange, ReadingFinding, ReconciliationView } from "../../../api/printed/reconciliation.ts";
 import { type Child, h } from "../../../base/markup.ts";
 import { laterDate } from "../../../input/calendar.ts";
 import { type Bar, barChart, legend } from "../../estimate/report/charts.ts";
@@ -21,7 +21,7 @@ export function reconciliationHtml(
   language: ReportLanguage,
 ): string {
   const formats = formatsOf(view, language);
-  const { texts, kwh, money, dates } = formats;
+  const { texts, kwh, money, dates, ranges } = formats;
   const first = view.days[0];
   const last = view.days.at(-1);
   const title = [texts.title, community, first && last && dates(first.date, last.date)]
@@ -29,11 +29,14 @@ export function reconciliationHtml(
     .join(", ");
   const differing = new Set(view.findings.map(({ date }) => date)).size;
   const compared = view.members.filter(({ comparedHours }) => comparedHours > 0).length;
+  const allClear =
+    view.checkedDays.length > 0 ? texts.allClear(ranges(view.checkedDays)) : texts.noDayChecked;
   const article = h(
     "article",
     {},
     h("small", {}, `${title} (${view.timeZone})`),
-    h("h1", {}, texts.headline(differing, view.days.length)),
+    h("h1", {}, differing > 0 ? texts.differs(differing, view.days.length) : allClear),
+    view.uncheckedDays.length > 0 && h("p", {}, texts.unchecked(ranges(view.uncheckedDays))),
     differing > 0 && h("p", {}, texts.request),
     h(
       "div",
@@ -53,13 +56,15 @@ export function reconciliationHtml(
 function formatsOf({ currency }: ReconciliationView, language: ReportLanguage) {
   const locale = LOCALES[language];
   const dateFormat = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeZone: "UTC" });
+  const dates = (from: string, to = from) => dateFormat.formatRange(new Date(from), new Date(to));
   return {
     language,
     locale,
     texts: REPORT_TEXTS[language],
     money: moneyFormat(currency, locale).amount,
     kwh: (wh: number) => (wh / 1_000).toLocaleString(locale, { minimumFractionDigits: 3 }),
-    dates: (from: string, to = from) => dateFormat.formatRange(new Date(from), new Date(to)),
+    dates,
+    ranges: (all: readonly DateRange[]) => all.map(({ first, last }) => dates(first, last)).join(", "),
   };
 }
 
@@ -101,7 +106,7 @@ function chartSection({ days }: ReconciliationView, { texts, kwh, money, dates, 
   );
 }
 
-function allocationSection(view: ReconciliationView, { texts, kwh, money, dates, locale }: Formats): Child {
+function allocationSection(view: ReconciliationView, { texts, kwh, money, dates }: Formats): Child {
   const findings = view.findings.filter((finding) => finding.kind === "allocation");
   const days = findings.map(({ date, intervals, boughtWh, soldWh, expectedWh, energyWh, amount }) =>
     row([
@@ -119,11 +124,7 @@ function allocationSection(view: ReconciliationView, { texts, kwh, money, dates,
       }),
     ),
   );
-  const sentences = [
-    texts.rule[view.rule],
-    view.uncheckedIntervals > 0 && texts.unchecked(view.uncheckedIntervals.toLocaleString(locale)),
-    days.length > 0 && texts.allocationNote,
-  ];
+  const sentences = [texts.rule[view.rule], days.length > 0 && texts.allocationNote];
   const pointHeadings = texts.pointHeadings.map((text, at) =>
     at === 1 ? wordsHeading(text) : heading(text),
   );

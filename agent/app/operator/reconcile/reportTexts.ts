@@ -5,10 +5,10 @@ type PlainCause = Exclude<ReadingFinding["cause"]["kind"], "swapped" | "shifted"
 
 const EN = {
   title: "Check of the grid operator's figures",
-  headline: (days: number, all: number) =>
-    days === 0
-      ? "The check found no difference."
-      : `The figures differ on ${days} of ${all} ${all === 1 ? "day" : "days"}.`,
+  differs: (days: number, all: number) =>
+    `The figures differ on ${days} of ${all} ${all === 1 ? "day" : "days"}.`,
+  allClear: (days: string) => `The check found no difference on these days: ${days}.`,
+  noDayChecked: "No day could be checked in full.",
   request: "Please check the days below, and send corrected values where they are needed.",
   energy: "Energy that differs",
   amount: "Money at stake",
@@ -23,7 +23,7 @@ const EN = {
     "no-shares": "The fixed shares are not known, so purchases were only compared with sales.",
     "no-readings": "The operator's data has no readings, so purchases were only compared with sales.",
   } satisfies Record<ReconciliationView["rule"], string>,
-  unchecked: (count: string) => `Intervals that lack values and were not fully checked: ${count}.`,
+  unchecked: (days: string) => `These days lack values and were not checked in full: ${days}.`,
   allocationNote: "Each row adds up the intervals of its day that differ. Energy is in kWh.",
   allocationHeadings: ["Day", "Intervals", "Bought", "Sold", "By the rule", "Difference", "At stake"],
   pointsTitle: "Metering points with the largest differences",
@@ -53,10 +53,9 @@ const EN = {
 
 const DE: typeof EN = {
   title: "Prüfung der Daten des Netzbetreibers",
-  headline: (days, all) =>
-    days === 0
-      ? "Die Prüfung ergab keine Abweichung."
-      : `Die Daten weichen an ${days} von ${all} ${all === 1 ? "Tag" : "Tagen"} ab.`,
+  differs: (days, all) => `Die Daten weichen an ${days} von ${all} ${all === 1 ? "Tag" : "Tagen"} ab.`,
+  allClear: (days) => `Die Prüfung ergab an diesen Tagen keine Abweichung: ${days}.`,
+  noDayChecked: "Kein Tag konnte vollständig geprüft werden.",
   request: "Bitte prüfen Sie die unten genannten Tage und senden Sie, wo nötig, korrigierte Werte.",
   energy: "Abweichende Energie",
   amount: "Betroffener Betrag",
@@ -71,7 +70,7 @@ const DE: typeof EN = {
     "no-shares": "Die festen Anteile sind nicht bekannt. Daher wurden nur Käufe und Verkäufe verglichen.",
     "no-readings": "Die Daten enthalten keine Messwerte. Daher wurden nur Käufe und Verkäufe verglichen.",
   },
-  unchecked: (count) => `Intervalle, die wegen fehlender Werte nicht vollständig geprüft wurden: ${count}.`,
+  unchecked: (days) => `Diese Tage wurden wegen fehlender Werte nicht vollständig geprüft: ${days}.`,
   allocationNote:
     "Jede Zeile summiert die abweichenden Intervalle ihres Tages. Die Energie ist in kWh angegeben.",
   allocationHeadings: ["Tag", "Intervalle", "Gekauft", "Verkauft", "Laut Regel", "Abweichung", "Betrag"],

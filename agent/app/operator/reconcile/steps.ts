@@ -1,6 +1,8 @@
 /** Divides an operator's series into local days, and adds up their values in equal steps. */
+import type { DateRange } from "../../../api/printed/reconciliation.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import type { LocalTime } from "../../../input/localTime.ts";
+import { msg } from "../../../input/message.ts";
 import type { PointSeries } from "../operatorFile.ts";
 
 /** The time `[fromMs, toMs)`. */
@@ -34,6 +36,22 @@ export function daysOf(span: TimeSpan, time: LocalTime): readonly Day[] {
     fromMs = toMs;
   }
   return days;
+}
+
+/** Combines dates, which are in the order of time, into ranges of consecutive days. */
+export function dateRanges(dates: readonly string[]): DateRange[] {
+  const ranges: DateRange[] = [];
+  for (const date of dates) {
+    const range = ranges.at(-1);
+    if (range !== undefined && laterDate(range.last, 1) === date) range.last = date;
+    else ranges.push({ first: date, last: date });
+  }
+  return ranges;
+}
+
+/** Writes a range such as `2027-01-01 to 2027-01-05`. */
+export function dateRangeText({ first, last }: DateRange): string {
+  return first === last ? first : msg`${first} to ${last}`;
 }
 
 /** Returns the steps that begin within a span. */

@@ -1,7 +1,7 @@
 /** Shows how a grid operator's file compares with its own rule and with the members' gateways. */
 
 import type { VNode } from "preact";
-import type { ReconciliationView } from "../../../api/printed/reconciliation.ts";
+import type { DateRange, ReconciliationView } from "../../../api/printed/reconciliation.ts";
 import { Button } from "../../shared/form.tsx";
 import { kwh } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
@@ -37,10 +37,12 @@ export function OperatorCheck({
       <p class="quiet">
         {check.rule === "proportional" || check.rule === "fixed" ? texts.recomputed : texts.balanced}{" "}
         {compared > 0 && `${texts.compared(compared)} `}
-        {check.uncheckedIntervals > 0 && texts.unchecked(check.uncheckedIntervals)}
+        {check.uncheckedDays.length > 0 && texts.unchecked(rangesText(check.uncheckedDays))}
       </p>
       {differing.length === 0 ? (
-        <p>{texts.agrees}</p>
+        <p>
+          {check.checkedDays.length > 0 ? texts.agrees(rangesText(check.checkedDays)) : texts.noDayChecked}
+        </p>
       ) : (
         <>
           <p class="notice bad">{texts.differs(differing.length, amountText(check.amount))}</p>
@@ -74,6 +76,14 @@ function DayChart({ days }: { readonly days: readonly Day[] }): VNode {
       </p>
     </div>
   );
+}
+
+function rangesText(ranges: readonly DateRange[]): string {
+  return ranges
+    .map(({ first, last }) =>
+      first === last ? dayText(first) : t.community.operator.period(dayText(first), dayText(last)),
+    )
+    .join(", ");
 }
 
 function whOf({ allocationWh, readingWh }: Day): number {

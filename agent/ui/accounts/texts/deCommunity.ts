@@ -39,9 +39,9 @@ export const deCommunity: typeof enCommunity = {
     recomputed: "edso hat die Zuordnung aus den Messwerten der Datei nachgerechnet.",
     balanced: "edso hat in jedem Intervall Bezug und Lieferung verglichen.",
     compared: (number) => `Mit den Gateways verglichen wurden die Messwerte für ${members(number)}.`,
-    unchecked: (intervals) =>
-      `Für ${intervals} ${intervals === 1 ? "Intervall" : "Intervalle"} fehlen Werte.`,
-    agrees: "Kein Tag weicht ab.",
+    unchecked: (days) => `Diese Tage wurden wegen fehlender Werte nicht vollständig geprüft: ${days}.`,
+    agrees: (days) => `Kein Tag weicht ab. Geprüfte Tage: ${days}.`,
+    noDayChecked: "Kein Tag konnte vollständig geprüft werden.",
     differs: (days, amount) =>
       `Die Werte weichen an ${days} ${days === 1 ? "Tag" : "Tagen"} ab, und es geht um ${amount}. Die Rechnungen folgen trotzdem den Werten des Netzbetreibers.`,
     columns: { day: "Tag", energy: "Abweichung", amount: "Betrag" },

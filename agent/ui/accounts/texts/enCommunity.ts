@@ -38,8 +38,9 @@ export const enCommunity = {
     balanced: "edso has compared the purchases with the sales in each interval.",
     compared: (members: number) =>
       `It has also compared the readings of ${count(members, "member")} with their gateways.`,
-    unchecked: (intervals: number) => `Values are missing for ${count(intervals, "interval")}.`,
-    agrees: "No day differs.",
+    unchecked: (days: string) => `These days lack values and were not checked in full: ${days}.`,
+    agrees: (days: string) => `No day differs. The check covers ${days}.`,
+    noDayChecked: "No day could be checked in full.",
     differs: (days: number, amount: string) =>
       `The figures differ on ${count(days, "day")}, and ${amount} is at stake. Bills still follow the operator’s figures.`,
     columns: { day: "Day", energy: "Difference", amount: "At stake" },

@@ -122,11 +122,37 @@ test("the series of several files are joined by time, and the later of two overl
   const bought = (first, values, more) => series("AT1", first, values, more);
   const sold = series("AT2", 0, [1, 2, 3, 4]);
   const unread = { metered: null };
+  const NONE = Array(4).fill(Number.NaN);
   for (const [name, parts, unchecked, differingWh] of [
     ["in order", [bought(0, [1, 2]), bought(2, [3, 4])], 0, 0],
     ["in reverse", [bought(3, [4]), bought(1, [2, 3]), bought(0, [1])], 0, 0],
     ["overlapping", [bought(0, [9, 9]), bought(0, [1, 2, 3, 4])], 0, 0],
     ["overlapping at the end", [bought(0, [1]), bought(3, [9]), bought(1, [2, 3, 4])], 0, 0],
+    [
+      "overlapping by one interval",
+      [bought(0, [1, 1, 9], { metered: [1, 2, 9] }), bought(2, [3, 4])],
+      0,
+      1_000,
+    ],
+    [
+      "with each product in its own file",
+      [bought(0, [1, 2, 3, 2], unread), bought(0, NONE, { metered: [1, 2, 3, 4] })],
+      0,
+      2_000,
+    ],
+    ["with a later provisional value", [bought(0, [1, 2, 3, 4]), { ...bought(0, [0]), quality: [2] }], 0, 0],
+    [
+      "with a later total that agrees",
+      [bought(0, [1, 2, 3, 4]), bought(0, [10], { quarters: 4, ...unread })],
+      0,
+      0,
+    ],
+    [
+      "with a later total that differs",
+      [bought(0, [1, 2, 3, 4]), bought(0, [9], { quarters: 4, ...unread })],
+      4,
+      0,
+    ],
     ["with a gap", [bought(0, [1]), bought(2, [3, 4])], 1, 0],
     ["partly without readings", [bought(0, [1, 2], unread), bought(2, [3, 4])], 2, 0],
     ["with a participation factor", [bought(0, [1, 2], { eligible: [1, 1] }), bought(2, [3, 4])], 0, 1_000],
@@ -138,6 +164,20 @@ test("the series of several files are joined by time, and the later of two overl
   const ruleWith = async (more) =>
     (await checked([...both(0, [1], unread), ...both(1, [1], more)])).check.rule;
   assert.equal([await ruleWith(unread), await ruleWith({})], ["no-readings", "proportional"]);
+});
+
+test("a meter is left out if a virtual point has its export and the sales", async () => {
+  const meter = (metered) => ({ ...series("AT2", 0, [Number.NaN, Number.NaN], { metered }), point: "AT3" });
+  const others = [series("AT1", 1, [1], { metered: [2] }), series("AT2", 1, [2])];
+  const resultWith = async (metered) => (await checked([...others, meter(metered)])).check.energyWh;
+  assert.equal([await resultWith([5, 2]), await resultWith([5, 3])], [1_000, 0]);
+});
+
+test("the result names the days that were checked in full, and the others", async () => {
+  const days = (first, count) => both(96 * first, Array(96 * count).fill(1));
+  const { check } = await checked([...days(0, 2), ...days(3, 1.5)]);
+  const text = (ranges) => ranges.map(({ first, last }) => `${first.slice(8)}-${last.slice(8)}`).join();
+  assert.equal([text(check.checkedDays), text(check.uncheckedDays)], ["01-02,04-04", "03-03,05-05"]);
 });
 
 test.run();

@@ -329,7 +329,15 @@ test("the report states the findings in English and German, and names stay text"
     assert.match(german!, part);
   assert.is(english!.split("swapped with that of Cleo &#60;b&#62;").length, 2, "the four days are one row");
   assert.not.match(english!, /Oak <i>|<script|https?:/);
-  assert.match(reconciliationHtml(check(officialOf()), "Oak", "en"), "found no difference");
+});
+
+test("a report without findings names the days that it covers, and those that lack values", () => {
+  const series = officialOf();
+  const reportOf = () => reconciliationHtml(check(series), "Oak", "en");
+  assert.match(reportOf(), /found no difference on these days: \d/);
+  assert.not.match(reportOf(), "lack values");
+  for (const day of [0, 1, 2, 3]) series[2]!.metered![96 * day + 48] = Number.NaN;
+  assert.match(reportOf(), /No day could be checked in full.*These days lack values/s);
 });
 
 test.run();
