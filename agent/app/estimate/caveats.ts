@@ -149,6 +149,14 @@ function dataChecks({ period, intervalMs }: Basis, homes: readonly HomeResult[])
       warning: (names) => `Some homes have identical totals: ${names}. Check that no meter was given twice.`,
     },
     {
+      applies: ({ home, total }) =>
+        home.used === null &&
+        total.made > 0n &&
+        homes.some((other) => other.home !== home && other.total.made === total.made),
+      warning: (names) =>
+        `The export of ${names} equals that of another home. If it is a virtual metering point, leave it out.`,
+    },
+    {
       applies: ({ total }) => averageW(total) < AVERAGE_W.least || averageW(total) > AVERAGE_W.most,
       warning: (names) =>
         `The average power of ${names} is below ${AVERAGE_W.least} W or above ${AVERAGE_W.most / 1_000} kW. Check the unit of the data.`,

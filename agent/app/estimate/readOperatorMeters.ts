@@ -1,14 +1,16 @@
 /** Takes the import and export of each metering point from a grid operator's file, for an estimate. */
-import { HOUR_MS } from "../../core/units.ts";
 import { readInputFile } from "../../files/inputFile.ts";
-import { isTimeZone } from "../../input/localTime.ts";
+import { isTimeZone, LocalTime } from "../../input/localTime.ts";
 import { usageError } from "../failures/appError.ts";
-import type { OperatorFile, PointSeries } from "../operator/operatorFile.ts";
+import type { OperatorFile } from "../operator/operatorFile.ts";
 import { SCHEMES } from "../operator/schemes/schemes.ts";
+import { type VirtualPoint, virtualPoints } from "../operator/virtualPoints.ts";
 import { counted, EstimateError } from "./estimateError.ts";
 import { type Channel, checkSize, type MeterFile, type ReadOptions } from "./meterData/meterFile.ts";
 import { MAX_FILE_BYTES } from "./meterData/readMeterFile.ts";
+import { listed } from "./meterData/readTable.ts";
 import { resample } from "./meterData/series.ts";
+import { provisionalReadings, slotsOf } from "./operatorReadings.ts";
 
 /** SDAT messages give their times in UTC. */
 const LAYOUT_ZONES = { eda: SCHEMES.at.timeZone, edc: SCHEMES.cz.timeZone, sdat: null } as const;
@@ -30,21 +32,28 @@ export async function readOperatorMeters(path: string, options: ReadOptions): Pr
       "give --file-time-zone a name, such as Europe/Vienna",
     );
   const file = await readOperatorFile(input, { timeZone });
-  return {
-    ...meterFileOf(path, file, options.intervalMs),
-    timeZone: file.layout === "plain" ? timeZone : LAYOUT_ZONES[file.layout],
-  };
+  const ofLayout = file.layout === "plain" ? timeZone : LAYOUT_ZONES[file.layout];
+  const time = new LocalTime(ofLayout ?? SCHEMES.ch.timeZone);
+  return { ...meterFileOf(path, file, options.intervalMs, time), timeZone: ofLayout };
 }
 
-function meterFileOf(path: string, file: OperatorFile, intervalMs: number): Omit<MeterFile, "timeZone"> {
+function meterFileOf(
+  path: string,
+  file: OperatorFile,
+  intervalMs: number,
+  time: LocalTime,
+): Omit<MeterFile, "timeZone"> {
   checkSize(
     path,
     file.series.map(({ edgesMs }) => (edgesMs.at(-1) ?? 0) - (edgesMs[0] ?? 0)),
     intervalMs,
   );
   const lengthsMs = new Set<number>();
-  const read = (file.isCancellation ? [] : file.series).flatMap((one) => {
-    const slots = slotsOf(one);
+  const pairs = virtualPoints(file.series);
+  const meters = file.series.filter((one) => !pairs.some(({ virtual }) => virtual === one));
+  const provisional = provisionalReadings(time);
+  const read = (file.isCancellation ? [] : meters).flatMap((one) => {
+    const slots = provisional.withoutPlaceholders(slotsOf(one));
     for (const { lengthMs } of slots) lengthsMs.add(lengthMs);
     const series = resample(slots, (at) => slots[at]?.milliWh ?? Number.NaN, intervalMs);
     const flow = one.direction === "consumption" ? "used" : "made";
@@ -63,13 +72,6 @@ function meterFileOf(path: string, file: OperatorFile, intervalMs: number): Omit
       why: `${path} has no import or export by the hour or shorter`,
       fix: "ask the grid operator for the readings of each interval",
     });
-  const unread = file.series.length - read.length;
-  const notes = [
-    file.series.some(({ holder }) => holder !== null) && "Metering points with the same holder are one home.",
-    unread > 0 && `The estimate leaves out ${counted(unread, "metering point")} without readings.`,
-    file.series.some(({ eligible }) => eligible !== null) &&
-      "The participation factors in the file are not applied. Give them with --shares.",
-  ];
   return {
     path,
     format: "operator",
@@ -79,16 +81,21 @@ function meterFileOf(path: string, file: OperatorFile, intervalMs: number): Omit
     lengthsMs: [...lengthsMs],
     units: ["kWh"],
     marks: "start",
-    notes: [...notes.filter((note) => note !== false), ...file.warnings],
+    notes: [...provisional.notes(), ...notesOn(file, pairs, meters.length - read.length), ...file.warnings],
   };
 }
 
-/** Returns the intervals that have a reading. The totals of a day or a month say nothing about sharing. */
-function slotsOf({ edgesMs, metered }: PointSeries) {
-  return [...(metered ?? [])].flatMap((value, at) => {
-    const startMs = edgesMs[at] ?? 0;
-    const endMs = edgesMs[at + 1] ?? 0;
-    const lengthMs = endMs - startMs;
-    return value >= 0 && lengthMs <= HOUR_MS ? [{ startMs, lengthMs, milliWh: Math.round(value) }] : [];
-  });
+function notesOn(
+  { series }: OperatorFile,
+  pairs: readonly VirtualPoint[],
+  unread: number,
+): readonly string[] {
+  return [
+    pairs.length > 0 &&
+      `Virtual metering points repeat the export of a meter, and are left out: ${listed(pairs.map(({ virtual }) => virtual.point))}.`,
+    series.some(({ holder }) => holder !== null) && "Metering points with the same holder are one home.",
+    unread > 0 && `The estimate leaves out ${counted(unread, "metering point")} without readings.`,
+    series.some(({ eligible }) => eligible !== null) &&
+      "The participation factors in the file are not applied. Give them with --shares.",
+  ].filter((note) => note !== false);
 }

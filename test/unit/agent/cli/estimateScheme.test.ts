@@ -154,6 +154,30 @@ test("operators' files are read directly, and the points of one holder are one h
     );
 });
 
+test("provisional zeros for a whole day are a gap, and other provisional days are named", async () => {
+  const byDay = (...values: number[]) => values.flatMap((value) => Array<number>(96).fill(value));
+  const values = {
+    metered: byDay(1_000, 0, 1_000, 0),
+    shared: byDay(0, 0, 0, 0),
+    quality: byDay(0, 2, 2, 0),
+  };
+  const series = [{ ...point(1, "consumption", "Anna", 0), ...values }];
+  const view = await estimateOfFile(edaWorkbook({ startMs: Date.parse("2026-06-01T00:00+02:00"), series }));
+  assert.equal(
+    view.homes[0]!.gaps.map(({ from, to }) => [from, to]),
+    [["2026-06-02 00:00", "2026-06-03 00:00"]],
+  );
+  assert.match(view.files[0]!.notes.join(), /missing readings: 2026-06-02\..*provisional: 2026-06-03\./);
+});
+
+test("the export of a virtual point counts once, and causes a warning if it is in another file", async () => {
+  const meter = { ...point(4, "generation", "Anna", 2_000), shared: [Number.NaN, Number.NaN] };
+  const view = await estimateOfFile(plainCsv({ ...OFFICIAL, series: [...OFFICIAL.series, meter] }));
+  assert.equal([view.madeWh, view.homes.length], [2_000, 3]);
+  const files = { "a.csv": sdatXml(OFFICIAL), "b.csv": sdatXml({ ...OFFICIAL, series: [meter] }) };
+  assert.match((await estimateOf(files, "--scheme", "ch")).warnings.join(), "virtual metering point");
+});
+
 test("an operator's file without readings of intervals is refused", async () => {
   const days = [0, 1, 2].map((day) => OFFICIAL.startMs + day * 86_400_000);
   for (const content of [
