@@ -14,7 +14,7 @@ import { isZip } from "./zipArchive.ts";
 /** A list of flats or tenants has a few hundred rows, and this allows several thousand. */
 const MAX_LIST_BYTES = 1_048_576;
 /** A sheet's XML is about ten times as large as its cells. */
-const MAX_UNPACKED_BYTES = 16 * MAX_LIST_BYTES;
+const MAX_UNPACKED_FACTOR = 16;
 
 /**
  * Reads a table from a file.
@@ -43,11 +43,25 @@ export async function readList(path: string): Promise<Uint8Array> {
  *
  * @throws ConfigError `TABLE_INVALID`
  */
-export async function listAsCsv(name: string, bytes: Uint8Array): Promise<Uint8Array> {
+export async function listAsCsv(
+  name: string,
+  bytes: Uint8Array,
+  {
+    sheets = [],
+    maxBytes = MAX_LIST_BYTES,
+  }: { readonly sheets?: readonly string[]; readonly maxBytes?: number } = {},
+): Promise<Uint8Array> {
   const csv = isZip(bytes)
-    ? await withPauses((await import("./workbook.ts")).workbookAsCsv(name, bytes, MAX_UNPACKED_BYTES))
+    ? await withPauses(
+        (await import("./workbookTable.ts")).workbookAsCsv(
+          name,
+          bytes,
+          MAX_UNPACKED_FACTOR * maxBytes,
+          sheets,
+        ),
+      )
     : bytes;
-  if (csv.length <= MAX_LIST_BYTES) return csv;
-  const fault = tableFault(1, "", msg`has more than ${MAX_LIST_BYTES} bytes of cells`, msg`divide the list`);
+  if (csv.length <= maxBytes) return csv;
+  const fault = tableFault(1, "", msg`has more than ${maxBytes} bytes of cells`, msg`divide the list`);
   throw new ConfigError("TABLE_INVALID", name, [fault]);
 }

@@ -22,8 +22,6 @@ const MIN_ROW_BYTES = 64;
 /** For each list of sheets, parts, formats or styles. Excel allows 65,490 styles. */
 const MAX_LISTED = 65_536;
 const MAX_SHARED_STRINGS = 2_000_000;
-/** A longer gap is shortened, so that a few far-off rows cannot become a large file. */
-const MAX_EMPTY_ROWS = 16;
 
 /** The limits of {@link streamWorkbook}. */
 const MAX_STREAMED = {
@@ -143,34 +141,6 @@ export function* streamWorkbook(
       rows: (onLastLine) => streamedRows(files.get(part)?.() ?? [], formats, work, refuse, onLastLine),
     })),
   };
-}
-
-/**
- * Converts a workbook with one sheet to CSV in UTF-8, for readers of tables. A row keeps its number as its line.
- *
- * @throws ConfigError `TABLE_INVALID`, also if several sheets have cells
- */
-export function* workbookAsCsv(path: string, bytes: Uint8Array, maxBytes: number): Pausable<Uint8Array> {
-  const { rows } = onlySheet(path, yield* readWorkbook(path, bytes, maxBytes));
-  const quoted = (value: string) => (/[";\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value);
-  const lines = rows.map(({ line, values }, at) => {
-    const empty = Math.min(Math.max(0, line - (rows[at - 1]?.line ?? 0) - 1), MAX_EMPTY_ROWS);
-    return `${"\n".repeat(empty)}${values.map(quoted).join(";")}\n`;
-  });
-  return new TextEncoder().encode(lines.join(""));
-}
-
-/**
- * Returns the one sheet of the list, or an empty sheet if there is none.
- *
- * @throws ConfigError `TABLE_INVALID` if there are several, because reading one would ignore the others
- */
-export function onlySheet(path: string, sheets: readonly Sheet[]): Sheet {
-  if (sheets.length <= 1) return sheets[0] ?? { name: "", rows: [] };
-  const names = sheets.slice(0, 5).map(({ name }) => JSON.stringify(name.slice(0, 40)));
-  const message = msg`has several sheets: ${names.join(", ")}`;
-  const fix = msg`save the sheet to import as its own file`;
-  throw new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, fix)]);
 }
 
 function* openWorkbook(bytes: Uint8Array, maxBytes: number, refuse: Refusal) {

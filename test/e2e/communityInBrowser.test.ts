@@ -1,9 +1,6 @@
 /** Follows docs/guides/community.md in Chromium, with the built program and no gateway. */
-import { spawn } from "node:child_process";
-import { once } from "node:events";
 import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { createInterface } from "node:readline";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { openZip } from "../../agent/input/zipArchive.ts";
@@ -12,10 +9,11 @@ import { edaWorkbook } from "../support/accounts/operatorFiles.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { type Action, Chromium, type Tab } from "../support/browser/chromium.ts";
+import { assertFlawless, serveCommunity } from "../support/browser/communityServer.ts";
 import { transfersIn } from "../support/browser/month/bankFile.ts";
-import { DESK, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
+import { DESK, PHONE } from "../support/browser/pageFlaws.ts";
 import { MAIL_LOGIN, type MailServer, withMailServer } from "../support/network/mailServer.ts";
-import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
+import { buildProgram } from "../support/processes/demoProcess.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 const test = suite("a community in the browser");
@@ -31,7 +29,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await writeFile(join(directory, name), content);
         return { file: join(directory, name) };
       };
-      let server = await serve(directory, port!);
+      let server = await serveCommunity(directory, port!);
       try {
         const tab = await browser.open(server.url, DESK);
         let count = 0;
@@ -45,6 +43,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
           "The details are saved.",
           "Enter the billing details",
           ["Issuer", "Oak Road Community\n1 Oak Road, 1234 Exampletown"],
+          ["Language of the bills", { option: "English" }],
           ["Price that buyers pay", "0,20"],
           ["Price that sellers receive", "0.10"],
           "Save",
@@ -78,7 +77,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await does("Book 2 payments", ["Account for Anna Example", { option: "0001" }]);
         await does("You have booked 2 payments.", "Book 2 payments");
         await does("All bills are settled.", "Balances");
-        assert.is(count, 20);
+        assert.is(count, 21);
         await does("Record it for this account instead", "No. 2", "Undo");
         await does("recorded: 14.88 from account 0001", [
           "Record it for this account instead",
@@ -91,7 +90,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await withMailServer((mail) => sendBill(tab, mail));
 
         await server.stop();
-        server = await serve(directory, port!);
+        server = await serveCommunity(directory, port!);
         await Promise.all([tab.page.waitForResponse("**/owner/sign-in"), tab.go(server.url)]);
         const corrected = sharedDays(...AUGUST);
         (corrected.series[2]!.shared as number[]).fill(0, 96, 192);
@@ -153,23 +152,3 @@ async function sendBill(tab: Tab, { port, received }: MailServer): Promise<void>
 }
 
 test.run();
-
-async function assertFlawless(tab: Tab): Promise<void> {
-  for (const look of [PHONE, DESK]) {
-    await tab.look(look);
-    assert.equal(await pageFlaws(tab), []);
-  }
-}
-
-async function serve(directory: string, port: number): Promise<{ url: string; stop(): Promise<unknown> }> {
-  const words = ["community", "serve", "--data", "oak", "--scheme", "at", "--port", `${port}`];
-  const child = spawn(process.execPath, [PROGRAM, ...words], {
-    cwd: directory,
-    stdio: ["ignore", "pipe", "inherit"],
-  });
-  const ended = once(child, "exit");
-  const stop = async () => child.kill() && ended;
-  for await (const line of createInterface({ input: child.stdout }))
-    if (line.startsWith("http")) return { url: line, stop };
-  throw new Error("the server has ended without printing its link");
-}

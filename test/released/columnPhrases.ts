@@ -30,7 +30,10 @@ export async function columnPhrases(directory: string): Promise<Surface> {
       CSV_TABLES.bankDetails,
       async (path: string) => parseBankDetailsList(path, await readFile(path), {} as KnownRecipients),
     ],
-    [CSV_TABLES.members, async (name: string) => parseMemberList({ name, bytes: await readFile(name) }, {})],
+    [
+      CSV_TABLES.members,
+      async (name: string) => parseMemberList({ name, bytes: await readFile(name) }, { tenants: {} }),
+    ],
   ] as const;
   const found: Surface[] = [paymentPhrases(), await bankPhrases()];
   for (const [table, read] of readers) {

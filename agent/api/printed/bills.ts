@@ -1,11 +1,10 @@
 /**
- * Schemas for the output of `edso bill` and of a site's account commands. "Cents" means the smallest unit of
- * the currency, and amounts that are owed are positive.
+ * Schemas for the output of `edso bill`. "Cents" means the smallest unit of the currency, and amounts that are owed
+ * are positive.
  */
 
 import * as z from "zod";
 import { CHARGE_KINDS } from "../../core/site/chargeKinds.ts";
-import { bankImportView } from "./bankImport.ts";
 import { DOUBTS, pointDirection } from "./community.ts";
 import { type CounterWarning, counterWarnings, days } from "./counterWarnings.ts";
 
@@ -104,6 +103,7 @@ const priceLine = z.object({
   kind: lineKind,
   part: z.enum(["fee", "carbon", "reward"]).optional().describe("Set for an amount on top of the price."),
   isSale,
+  tariff: z.string().optional().describe("The name of a community's tariff."),
   priceMicroCoins: z.int().nullable().describe("The price per kWh or per day. Null if it is an average."),
   wh: z.int(),
   days: z.number().optional(),
@@ -114,7 +114,7 @@ export type PriceLine = z.infer<typeof priceLine>;
 
 const taxDetails = z.object({
   status: z
-    .enum(["private", "exempt", "taxable"])
+    .enum(["private", "exempt", "taxable", "flat-rate", "reverse-charge"])
     .describe("The recipient's tax status in the bill's period."),
   recipientNumber: z.string(),
   issuerNumber: z.string(),
@@ -159,6 +159,12 @@ export const billView = z.object({
     currency: z.string().nullable(),
     digits: z.int(),
     timeZone: z.string(),
+    firstBill: z
+      .string()
+      .optional()
+      .describe(
+        "A community's chosen first number. Documents show each number with its prefix and its width.",
+      ),
   }),
   figures,
   taxDetails: taxDetails
@@ -207,6 +213,8 @@ export const billView = z.object({
   salt: z.string(),
 });
 
+const tariff = z.object({ buyerPrice: z.string().optional(), sellerPrice: z.string().optional() });
+
 /** A community's bill states the grid operator's files in place of a block. */
 export const communityBillView = billView
   .omit({
@@ -220,8 +228,16 @@ export const communityBillView = billView
     schema: z.literal("edso.bill/2"),
     rates: billView.shape.rates
       .unwrap()
-      .extend({ buyerPrice: z.string().optional(), sellerPrice: z.string().optional() })
+      .extend({
+        ...tariff.shape,
+        netPrices: z.literal(true).optional(),
+        tariffs: z.record(z.string(), tariff).optional(),
+      })
       .optional(),
+    hasOpeningBalance: z
+      .literal(true)
+      .optional()
+      .describe("Present on a member's first bill if it opens with a balance from other software."),
     operator: z.object({
       points: z.array(z.object({ point: z.string(), direction: pointDirection, wh: z.int() })),
       files: z.array(z.object({ name: z.string(), hash: z.string() })),
@@ -234,7 +250,7 @@ type CommunityBill = z.infer<typeof communityBillView>;
 
 /** A bill of either schema. It has `ledger` or `operator`. */
 export type Bill = Omit<LedgerBill, "schema" | "ledger" | "rates"> &
-  Pick<CommunityBill, "rates"> &
+  Pick<CommunityBill, "rates" | "hasOpeningBalance"> &
   Pick<LedgerBill | CommunityBill, "schema"> &
   Partial<Pick<LedgerBill, "ledger"> & Pick<CommunityBill, "operator">>;
 
@@ -278,27 +294,3 @@ export type BillsView = {
   readonly check: CrossCheck | null;
   readonly counterWarnings?: readonly CounterWarning[];
 };
-
-export const siteAccountsView = z.object({
-  schema: z.literal("edso.site-accounts/1"),
-  height: z.int(),
-  accounts: z.array(
-    z.object({
-      account: z.string(),
-      name: z.string(),
-      stays: z.array(z.object({ point: z.string(), from: z.string(), to: z.string().nullable() })),
-      dueCents: z.int(),
-      billedTo: z.string().nullable(),
-    }),
-  ),
-  vacant: z.array(z.string()),
-});
-export type SiteAccountsView = z.infer<typeof siteAccountsView>;
-
-export const siteStepsView = z.object({
-  schema: z.literal("edso.site-steps/1"),
-  steps: z.array(z.string()),
-  sequences: z.array(z.int()).describe("The sequence numbers of the submitted transactions."),
-  import: bankImportView.optional().describe("Set only by `edso site pay`."),
-});
-export type SiteStepsView = z.infer<typeof siteStepsView>;

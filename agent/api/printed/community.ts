@@ -24,8 +24,10 @@ const membersPreview = z.object({
           direction: pointDirection.nullable(),
           from: z.string().nullable(),
           to: z.string().nullable(),
+          tariff: z.string().optional(),
         }),
       ),
+      openingBalance: z.string().optional().describe("What the member owed when the accounts started."),
       dropped: z.array(z.string()).describe("The member's stored metering points that the list takes away."),
     }),
   ),
@@ -67,6 +69,17 @@ const importPreview = z.object({
   changes: z.boolean().describe("False if the files change no stored value."),
   faults: z.array(z.string()).describe("What prevents bills for the files' days after the import."),
   doubts: z.array(z.object({ kind: z.enum(DOUBTS), text: z.string() })),
+  offered: z
+    .array(
+      z.object({
+        point: z.string(),
+        direction: pointDirection,
+        name: z.string().describe("The holder's name in the files, or an empty text."),
+        from: z.string(),
+        to: z.string().nullable(),
+      }),
+    )
+    .describe("The first 500 metering points that have values on days on which no member holds them."),
   oldBills: z
     .array(z.int())
     .describe("Those of `changedBills` that are too old for a later bill to make up for."),

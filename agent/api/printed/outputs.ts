@@ -23,14 +23,7 @@ import { uploadsView } from "../uploadNotices.ts";
 import { votesView } from "../votes.ts";
 import * as admin from "./admin.ts";
 import { auditView } from "./audit.ts";
-import {
-  billsView,
-  billView,
-  communityBillsView,
-  communityBillView,
-  siteAccountsView,
-  siteStepsView,
-} from "./bills.ts";
+import { billsView, billView, communityBillsView, communityBillView } from "./bills.ts";
 import { boardsView } from "./boards.ts";
 import { openItemsView } from "./books.ts";
 import { historyView } from "./booksHistory.ts";
@@ -48,6 +41,7 @@ import { lightView, ocmfView, provenView } from "./proof.ts";
 import { RECORDS_OUTPUTS } from "./records.ts";
 import { regionConnectionView } from "./regionConnection.ts";
 import { sepaFilesView, sepaPlanView } from "./sepa.ts";
+import { siteAccountsView, siteStepsView } from "./siteAccounts.ts";
 import * as statement from "./statement.ts";
 import * as street from "./street.ts";
 import { importedPricesView, shownTariffView } from "./tariff.ts";

@@ -6,6 +6,7 @@
 import type { CrossCheck } from "../../api/printed/bills.ts";
 import type { CounterWarning } from "../../api/printed/counterWarnings.ts";
 import type { SepaOrder, SepaPlanView } from "../../api/printed/sepa.ts";
+import type { Member } from "../../config/stored/communityFile.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import type { LowerTolerance } from "../admin/lowerTolerance.ts";
 import type { Statement } from "./bank/statement.ts";
@@ -19,9 +20,13 @@ export type AccountsOverview = {
   readonly name: string;
   /** The first day of the accounts, and the first day that is not completely settled. */
   readonly settled: { readonly from: string; readonly to: string };
+  /** Says whether a community's newest whole month can be billed, unless it has bills. */
+  readonly verdict?: "billable" | "doubtful" | "prevented";
   /** Every account that has a recipient, so not a site's own account. */
   readonly accounts: readonly {
     readonly account: string;
+    /** Only a community's account has this. */
+    readonly member?: Member;
     /** The flats or the home that the account has held. `to` is null while the stay lasts. */
     readonly stays: readonly { readonly point: string; readonly from: string; readonly to: string | null }[];
     /** What the account owes now, including the time that is not billed yet. */

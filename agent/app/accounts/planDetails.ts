@@ -6,10 +6,11 @@ import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
 import {
   type BillingDetails,
   billingDetailsOf,
-  DATED_DETAILS,
+  datedValues,
   withBillingDetails,
 } from "../../config/policy/billingDetails.ts";
 import { parseBillSettings } from "../../config/policy/billSettings.ts";
+import { TARIFF_NAME } from "../../config/policy/communitySettings.ts";
 import { type Action, changedValuesOf, entriesAfter } from "../../config/stored/accountsHistory.ts";
 import type { AccountsChange } from "../../config/stored/accountsJsonFile.ts";
 import { addBankChanges, ISSUER } from "../../config/stored/bankChangesFile.ts";
@@ -25,6 +26,13 @@ import { settingChangeTexts } from "./history/valueTexts.ts";
 
 type SettingsAction = Extract<Action, { kind: "settings" }>;
 
+const NESTED_FIELDS = {
+  tariffBuyerPrice: /\btariffs\b.*buyerPrice$/,
+  tariffSellerPrice: /\btariffs\b.*sellerPrice$/,
+  soldTaxPercent: /\btaxPercent\.sold$/,
+  flatRateTaxPercent: /\btaxPercent\W+flat-rate/,
+};
+
 const BANK_DETAILS = ["iban", "bic", "accountHolder", "creditorId"] as const;
 
 /** The preview has a sentence for each changed detail. @throws EntryError `ENTRY_INVALID` */
@@ -37,7 +45,7 @@ export async function planDetails(
   const old = billingDetailsOf(settings, today);
   const details = {
     ...old,
-    ...Object.fromEntries(Object.entries(typed).map(([name, text]) => [name, text.trim()])),
+    ...Object.fromEntries(Object.entries(typed).map(([name, text]) => [name, text.trim().normalize()])),
   };
   assertDays(details, old);
   const firstUnbilled = await firstUnbilledDay(accounting);
@@ -49,11 +57,18 @@ export async function planDetails(
   } catch (error) {
     const [fault] = error instanceof ConfigError ? error.faults : [];
     if (fault === undefined) throw error;
-    // The key of a nested setting, such as `address.town`, contains the name of its field.
-    const names = fault.key.split(/\W+/);
-    const field = names.findLast((name) => name in details) ?? names[0] ?? "";
-    throw new EntryError("ENTRY_INVALID", { field, why: msg`the setting ${fault.key} ${fault.message}` });
+    throw new EntryError("ENTRY_INVALID", {
+      field: fieldOf(fault.key, details),
+      why: msg`the setting ${fault.key} ${fault.message}`,
+    });
   }
+}
+
+/** The key of a nested setting, such as `address.town`, usually contains the name of its field. */
+function fieldOf(key: string, details: BillingDetails): string {
+  const [nested] = Object.entries(NESTED_FIELDS).find(([, pattern]) => pattern.test(key)) ?? [];
+  const names = key.split(/\W+/);
+  return nested ?? names.findLast((name) => name in details) ?? names[0] ?? "";
 }
 
 /** Plans to give `bill.yaml` the text that it had before an entry. @throws HistoryError `HISTORY_NOT_UNDONE` */
@@ -112,13 +127,19 @@ function settingsText({ dataDirectory }: Accounting): string {
   return existsSync(path) ? readBounded(path, "CONFIG") : "";
 }
 
-/** Refuses a day that is not valid or would change nothing, and a change of currency that is incomplete. */
+/** Refuses a day that is not valid or would change nothing, and a tariff or a change of currency that is incomplete. */
 function assertDays(details: BillingDetails, old: BillingDetails): void {
   const { changeFrom, currencyFrom, formerCurrency, exchangeRate } = details;
   const isDay = (text: string) => /^\d{4}-\d\d-\d\d$/.test(text) && isDate(text);
-  const hasNewValue = DATED_DETAILS.some((name) => details[name] !== old[name]);
+  const hasNewValue = datedValues(details, old).length > 0;
   const keepsCurrency = currencyFrom + formerCurrency + exchangeRate === "";
+  const hasTariffPrice = details.tariffBuyerPrice + details.tariffSellerPrice !== "";
   const checks = [
+    [
+      "tariff",
+      details.tariff === "" ? !hasTariffPrice : hasTariffPrice && TARIFF_NAME.test(details.tariff),
+      msg`a tariff needs a name and a price`,
+    ],
     [
       "changeFrom",
       changeFrom === "" || (isDay(changeFrom) && hasNewValue),

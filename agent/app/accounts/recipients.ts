@@ -38,6 +38,8 @@ export type RecipientChange = {
 
 const PAYMENT_FIELDS = ["holder", "iban", "bic", "mandateId", "mandateDate"] as const;
 
+const MEMBER_FIELDS: readonly string[] = ["holdings", "gateway", "openingBalance"];
+
 export type RecipientsPreview = {
   readonly redirectsMoney: boolean;
   readonly values: readonly ChangedValues[];
@@ -63,7 +65,7 @@ export async function planRecipients(
   const erased = all.filter(([, { tenant, bank }]) => tenant === null || bank === null).map(([one]) => one);
   const isErased = (account: string, field: string) => {
     if (field === "name" || field === "address") return tenants.get(account as SiteAccount) === null;
-    return (field === "holdings" || field === "gateway" ? members : banks).get(account) === null;
+    return (MEMBER_FIELDS.includes(field) ? members : banks).get(account) === null;
   };
   const stage = async (change: AccountsChange) => {
     if (tenants.size > 0) await changeTenants(change, tenants, randomBytes);
@@ -119,7 +121,7 @@ function valuesChangedBy(
   const after = {
     ...recipientValues(accounting, account, bank === undefined ? stored : (bank ?? NO_BANK_DETAILS)),
     ...(tenant === null ? { name: "", address: "" } : named),
-    ...member,
+    ...(member && { openingBalance: "", ...member }),
   };
   const isNew = accounting.kind === "community" && accounting.community.members[account] === undefined;
   return changedValuesOf(account, isNew ? null : before, after);

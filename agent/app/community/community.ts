@@ -33,11 +33,14 @@ import { type IssuedSeries, issuedSeries } from "../accounts/bills/issuedSeries.
 import { inCurrency } from "../accounts/bills/runParts.ts";
 import { ONLY_OPEN } from "../accounts/books/accountRecords.ts";
 import { CommunityError } from "./communityError.ts";
+import { dayAt, dayNumber } from "./days.ts";
 import { MemberRecords, nullIfDamaged } from "./memberRecords.ts";
 import { importsInForce, readImports } from "./operatorValues.ts";
 
 /** The periods of bills are counted in quarter hours, on which every local midnight falls. */
 export const INTERVAL_MS = 900_000;
+
+const GERMAN_SCHEMES: readonly string[] = ["at", "ch"];
 
 export type Community = CommunityFile & {
   readonly id: Hash;
@@ -49,6 +52,10 @@ export type Community = CommunityFile & {
   /** The members' names and addresses. */
   readonly tenants: Tenants;
   readonly issued: IssuedSeries;
+  /** No earlier day is billed. It is negative infinity if the accounts have no first day. */
+  readonly firstDay: number;
+  /** The chosen number of the first bill. Once a bill is issued, the setting no longer changes it. */
+  readonly firstBill: string | undefined;
   /** The imports that are in force. */
   readonly imports: readonly OperatorImport[];
   /** Those, the withdrawn ones and the records of their withdrawal, in the order of their numbers. */
@@ -74,7 +81,8 @@ export async function createCommunity(
     throw new CommunityError("COMMUNITY_EXISTS", { why: `${join(dataDirectory, taken)} exists` });
   try {
     await makeDirectoryDurably(dataDirectory);
-    await createDurably(join(dataDirectory, BILL_FILE_NAME), `currency: ${currency}\n`);
+    const language = GERMAN_SCHEMES.includes(given.scheme) ? "language: de\n" : "";
+    await createDurably(join(dataDirectory, BILL_FILE_NAME), `currency: ${currency}\n${language}`);
     await createCommunityFile(dataDirectory, { ...given, id: randomBytes(32).toString("hex"), members: {} });
   } catch (cause) {
     const errno = (cause as NodeJS.ErrnoException).code ?? "";
@@ -97,6 +105,9 @@ export async function openCommunity(dataDirectory: string, nowMs: () => number):
   const today = dateAt(time, nowMs());
   const settings = inCurrency(stated, formerCurrencyOn(stated, today));
   const issued = issuedSeries(dataDirectory, await readIssuedBills(dataDirectory, id), INTERVAL_MS);
+  const [firstBilled = Number.POSITIVE_INFINITY] = issued.boundaries
+    .slice(0, 1)
+    .map((interval) => dayAt(time, interval * INTERVAL_MS));
   const terms = { settings, today, digits: settings.digits, round: centsOf };
   return {
     ...file,
@@ -109,6 +120,12 @@ export async function openCommunity(dataDirectory: string, nowMs: () => number):
     settings,
     tenants: await readTenants(dataDirectory),
     issued,
+    // Issued bills must stay correctable.
+    firstDay: Math.min(
+      settings.firstDay ? dayNumber(settings.firstDay) : Number.NEGATIVE_INFINITY,
+      firstBilled,
+    ),
+    firstBill: (issued.entries[0] ?? settings).firstBill,
     imports: importsInForce(imports),
     allImports: imports,
   };

@@ -1,6 +1,5 @@
 /** A registered community's side of the accounting operations. */
 
-import { converted, settingsOn } from "../../config/policy/datedSettings.ts";
 import type { CommunityPayment } from "../../config/stored/communityRecords.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
@@ -8,13 +7,7 @@ import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { DAY_MS } from "../../core/units.ts";
 import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
 import { msg } from "../../input/message.ts";
-import {
-  type Accounting,
-  type CommunityAccounting,
-  type StoredChange,
-  todayOf,
-} from "../accounts/accounting.ts";
-import type { AccountsOverview } from "../accounts/accountingViews.ts";
+import type { Accounting, CommunityAccounting, StoredChange } from "../accounts/accounting.ts";
 import { billAdvice } from "../accounts/bills/billAdvice.ts";
 import {
   type BillOrder,
@@ -27,23 +20,17 @@ import { centsOf } from "../accounts/bills/figures.ts";
 import { issueBills } from "../accounts/bills/issueBills.ts";
 import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
 import type { RunBill } from "../accounts/bills/planRun.ts";
-import { groupsOf } from "../accounts/bills/priceLines.ts";
-import { ONLY_OPEN } from "../accounts/books/accountRecords.ts";
-import { dayOf } from "../accounts/books/movement.ts";
 import { commitTo } from "../accounts/commitChange.ts";
 import { earlierPayments, type ImportPlan, type ImportTerms } from "../accounts/payments/importPlan.ts";
 import { payerTerms } from "../accounts/payments/payerTerms.ts";
 import { recipientAccount } from "../accounts/recipients.ts";
-import { totalOf } from "../accounts/site/tally.ts";
 import type { LedgerPlan } from "../plan.ts";
 import { basisOf } from "./billBasis.ts";
 import { accountsOf, type Community, INTERVAL_MS, storeOpenRecords, whyClosed } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
+import { communityOverview, importedDays } from "./communityOverview.ts";
 import { addPayments } from "./communityPayments.ts";
-import { type DaySpan, dateOfDay, dayAt, dayNumber } from "./days.ts";
-import { pricedSupplies } from "./draftMemberBill.ts";
-import { energyReader } from "./memberEnergy.ts";
-import { readValues } from "./operatorValues.ts";
+import { dateOfDay } from "./days.ts";
 import { planMemberBills } from "./planMemberBills.ts";
 
 /** Members may pay in advance up to this many days before the first imported day. An earlier date is a typo. */
@@ -70,7 +57,7 @@ export function communityAccounting(community: Community): CommunityAccounting {
     intervalMs: INTERVAL_MS,
     nowMs: community.nowMs,
     recipients: accountsOf(community),
-    overview: () => overview(community),
+    overview: () => communityOverview(community),
     tariff: async () => null,
 
     change: (action, stage) => guard(() => commit(action, stage)),
@@ -87,7 +74,7 @@ export function communityAccounting(community: Community): CommunityAccounting {
     planBills: (order) => billsPlan(accounting, community, order),
     issuedBills: (period) => Promise.all(issued.within(period).map(documentAt)),
     bill: async (number) => {
-      const entry = issued.entries[number - 1];
+      const entry = issued.numbered(number);
       return entry === undefined ? null : documentAt(entry);
     },
     document: async (bill) => documentOf(bill),
@@ -95,72 +82,6 @@ export function communityAccounting(community: Community): CommunityAccounting {
     planPayments: (bookings, _, stored) => paymentsPlan(accounting, bookings, stored),
   };
   return accounting;
-}
-
-/** Returns the days from the first to the last that an import touches. Without imports, it is empty and begins today. */
-function importedDays({ imports, time, nowMs }: Community): DaySpan {
-  const today = dayAt(time, nowMs());
-  const from = imports.reduce((first, one) => Math.min(first, one.from), today);
-  return {
-    from,
-    to: Math.min(
-      today,
-      imports.reduce((last, one) => Math.max(last, one.to), from),
-    ),
-  };
-}
-
-async function overview(community: Community): Promise<AccountsOverview> {
-  const { issued, settings, time, members } = community;
-  const days = importedDays(community);
-  const billedTo = (account: string) => {
-    const last = issued.current(account).at(-1);
-    return last && dayAt(time, last.to * INTERVAL_MS);
-  };
-  const unbilledOf = (account: string) => ({ from: billedTo(account) ?? days.from, to: days.to });
-  const from = accountsOf(community).reduce((first, one) => Math.min(first, unbilledOf(one).from), days.to);
-  const energyOf = energyReader(community, await readValues(community, { from, to: days.to }));
-  const today = todayOf(community);
-  const movementsOf = await community.records.movementsOf(ONLY_OPEN);
-  const accounts: AccountsOverview["accounts"][number][] = [];
-  for (const account of accountsOf(community)) {
-    const entry = issued.current(account).at(-1);
-    const end = billedTo(account);
-    const unbilled = unbilledOf(account);
-    const bill = entry && (await issued.load(entry));
-    const owed = [
-      ...(bill ? [{ amount: BigInt(bill.figures.dueMicroCoins), date: dayOf(bill, community) }] : []),
-      ...movementsOf(account).filter(({ atMs }) => atMs >= (bill?.figures.toMs ?? 0)),
-      ...unbilledCharges(community, unbilled.from < unbilled.to ? energyOf(account, unbilled).points : []),
-    ];
-    accounts.push({
-      account,
-      stays: (members[account]?.holdings ?? []).map(({ point, from, to }) => ({
-        point,
-        from: from ?? dateOfDay(days.from),
-        to,
-      })),
-      dueCents: centsOf(
-        totalOf(owed, ({ amount, date }) => converted(settings, amount, date, today)),
-        settings,
-      ),
-      billedTo: end === undefined ? null : dateOfDay(end),
-    });
-  }
-  const settled = { from: dateOfDay(days.from), to: dateOfDay(days.to) };
-  return { kind: "community", name: community.name, settled, accounts, flats: [], waiting: 0, lost: [] };
-}
-
-/** Prices the imported energy that no bill shows yet, each value with the settings of its first day. */
-function unbilledCharges({ settings }: Community, points: Parameters<typeof pricedSupplies>[0]) {
-  const changeDays = settings.changes.map(({ from }) => dayNumber(from));
-  return points.flatMap((point) =>
-    groupsOf(point.values, ({ from }) => `${changeDays.findLast((day) => day <= from)}`).flatMap((values) => {
-      const date = dateOfDay(values[0].from);
-      const supplies = pricedSupplies([{ ...point, values }], settingsOn(settings, date));
-      return supplies.map(({ amount }) => ({ amount: -amount, date }));
-    }),
-  );
 }
 
 async function billsPlan(accounting: Accounting, community: Community, order: BillOrder): Promise<BillsPlan> {
@@ -221,7 +142,10 @@ async function importTerms(community: Community, firstDay: string): Promise<Impo
     ...(await payerTerms(payers, community.id, community.issued)),
     earlier: earlierPayments(movements.filter(({ date }) => Date.parse(date) > fromMs + DAY_MS)),
     days: [
-      laterDate(dateOfDay(importedDays(community).from), -DAYS_IN_ADVANCE),
+      // The opening balances include all earlier payments.
+      community.settings.firstDay === undefined
+        ? laterDate(dateOfDay(importedDays(community).from), -DAYS_IN_ADVANCE)
+        : dateOfDay(community.firstDay),
       dateAt(community.time, community.nowMs()),
     ],
   };

@@ -34,6 +34,17 @@ export function daysIn({ from, to }: DaySpan): readonly number[] {
   return Array.from({ length: to - from }, (_, at) => from + at);
 }
 
+/** Divides a span at those of the given days that lie within it. */
+export function dividedAt({ from, to }: DaySpan, days: readonly number[]): readonly DaySpan[] {
+  const inner = [...new Set(days)].filter((day) => from < day && day < to).sort((one, other) => one - other);
+  return (from < to ? [from, ...inner] : []).map((start, at) => ({ from: start, to: inner[at] ?? to }));
+}
+
+/** Returns the first day of a day's month. */
+export function monthStartOf(day: number): number {
+  return day - new Date(day * DAY_MS).getUTCDate() + 1;
+}
+
 /** Names the first and the last day of a span. */
 export function spanText({ from, to }: DaySpan): string {
   return to - from === 1 ? msg`on ${dateOfDay(from)}` : msg`from ${dateOfDay(from)} to ${dateOfDay(to - 1)}`;

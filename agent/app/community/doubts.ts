@@ -67,7 +67,7 @@ function needsAcceptance({ part, origin }: Source, own: RunBill, repeated: Bill 
 
 /** Returns the last bill that has charged a part. */
 async function chargedBill({ issued }: Community, { kept }: Part): Promise<Bill | null> {
-  const cancelled = issued.entries[(kept?.cancels ?? 0) - 1];
+  const cancelled = issued.numbered(kept?.cancels);
   return cancelled === undefined ? (kept ?? null) : issued.load(cancelled);
 }
 
@@ -75,7 +75,7 @@ async function sourcesOf(community: Community, { part, bill }: RunBill, drafted:
   const changed = new Set(bill.figures.lines.map(({ forBill, wh }) => wh !== 0 && forBill));
   const sources: Source[] = [{ part, origin: bill.operator }];
   for (const entry of [...changed]
-    .flatMap((number) => (number ? (community.issued.entries[number - 1] ?? []) : []))
+    .flatMap((number) => (number ? (community.issued.numbered(number) ?? []) : []))
     .sort((one, other) => one.number - other.number)) {
     const earlier = await issuedPart({ ...community, genesis: { intervalMs: INTERVAL_MS } }, entry);
     sources.push({ part: earlier, origin: drafted.redraft?.(earlier)?.operator });

@@ -2,24 +2,24 @@
 
 import type { Bill, PriceLine } from "../../api/printed/bills.ts";
 import type { Doubt } from "../../api/printed/community.ts";
-import { BILL_FILE_NAME } from "../../config/policy/billFileName.ts";
-import type { BillSettings } from "../../config/policy/billSettings.ts";
 import { converted } from "../../config/policy/datedSettings.ts";
 import type { BankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { microCoinsOf } from "../../core/market/coins.ts";
-import { msg } from "../../input/message.ts";
+import { dateAt } from "../../input/calendar.ts";
 import { centsOf, taxedLines, taxesOf } from "../accounts/bills/figures.ts";
 import { amountOf } from "../accounts/bills/ownLines.ts";
+import { groupsOf } from "../accounts/bills/priceLines.ts";
 import type { Part } from "../accounts/bills/runParts.ts";
 import { taxDetailsOf } from "../accounts/bills/taxDetails.ts";
 import type { Movement } from "../accounts/books/movement.ts";
 import { paymentTermsOf } from "../accounts/document/paymentTerms.ts";
 import { paymentReference } from "../accounts/paymentReference.ts";
-import { totalOf } from "../accounts/site/tally.ts";
+import { sumOf, totalOf } from "../accounts/site/tally.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
-import { type DaySpan, dateOfDay, dayAt, overlapOf, overlaps, spanText } from "./days.ts";
-import { heldDays, isProvisional, type PointEnergy, whIn, whOf } from "./memberEnergy.ts";
+import { type DaySpan, dateOfDay, dayAt, overlapOf, overlaps } from "./days.ts";
+import { heldDays, isProvisional, type PointEnergy, whOf } from "./memberEnergy.ts";
+import { missingPrices, type PricedSupply, pricedSupplies } from "./tariffs.ts";
 
 export type MemberFacts = {
   readonly points: readonly PointEnergy[];
@@ -29,29 +29,11 @@ export type MemberFacts = {
   readonly nowMs: number;
 };
 
-const SUPPLIES = [
-  { direction: "consumption", kind: "local", setting: "buyerPrice", sign: -1n },
-  { direction: "generation", kind: "sold", setting: "sellerPrice", sign: 1n },
-] as const;
-
 export function daysOfPart(
   { time }: Pick<Community, "time">,
   { from, to }: Pick<Part, "from" | "to">,
 ): DaySpan {
   return { from: dayAt(time, from * INTERVAL_MS), to: dayAt(time, to * INTERVAL_MS) };
-}
-
-/** Prices a member's purchases and sales. As on a ledger, a charge is negative. A price that is not set is null. */
-export function pricedSupplies(points: readonly PointEnergy[], settings: BillSettings) {
-  return SUPPLIES.flatMap(({ direction, kind, setting, sign }) => {
-    const wh = BigInt(whIn(points, direction));
-    const typed = settings[setting];
-    const price = typed === undefined ? null : microCoinsOf(typed);
-    const amount = (sign * wh * (price ?? 0n)) / 1_000n;
-    return wh === 0n
-      ? []
-      : { kind, setting, price, amount, wh: -sign * wh, ...(sign > 0n && { isSale: true as const }) };
-  });
 }
 
 /**
@@ -64,15 +46,14 @@ export function draftMemberBill(community: Community, part: Part, facts: MemberF
   const { points, bankDetails, nowMs } = facts;
   const { issuer, notes, footer, language, currency, digits, timeZone } = settings;
   const { name = "", address = "" } = community.tenants[account] ?? {};
-  const supplies = pricedSupplies(points, settings);
-  const unpriced = supplies.find(({ price }) => price === null);
-  if (unpriced)
-    throw new CommunityError("COMMUNITY_NO_PRICE", {
-      why: msg`${BILL_FILE_NAME} has no ${unpriced.setting} ${spanText(daysOfPart(community, part))}`,
-    });
   const supplied = suppliedTime(community, part);
   const taxDetails = taxDetailsOf(settings, bankDetails, supplied);
-  const lines = taxedLines(supplies, settings, taxDetails.status);
+  const supplies = pricedSupplies(points, settings, taxDetails.status);
+  const [why] = missingPrices(supplies, daysOfPart(community, part));
+  if (why !== undefined) throw new CommunityError("COMMUNITY_NO_PRICE", { why });
+  const byKind = groupsOf(supplies, ({ kind }) => kind).map((same) => ({ ...same[0], ...sumOf(same) }));
+  const lines = taxedLines(byKind, settings, taxDetails.status);
+  const { firstBill } = community;
   return {
     schema: "edso.bill/2",
     number: null,
@@ -81,7 +62,7 @@ export function draftMemberBill(community: Community, part: Part, facts: MemberF
     site: community.name,
     account,
     letter: { issuer, name, address, notes, footer },
-    style: { language, currency, digits, timeZone },
+    style: { language, currency, digits, timeZone, ...(firstBill !== undefined && { firstBill }) },
     figures: {
       ...supplied,
       meters: [],
@@ -98,6 +79,7 @@ export function draftMemberBill(community: Community, part: Part, facts: MemberF
     prices: priceLinesOf(supplies),
     taxDetails,
     terms: paymentTermsOf(settings, bankDetails, paymentReference(community.id, account), nowMs),
+    ...(community.members[account]?.openingBalance && { hasOpeningBalance: true }),
     operator: originOf(community, facts),
     salt: "",
   };
@@ -116,7 +98,7 @@ function suppliedTime(community: Community, part: Part): Pick<Bill["figures"], "
   };
 }
 
-/** Only a member's first bill uses these balances. It opens with what the member has paid in advance. */
+/** Only a member's first bill uses these balances. It opens with the opening balance and with any advance. */
 function balances(community: Community, part: Part, movements: readonly Movement[], charged: bigint) {
   const day = dateOfDay(daysOfPart(community, part).from);
   const { settings } = part;
@@ -124,13 +106,24 @@ function balances(community: Community, part: Part, movements: readonly Movement
   const within = movements.filter(
     ({ atMs }) => atMs >= part.from * INTERVAL_MS && atMs < part.to * INTERVAL_MS,
   );
-  const opening = totalOf(earlier, ({ amount, date }) => converted(settings, amount, date, day));
+  const opening = totalOf([openingBalanceOf(community, part.account), ...earlier], ({ amount, date }) =>
+    converted(settings, amount, date, day),
+  );
   const due = opening + charged + totalOf(within, ({ amount }) => amount);
   return {
     openingCents: centsOf(opening, settings),
     dueCents: centsOf(due, settings),
     dueMicroCoins: `${due}`,
   };
+}
+
+/** Returns what a member owed when the accounts started, and a day on which its currency applied. */
+export function openingBalanceOf(
+  { members, settings, time, nowMs }: Community,
+  account: string,
+): Pick<Movement, "amount" | "date"> {
+  const amount = microCoinsOf(members[account]?.openingBalance ?? "0");
+  return { amount, date: settings.firstDay ?? dateAt(time, nowMs()) };
 }
 
 function originOf(
@@ -144,16 +137,20 @@ function originOf(
     isImbalanced && "imbalance",
   ];
   return {
-    points: points.map(({ values: own, ...series }) => ({ ...series, wh: whOf(own) })),
+    points: groupsOf(points, ({ point, direction }) => `${point} ${direction}`).map((same) => {
+      const [{ point, direction }] = same;
+      return { point, direction, wh: whOf(same.flatMap((one) => one.values)) };
+    }),
     files: imports.filter(({ number }) => sources.has(number)).map(({ name, hash }) => ({ name, hash })),
     doubts: doubts.filter((doubt) => doubt !== false),
   };
 }
 
-function priceLinesOf(supplies: ReturnType<typeof pricedSupplies>): PriceLine[] {
-  return supplies.map(({ kind, isSale, price, wh, amount }) => ({
+function priceLinesOf(supplies: readonly PricedSupply[]): PriceLine[] {
+  return supplies.map(({ kind, isSale, tariff, price, wh, amount }) => ({
     kind,
     ...(isSale && { isSale }),
+    ...(tariff !== undefined && { tariff }),
     priceMicroCoins: Number(price),
     wh: Number(wh),
     microCoins: `${-amount}`,

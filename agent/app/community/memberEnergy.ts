@@ -14,8 +14,8 @@ import { BALANCE_TOLERANCE } from "../operator/reconcile/checkAllocation.ts";
 import { type DaySpan, dateOfDay, dayNumber, overlapOf, overlaps, spanText } from "./days.ts";
 import type { OperatorValues, Series, Value } from "./operatorValues.ts";
 
-/** What a member has bought or sold through one series. */
-export type PointEnergy = Series & { readonly values: readonly Value[] };
+/** What a member has bought or sold through one series, at one tariff. */
+export type PointEnergy = Series & Pick<Holding, "tariff"> & { readonly values: readonly Value[] };
 
 export type MemberEnergy = {
   readonly points: readonly PointEnergy[];
@@ -78,7 +78,7 @@ export function energyReader(
     const faults = [] as string[];
     for (const holding of members[account]?.holdings.filter((one) => overlaps(heldDays(one), span)) ?? []) {
       const days = overlapOf(heldDays(holding), span);
-      const { point } = holding;
+      const { point, tariff } = holding;
       const named = msg`metering point ${point} of account ${account}`;
       // A direction that had a value on the day before must continue.
       const known = overlapOf(heldDays(holding), { ...days, from: days.from - 1 });
@@ -90,7 +90,10 @@ export function energyReader(
         const own = values.distinct(series, days);
         const isOfOthers = (value: Value) =>
           holdersOf(series, value).some(
-            (one) => one.account !== account || !isWithin(overlapOf(heldDays(one), value), span),
+            (one) =>
+              one.account !== account ||
+              one.tariff !== tariff ||
+              !isWithin(overlapOf(heldDays(one), value), span),
           );
         const divided = own.find((value) => value.to - value.from > 1 && isOfOthers(value));
         if (missing.length > 0)
@@ -99,10 +102,13 @@ export function energyReader(
           faults.push(
             msg`${named} has only a total ${spanText(divided)}, which cannot be divided between two bills`,
           );
-        found.push({ ...series, values: own });
+        found.push({ ...series, ...(tariff !== undefined && { tariff }), values: own });
       }
     }
-    const points = groupsOf(found, ({ point, direction }) => `${point} ${direction}`).map((same) => ({
+    const points = groupsOf(
+      found,
+      ({ point, direction, tariff = "" }) => `${point} ${direction} ${tariff}`,
+    ).map((same) => ({
       ...same[0],
       values: [...new Set(same.flatMap((one) => one.values))],
     }));
@@ -115,6 +121,7 @@ export function allEnergy(
   { members }: Pick<CommunityFile, "members">,
   values: OperatorValues,
   span: DaySpan,
+  hasFee = false,
 ): AllEnergy {
   const holdersOf = holderFinder(members);
   const points = values.series.map((series) => ({ ...series, values: values.distinct(series, span) }));
@@ -127,7 +134,7 @@ export function allEnergy(
   });
   const boughtWh = whIn(points, "consumption");
   const soldWh = whIn(points, "generation");
-  const provisional = points.filter((one) => one.values.some(isProvisional)).length;
+  const provisional = provisionalCount(points, holdersOf, hasFee);
   const doubts: (readonly [Doubt, string])[] = [];
   if (provisional > 0)
     doubts.push(["provisional", msg`the values of ${provisional} of the metering points are provisional`]);
@@ -138,6 +145,22 @@ export function allEnergy(
       msg`the members bought ${kwhText(boughtWh)} kWh, but sold ${kwhText(soldWh)} kWh`,
     ]);
   return { boughtWh, soldWh, faults, doubts };
+}
+
+/** A member without energy and without a fee gets no bill, so its provisional values need no acceptance. */
+function provisionalCount(
+  points: readonly PointEnergy[],
+  holdersOf: ReturnType<typeof holderFinder>,
+  hasFee: boolean,
+): number {
+  const accountsWith = (one: PointEnergy, counts: (value: Value) => boolean) =>
+    one.values.filter(counts).flatMap((value) => holdersOf(one, value).map(({ account }) => account));
+  const provisional = points
+    .map((one) => accountsWith(one, isProvisional))
+    .filter(({ length }) => length > 0);
+  if (hasFee || provisional.length === 0) return provisional.length;
+  const billed = new Set(points.flatMap((one) => accountsWith(one, ({ milliWh }) => milliWh !== 0)));
+  return provisional.filter((accounts) => accounts.some((account) => billed.has(account))).length;
 }
 
 function isWithin(inner: DaySpan, outer: DaySpan): boolean {

@@ -4,6 +4,7 @@
  * @source docs/reference/community.md, "The list of members"
  */
 
+import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { Holding } from "../../config/stored/communityFile.ts";
 import type { Tenants } from "../../config/stored/tenantsFile.ts";
 import {
@@ -17,53 +18,27 @@ import type { ColumnReport } from "../../input/columnReport.ts";
 import type { ConfigFault } from "../../input/configError.ts";
 import { listAsCsv } from "../../input/listFile.ts";
 import { msg } from "../../input/message.ts";
-import { parseTable, plainHeading, type TableRow, tableFault } from "../../input/tableFile.ts";
+import { normalisedCell, parseTable, tableFault } from "../../input/tableFile.ts";
 import { type DateOrder, dateReader, type Parsed } from "../../input/valueParsers.ts";
-import type { NamedFile } from "../accounts/accounting.ts";
+import type { Accounting, NamedFile } from "../accounts/accounting.ts";
 import type { Take } from "../accounts/moves/typedMove.ts";
-import { RECIPIENT_HEADINGS, recipientIn } from "../accounts/recipientColumns.ts";
-import { BANK_HEADINGS } from "../accounts/sepa/bankDetailsList.ts";
+import { recipientIn } from "../accounts/recipientColumns.ts";
+import type { BANK_HEADINGS } from "../accounts/sepa/bankDetailsList.ts";
 import { parseTenantText } from "../accounts/site/typedValues.ts";
+import { adaptedRows, EEGFAKTURA_SHEETS } from "./eegfakturaRows.ts";
+import { balanceIn, directionIn, pointsIn, tariffIn } from "./memberCells.ts";
+import { type Column, HEADINGS, type MemberRow, meaningOf, UNUSED_HEADINGS } from "./memberColumns.ts";
 
-const HEADINGS = {
-  ...BANK_HEADINGS,
-  account: [...BANK_HEADINGS.account, "member number", "mitgliedsnummer"],
-  ...RECIPIENT_HEADINGS,
-  name: ["member", "mitglied", ...RECIPIENT_HEADINGS.name],
-  point: [
-    "metering point",
-    "metering points",
-    "points",
-    "zählpunkt",
-    "zählpunktnummer",
-    "messpunkt",
-    "ean",
-    "cups",
-  ],
-  direction: ["richtung", "energierichtung"],
-  from: ["first day", "since", "ab", "von", "eintritt"],
-  until: ["last day", "bis", "austritt"],
-  gateway: ["home"],
-} as const;
-const MEANINGS: Readonly<Record<string, string>> = {
-  point: "metering point",
-  from: "first day",
-  until: "last day",
-};
-const DIRECTIONS = {
-  consumption: ["consumption", "import", "verbrauch", "bezug"],
-  generation: ["generation", "production", "export", "erzeugung", "einspeisung"],
-} as const;
-const POINT = /^[A-Z0-9][A-Z0-9._-]{0,63}$/;
-/** The EDA portal gives 31.12.9999 as the last day of a point that has no end. */
-const NO_END_YEAR = "9999";
-const SHORTEST_WHOLE_POINT = 18;
-/** A spreadsheet turns a number of 18 digits into this form, and loses its last digits. */
-const ROUNDED_NUMBER = /^\d([.,]\d+)?E\+\d+$/i;
+/** A point without an end has the last day 31.12.9999 in the EDA portal, and 31.12.2999 in eegfaktura. */
+const NO_END = "2999";
+/** This holds 5,000 metering points with all of eegfaktura's columns. */
+export const MAX_MEMBER_LIST_BYTES = 3 * 1_048_576;
 
-type Column = keyof typeof HEADINGS;
 type Details = Partial<
-  Record<"name" | "address" | "gateway" | Exclude<keyof typeof BANK_HEADINGS, "account">, string>
+  Record<
+    "name" | "address" | "gateway" | "openingBalance" | Exclude<keyof typeof BANK_HEADINGS, "account">,
+    string
+  >
 >;
 
 /** What the rows of one member say. `details` has only the cells that are not empty. */
@@ -76,25 +51,59 @@ export type ListedMember = {
 };
 
 export type MemberList = {
-  readonly report: ColumnReport;
   readonly listed: ReadonlyMap<SiteAccount, ListedMember>;
   readonly faults: readonly ConfigFault[];
+  /** Says which rows and cells are left out. */
+  readonly notes: readonly string[];
+  /** False if the list has no column for tariffs, so that the stored ones stay. */
+  readonly hasTariffs: boolean;
 };
 
+/** A row of the form for members. An empty cell means the same as in a list. */
+export type TypedRow = Readonly<Partial<Record<Column, string>>>;
+
+type Known = Pick<Accounting, "tenants" | "settings">;
+
 /**
- * Groups the rows by member, and collects the faults of their cells.
+ * Reads a list from a file.
  *
  * @throws ConfigError `TABLE_INVALID` if the file is no such list
  */
 export async function parseMemberList(
   { name, bytes }: NamedFile,
-  tenants: Tenants,
+  known: Known,
   dates?: DateOrder,
-): Promise<MemberList> {
-  const { rows, columns, guessedEncoding } = parseTable(name, await listAsCsv(name, bytes), HEADINGS, [
-    "name",
-    "point",
-  ]);
+): Promise<MemberList & { readonly report: ColumnReport }> {
+  const csv = await listAsCsv(name, bytes, { sheets: EEGFAKTURA_SHEETS, maxBytes: MAX_MEMBER_LIST_BYTES });
+  const { columns, guessedEncoding, ...table } = parseTable(name, csv, HEADINGS, ["name", "point"]);
+  const has = (column: Column) => columns.some(({ readAs }) => readAs === column);
+  const { rows, notes } = adaptedRows(table.rows, has("debitType"));
+  const meanings = columns.map(({ heading, readAs }) => ({
+    heading,
+    readAs: readAs === null || readAs in UNUSED_HEADINGS ? null : meaningOf(readAs),
+  }));
+  const report = { guessedEncoding, columns: meanings };
+  return { ...listedMembers(rows, known, dates), notes, hasTariffs: has("tariff"), report };
+}
+
+/** Reads the rows of a form as a list. */
+export function typedMemberList(typed: readonly TypedRow[], known: Known): MemberList {
+  const rows = typed.map((row, at) => {
+    const cellsAs = (form: (text: string) => string) =>
+      Object.fromEntries(
+        Object.keys(HEADINGS).map((column) => [column, form(row[column as Column] ?? "")]),
+      ) as MemberRow["cells"];
+    return { line: at + 1, cells: cellsAs(normalisedCell), written: cellsAs((text) => text.trim()) };
+  });
+  return { ...listedMembers(rows, known, undefined), notes: [], hasTariffs: true };
+}
+
+/** Groups the rows by member, and collects the faults of their cells. */
+function listedMembers(
+  rows: readonly MemberRow[],
+  { tenants, settings }: Known,
+  dates: DateOrder | undefined,
+): Pick<MemberList, "listed" | "faults"> {
   const days = rows.flatMap(({ cells }) => [cells.from, cells.until, cells.mandateDate, cells.taxFrom]);
   const readDate = dateReader(days.filter(Boolean), dates);
   const accountFor = accountFinder(tenants, rows);
@@ -107,7 +116,7 @@ export async function parseMemberList(
       faults.push(tableFault(line, meaningOf(column), read.message, read.fix));
       return null;
     };
-    const { details, holdings } = readRow(row, take, readDate);
+    const { details, holdings } = readRow(row, take, readDate, settings);
     const account = take("account", accountFor(row.cells.account, details.name ?? ""));
     if (account === null) continue;
     const member = listed.get(account) ?? { line, isNumbered: false, details: {}, holdings: [] };
@@ -123,18 +132,14 @@ export async function parseMemberList(
         });
     }
   }
-  const meanings = columns.map(({ heading, readAs }) => ({ heading, readAs: readAs && meaningOf(readAs) }));
-  return { report: { guessedEncoding, columns: meanings }, listed, faults };
-}
-
-function meaningOf(column: string): string {
-  return MEANINGS[column] ?? column.replace(/[A-Z]/, (capital) => ` ${capital.toLowerCase()}`);
+  return { listed, faults };
 }
 
 function readRow(
-  { line, cells, written }: TableRow<Column>,
+  { line, cells, written }: MemberRow,
   take: Take,
   readDate: (text: string) => Parsed<string>,
+  settings: BillSettings,
 ): Pick<ListedMember, "details" | "holdings"> {
   const dayIn = (column: Column) => (cells[column] && take(column, readDate(cells[column]))) || null;
   const texts = { ...recipientIn(written), gateway: written.gateway, holder: written.holder };
@@ -143,6 +148,10 @@ function readRow(
     ...Object.entries(texts).map(([column, text]) => [column, take(column, parseTenantText(text))]),
     ...Object.entries({ iban, bic, mandateId, email, taxStatus, taxNumber }),
     ...(["mandateDate", "taxFrom"] as const).map((column) => [column, dayIn(column)]),
+    [
+      "openingBalance",
+      cells.openingBalance && take("openingBalance", balanceIn(cells.openingBalance, settings)),
+    ],
   ];
   const from = dayIn("from");
   const until = dayIn("until");
@@ -151,14 +160,17 @@ function readRow(
     take("name", { message: msg`is empty`, fix: msg`enter the member's name in each of its rows` });
   if (from && until && until < from)
     take("until", { message: msg`is before the first day`, fix: msg`correct one of the two days` });
-  const points = take("point", pointsIn(cells.point)) ?? [];
+  const tariff = take("tariff", tariffIn(written.tariff));
+  // A former member may have only a balance.
+  const points = (cells.point || !cells.openingBalance ? take("point", pointsIn(cells.point)) : null) ?? [];
   return {
     details: Object.fromEntries(details.filter(([, value]) => value)),
     holdings: points.map((point) => ({
       point,
       direction,
       from,
-      to: until === null || until.startsWith(NO_END_YEAR) ? null : laterDate(until, 1),
+      to: until === null || until >= NO_END ? null : laterDate(until, 1),
+      ...(tariff && { tariff }),
       line,
     })),
   };
@@ -167,7 +179,7 @@ function readRow(
 /** A row without an account number belongs to the only member of that name, or else to a new one. */
 function accountFinder(
   tenants: Tenants,
-  rows: readonly TableRow<Column>[],
+  rows: readonly MemberRow[],
 ): (typed: string, name: string) => Parsed<SiteAccount> {
   const names = new Map(
     Object.entries(tenants).map(([account, tenant]) => [account as SiteAccount, tenant?.name]),
@@ -192,34 +204,4 @@ function accountFinder(
     names.set(value, name);
     return { value };
   };
-}
-
-function pointsIn(cell: string): Parsed<readonly string[]> {
-  if (ROUNDED_NUMBER.test(cell))
-    return {
-      message: msg`has lost digits in a spreadsheet`,
-      fix: msg`format the column as text, and enter the number again`,
-    };
-  // Documents print a long number in groups, so spaces separate only parts that are long enough to be whole numbers.
-  const value = cell
-    .toUpperCase()
-    .split(/[,;\n]/)
-    .map((part) => part.trim().split(/\s+/))
-    .flatMap((words) => (words.every((word) => word.length >= SHORTEST_WHOLE_POINT) ? words : words.join("")))
-    .filter(Boolean);
-  return value.length > 0 && value.every((point) => POINT.test(point))
-    ? { value }
-    : {
-        message: msg`is not a metering point's number`,
-        fix: msg`copy the number from the operator's file; separate several by commas`,
-      };
-}
-
-function directionIn(cell: string): Parsed<Holding["direction"]> {
-  const isMeant = (words: readonly string[]) => words.includes(plainHeading(cell));
-  if (cell === "") return { value: null };
-  if (isMeant(DIRECTIONS.consumption)) return { value: "consumption" };
-  return isMeant(DIRECTIONS.generation)
-    ? { value: "generation" }
-    : { message: msg`is not a direction`, fix: msg`use consumption or generation, or leave it empty` };
 }

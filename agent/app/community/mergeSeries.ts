@@ -8,6 +8,7 @@ import { msg } from "../../input/message.ts";
 import { CommunityError } from "./communityError.ts";
 import type { DailyAmount, DailyAmounts } from "./dailyAmounts.ts";
 import { type DaySpan, daysIn, spanText } from "./days.ts";
+import { finestAmounts } from "./finestAmounts.ts";
 import { isProvisional } from "./memberEnergy.ts";
 import type { OperatorValues, Series, SeriesChanges, Value } from "./operatorValues.ts";
 
@@ -37,7 +38,7 @@ export function merged(
   const replacing = [] as DailyAmount[];
   const replaced = new Set<Value>();
   const equal = [] as DailyAmount[];
-  for (const amount of series.amounts) {
+  for (const amount of finestAmounts(series, values)) {
     const stored = values.distinct(series, amount);
     const [only] = stored;
     const isSameEnergy =

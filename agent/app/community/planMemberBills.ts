@@ -6,6 +6,7 @@
 
 import type { Doubt } from "../../api/printed/community.ts";
 import { mapPausably, withPauses } from "../../base/pausable.ts";
+import { firstNumberOf } from "../../config/policy/firstBill.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
 import type { Period } from "../../core/ledger/reports/statement.ts";
@@ -27,12 +28,13 @@ import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
 import { changedBefore } from "./billBasis.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
-import { type DaySpan, dateOfDay, dayAt, spanText } from "./days.ts";
+import { type DaySpan, dateOfDay, dayAt, dayNumber, spanText } from "./days.ts";
 import { withAcceptedDoubts } from "./doubts.ts";
 import { daysOfPart, draftMemberBill } from "./draftMemberBill.ts";
-import { byMonth, daysBeforeBills } from "./earlierDays.ts";
-import { type AllEnergy, allEnergy, energyReader, heldDays } from "./memberEnergy.ts";
-import { type OperatorValues, readValues } from "./operatorValues.ts";
+import { daysBeforeBills } from "./earlierDays.ts";
+import { type AllEnergy, heldDays } from "./memberEnergy.ts";
+import { readValues } from "./operatorValues.ts";
+import { energyChecks } from "./verdict.ts";
 
 export type CommunityDrafts = Drafts & {
   /** Returns the values of all metering points in a part, or in the run's period. */
@@ -55,12 +57,13 @@ const MAX_NAMED_FAULTS = 5;
  */
 export async function planMemberBills(
   community: Community,
-  request: RunRequest,
+  asked: RunRequest,
   accepted: readonly Doubt[],
 ): Promise<Run<CommunityDrafts>> {
   const { dataDirectory, settings, issued, members, time } = community;
-  const days = wholeDaysOf(community, request);
+  const days = wholeDaysOf(community, asked);
   const periodOf = periodFinder(community);
+  const request = { ...asked, period: periodOf(days) };
   const early = await daysBeforeBills(community, days.from);
   const isFirstRun = issued.entries.length === 0;
   const gateway = gatewayOf(dataDirectory);
@@ -70,14 +73,14 @@ export async function planMemberBills(
   );
   const source = {
     ...(early &&
-      isFirstRun && { earlier: byMonth(early).flatMap((month) => without(periodOf(month), excluded)) }),
+      isFirstRun && { earlier: early.months.flatMap((month) => without(periodOf(month), excluded)) }),
     excludedBefore: () => excluded,
     ...community,
     genesis: { intervalMs: INTERVAL_MS },
     currencies: [],
     round: centsOf,
-    since: 0,
-    lastNumber: issued.entries.length,
+    since: periodOf({ from: community.firstDay, to: days.to }).from,
+    lastNumber: issued.entries.at(-1)?.number ?? firstNumberOf(community.firstBill) - 1,
     adjustments: await taxedAdjustments(dataDirectory, settings),
     staysOf: (account: string) => (members[account]?.holdings ?? []).map(heldDays).map(periodOf),
     changedBefore: (account: string, interval: number) => changedBefore(community, account, interval),
@@ -90,8 +93,9 @@ export async function planMemberBills(
   }
   if (early && !isFirstRun)
     run.drafted.warnings.add(
-      msg`the imported energy ${spanText(early)} has no bills; bill those days, or give the members a later first day`,
+      msg`the imported energy ${spanText(early)} has no bills; bill those days, or enter the first day of the accounts under Details`,
     );
+  for (const warning of startWarnings(community)) run.drafted.warnings.add(warning);
   return { ...run, bills: await withAcceptedDoubts(community, run, accepted, request) };
 }
 
@@ -104,12 +108,28 @@ function periodFinder({ time }: Community): (days: DaySpan) => Period {
   return ({ from, to }) => ({ from: intervalOf(from), to: intervalOf(to) });
 }
 
+/** Says which settings of the start have no effect, because bills were issued before they changed. */
+function startWarnings({ settings, firstDay, firstBill }: Community): readonly string[] {
+  const isLater = settings.firstDay !== undefined && dayNumber(settings.firstDay) > firstDay;
+  const isOther = settings.firstBill !== undefined && settings.firstBill !== firstBill;
+  return [
+    isLater && msg`the accounts start on ${dateOfDay(firstDay)}, because bills from that day are issued`,
+    isOther && msg`the numbers continue from the first bill, ${firstBill ?? 1}, because it is issued`,
+  ].filter((warning) => warning !== false);
+}
+
+/** Returns the requested days from the start of the accounts. */
 function wholeDaysOf(community: Community, { period, nowMs }: RunRequest): DaySpan {
   const days = daysOfPart(community, period);
   const { from, to } = periodFinder(community)(days);
   if (from !== period.from || to !== period.to || to * INTERVAL_MS > nowMs)
     throw new CommunityError("COMMUNITY_PERIOD");
-  return days;
+  if (days.to <= community.firstDay)
+    throw new CommunityError("COMMUNITY_PERIOD", {
+      why: msg`the accounts start on ${dateOfDay(community.firstDay)}`,
+      fix: msg`choose a later period`,
+    });
+  return { ...days, from: Math.max(days.from, community.firstDay) };
 }
 
 async function drafts(
@@ -119,19 +139,17 @@ async function drafts(
 ): Promise<CommunityDrafts> {
   const changed = parts.flatMap(({ account, from }) => changedBefore(community, account, from));
   const values = await readValues(community, neededDays(community, [request.period, ...parts, ...changed]));
-  const energyOf = energyReader(community, values);
-  const allIn = allEnergyReader(community, values);
+  const checks = energyChecks(community, values);
+  const allIn = (period: Period) => checks.all(daysOfPart(community, period));
   const details = await readBankDetails(community.dataDirectory);
   const movementsOf = await community.records.movementsOf(sinceParts(community, parts));
-  const faultsOf = (part: Part) => [
-    ...allIn(part).faults,
-    ...energyOf(part.account, daysOfPart(community, part)).faults,
-  ];
+  const energyOf = (part: Part) => checks.member(part.account, daysOfPart(community, part));
   const warnings = new Set<string>();
   const uncompared = await withLostBills(community, changed);
   const redraft = (part: Part) => {
     const { account } = part;
-    const [fault] = faultsOf(part);
+    const { points, faults } = energyOf(part);
+    const fault = allIn(part).faults[0] ?? faults[0];
     if (fault !== undefined) {
       uncompared.add(account);
       warnings.add(
@@ -139,13 +157,13 @@ async function drafts(
       );
       return null;
     }
-    const { points } = energyOf(account, daysOfPart(community, part));
     const isImbalanced = allIn(part).doubts.some(([kind]) => kind === "imbalance");
-    const own = { bankDetails: details[account], movements: movementsOf(account), nowMs: request.nowMs };
-    return draftMemberBill(community, part, { ...own, points, isImbalanced });
+    const facts = { bankDetails: details[account], movements: movementsOf(account), nowMs: request.nowMs };
+    return draftMemberBill(community, part, { ...facts, points, isImbalanced });
   };
   const unbilled = parts.filter(({ issued }) => issued === null);
-  assertNoFaults((await withPauses(mapPausably(unbilled, faultsOf, { every: 10 }))).flat());
+  const own = await withPauses(mapPausably(unbilled, (part) => energyOf(part).faults, { every: 10 }));
+  assertNoFaults([...[...new Set(unbilled.map(allIn))].flatMap(({ faults }) => faults), ...own.flat()]);
   return {
     bills: await withPauses(mapPausably(parts, redraft, { every: 1 })),
     movementsOf,
@@ -180,16 +198,6 @@ function neededDays(community: Community, periods: readonly Period[]): DaySpan {
     to: intervalIndex(Math.max(one.to, other.to)),
   }));
   return daysOfPart(community, all);
-}
-
-/** Returns a function that adds up the values of all metering points, once for each period. */
-function allEnergyReader(community: Community, values: OperatorValues): CommunityDrafts["allIn"] {
-  const totals = new Map<string, AllEnergy>();
-  return (period) => {
-    const key = `${period.from} ${period.to}`;
-    if (!totals.has(key)) totals.set(key, allEnergy(community, values, daysOfPart(community, period)));
-    return totals.get(key) as AllEnergy;
-  };
 }
 
 function assertNoFaults(faults: readonly string[]): void {

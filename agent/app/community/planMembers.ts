@@ -22,14 +22,20 @@ import { planRecipients } from "../accounts/recipients.ts";
 import type { LocalPlan } from "../plan.ts";
 import { accountsOf, type Community } from "./community.ts";
 import { overlaps } from "./days.ts";
+import { memberAdvice } from "./memberAdvice.ts";
 import { heldDays } from "./memberEnergy.ts";
-import { type ListedMember, parseMemberList } from "./memberList.ts";
+import {
+  type ListedMember,
+  type MemberList,
+  parseMemberList,
+  type TypedRow,
+  typedMemberList,
+} from "./memberList.ts";
 
 type Shown = MembersPreview["members"][number];
-export type MemberListPreview = MembersPreview & {
-  readonly report: ColumnReport;
+export type MemberChanges = MembersPreview & {
   readonly redirectsMoney: boolean;
-  /** The old and the new value of each detail that the list changes, and the mandates that stay revoked. */
+  /** The old and the new value of each detail that changes, and what is left out or has no effect yet. */
   readonly notes: readonly string[];
 };
 
@@ -43,36 +49,100 @@ export async function planMembers(
   accounting: CommunityAccounting,
   file: NamedFile,
   dates?: DateOrder,
-): Promise<LocalPlan<MemberListPreview>> {
+): Promise<LocalPlan<MemberChanges & { readonly report: ColumnReport }>> {
+  const list = await parseMemberList(file, accounting, dates);
+  const { preview, commit } = await planList(accounting, list, file.name);
+  const unlisted = accountsOf(accounting.community).filter((account) => !list.listed.has(account));
+  return { preview: { ...preview, unlisted, report: list.report }, commit };
+}
+
+/**
+ * Like {@link planMembers}, for the rows of a form.
+ *
+ * @param adds true if a stored member keeps its metering points, and gets the typed ones too
+ */
+export function planTypedMembers(
+  accounting: CommunityAccounting,
+  rows: readonly TypedRow[],
+  adds: boolean,
+): Promise<LocalPlan<MemberChanges>> {
+  const list = typedMemberList(rows, accounting);
+  return planList(accounting, adds ? withStoredHoldings(accounting.community, list) : list, undefined);
+}
+
+async function planList(
+  accounting: CommunityAccounting,
+  list: MemberList,
+  path: string | undefined,
+): Promise<LocalPlan<MemberChanges>> {
   const { community } = accounting;
-  const { dataDirectory, tenants } = community;
-  const { report, listed, faults: ofCells } = await parseMemberList(file, tenants, dates);
-  const banks = await readBankDetails(dataDirectory);
-  const changes = [...listed].map(([account, one]) => changeOf(community, account, one, banks[account]));
+  const banks = await readBankDetails(community.dataDirectory);
+  const changes = [...list.listed].map(([account, one]) =>
+    changeOf(
+      community,
+      account,
+      list.hasTariffs ? one : withStoredTariffs(community, account, one),
+      banks[account],
+    ),
+  );
   const faults = [
-    ...ofCells,
+    ...list.faults,
     ...changes.flatMap((one) => one.faults),
-    ...doubleHoldings(community.members, listed),
+    ...doubleHoldings(community.members, list.listed),
   ];
   if (faults.length > 0)
     throw new ConfigError(
       "TABLE_INVALID",
-      file.name,
+      path ?? "",
       faults.sort((one, other) => one.line - other.line),
     );
   const recipients = await planRecipients(
     accounting,
     changes.map((one) => [one.shown.account, one]),
-    { file: basename(file.name) },
+    path === undefined ? {} : { file: basename(path) },
   );
-  const unlisted = accountsOf(community).filter((account) => !listed.has(account));
   const { redirectsMoney, values } = recipients.preview;
+  const members = changes.map(({ shown }) => shown);
   const notes = [
+    ...list.notes,
     ...changes.flatMap((one) => one.notes),
+    ...memberAdvice(community, members),
     ...values.filter(({ before }) => before !== null).flatMap(valueChangeTexts),
   ];
-  const members = changes.map(({ shown }) => shown);
-  return { preview: { members, unlisted, report, redirectsMoney, notes }, commit: recipients.commit };
+  return { preview: { members, unlisted: [], redirectsMoney, notes }, commit: recipients.commit };
+}
+
+function withStoredHoldings({ members, tenants }: Community, list: MemberList): MemberList {
+  const faults = [...list.faults];
+  const listed = new Map(list.listed);
+  for (const [account, one] of list.listed) {
+    const { line, details, holdings } = one;
+    const { name = details.name } = tenants[account] ?? {};
+    if (name !== details.name)
+      faults.push(
+        tableFault(line, "account", msg`belongs to ${name}`, msg`use another number, or leave it empty`),
+      );
+    const stored = (members[account]?.holdings ?? []).map((holding) => ({ ...holding, line }));
+    listed.set(account, { ...one, holdings: [...stored, ...holdings] });
+  }
+  return { ...list, listed, faults };
+}
+
+function withStoredTariffs({ members }: Community, account: string, listed: ListedMember): ListedMember {
+  const holdings = listed.holdings.map((holding) => {
+    const { tariff } = members[account]?.holdings.findLast((one) => isSameTime(one, holding)) ?? {};
+    return { ...holding, ...(tariff !== undefined && { tariff }) };
+  });
+  return { ...listed, holdings };
+}
+
+/** Returns true if two holdings have the same series on any day. */
+function isSameTime(one: Holding, other: Holding): boolean {
+  return (
+    one.point === other.point &&
+    (one.direction ?? other.direction) === (other.direction ?? one.direction) &&
+    overlaps(heldDays(one), heldDays(other))
+  );
 }
 
 /** Lists the members as they are stored. */
@@ -102,8 +172,14 @@ function changeOf(
 ) {
   const stored = community.members[account];
   const { name: oldName, address: oldAddress = "" } = community.tenants[account] ?? {};
-  const { name = "", address = oldAddress, gateway = stored?.gateway ?? null, ...typed } = listed.details;
-  const member: Member = { holdings: listed.holdings.map(({ line: _, ...holding }) => holding), gateway };
+  const { name = "", address = oldAddress, ...details } = listed.details;
+  const {
+    gateway = stored?.gateway ?? null,
+    openingBalance = stored?.openingBalance ?? "0",
+    ...typed
+  } = details;
+  const holdings = listed.holdings.map(({ line: _, ...holding }) => holding);
+  const member: Member = { holdings, gateway, ...(openingBalance !== "0" && { openingBalance }) };
   const { kept, notes } = withoutRevokedMandate(account, typed, before);
   const checked = checkBankDetails(before, kept, todayOf(community));
   const bank = checked.kind === "accept" ? checked.value : before;
@@ -140,11 +216,7 @@ function doubleHoldings(
   for (const [account, { holdings }] of [...stored, ...listed])
     for (const one of holdings) {
       const same = seen.get(one.point) ?? [];
-      const other = same.find(
-        (it) =>
-          (it.direction ?? one.direction) === (one.direction ?? it.direction) &&
-          overlaps(heldDays(it), heldDays(one)),
-      );
+      const other = same.find((it) => isSameTime(it, one));
       seen.set(one.point, [...same, { ...one, account }]);
       if (other && "line" in one)
         faults.push(

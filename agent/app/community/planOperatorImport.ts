@@ -17,17 +17,19 @@ import { groupsOf } from "../accounts/bills/priceLines.ts";
 import type { Commit } from "../accounts/commitChange.ts";
 import type { Progress } from "../ledger/source.ts";
 import type { OperatorFile } from "../operator/operatorFile.ts";
-import { readOperatorFile } from "../operator/read/readOperatorFile.ts";
+import { readOperatorFile, withoutTotalsMessages } from "../operator/read/readOperatorFile.ts";
 import type { LocalPlan } from "../plan.ts";
 import { checkOperator } from "./checkOperator.ts";
-import { accountsOf, type Community, INTERVAL_MS } from "./community.ts";
+import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
 import { type DailyAmount, type DailyAmounts, dailyAdder } from "./dailyAmounts.ts";
 import { type DaySpan, dateOfDay, daysIn, overlaps } from "./days.ts";
 import { daysOfPart } from "./draftMemberBill.ts";
-import { allEnergy, energyReader, holderFinder, whOf } from "./memberEnergy.ts";
+import { holderFinder, whOf } from "./memberEnergy.ts";
 import { cancelled, type Merge, merged } from "./mergeSeries.ts";
+import { offeredPoints } from "./offeredPoints.ts";
 import { addImport, type OperatorValues, readValues, type Series } from "./operatorValues.ts";
+import { byMonth, verdictOn } from "./verdict.ts";
 
 /** A file whose values are added up to days. */
 type DailyFile = NamedFile &
@@ -62,7 +64,8 @@ export async function planOperatorImport(
 ): Promise<LocalPlan<OperatorImportPreview>> {
   const onChecked: Progress = (done, total) =>
     onProgress?.(READING_PERCENT + ((100 - READING_PERCENT) * done) / total, 100);
-  const files = await dailyFiles(community, given, onProgress);
+  const delivery = withoutTotalsMessages(given);
+  const files = await dailyFiles(community, delivery.files, onProgress);
   const span = {
     from: Math.min(...files.map(({ from }) => from)),
     to: Math.max(...files.map(({ to }) => to)),
@@ -72,16 +75,12 @@ export async function planOperatorImport(
   const steps = stepsOf(community, files, values, isForced);
   await pause();
   const writes = steps.filter(({ changes }) => changes.length > 0);
-  const { faults, doubts } = allEnergy(community, values, span);
-  const energyOf = energyReader(community, values);
-  await pause();
+  const { faults, doubts } = await withPauses(verdictOn(community, values, byMonth(span, values)));
   const series = files.flatMap(({ read, isCancellation }) => (isCancellation ? [] : read));
   const changed = [...new Set(steps.flatMap(({ merges }) => changedBills(community, merges)))].sort(
     (one, other) => one - other,
   );
-  const ofAccounts = await withPauses(
-    mapPausably(accountsOf(community), (account) => energyOf(account, span).faults),
-  );
+  const { check, notes } = await checkOperator(community, series, span, ledger, onChecked);
   return {
     preview: {
       files: steps.map(({ file, merges, repeats }) =>
@@ -93,11 +92,13 @@ export async function planOperatorImport(
         ),
       ),
       changes: writes.length > 0,
-      faults: [...faults, ...ofAccounts.flat()],
-      doubts: doubts.map(([kind, text]) => ({ kind, text })),
+      faults,
+      doubts,
+      offered: offeredPoints(community, values, span, series),
       changedBills: changed,
       oldBills: changed.filter((number) => isTooOld(community, number)),
-      ...(await checkOperator(community, series, span, ledger, onChecked)),
+      check,
+      notes: [...delivery.notes, ...notes],
     },
     commit: () => commitImports(change, writes),
   };
@@ -145,7 +146,7 @@ function assertOwnPoints({ members }: Community, files: readonly DailyFile[]): v
 
 /** A new bill makes up only for the changes in the account's recent bills. */
 function isTooOld({ issued }: Community, number: number): boolean {
-  const { account, to } = issued.entries[number - 1] as BillEntry;
+  const { account, to } = issued.numbered(number) as BillEntry;
   return ((issued.current(account).at(-1)?.to ?? to) - to) * INTERVAL_MS >= RECENT_MS;
 }
 

@@ -76,14 +76,15 @@ async function continuedRecords(
   };
   const addedOf = await readRecordFiles(dataDirectory, added, () => 0);
   const billsOf = byAccount(issued.entries.slice(before.bills.count));
+  const lastKnown = issued.entries[before.bills.count - 1]?.number ?? 0;
   const continued = new Map<string, OpenRecords>();
   for (const account of place.accounts) {
     await pause();
-    const isNew = issued.current(account).every(({ number }) => number > before.bills.count);
+    const isNew = issued.current(account).every(({ number }) => number > lastKnown);
     const own = accounts.get(account) ?? (isNew ? noRecords(account) : undefined);
     if (own === undefined) continue;
     const { movements, orders, bankRows } = addedOf(account);
-    const olderEnd = issued.entries[(own.olderBill ?? 0) - 1]?.to ?? 0;
+    const olderEnd = issued.numbered(own.olderBill)?.to ?? 0;
     const reachesBack =
       movements.some((one) => takesBack(one) || Date.parse(one.date) < own.fromMs) ||
       billsOf(account).some((entry) => entry.from < olderEnd || issued.startMs(entry) < own.fromMs);

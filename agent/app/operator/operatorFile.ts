@@ -10,6 +10,9 @@ export type PointDirection = "consumption" | "generation";
 /** The operator bills `measured` and `estimated` values. It will replace a `provisional` value. */
 export const QUALITIES = ["measured", "estimated", "provisional"] as const;
 
+/** A total may be rounded to 10 Wh, so it agrees with shorter intervals whose sum is this close. */
+export const TOTAL_TOLERANCE_MILLI_WH = 5_000;
+
 export type PointSeries = {
   /** The metering point's number, in capitals and without spaces. */
   readonly point: string;

@@ -6,7 +6,7 @@
 import { resolve } from "node:path";
 import { Command } from "commander";
 import type { TransactionView } from "../../api/governance.ts";
-import type { SiteStepsView } from "../../api/printed/bills.ts";
+import type { SiteStepsView } from "../../api/printed/siteAccounts.ts";
 import { centsOf } from "../../app/accounts/bills/figures.ts";
 import { Bookkeeper, siteTariff } from "../../app/accounts/site/bookkeeper.ts";
 import { type OpenAccounts, openAccounts } from "../../app/accounts/site/openAccounts.ts";

@@ -50,7 +50,7 @@ export function bankDetailsCommand(dependencies: CliDependencies): Command {
     .addOption(
       new Option(
         "--tax-status <status>",
-        "whether the recipient's sales carry VAT; only those of `taxable` do",
+        "whether the recipient's sales carry VAT; only those of `taxable` and `flat-rate` do",
       ).choices(TAX_STATUSES),
     )
     .option("--tax-number <number>", "the recipient's VAT identification number or tax number")

@@ -8,6 +8,7 @@ import { type NamedFile, todayOf } from "../../app/accounts/accounting.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { planPayment } from "../../app/accounts/payments/planPayment.ts";
 import { operatorReport } from "../../app/community/checkOperator.ts";
+import { MAX_MEMBER_LIST_BYTES } from "../../app/community/memberList.ts";
 import { planMembers, storedMembers } from "../../app/community/planMembers.ts";
 import { planOperatorImport } from "../../app/community/planOperatorImport.ts";
 import { REPORT_START } from "../../app/estimate/report/reportStyle.ts";
@@ -16,7 +17,7 @@ import type { Progress } from "../../app/ledger/source.ts";
 import { loadOperatorFile } from "../../app/operator/read/readOperatorFile.ts";
 import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
-import { readList } from "../../input/listFile.ts";
+import { readInputFile } from "../../files/inputFile.ts";
 import type { DateOrder } from "../../input/valueParsers.ts";
 import { type CommunitySession, communitySession } from "../accounts/communitySession.ts";
 import { amountOption, datesOption, dayOption, namedAccount } from "../accounts/optionValues.ts";
@@ -86,7 +87,11 @@ async function members(session: CommunitySession, path: string | undefined, flag
   const plan =
     path === undefined
       ? null
-      : await planMembers(accounting, { name: path, bytes: await readList(path) }, flags.dates);
+      : await planMembers(
+          accounting,
+          { name: path, bytes: await readInputFile(path, MAX_MEMBER_LIST_BYTES) },
+          flags.dates,
+        );
   const { members, unlisted } = plan?.preview ?? (await storedMembers(accounting.community));
   if (plan) printColumns(dependencies.terminal, plan.preview.report);
   printLines(session, memberLines({ members, unlisted }, plan !== null));

@@ -11,16 +11,24 @@ import { figureTable } from "../shared/terminal/text.ts";
 
 /** Lists one row for each metering point. */
 export function memberLines({ members, unlisted }: MembersPreview, isImport: boolean): readonly string[] {
-  const rows = members.flatMap(({ account, name, standing, holdings, gateway }) =>
-    holdings.map(({ point, direction, from, to }, at) => [
-      ...(at === 0 ? [account, name] : ["", ""]),
-      ...[[point, direction].filter(Boolean).join(" "), from ?? "", to === null ? "" : laterDate(to, -1)],
-      ...(at === 0 ? [gateway ?? "", isImport ? standing : ""] : ["", ""]),
-    ]),
-  );
+  const rows = members.flatMap(({ account, name, standing, holdings, gateway }) => {
+    const points = holdings.map(({ point, direction, from, to, tariff }) => [
+      [point, direction, tariff && `(${tariff})`].filter(Boolean).join(" "),
+      from ?? "",
+      to === null ? "" : laterDate(to, -1),
+    ]);
+    const [first = ["", "", ""], ...others] = points;
+    return [
+      [account, name, ...first, gateway ?? "", isImport ? standing : ""],
+      ...others.map((cells) => ["", "", ...cells, "", ""]),
+    ];
+  });
   const headings = ["account", "name", "metering point", "first day", "last day", "gateway", ""];
   return [
     ...(rows.length === 0 ? ["there are no members"] : figureTable(headings, rows, headings.length)),
+    ...members.flatMap(({ account, openingBalance }) =>
+      openingBalance === undefined ? [] : `account ${account} has the opening balance ${openingBalance}`,
+    ),
     ...members.flatMap(({ account, dropped }) =>
       dropped.length === 0
         ? []
@@ -110,7 +118,7 @@ function fileLines(file: ImportedFile): readonly string[] {
     : `bought ${kwhText(boughtWh)} kWh, sold ${kwhText(soldWh)} kWh`;
   return [
     `${name}: ${from} to ${laterDate(to, -1)}, metering points: ${points}, ${energy}`,
-    repeats !== null && `  this file was imported before, as import ${repeats}`,
+    repeats !== null && `  this file was imported before, as import ${repeats}; --force imports it again`,
     newDays > 0 && `  days with new values: ${newDays}`,
     keptDays > 0 && `  days on which newer or final values stay: ${keptDays}; --force replaces them`,
     ...(rows.length === 0

@@ -5,7 +5,7 @@
 
 import { Command } from "commander";
 import type { DisconnectionView } from "../../api/disconnections.ts";
-import type { SiteStepsView } from "../../api/printed/bills.ts";
+import type { SiteStepsView } from "../../api/printed/siteAccounts.ts";
 import { flatsOf } from "../../app/accounts/bills/overview.ts";
 import { submitContents } from "../../app/accounts/site/openAccounts.ts";
 import { pointName } from "../../app/accounts/site/siteAccounts.ts";

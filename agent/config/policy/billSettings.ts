@@ -6,19 +6,19 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as z from "zod";
-import { microCoinsOf } from "../../core/market/coins.ts";
 import type { PolicyTariff } from "../../core/membership/tariff.ts";
 import { similarNameFix } from "../../files/inputFile.ts";
 import { compactIdentifier, isBic, isCreditorId, isIban } from "../../input/bankIdentifiers.ts";
 import { readBounded } from "../../input/boundedFile.ts";
 import { isTimeZone, machineTimeZone, timeZoneFix } from "../../input/localTime.ts";
-import { isUsualPrice, minorDigits } from "../../input/writtenAmount.ts";
+import { minorDigits } from "../../input/writtenAmount.ts";
 import type { Environment } from "../settings/environment.ts";
 import type { SettingSchema } from "../settings/schema.ts";
 import { parseFile } from "../settings/yamlFile.ts";
 import { isCommunity } from "../stored/communityFile.ts";
 import { TAX_NUMBER } from "../stored/taxStatus.ts";
 import { BILL_FILE_NAME } from "./billFileName.ts";
+import { communityPrices, communityStart, kindRules } from "./communitySettings.ts";
 import { money } from "./moneySchema.ts";
 
 /** Text lengths that fit on the first of a bill's two pages. */
@@ -46,17 +46,11 @@ const ownRates = {
   difference: own,
   sold: own,
   "fed-in": own,
+  "flat-rate": own,
   "member-fee": own,
 };
 const price = money("Price per kWh including tax. Used only with `basis: registers`.", "0.30").optional();
 const memberFee = money("Fee for each account and calendar month, including tax.", "2.50").optional();
-const communityPrices = {
-  buyerPrice: money("Price per kWh, including tax, that a community's members pay.", "0.14").optional(),
-  sellerPrice: money(
-    "Price per kWh, including any tax, that a community pays its members.",
-    "0.11",
-  ).optional(),
-};
 const currencyCode = z
   .string()
   .regex(/^[A-Z]{3}$/)
@@ -106,6 +100,7 @@ const schema = z.strictObject({
   price,
   memberFee,
   ...communityPrices,
+  ...communityStart,
   changes: z.array(change).max(MAX_CHANGES).default([]),
 });
 type BillFile = z.infer<typeof schema>;
@@ -222,39 +217,6 @@ function changeRules({ basis: firstBasis, changes }: BillFile) {
     return checks.flatMap(([holds, key, message, fix]) =>
       holds ? [] : { path: ["changes", at, key], code: "CONFIG_FORM" as const, message, fix },
     );
-  });
-}
-
-/** Refuses the settings that would have no effect on this kind of accounts, and a community's prices in cents. */
-function kindRules(file: BillFile, isOfCommunity: boolean) {
-  const [keys, message] = isOfCommunity
-    ? [
-        ["price", "timeZone"],
-        "does not apply to a community, which has `buyerPrice`, `sellerPrice` and the time zone of its scheme",
-      ]
-    : [Object.keys(communityPrices), "applies only to a registered community"];
-  const places = [
-    { path: [], values: file },
-    ...file.changes.map((values, at) => ({ path: ["changes", at], values })),
-  ];
-  // Prices from before a change of the currency are in another one.
-  const currency = file.changes.some((one) => one.formerCurrency) ? "" : (file.currency ?? "");
-  return places.flatMap(({ path, values }) => {
-    const fault = (key: string, says: string, fix: string) =>
-      ({ path: [...path, key], code: "CONFIG_FORM", message: says, fix }) as const;
-    const unusual = (["buyerPrice", "sellerPrice"] as const).filter(
-      (key) => isOfCommunity && !isUsualPrice(microCoinsOf(values[key] ?? "0"), currency),
-    );
-    return [
-      ...keys.filter((key) => key in values).map((key) => fault(key, message, "remove the line")),
-      ...unusual.map((key) =>
-        fault(
-          key,
-          `is far above any usual price per kWh`,
-          `write it in ${currency}, such as 0.14, and not in cents`,
-        ),
-      ),
-    ];
   });
 }
 

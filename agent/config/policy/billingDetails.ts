@@ -5,14 +5,27 @@ import type { BillSettings } from "./billSettings.ts";
 
 const TEXTS = [
   ...["issuer", "notes", "footer", "language", "currency", "dueDays", "taxNumber", "taxExemption"],
-  ...["iban", "bic", "accountHolder", "creditorId"],
+  ...["iban", "bic", "accountHolder", "creditorId", "firstDay", "firstBill"],
 ] as const;
 const ADDRESS = ["street", "postcode", "town", "country"] as const;
-/** The settings that can change on the day `changeFrom`. */
-export const DATED_DETAILS = ["taxPercent", "memberFee", "buyerPrice", "sellerPrice"] as const;
-/** The fields that add an entry to `changes`. The form always shows them empty. */
-const ENTRY = ["changeFrom", "formerCurrency", "exchangeRate", "currencyFrom"] as const;
-const NUMBERS: readonly string[] = [...DATED_DETAILS, "dueDays", "exchangeRate"];
+/** The settings that can change on the day `changeFrom`, each with its place in the file. */
+const DATED = {
+  taxPercent: ["taxPercent", "usual"],
+  soldTaxPercent: ["taxPercent", "sold"],
+  flatRateTaxPercent: ["taxPercent", "flat-rate"],
+  memberFee: ["memberFee"],
+  buyerPrice: ["buyerPrice"],
+  sellerPrice: ["sellerPrice"],
+  netPrices: ["netPrices"],
+} as const;
+const DATED_DETAILS = Object.keys(DATED) as readonly (keyof typeof DATED)[];
+/** The fields for the prices of the tariff that `tariff` names. */
+const TARIFF_PRICES = { tariffBuyerPrice: "buyerPrice", tariffSellerPrice: "sellerPrice" } as const;
+/** The fields that add an entry to `changes` or to `tariffs`. The form always shows them empty. */
+const ENTRY = [
+  ...["changeFrom", "formerCurrency", "exchangeRate", "currencyFrom"],
+  ...["tariff", "tariffBuyerPrice", "tariffSellerPrice"],
+] as const;
 
 type Name = (typeof TEXTS | typeof ADDRESS | typeof DATED_DETAILS | typeof ENTRY)[number];
 type Path = readonly (string | number)[];
@@ -25,16 +38,28 @@ type Circumstances = {
   readonly firstUnbilled: string;
 };
 
-/** Returns the form's texts, with the tax rate, the fee and the prices that are in force on a day. */
+/** Returns the form's texts, with the tax rates, the fee and the prices that are in force on a day. */
 export function billingDetailsOf(settings: BillSettings, today: string): BillingDetails {
-  const inForce = (name: (typeof DATED_DETAILS)[number]) =>
-    valueIn(settings.changes[changeInForce(settings, name, today)] ?? settings, name);
+  const inForce = (path: Path) => valueAt(changeInForce(settings, path, today) ?? settings, path);
   return Object.fromEntries([
     ...TEXTS.map((name) => [name, `${settings[name] ?? ""}`]),
     ...ADDRESS.map((name) => [name, settings.address?.[name] ?? ""]),
-    ...DATED_DETAILS.map((name) => [name, `${inForce(name) ?? ""}`]),
+    ...DATED_DETAILS.map((name) => [name, `${inForce(DATED[name]) ?? (name === "netPrices" ? false : "")}`]),
     ...ENTRY.map((name) => [name, ""]),
   ]);
+}
+
+/** Lists the changed values that can have a first day, each with its place in the file. */
+export function datedValues(
+  details: BillingDetails,
+  old: BillingDetails,
+): readonly (readonly [Path, string])[] {
+  const tariff = Object.entries(TARIFF_PRICES).flatMap(([name, setting]) => {
+    const price = details[name as Name];
+    return price === "" ? [] : [[["tariffs", details.tariff, setting], price] as const];
+  });
+  const changed = DATED_DETAILS.filter((name) => details[name] !== old[name]);
+  return [...changed.map((name) => [DATED[name], details[name]] as const), ...tariff];
 }
 
 /**
@@ -50,30 +75,35 @@ export function withBillingDetails(
   const document = parseDocument(text);
   const old = billingDetailsOf(before, today);
   const isChanged = (name: Name) => details[name] !== old[name];
-  for (const name of TEXTS.filter(isChanged)) put(document, [], name, details[name]);
-  for (const name of ADDRESS.filter(isChanged)) put(document, ["address"], name, details[name]);
+  for (const name of TEXTS.filter(isChanged))
+    put(document, [name], name === "dueDays" ? plainValue(details[name]) : details[name]);
+  for (const name of ADDRESS.filter(isChanged)) put(document, ["address", name], details[name]);
   if (before.address && ADDRESS.every((name) => details[name] === "")) document.delete("address");
-  for (const name of DATED_DETAILS.filter(isChanged)) {
+  for (const [path, typed] of datedValues(details, old)) {
     // Without a day, the new value replaces the one in force. A dated one must keep its value for the issued bills.
-    const since = before.changes[changeInForce(before, name, today)]?.from;
+    const since = changeInForce(before, path, today)?.from;
     const day = details.changeFrom || (since !== undefined && since < firstUnbilled ? firstUnbilled : since);
-    const at = day === undefined ? -1 : changeOn(document, day);
-    put(document, at < 0 ? [] : ["changes", at], name, details[name] || (at < 0 ? "" : "0"));
+    if (day === undefined) put(document, path, plainValue(typed));
+    else put(document, ["changes", changeOn(document, day), ...path], plainValue(typed || "0"));
   }
   if (details.currencyFrom !== "") {
     const place = ["changes", changeOn(document, details.currencyFrom)];
-    for (const name of ["formerCurrency", "exchangeRate"] as const) put(document, place, name, details[name]);
+    put(document, [...place, "formerCurrency"], details.formerCurrency);
+    put(document, [...place, "exchangeRate"], plainValue(details.exchangeRate));
   }
   return document.contents === null ? text : document.toString();
 }
 
-function valueIn(settings: Partial<BillSettings["changes"][number]>, name: (typeof DATED_DETAILS)[number]) {
-  return name === "taxPercent" ? settings.taxPercent?.usual : settings[name];
+function valueAt(settings: unknown, path: Path): unknown {
+  return path.reduce(
+    (value, key) => (value as Readonly<Record<string, unknown>> | undefined)?.[key],
+    settings,
+  );
 }
 
-/** Returns the index of the change that sets a day's value, or -1 if none does. */
-function changeInForce({ changes }: BillSettings, name: (typeof DATED_DETAILS)[number], day: string): number {
-  return changes.findLastIndex((change) => change.from <= day && valueIn(change, name) !== undefined);
+/** Returns the change that sets a day's value, if there is one. */
+function changeInForce({ changes }: BillSettings, path: Path, day: string) {
+  return changes.findLast((change) => change.from <= day && valueAt(change, path) !== undefined);
 }
 
 /** Returns the index of a day's change. If there is none, it inserts one in the order of the days. */
@@ -87,11 +117,14 @@ function changeOn(document: Document, from: string): number {
 }
 
 /** Writes one field of the form, or removes its setting if the field is empty. */
-function put(document: Document, place: Path, name: Name, text: string): void {
-  const keys = [...place, name, ...(name === "taxPercent" ? ["usual"] : [])];
-  const isNumber = NUMBERS.includes(name) && /^\d+([.,]\d+)?$/.test(text);
-  if (text === "") return void (document.hasIn(keys) && document.deleteIn(keys));
-  const value = isNumber ? Number(text.replace(",", ".")) : text;
+function put(document: Document, path: Path, value: string | number | boolean): void {
+  if (value === "") return void (document.hasIn(path) && document.deleteIn(path));
   // Setting a plain value on an existing node keeps the comment beside it.
-  document.setIn(keys, document.hasIn(keys) ? value : document.createNode(value));
+  document.setIn(path, document.hasIn(path) ? value : document.createNode(value));
+}
+
+/** Converts the text of a number or of a switch. Any other text is left for the schema to refuse. */
+function plainValue(text: string): string | number | boolean {
+  if (text === "true" || text === "false") return text === "true";
+  return /^\d+([.,]\d+)?$/.test(text) ? Number(text.replace(",", ".")) : text;
 }

@@ -6,6 +6,7 @@
 
 import { microCoinsOf } from "../../core/market/coins.ts";
 import type { BillSettings } from "./billSettings.ts";
+import type { Tariff } from "./communitySettings.ts";
 
 /** A change of currency. `rate` is the number of former units in one new unit. */
 export type Conversion = { readonly from: string; readonly formerCurrency: string; readonly rate: string };
@@ -14,7 +15,7 @@ const MILLION = 1_000_000n;
 
 /** Returns the tax rates, the prices and the fee that apply on a day. */
 export function settingsOn(settings: BillSettings, date: string): BillSettings {
-  let { taxPercent, basis, price, memberFee, buyerPrice, sellerPrice } = settings;
+  let { taxPercent, basis, price, memberFee, buyerPrice, sellerPrice, netPrices, tariffs } = settings;
   for (const change of settings.changes.filter(({ from }) => from <= date)) {
     taxPercent = { ...taxPercent, ...change.taxPercent, usual: change.taxPercent?.usual ?? taxPercent.usual };
     basis = change.basis ?? basis;
@@ -22,8 +23,23 @@ export function settingsOn(settings: BillSettings, date: string): BillSettings {
     memberFee = change.memberFee ?? memberFee;
     buyerPrice = change.buyerPrice ?? buyerPrice;
     sellerPrice = change.sellerPrice ?? sellerPrice;
+    netPrices = change.netPrices ?? netPrices;
+    for (const [name, prices] of Object.entries(change.tariffs ?? {}))
+      tariffs = { ...tariffs, [name]: { ...tariffNamed({ tariffs }, name), ...prices } };
   }
-  return { ...settings, taxPercent, basis, price, memberFee, buyerPrice, sellerPrice };
+  return { ...settings, taxPercent, basis, price, memberFee, buyerPrice, sellerPrice, netPrices, tariffs };
+}
+
+export function tariffNamed(
+  { tariffs = {} }: Pick<BillSettings, "tariffs">,
+  name: string,
+): Tariff | undefined {
+  return Object.hasOwn(tariffs, name) ? tariffs[name] : undefined;
+}
+
+/** Lists the tariffs that have prices at any time. */
+export function tariffNames(settings: Pick<BillSettings, "tariffs" | "changes">): readonly string[] {
+  return [...new Set([settings, ...settings.changes].flatMap(({ tariffs = {} }) => Object.keys(tariffs)))];
 }
 
 /** Returns the changes of currency, oldest first. */

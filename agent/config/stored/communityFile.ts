@@ -29,6 +29,8 @@ const holding = z.object({
   from: z.iso.date().nullable(),
   // Release 0.3.0 stored a last day of 9999-12-31, which means no end, in this form.
   to: z.preprocess((day) => (day === "+010000-01" ? null : day), z.iso.date().nullable()),
+  /** The name of a tariff in `bill.yaml`. Without one, the standard prices apply. */
+  tariff: z.string().optional(),
 });
 
 /** The time during which a member takes part with a metering point. */
@@ -38,6 +40,11 @@ const member = z.object({
   holdings: z.array(holding),
   /** The name of the member's home in a street, if it has a gateway. */
   gateway: z.string().nullable(),
+  /** What the member owed when the accounts started, as a decimal. A credit is negative. */
+  openingBalance: z
+    .string()
+    .regex(/^-?\d{1,12}(\.\d{1,6})?$/)
+    .optional(),
 });
 export type Member = Readonly<z.infer<typeof member>>;
 

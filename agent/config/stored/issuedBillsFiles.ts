@@ -16,6 +16,7 @@ import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { createDurably, makeDirectoryDurably } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
 import { readInputFile } from "../../files/inputFile.ts";
+import { firstNumberOf } from "../policy/firstBill.ts";
 import { type AccountsChange, MAX_ARCHIVE_BYTES, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
@@ -37,8 +38,12 @@ const issuedFile = z.object({
 
 const listFile = issuedFile.or(lostFile);
 
-/** `basis` identifies the inputs with which a community's bill and those before it were compared. */
-export type IssuedEntry = BillEntry & { readonly basis?: string | undefined };
+export type IssuedEntry = BillEntry & {
+  /** Identifies the inputs with which a community's bill and those before it were compared. */
+  readonly basis?: string | undefined;
+  /** Only the first entry of a community that has chosen its first number has this. */
+  readonly firstBill?: string | undefined;
+};
 
 /**
  * Reads all issued bills in the order of their numbers.
@@ -50,15 +55,19 @@ export type IssuedEntry = BillEntry & { readonly basis?: string | undefined };
 export async function readIssuedBills(
   dataDirectory: string,
   chainId: Hash | null,
-): Promise<readonly BillEntry[]> {
-  const issued: BillEntry[] = [];
+): Promise<readonly IssuedEntry[]> {
+  const issued: IssuedEntry[] = [];
   for (const first of firstNumbers(join(dataDirectory, DIRECTORY))) {
-    const path = pathOf(dataDirectory, Math.min(first, issued.length + 1));
-    if (first > issued.length + 1) throw unusable(path, "is missing");
+    const path = pathOf(dataDirectory, first);
     const { data } = listFile.safeParse(jsonOf(await readInputFile(path, MAX_ARCHIVE_BYTES)));
     if (data === undefined) throw unusable(path, "is damaged");
     if (chainId !== null && data.chainId !== chainId)
       throw unusable(path, "lists the bills of another street");
+    const last = issued.at(-1);
+    const next = last
+      ? last.number + 1
+      : firstNumberOf("bills" in data ? data.bills[0]?.firstBill : undefined);
+    if (first > next) throw unusable(pathOf(dataDirectory, next), "is missing");
     const bills =
       "bills" in data
         ? data.bills
@@ -66,7 +75,7 @@ export async function readIssuedBills(
             ...LOST_BILL,
             number: first + at,
           }));
-    if (bills.some(({ number }, index) => number !== issued.length + 1 + index))
+    if (bills.some(({ number }, index) => number !== next + index))
       throw unusable(path, "does not continue the numbers of the earlier bills");
     for (const bill of bills) issued.push(bill as BillEntry);
   }
@@ -114,7 +123,7 @@ function firstNumbers(path: string): readonly number[] {
 
 /** Every request reads all entries, and a schema would copy each of them. */
 function isEntry(entry: Partial<Record<keyof IssuedEntry, unknown>> | null): boolean {
-  const { number, account, from, to, hash, corrects, basis = "" } = entry ?? {};
+  const { number, account, from, to, hash, corrects, basis = "", firstBill = "1" } = entry ?? {};
   return (
     isCount(number) &&
     isCount(from) &&
@@ -124,7 +133,8 @@ function isEntry(entry: Partial<Record<keyof IssuedEntry, unknown>> | null): boo
     isTenant(account) &&
     typeof hash === "string" &&
     HASH.test(hash) &&
-    typeof basis === "string"
+    typeof basis === "string" &&
+    typeof firstBill === "string"
   );
 }
 

@@ -7,7 +7,7 @@
 import * as z from "zod";
 import { msg } from "../../input/message.ts";
 
-export const TAX_STATUSES = ["private", "exempt", "taxable"] as const;
+export const TAX_STATUSES = ["private", "exempt", "taxable", "flat-rate", "reverse-charge"] as const;
 /** A VAT identification number or a national tax number. Their forms differ by country. */
 export const TAX_NUMBER = /^[\p{L}\d][\p{L}\d /.-]{0,29}$/u;
 /** Enough for a change in every year for which bills are kept, and as many mistakes. */
@@ -66,7 +66,7 @@ export function taxChecks(
     [
       "taxStatus",
       ["", ...TAX_STATUSES].includes(taxStatus),
-      msg`the tax status must be private, exempt or taxable`,
+      msg`the tax status must be private, exempt, taxable, flat-rate or reverse-charge`,
     ],
     [
       "taxNumber",

@@ -11,6 +11,7 @@ import type { GatewayFault } from "../refusals.ts";
 import { startDownload } from "../shared/downloads.ts";
 import {
   ACCOUNTS_API,
+  type Chosen,
   type Finished,
   inTurn,
   progress,
@@ -27,7 +28,7 @@ type Kind = ChangeRequest["kind"];
 /** A review, with the request that it answers and the file that the request uploads. */
 export type OpenReview<Of extends Kind = Kind> = Review<Previews[Of]> & {
   readonly change: Extract<ChangeRequest, { kind: Of }>;
-  readonly file: File | null;
+  readonly file: Chosen | null;
 };
 
 /** The message for a change that was made, and what the screen does before it shows the message. */
@@ -81,7 +82,7 @@ export class ScreenActions {
    *
    * @param asked the change, or a function that builds it when the earlier actions have ended
    */
-  review(asked: ChangeRequest | (() => ChangeRequest), file: File | null = null): void {
+  review(asked: ChangeRequest | (() => ChangeRequest), file: Chosen | null = null): void {
     const edits = this.#edits;
     this.run(async () => {
       try {
@@ -132,7 +133,7 @@ export class ScreenActions {
   }
 
   /** Has the gateway write a file, and saves it as an ordinary download. */
-  download(asked: DownloadRequest, file: File | null = null): void {
+  download(asked: DownloadRequest, file: Chosen | null = null): void {
     this.run(async () => {
       const { id, result } = await withFile(asked, file, (one) => job<Download>("download", one));
       startDownload(`${ACCOUNTS_API}/files/${id}`, result.name);
@@ -166,7 +167,7 @@ export class ScreenActions {
 export const Actions = createContext(new ScreenActions());
 
 /** Plans a change without showing its review. */
-export async function planned(change: ChangeRequest, file: File | null = null): Promise<OpenReview> {
+export async function planned(change: ChangeRequest, file: Chosen | null = null): Promise<OpenReview> {
   const { result } = await withFile(change, file, (asked) => job<Review>("review", asked));
   return { ...result, change, file } as OpenReview;
 }
@@ -178,7 +179,7 @@ export function job<Result>(action: string, asked: object, id?: string): Promise
 
 function withFile<Asked extends ChangeRequest | DownloadRequest, Result>(
   asked: Asked,
-  file: File | null,
+  file: Chosen | null,
   run: (asked: Asked) => Promise<Result>,
 ): Promise<Result> {
   if (!("upload" in asked) || file === null) return run(asked);

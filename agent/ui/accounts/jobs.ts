@@ -21,13 +21,16 @@ export class Refused extends Error {
   }
 }
 
+/** A file, or several that are read together. */
+export type Chosen = File | readonly File[];
+
 export type Finished<Result> = { readonly id: string; readonly result: Result };
 
 /** The progress of the user's actions. It is null unless one is under way. */
 export const progress = signal<Progress | null>(null);
 
 const STARTED: Progress = { stage: "reading", percent: null };
-const uploads = new WeakMap<File, string>();
+const uploads = new WeakMap<Chosen, string>();
 let lastAction: Promise<unknown> = Promise.resolve();
 
 /**
@@ -71,20 +74,24 @@ export async function followJob<Result>(
  * @throws Refused
  */
 export async function withUpload<Result>(
-  file: File,
+  chosen: Chosen,
   maxBytes: number,
   act: (upload: string) => Promise<Result>,
 ): Promise<Result> {
-  const known = uploads.get(file);
+  const known = uploads.get(chosen);
   try {
     if (known !== undefined) return await act(known);
   } catch (error) {
     if (!(error instanceof Refused) || error.refusal.code !== "PAGE_UPLOAD_GONE") throw error;
   }
-  if (file.size > maxBytes) throw new Refused("PAGE_TOO_LONG");
-  const path = `${ACCOUNTS_API}/upload?${new URLSearchParams({ name: file.name })}`;
-  const { id } = resultOf(await postFile<{ readonly id: string }>(path, file));
-  uploads.set(file, id);
+  const files = [chosen].flat();
+  if (files.some(({ size }) => size > maxBytes)) throw new Refused("PAGE_TOO_LONG");
+  let id = "";
+  for (const file of files) {
+    const query = new URLSearchParams({ name: file.name, ...(id !== "" && { after: id }) });
+    id = resultOf(await postFile<{ readonly id: string }>(`${ACCOUNTS_API}/upload?${query}`, file)).id;
+  }
+  uploads.set(chosen, id);
   return act(id);
 }
 

@@ -114,17 +114,19 @@ export function Options({ options }: { readonly options: readonly Option[] }): V
 export function FileField(props: {
   readonly id: string;
   readonly label: string;
-  onChange(file: File | null): void;
+  readonly isMultiple?: boolean;
+  onChange(file: File | null, all: readonly File[]): void;
 }): VNode {
-  const edit = useEdit(props.onChange);
+  const edit = useEdit((all: readonly File[]) => props.onChange(all[0] ?? null, all));
   return (
     <div class="field">
       <label for={props.id}>{props.label}</label>
       <input
         type="file"
         id={props.id}
+        multiple={props.isMultiple}
         onClick={(event) => emptyWhileChoosing(event.currentTarget)}
-        onChange={(event) => edit(event.currentTarget.files?.[0] ?? null)}
+        onChange={(event) => edit(Array.from(event.currentTarget.files ?? []))}
       />
     </div>
   );

@@ -13,6 +13,8 @@ export type AccountsHost = {
   /** The work that outlasts its request. */
   readonly work: Set<object>;
   readonly maxUploadBytes: number;
+  /** The limit for files that are chosen together, if it is higher. */
+  readonly maxTotalUploadBytes?: number;
   /** Null if nothing is signed and no session crosses a network, so that a change needs no further proof. */
   readonly proofs: Proofs | null;
   isOwner(context: Context): Promise<boolean>;

@@ -16,6 +16,7 @@ const page = z.int().min(0).optional();
 /** The base64 form of a key file. */
 const MAX_KEY_CHARACTERS = 16_000;
 const MAX_REPEATED_MAILS = 5_000;
+const MAX_MEMBER_ROWS = 1_000;
 const MAX_HISTORY_ENTRIES = 10_000;
 
 function texts<const Name extends string>(...names: readonly Name[]) {
@@ -39,7 +40,15 @@ const details = z.strictObject({
   ...optionalTexts("iban", "bic", "accountHolder", "creditorId", "buyerPrice", "sellerPrice"),
   ...optionalTexts("taxNumber", "taxExemption", "memberFee", "street", "postcode", "town", "country"),
   ...optionalTexts("changeFrom", "formerCurrency", "exchangeRate", "currencyFrom"),
+  ...optionalTexts("netPrices", "tariff", "tariffBuyerPrice", "tariffSellerPrice"),
+  ...optionalTexts("soldTaxPercent", "flatRateTaxPercent", "firstDay", "firstBill"),
 });
+
+const memberRow = z.strictObject({
+  ...optionalTexts("account", "name", "address", "openingBalance"),
+  ...optionalTexts("point", "direction", "from", "until", "tariff"),
+});
+export type MemberRow = z.infer<typeof memberRow>;
 
 /** A change that is reviewed before it is made. `upload` is the id that the upload of a file has returned. */
 export const changeRequest = z.discriminatedUnion("kind", [
@@ -68,6 +77,11 @@ export const changeRequest = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("move"), move: texts("flat", "to", "on", "name", "address", "register") }),
   z.object({ kind: z.literal("moves"), upload: key, dates }),
   z.object({ kind: z.literal("members"), upload: key, dates }),
+  z.object({
+    kind: z.literal("member-rows"),
+    rows: z.array(memberRow).min(1).max(MAX_MEMBER_ROWS),
+    adds: z.boolean(),
+  }),
   z.object({ kind: z.literal("operator-file"), upload: key, isForced: z.boolean() }),
   z.object({ kind: z.literal("move-out"), account: key }),
   z.object({ kind: z.literal("sepa"), order: z.enum(["debit", "payout"]), retry: z.boolean().optional() }),

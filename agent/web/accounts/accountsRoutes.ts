@@ -13,8 +13,7 @@ import { listHistory } from "../../app/accounts/history/listHistory.ts";
 import { changeMailServer } from "../../app/accounts/mail/mailServer.ts";
 import { replaceTenantCode } from "../../app/accounts/recipients.ts";
 import { cancelSepaFile } from "../../app/accounts/sepa/sepaFile.ts";
-import { hashOf } from "../../core/hash.ts";
-import { clientOf, isFromOwnPage } from "../clients.ts";
+import { clientOf } from "../clients.ts";
 import { limitBody, ownPageOnly, refuse, withValidBody } from "../guards.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { AccountsHost } from "./accountsHost.ts";
@@ -35,10 +34,10 @@ import { inPercent, Jobs, type Report } from "./jobs.ts";
 import { inLanguage } from "./language.ts";
 import { testMail } from "./mailRequests.ts";
 import type { Uploads } from "./plannedChange.ts";
+import { serveUpload } from "./uploads.ts";
 
 /** Enough for the answers to a few thousand questions about a bank file. */
 const MAX_REQUEST_BYTES = 262_144;
-const MAX_NAME_CHARACTERS = 100;
 
 export function accountsRoutes(host: AccountsHost, base: string): Hono {
   const app = new Hono().basePath(base);
@@ -48,7 +47,7 @@ export function accountsRoutes(host: AccountsHost, base: string): Hono {
     (await host.isOwner(context)) ? next() : refuse(context, 401, "PAGE_NOT_SIGNED_IN"),
   );
   app.use((context, next) => inLanguage(context.req.query("language"), next));
-  const sources = { upload: serveUpload(app, host.maxUploadBytes) };
+  const sources = { upload: serveUpload(app, host) };
   app.use(ownPageOnly(), limitBody(MAX_REQUEST_BYTES));
   app.get("/jobs/:id", async (context) => context.json(await jobs.view(context.req.param("id"))));
   app.get("/files/:id", (context) => attachment(context, jobs.files.get(context.req.param("id"))));
@@ -57,39 +56,6 @@ export function accountsRoutes(host: AccountsHost, base: string): Hono {
   serveTenantCode(app, host, jobs);
   app.notFound((context) => refuse(context, 404, "PAGE_NO_SUCH_ROUTE"));
   return app.onError((error) => Promise.reject(error));
-}
-
-/** Registers the route for uploads, and returns the function that finds one. Only the latest is kept, in memory. */
-function serveUpload(app: Hono, maxBytes: number): Uploads["upload"] {
-  let latest: (NamedFile & { readonly id: string }) | null = null;
-  app.post("/upload", limitBody(maxBytes), async (context) => {
-    if (!isFromOwnPage(context)) return refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
-    latest = null;
-    const bytes = await bodyOf(context.req.raw);
-    latest = {
-      id: hashOf(bytes),
-      bytes,
-      name: (context.req.query("name") ?? "").slice(0, MAX_NAME_CHARACTERS),
-    };
-    return context.json({ id: latest.id });
-  });
-  return (id) => {
-    if (latest?.id !== id) throw new AccountsError("PAGE_UPLOAD_GONE");
-    return latest;
-  };
-}
-
-/** Reads a body whose length has been checked. `arrayBuffer` would hold a large file three times. */
-async function bodyOf(request: Request): Promise<Uint8Array> {
-  const length = request.headers.get("content-length");
-  if (length === null || request.body === null) return new Uint8Array(await request.arrayBuffer());
-  const bytes = new Uint8Array(Number(length));
-  let at = 0;
-  for await (const chunk of request.body) {
-    bytes.set(chunk, at);
-    at += chunk.length;
-  }
-  return bytes;
 }
 
 function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads): void {

@@ -12,6 +12,7 @@ import { lacksConfirmation, whyNotCurrent } from "../../app/accounts/street/trea
 import { whyClosed } from "../../app/community/community.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
+import { settingsOn, tariffNamed, tariffNames } from "../../config/policy/datedSettings.ts";
 import { NO_BANK_DETAILS, readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { readDisplayNames } from "../../config/stored/displayNameFiles.ts";
 import { type AgentError, isAgentError } from "../../core/errors.ts";
@@ -65,6 +66,7 @@ export async function accountsState(
     today: todayOf(accounting),
     details: billingDetailsOf(settings, todayOf(accounting)),
     settingChanges: settings.changes,
+    tariffs: tariffsOf(accounting, accounts),
     hasPricedCurrency: (await accounting.tariff()) !== null,
     canIssue: missingSettings(settings).length === 0,
     mailServer,
@@ -82,6 +84,14 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
   const account = recipients.find((one) => one === typed);
   if (account !== undefined) return account;
   throw new EntryError("ENTRY_INVALID", { field: "account" });
+}
+
+function tariffsOf(accounting: Accounting, accounts: readonly AccountState[]): AccountsState["tariffs"] {
+  const { settings } = accounting;
+  const inForce = settingsOn(settings, todayOf(accounting));
+  const used = accounts.flatMap(({ member }) => member?.holdings ?? []).flatMap(({ tariff }) => tariff ?? []);
+  const names = [...new Set([...tariffNames(settings), ...used])];
+  return names.map((name) => ({ name, ...tariffNamed(inForce, name) }));
 }
 
 async function deliveryState(

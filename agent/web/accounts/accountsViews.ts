@@ -16,6 +16,7 @@ import type { MailServerView } from "../../app/accounts/mail/mailServer.ts";
 import type { MailPlan } from "../../app/accounts/mail/planMail.ts";
 import type { BillingDetails } from "../../config/policy/billingDetails.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
+import type { Tariff } from "../../config/policy/communitySettings.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import type { Recipient } from "./accountsRequests.ts";
 
@@ -54,6 +55,8 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   readonly signer: "password" | "key-file";
   readonly details: BillingDetails;
   readonly settingChanges: BillSettings["changes"];
+  /** The tariffs of a community with their prices of today, also those that only a member names. */
+  readonly tariffs: readonly (Tariff & { readonly name: string })[];
   /** True if the prices name the currency, so that the billing details cannot. */
   readonly hasPricedCurrency: boolean;
   /** True if the billing details have everything that issuing a bill needs. */
@@ -88,6 +91,7 @@ export type Previews = {
   readonly moves: MovesPreview;
   readonly "move-out": MoveOutPreview;
   readonly members: MembersPreview & { readonly report: ColumnReport; readonly notes: readonly string[] };
+  readonly "member-rows": MembersPreview & { readonly notes: readonly string[] };
   readonly "operator-file": OperatorImportPreview;
   readonly sepa: SepaPreview;
   readonly adjustment: AdjustmentPreview;

@@ -72,13 +72,13 @@ export async function prepareDownload(
 
 async function reportOf(
   accounting: Accounting,
-  file: NamedFile,
+  files: readonly NamedFile[],
   onProgress: Progress,
 ): Promise<() => Promise<WrittenFile>> {
   if (accounting.kind !== "community") throw new AccountsError("PAGE_NOT_NOW");
   const { planOperatorImport } = await import("../../app/community/planOperatorImport.ts");
   const { operatorReport } = await import("../../app/community/checkOperator.ts");
-  const { check } = (await planOperatorImport(accounting, [file], { isForced: false, onProgress })).preview;
+  const { check } = (await planOperatorImport(accounting, files, { isForced: false, onProgress })).preview;
   if (check === null) throw new AccountsError("PAGE_NOT_NOW");
   const name = `operator-check-${check.days[0]?.date}.html`;
   return async () => ({

@@ -31,7 +31,7 @@ export async function planBankImport(
   const report = inPercent(sources.report, "reading");
   const { statement, plan } = await openBankImport(
     accounting,
-    sources.upload(upload),
+    sources.upload(upload)[0],
     options,
     (done, total) => report(done, 2 * total),
   );

@@ -24,12 +24,10 @@ import { parseAmount } from "../../input/writtenAmount.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { existingAccount } from "./accountsState.ts";
-import { inPercent } from "./jobs.ts";
 import { mailPlan } from "./mailRequests.ts";
-import type { ChangeSources, PlannedChange } from "./plannedChange.ts";
+import type { CommunityChange } from "./planCommunityChange.ts";
+import type { AnyPlan, ChangeSources, PlannedChange } from "./plannedChange.ts";
 import { planRecipient } from "./planRecipient.ts";
-
-type AnyPlan = Pick<PlannedChange, "preview" | "commit"> & { readonly needsPassword?: boolean };
 
 /**
  * Plans a change without making it.
@@ -64,6 +62,7 @@ export async function planChange(
         : notOffered();
     }
     case "members":
+    case "member-rows":
     case "operator-file":
       return reviewed(await communityPlan(accounting, change, sources), false);
     case "sepa":
@@ -193,7 +192,7 @@ async function movesPlan(
 ): Promise<Plan<MovesPreview>> {
   const listIn = async ({ name, bytes }: NamedFile, dates: DateOrder | undefined) =>
     parseMoveList(site, name, await listAsCsv(name, bytes), dates);
-  const list = change.kind === "moves" ? await listIn(sources.upload(change.upload), change.dates) : null;
+  const list = change.kind === "moves" ? await listIn(sources.upload(change.upload)[0], change.dates) : null;
   const typed = change.kind === "move" ? typedMove(site, change.move, entered) : null;
   const plan = entered("account", await planTenancies(site, list?.moves ?? (typed === null ? [] : [typed])));
   const { rows, details, backdated } = plan.preview;
@@ -208,24 +207,11 @@ async function movesPlan(
 
 async function communityPlan(
   accounting: Accounting,
-  change: Extract<ChangeRequest, { kind: "members" | "operator-file" }>,
+  change: CommunityChange,
   sources: ChangeSources,
 ): Promise<AnyPlan> {
-  if (accounting.kind !== "community") return notOffered();
-  const file = sources.upload(change.upload);
-  if (change.kind === "members") {
-    const plan = await (await import("../../app/community/planMembers.ts")).planMembers(
-      accounting,
-      file,
-      change.dates,
-    );
-    return { ...plan, needsPassword: plan.preview.redirectsMoney };
-  }
-  const { planOperatorImport } = await import("../../app/community/planOperatorImport.ts");
-  return planOperatorImport(accounting, [file], {
-    ...change,
-    onProgress: inPercent(sources.report, "reading"),
-  });
+  const { planCommunityChange } = await import("./planCommunityChange.ts");
+  return accounting.kind === "community" ? planCommunityChange(accounting, change, sources) : notOffered();
 }
 
 async function sepaPlan(

@@ -7,12 +7,13 @@ import type { Review } from "./accountsViews.ts";
 import type { Report } from "./jobs.ts";
 
 export type PlannedChange = Review & { commit(signer: () => Promise<Identity>): Promise<unknown> };
+export type AnyPlan = Pick<PlannedChange, "preview" | "commit"> & { readonly needsPassword?: boolean };
 export type ChangeSources = Uploads & { readonly outbound: Outbound; readonly report: Report };
 export type Uploads = {
   /**
-   * Returns an uploaded file.
+   * Returns the files of an upload. Only an operator's upload may have several.
    *
    * @throws AccountsError `PAGE_UPLOAD_GONE`
    */
-  upload(id: string): NamedFile;
+  upload(id: string): readonly [NamedFile, ...NamedFile[]];
 };

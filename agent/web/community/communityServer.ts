@@ -58,6 +58,8 @@ export async function serveCommunity(
     outbound,
     work: new Set(),
     maxUploadBytes: MAX_OPERATOR_FILE_BYTES,
+    // A month of 5,000 metering points takes eight workbooks.
+    maxTotalUploadBytes: 10 * MAX_OPERATOR_FILE_BYTES,
     proofs: null,
     isOwner,
     version: () => communityVersion(dataDirectory, nowMs()),

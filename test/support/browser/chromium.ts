@@ -43,7 +43,10 @@ export type Action =
   | string
   | readonly [
       label: string,
-      value: string | { readonly file: string } | { readonly option: string; readonly at?: number },
+      value:
+        | string
+        | { readonly file: string | readonly string[] }
+        | { readonly option: string; readonly at?: number },
     ];
 
 export function launchOptions(language: string, hosts: Readonly<Record<string, string>>): LaunchOptions {
@@ -167,7 +170,7 @@ export class Tab {
     return this.#act(label, this.#fields(label, "input:visible, textarea:visible").first().fill(text));
   }
 
-  selectFile(label: string, path: string): Promise<void> {
+  selectFile(label: string, path: string | readonly string[]): Promise<void> {
     return this.#act(label, this.#fields(label, "[type=file]").first().setInputFiles(path));
   }
 

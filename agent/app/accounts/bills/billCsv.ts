@@ -4,7 +4,7 @@ import type { Bill } from "../../../api/printed/bills.ts";
 import { type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import { directionTotal, openCents } from "../document/billDocument.ts";
-import { datesOf } from "../document/bookkeepingCsv.ts";
+import { datesOf, numberCell } from "../document/bookkeepingCsv.ts";
 import { pointName, type SiteAccounts } from "../site/siteAccounts.ts";
 import type { UsageItem } from "../site/usage.ts";
 import { documentOf } from "./documentOf.ts";
@@ -80,8 +80,8 @@ export function billsCsv(bills: readonly Bill[], separator: CsvSeparator): strin
     const paidCents = openingCents + totalCents + document.balanceRoundingCents - dueCents;
     const sums = [totalCents, bought.taxCents, openingCents, paidCents, dueCents];
     return [
-      number ?? "",
-      corrects ?? "",
+      numberCell(number, bill),
+      numberCell(corrects, bill),
       account,
       letter.name,
       stays.map(({ point }) => point).join(" "),

@@ -36,7 +36,11 @@ export function billLinesOf(
     const hasDates = new Set(own.flatMap(({ part, dates }) => (part || !dates ? [] : `${dates}`))).size > 1;
     return (own.length === 0 ? [whole] : own).map((line, index) => ({
       label: line.part ? w.kinds[line.part] : labelOf(charge, w),
-      note: [hasDates && line.dates && w.dateRange(line.dates), index === 0 && w.why[kind]]
+      note: [
+        line.tariff && w.tariff(line.tariff),
+        hasDates && line.dates && w.dateRange(line.dates),
+        index === 0 && w.why[kind],
+      ]
         .filter(Boolean)
         .join(". "),
       ...quantityAndPrice(line),
@@ -58,7 +62,7 @@ function addedLine(charge: Charge, w: BillMessages): BillLine {
     note: [
       adjustment?.text,
       days && w.dateRange([days.from, laterDate(days.to, -1)]),
-      forBill !== undefined && w.forBill(forBill),
+      forBill !== undefined && w.forBill(w.numbered(forBill)),
     ]
       .filter(Boolean)
       .join(" · "),

@@ -1,5 +1,6 @@
 /** The texts and number formats of a bill in English and German. The site's web UI uses them too. */
 import type { Bill } from "../../../api/printed/bills.ts";
+import { printedNumber } from "../../../config/policy/firstBill.ts";
 import { TAX_MESSAGES } from "./taxMessages.ts";
 
 const EN = {
@@ -240,7 +241,7 @@ const FORMATS = new Map<string, unknown>();
 export type BillMessages = ReturnType<typeof billMessages>;
 
 /** Returns the texts and formatters for a bill's language, currency and time zone. */
-export function billMessages({ language, currency, digits, timeZone }: Bill["style"]) {
+export function billMessages({ language, currency, digits, timeZone, firstBill }: Bill["style"]) {
   const messages = language === "de" ? DE : EN;
   const figure = (value: number, places: number, more: Intl.NumberFormatOptions = {}) =>
     formatOf(Intl.NumberFormat, messages.locale, {
@@ -267,6 +268,7 @@ export function billMessages({ language, currency, digits, timeZone }: Bill["sty
     ...messages,
     figure,
     instant,
+    numbered: (number: number | string) => printedNumber({ firstBill }, number),
     dateOf: dates.format,
     timeOf: times.format,
     span: ({ fromMs, toMs }: { readonly fromMs: number; readonly toMs: number }) =>

@@ -34,6 +34,7 @@ type Opening = Pick<Bill, "converted"> & { readonly amount: bigint; readonly cen
 /** @throws BillingError `BILL_CURRENCY` if the previous balance is in another currency, and there is no exchange rate */
 export function chainBill(draft: Bill, chaining: Chaining): Bill {
   const { figures, style } = draft;
+  const { hasOpeningBalance: _, ...following } = draft;
   const { before, movements, settings, round } = chaining;
   const within = movements.filter(({ atMs }) => atMs >= figures.fromMs && atMs < figures.toMs);
   const paid = [...(before?.movements ?? []), ...within.filter((one) => !isOffLedger(one))];
@@ -63,7 +64,7 @@ export function chainBill(draft: Bill, chaining: Chaining): Bill {
     dueMicroCoins: `${due}`,
   };
   return {
-    ...draft,
+    ...(before === null ? draft : following),
     figures:
       figures.balanceRoundingCents === undefined
         ? chained

@@ -110,9 +110,11 @@ function isStillRight(kept: Bill, draft: Bill, { replaces, directsPayments }: Bi
  * a former currency needs a bill in the new one before it can be collected. A time before an issued bill needs
  * charges of its own, because that bill or the next one shows everything else.
  */
-function isWorthBilling({ figures, isStreet, ledger, converted }: Bill, isFollowed: boolean): boolean {
+function isWorthBilling(bill: Bill, isFollowed: boolean): boolean {
+  const { figures, isStreet, ledger, converted } = bill;
   const { lines, payments, stays, meters, dueCents } = figures;
   if (isFollowed) return meters.length > 0 || lines.some(({ forBill }) => forBill === undefined);
+  if (bill.hasOpeningBalance) return true;
   const hasPayments =
     payments.length > 0 && ((ledger !== undefined && !isStreet) || stays.length > 0 || dueCents !== 0);
   return lines.length > 0 || meters.length > 0 || hasPayments || (converted !== undefined && dueCents !== 0);

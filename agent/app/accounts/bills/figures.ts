@@ -92,12 +92,13 @@ export function taxPercentOf({ taxPercent }: Pick<BillSettings, "taxPercent">, k
   return rates[kind] ?? taxPercent.usual;
 }
 
-/** Returns the tax rate of a sale by the recipient, which is 0 unless the recipient is taxable. */
+/** Returns the tax rate of a sale by the recipient, which is 0 unless the recipient charges VAT. */
 export function saleTaxPercentOf(
   settings: Pick<BillSettings, "taxPercent">,
   kind: string,
   status: TaxStatus,
 ): number {
+  if (status === "flat-rate") return settings.taxPercent["flat-rate"] ?? 0;
   return status === "taxable" ? taxPercentOf(settings, RATE_OF_SALE[kind] ?? kind) : 0;
 }
 

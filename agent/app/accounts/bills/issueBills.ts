@@ -22,7 +22,7 @@ export async function issueBills(
   planned: BillsView["bills"],
   basisOf: (account: string) => string | undefined = () => undefined,
 ): Promise<void> {
-  const { dataDirectory, intervalMs } = accounting;
+  const { dataDirectory, intervalMs, issued } = accounting;
   const bills = planned.filter(({ standing }) => standing === "new").map(({ bill }) => bill);
   if (bills.length === 0) return;
   assertIssuable(accounting);
@@ -32,7 +32,11 @@ export async function issueBills(
     addIssuedBills(
       change,
       chainId,
-      bills.map((bill) => ({ ...entryOf(bill, intervalMs), basis: basisOf(bill.account) })),
+      bills.map((bill, at) => ({
+        ...entryOf(bill, intervalMs),
+        basis: basisOf(bill.account),
+        firstBill: at === 0 && issued.entries.length === 0 ? bill.style.firstBill : undefined,
+      })),
     );
   });
 }

@@ -15,6 +15,8 @@ export const RECENT_MS = 400 * DAY_MS;
 export type IssuedSeries = {
   /** All bills in the order of their numbers. */
   readonly entries: readonly IssuedEntry[];
+  /** Finds a bill by its number, also one that was replaced. */
+  numbered(number: number | undefined): IssuedEntry | undefined;
   /** The intervals at which any bill begins or ends, in order. */
   readonly boundaries: readonly IntervalIndex[];
   /** Returns an account's bills that no correction has replaced, in chronological order. */
@@ -74,6 +76,7 @@ export function issuedSeries(
   const unbilled: IssuedSeries["unbilled"] = (all) => unbilledOf(all, { current, load });
   return {
     entries,
+    numbered: (number = 0) => entries[number - (entries[0]?.number ?? 1)],
     boundaries: boundariesOf(entries),
     current,
     startMs,

@@ -1,6 +1,6 @@
 /** Builds the manager's overview of a site's accounts. */
 
-import type { SiteAccountsView } from "../../../api/printed/bills.ts";
+import type { SiteAccountsView } from "../../../api/printed/siteAccounts.ts";
 import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import type { Tenants } from "../../../config/stored/tenantsFile.ts";
 import { rosterWithPendingChange } from "../../../core/ledger/state/context.ts";

@@ -72,7 +72,7 @@ export function adjustmentLine(adjustment: TaxedAdjustment, bill: Bill, valuatio
  */
 export function cancellingLines(lines: readonly Line[], { style, cancels }: Bill): readonly Line[] {
   if (cancels === undefined) return [];
-  const { reversal, title } = billMessages(style);
+  const { reversal, title, numbered } = billMessages(style);
   return groupsOf(lines, ({ taxPercent, isSale }) => `${taxPercent} ${isSale}`)
     .filter((group) => amountOf(group) !== 0n)
     .map((group) => ({
@@ -82,6 +82,6 @@ export function cancellingLines(lines: readonly Line[], { style, cancels }: Bill
       microCoins: `${-amountOf(group)}`,
       taxPercent: group[0].taxPercent,
       ...(group[0].isSale && { isSale: true }),
-      adjustment: { number: CANCELLATION, text: `${reversal}: ${title} ${cancels}` },
+      adjustment: { number: CANCELLATION, text: `${reversal}: ${title} ${numbered(cancels)}` },
     }));
 }

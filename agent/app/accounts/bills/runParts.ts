@@ -134,14 +134,12 @@ export function firstDayOf(bill: Bill): string {
 }
 
 /** Returns the settings that a bill records for its corrections. */
-export function ratesFor({
-  taxPercent,
-  price,
-  memberFee,
-  buyerPrice,
-  sellerPrice,
-}: BillSettings): NonNullable<Bill["rates"]> {
-  return JSON.parse(JSON.stringify({ taxPercent, price, memberFee, buyerPrice, sellerPrice }));
+export function ratesFor(settings: BillSettings): NonNullable<Bill["rates"]> {
+  const { taxPercent, price, memberFee, buyerPrice, sellerPrice, tariffs } = settings;
+  const netPrices = settings.netPrices || undefined;
+  return JSON.parse(
+    JSON.stringify({ taxPercent, price, memberFee, buyerPrice, sellerPrice, netPrices, tariffs }),
+  );
 }
 
 async function alignedBoundary(calendar: Calendar, at: IntervalIndex): Promise<IntervalIndex> {
@@ -230,7 +228,7 @@ function ratesOf({ rates, figures: { lines }, prices }: Bill, settings: BillSett
   const own = lines.filter(
     ({ kind, taxPercent }) => kind in settings.taxPercent || taxPercent !== usual?.taxPercent,
   );
-  const { taxPercent, price, memberFee, buyerPrice, sellerPrice } = rates ?? {
+  const { taxPercent, price, memberFee, buyerPrice, sellerPrice, netPrices, tariffs } = rates ?? {
     taxPercent: {
       ...settings.taxPercent,
       ...(usual && { usual: usual.taxPercent }),
@@ -245,6 +243,8 @@ function ratesOf({ rates, figures: { lines }, prices }: Bill, settings: BillSett
     // A bill without purchases or sales can be older than the price that its correction needs.
     ...(buyerPrice !== undefined && { buyerPrice }),
     ...(sellerPrice !== undefined && { sellerPrice }),
+    ...((buyerPrice ?? sellerPrice ?? tariffs) !== undefined && { netPrices }),
+    ...(tariffs !== undefined && { tariffs: { ...settings.tariffs, ...tariffs } }),
     basis: price === undefined ? "intervals" : "registers",
   };
 }

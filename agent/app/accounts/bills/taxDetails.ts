@@ -69,9 +69,12 @@ export function taxWarnings(
         msg`a self-billed invoice must state the seller's tax number; enter it for ${accounts} with \`edso sepa details ACCOUNT --tax-number\``,
     ),
     ...about(
-      ({ taxDetails, figures }) =>
-        taxDetails.status === "taxable" &&
-        figures.lines.some(({ isSale, taxPercent }) => isSale && taxPercent === 0),
+      (bill) => bill.taxDetails.status === "flat-rate" && sellsWithoutTax(bill),
+      (accounts) =>
+        msg`the flat rate for farmers is not set, so the sales of ${accounts} carry no VAT; enter it under Details, or set \`flat-rate\` in \`taxPercent\` of ${BILL_FILE_NAME}`,
+    ),
+    ...about(
+      (bill) => bill.taxDetails.status === "taxable" && sellsWithoutTax(bill),
       (accounts) =>
         msg`sales of the taxable ${accounts} have a rate of 0; check \`taxPercent\` in ${BILL_FILE_NAME}`,
     ),
@@ -90,7 +93,9 @@ export function hasStatusChange(bill: Bill, recipients: BankDetailsByAccount): b
 }
 
 function issuerWarnings(bills: readonly StatedBill[], { taxPercent }: BillSettings): string[] {
-  const taxed = bills.filter(hasTax);
+  const taxed = bills.filter(
+    (bill) => hasTax(bill) || (sells(bill) && bill.taxDetails.status === "reverse-charge"),
+  );
   const isFree = ({ figures }: Bill) =>
     figures.lines.some(({ isSale, taxPercent }) => !isSale && taxPercent === 0);
   const isCharged = ({ figures }: Bill) =>
@@ -120,6 +125,10 @@ function hasTax({ figures }: Bill): boolean {
 
 function sells({ figures }: Bill): boolean {
   return figures.lines.some(({ isSale }) => isSale);
+}
+
+function sellsWithoutTax({ figures }: Bill): boolean {
+  return figures.lines.some(({ isSale, taxPercent }) => isSale && taxPercent === 0);
 }
 
 /** Returns the first and the last day at whose noon the recipient was supplied, which a change of time zone does not move. */

@@ -1,5 +1,6 @@
 /**
- * The texts of a bill about tax and about earlier bills. "Self-billing" and "Gutschrift" are prescribed words.
+ * The texts of a bill about tax and about earlier bills. "Self-billing", "Reverse charge" and their German forms are
+ * prescribed words.
  *
  * @source Directive 2006/112/EC, Article 226
  */
@@ -24,8 +25,12 @@ const EN = {
     private: "Your sales carry no VAT, because you do not sell as a taxable person.",
     exempt: "Your sales are exempt from VAT under the special scheme for small enterprises.",
     taxable: "",
+    "flat-rate": "Your sales carry VAT under the flat-rate scheme for farmers.",
+    "reverse-charge":
+      "Reverse charge: the buyer owes the VAT on your sales, so these amounts do not include it.",
   },
-  forBill: (number: number) => `For the period of bill ${number}`,
+  tariff: (name: string) => `Tariff ${name}`,
+  forBill: (number: string) => `For the period of bill ${number}`,
   follows: (number: string) => `Closing balance of bill ${number}`,
   converted: (amount: string, rate: string) => `${amount}, converted at ${rate}`,
 };
@@ -50,7 +55,12 @@ const DE: typeof EN = {
     private: "Auf Ihre Verkäufe fällt keine Umsatzsteuer an, weil Sie nicht als Unternehmer verkaufen.",
     exempt: "Für Ihre Verkäufe gilt die Steuerbefreiung für Kleinunternehmer.",
     taxable: "",
+    "flat-rate":
+      "Für Ihre Verkäufe gilt der Durchschnittssteuersatz für land- und forstwirtschaftliche Betriebe.",
+    "reverse-charge":
+      "Steuerschuldnerschaft des Leistungsempfängers (Reverse Charge): Die Umsatzsteuer auf Ihre Verkäufe schuldet der Käufer. Diese Beträge enthalten sie nicht.",
   },
+  tariff: (name) => `Tarif ${name}`,
   forBill: (number) => `Für den Zeitraum der Rechnung ${number}`,
   follows: (number) => `Endsaldo der Rechnung ${number}`,
   converted: (amount, rate) => `${amount}, umgerechnet mit ${rate}`,

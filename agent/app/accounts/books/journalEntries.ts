@@ -7,6 +7,7 @@
 import type { Bill } from "../../../api/printed/bills.ts";
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { conversionsOf, converted, formerCurrencyOn } from "../../../config/policy/datedSettings.ts";
+import { printedNumber } from "../../../config/policy/firstBill.ts";
 import type { BankRow } from "../../../config/stored/bankRowsFiles.ts";
 import { dateAt, laterDate } from "../../../input/calendar.ts";
 import { minorDigits } from "../../../input/writtenAmount.ts";
@@ -120,8 +121,9 @@ function accountEntries(history: AccountHistory, rows: ReadonlyMap<Movement, Ban
 function billEntry(bill: Bill, terms: Terms): JournalEntry {
   const { account, number, corrects, figures, style } = bill;
   const supplies = suppliesOf(bill).flatMap(({ percent, netCents, taxCents, isSale }): Amounts => {
+    const rate = isSale && bill.taxDetails?.status === "reverse-charge" ? "Reverse charge" : `${percent}%`;
     return [
-      [`${isSale ? "Expenses:Purchases" : "Revenue:Sales"}:${percent}%`, -netCents],
+      [`${isSale ? "Expenses:Purchases" : "Revenue:Sales"}:${rate}`, -netCents],
       [`${isSale ? "Assets:Input VAT" : "Liabilities:Output VAT"}:${percent}%`, -taxCents],
     ];
   });
@@ -129,7 +131,7 @@ function billEntry(bill: Bill, terms: Terms): JournalEntry {
   const unit = terms.unitOn(dayOf(bill, terms));
   return {
     date: dateAt(timeOf(bill), bill.issuedMs),
-    title: `${cents < 0 ? "Credit note" : "Bill"} ${number}`,
+    title: `${cents < 0 ? "Credit note" : "Bill"} ${printedNumber(style, number ?? 0)}`,
     party: account,
     tags: {
       bill: number,

@@ -61,13 +61,13 @@ function newContentOf(bill: BillDocument): BillContent {
   return {
     w,
     title,
-    name: number === null ? `${title} (${w.draft})` : `${title} ${number}`,
+    name: number === null ? `${title} (${w.draft})` : `${title} ${w.numbered(number)}`,
     subject: placesText(bill, w),
     issuer: issuer.toSpliced(1, 0, ...linesOf(taxDetails?.issuerAddress ?? "", /\n/)),
     address: [letter.name, ...linesOf(letter.address, /, /)].filter(Boolean),
     facts: factsOf([
-      [isCredit ? w.creditNumber : w.number, number ?? w.draft],
-      [w.replaces, replaces?.number],
+      [isCredit ? w.creditNumber : w.number, number === null ? w.draft : w.numbered(number)],
+      [w.replaces, replaces && w.numbered(replaces.number)],
       [w.date, w.dateOf(bill.issuedMs)],
       [w.account, bill.account],
       [w.issuerTaxNumber, taxDetails?.issuerNumber],

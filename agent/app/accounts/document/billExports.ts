@@ -8,7 +8,7 @@ import type { Progress } from "../../ledger/source.ts";
 import { timeInZone } from "../timeInZone.ts";
 import { type BillDocument, openCents } from "./billDocument.ts";
 import { billArticle, billsPage } from "./billHtml.ts";
-import { bookkeepingCsv, centsCell } from "./bookkeepingCsv.ts";
+import { bookkeepingCsv, centsCell, numberCell } from "./bookkeepingCsv.ts";
 
 export type ExportFile = { readonly name: string; readonly content: string | Uint8Array };
 export type BillExports = { readonly files: readonly ExportFile[]; readonly warnings: readonly string[] };
@@ -92,7 +92,7 @@ function recipientsCsv(
     .filter(({ isInternal }) => !isInternal)
     .map((bill) => [
       ...[bill.account, bill.letter.name, bill.letter.address, bankDetails[bill.account]?.email ?? ""],
-      ...[bill.number ?? "", centsCell(openCents(bill), bill.style), `${billFileName(bill)}.pdf`],
+      ...[numberCell(bill.number, bill), centsCell(openCents(bill), bill.style), `${billFileName(bill)}.pdf`],
     ]);
   const headings = ["account", "name", "address", "e-mail", "number", "open", "file"];
   return `\ufeff${csvText([headings, ...rows], separator)}`;

@@ -172,7 +172,7 @@ export function changeRows(old: BillDocument, bill: BillDocument, w: BillMessage
   const difference = w.money(bill.totalCents - old.totalCents);
   return tableOf(
     "changes",
-    ["", `${w.bill} ${old.number}`, w.thisBill],
+    ["", `${w.bill} ${w.numbered(old.number ?? "")}`, w.thisBill],
     [...rows, { cells: [w.cost, w.money(old.totalCents), w.money(bill.totalCents)], isSum: true }],
     bill.totalCents === old.totalCents ? w.sameCharges : w.chargesDiffer(difference),
   );
@@ -208,7 +208,7 @@ function comparedTax(bill: BillDocument, w: BillMessages): readonly (readonly [s
 
 /** Says where the previous balance comes from. */
 function openingNote({ follows, converted, style }: BillDocument, w: BillMessages): string {
-  const notes = follows === null ? [] : [w.follows(follows)];
+  const notes = follows === null ? [] : [w.follows(w.numbered(follows))];
   if (converted !== null) {
     const { currency, digits, cents, rate } = converted;
     const units = w.figure(Number(rate), 0, { maximumFractionDigits: 6 });

@@ -4,6 +4,7 @@
  * @source docs/reference/bills.md, "Bookkeeping export"
  */
 
+import { printedNumber } from "../../../config/policy/firstBill.ts";
 import { type CsvCell, type CsvSeparator, csvText } from "../../../core/ledger/reports/csv.ts";
 import { dateAt } from "../../../input/calendar.ts";
 import type { Accounting } from "../accounting.ts";
@@ -67,11 +68,22 @@ export function centsCell(cents: number, { digits }: BillDocument["style"]): Csv
   return { figure: (cents / 10 ** digits || 0).toFixed(digits) };
 }
 
+/** Returns the number that the documents show, or an empty cell for a draft. */
+export function numberCell(number: number | string | null, { style }: Pick<BillDocument, "style">): string {
+  return number === null ? "" : printedNumber(style, number);
+}
+
 function rowsOf(bill: BillDocument): readonly (readonly CsvCell[])[] {
   const { replaces, terms } = bill;
   const row = (type: string, of: BillDocument, amounts: readonly CsvCell[], direction = "") => [
     ...datesOf(bill),
-    ...[bill.number ?? "", type, replaces?.number ?? "", bill.account, of.letter.name],
+    ...[
+      numberCell(bill.number, bill),
+      type,
+      numberCell(replaces?.number ?? null, bill),
+      bill.account,
+      of.letter.name,
+    ],
     ...amounts,
     of.style.currency ?? "",
     type === "bill" ? (terms?.dueDate ?? "") : "",

@@ -39,7 +39,7 @@ export async function planRestoredRecipients(
         msg`give the member a last day instead`,
       );
     if (before === null) return [account, { tenant: null, bank: null, member: null }];
-    const { name, address, holdings, gateway, ...restored } = { ...now, ...before };
+    const { name, address, holdings, gateway, openingBalance, ...restored } = { ...now, ...before };
     const bank = bankOf(restored);
     // Only the member's signature can make a mandate valid again.
     const revives = bank.mandateId !== "" && "mandateId" in after;
@@ -55,7 +55,13 @@ export async function planRestoredRecipients(
         bank: revives
           ? { ...bank, mandateId: "", mandateDate: "", ...(revokedMandates && { revokedMandates }) }
           : bank,
-        ...(Array.isArray(holdings) && { member: { holdings, gateway: (gateway || null) as string | null } }),
+        ...(Array.isArray(holdings) && {
+          member: {
+            holdings,
+            gateway: gateway ? `${gateway}` : null,
+            ...(openingBalance ? { openingBalance: `${openingBalance}` } : {}),
+          },
+        }),
       },
     ];
   });

@@ -21,6 +21,7 @@ function fieldNames(): Readonly<Partial<Record<string, string>>> {
     taxFrom: msg`first day of the tax status`,
     holdings: msg`metering points`,
     gateway: msg`gateway`,
+    openingBalance: msg`opening balance`,
   };
 }
 
@@ -48,7 +49,7 @@ function valueText(value: unknown): string {
   return value ? `"${value}"` : msg`nothing`;
 }
 
-function holdingText({ point, direction, from, to }: Holding): string {
+function holdingText({ point, direction, from, to, tariff }: Holding): string {
   const days = (from ?? to) !== null && `${from ?? ""}…${to === null ? "" : laterDate(to, -1)}`;
-  return [point, direction, days].filter(Boolean).join(" ");
+  return [point, direction, days, tariff].filter(Boolean).join(" ");
 }

@@ -18,7 +18,7 @@ const EN = {
   paid: "This bill has already been paid. Please do not pay it again.",
   reminder: "Payment reminder",
   overdue: "We have not yet received your payment for the following:",
-  item: (number: number, day: string) => `Bill ${number}, due on ${day}`,
+  item: (number: string, day: string) => `Bill ${number}, due on ${day}`,
   earlier: "Earlier bills and other amounts",
   pay: (amount: string) => `Please transfer ${amount}, and quote the payment reference.`,
   crossed: "If you have paid in the last few days, please disregard this message.",
@@ -56,7 +56,9 @@ export function billMailText(bill: BillDocument, isPaid: boolean): MailText {
   const t = MAIL_TEXTS[bill.style.language];
   const text = paragraphs([
     t.greeting(bill.letter.name),
-    [t.attached(w.span(bill)), bill.replaces ? t.replaces(bill.replaces.number) : ""].join(" ").trim(),
+    [t.attached(w.span(bill)), bill.replaces ? t.replaces(w.numbered(bill.replaces.number)) : ""]
+      .join(" ")
+      .trim(),
     ...(isPaid ? [t.paid] : [payment?.text ?? "", factLines(payment?.facts ?? [])]),
     [t.closing, ...issuer].join("\n"),
   ]);
@@ -83,7 +85,7 @@ export function reminderText(
   const { iban, bic } = settings;
   const itemFacts = items.map(({ bill, dueDate, openCents }): Fact => {
     const day = dueDate && w.calendar(dueDate, { dateStyle: "medium" });
-    return [bill !== null && day !== null ? t.item(bill, day) : t.earlier, w.money(openCents)];
+    return [bill !== null && day !== null ? t.item(w.numbered(bill), day) : t.earlier, w.money(openCents)];
   });
   const text = paragraphs([
     t.greeting(name),

@@ -215,7 +215,7 @@ function orderOf(
 ): SepaOrder {
   const w = billMessages(bill.style);
   const isDebit = kind === "debit";
-  const title = `${isCreditNote(bill) ? w.creditTitle : w.title} ${bill.number}`;
+  const title = `${isCreditNote(bill) ? w.creditTitle : w.title} ${w.numbered(bill.number ?? "")}`;
   const due = bill.terms?.dueDate ?? today;
   return {
     endToEndId: `${bill.reference}-${isDebit ? "D" : "P"}${bill.number}-${attempt}`,

@@ -7,11 +7,9 @@
 
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";
 import { groupsOf } from "../../accounts/bills/priceLines.ts";
-import { type PointSeries, QUALITIES } from "../operatorFile.ts";
+import { type PointSeries, QUALITIES, TOTAL_TOLERANCE_MILLI_WH } from "../operatorFile.ts";
 
 const PROVISIONAL = QUALITIES.indexOf("provisional");
-/** A total may be rounded to 10 Wh. */
-const ROUNDING_MILLI_WH = 10_000;
 
 /** The readings or the shared energy of one series. */
 type Column = Pick<PointSeries, "edgesMs" | "quality"> & {
@@ -91,7 +89,7 @@ function merged(edgesMs: Float64Array, columns: readonly Column[]) {
         createdMs[from] = statedMs;
       } else {
         const sum = values.subarray(from, to).reduce((all, one) => all + one, 0);
-        if (Math.abs(sum - value) > ROUNDING_MILLI_WH) values.fill(Number.NaN, from, to);
+        if (Math.abs(sum - value) > TOTAL_TOLERANCE_MILLI_WH) values.fill(Number.NaN, from, to);
       }
     }
   }

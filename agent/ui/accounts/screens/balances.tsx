@@ -21,6 +21,7 @@ import { wholeMonths } from "./billPeriods.ts";
 import { History, Undo } from "./history.tsx";
 import { Items } from "./items.tsx";
 import { Mail } from "./mail.tsx";
+import { MemberForm } from "./memberForm.tsx";
 import { MemberList } from "./members.tsx";
 import { MoveForm, MoveList } from "./moves.tsx";
 import { Person } from "./person.tsx";
@@ -34,6 +35,7 @@ export function Balances({ accounts, item }: ScreenProps): VNode {
   if (item === "move" && kind === "site") return <MoveForm accounts={accounts} />;
   if (item === "list" && kind !== "street") return kind === "site" ? <MoveList /> : <MemberList />;
   const own = accounts.accounts.find(({ account }) => account === item.split("_")[0]);
+  if (routeParts()[1] === "member" && kind === "community") return <MemberForm own={own} />;
   if (own === undefined) return <AllBalances accounts={accounts} />;
   return routeParts()[1] === "people" ? (
     <Person {...own} kind={kind} />
@@ -51,6 +53,7 @@ function AllBalances({ accounts: state }: AccountsProps): VNode {
     <>
       <Head title={t.tabs.balances}>
         {kind === "site" && <LinkButton href="#/accounts/people/move" text={t.people.move} />}
+        {kind === "community" && <LinkButton href="#/accounts/member" text={t.community.form.add} />}
         {kind !== "street" && <LinkButton href="#/accounts/people/list" text={t.people.list} />}
         {kind === "site" && <LinkButton href="/site" text={t.balances.energy} />}
         <LinkButton href="#/accounts/history" text={t.history.title} />
@@ -102,7 +105,8 @@ function List({ accounts }: Pick<AccountsState, "accounts">): VNode {
   return <Table isList columns={columns} rows={accounts} />;
 }
 
-function ToDo({ accounts, canIssue, kind, settled, details, currency }: AccountsState): VNode | null {
+function ToDo(state: AccountsState): VNode | null {
+  const { accounts, canIssue, kind, settled, details, currency, tariffs, verdict = "billable" } = state;
   if (!canIssue)
     return (
       <NextStep
@@ -113,17 +117,18 @@ function ToDo({ accounts, canIssue, kind, settled, details, currency }: Accounts
     );
   if (kind === "community") {
     const { next } = t.community;
-    if (details.buyerPrice === "" || details.sellerPrice === "")
+    if (tariffs.length === 0 && (details.buyerPrice === "" || details.sellerPrice === ""))
       return <NextStep text={next.prices} to="settings" action={t.next.toDetails} />;
-    if (accounts.length === 0)
-      return <NextStep text={next.members} to="people/list" action={t.people.list} />;
+    if (accounts.length === 0) return <NextStep text={next.members} to="operator" action={next.toFile} />;
     if (settled.from === settled.to) return <NextStep text={next.file} to="operator" action={next.toFile} />;
   }
   if (kind === "site" && accounts.length === 0)
     return <NextStep text={t.next.tenants} to="people/move" action={t.people.move} />;
   const [month] = wholeMonths({ settled });
-  if (month !== undefined && !accounts.some(({ billedTo }) => (billedTo ?? "") >= month.to))
-    return <NextStep text={t.next.bills(monthText(month.from))} to="bills" action={t.next.toBills} />;
+  if (month !== undefined && !accounts.some(({ billedTo }) => (billedTo ?? "") >= month.to)) {
+    const textOf = verdict === "billable" ? t.next.bills : t.community.next[verdict];
+    return <NextStep text={textOf(monthText(month.from))} to="bills" action={t.next.toBills} />;
+  }
   if (accounts.every(({ bill }) => bill === null) || accounts.some(({ bill }) => bill?.openCents))
     return null;
   return (

@@ -11,6 +11,7 @@ import { Actions, type OpenReview } from "../actions.ts";
 import { Figure, Head, NextStep, Noted, numberColumn, type ScreenProps } from "../components.tsx";
 import { Confirmation } from "../forms.tsx";
 import { accountText, dayText, lastDayText, t } from "../messages.ts";
+import { OfferedPoints } from "./offeredPoints.tsx";
 import { OperatorCheck } from "./operatorCheck.tsx";
 
 const WH_DIGITS = 3;
@@ -20,10 +21,10 @@ export function Operator({ accounts: { settled } }: ScreenProps): VNode {
   const open = actions.reviewOf("operator-file");
   const texts = t.community.operator;
   const [isImported, setImported] = useState(false);
-  const choose = (file: File | null) => {
+  const choose = (file: File | null, all: readonly File[]) => {
     setImported(false);
     actions.clear();
-    if (file !== null) actions.review({ kind: "operator-file", upload: "", isForced: false }, file);
+    if (file !== null) actions.review({ kind: "operator-file", upload: "", isForced: false }, all);
   };
   return (
     <>
@@ -34,7 +35,7 @@ export function Operator({ accounts: { settled } }: ScreenProps): VNode {
         {settled.from < settled.to && texts.stored(dayText(settled.from), lastDayText(settled.to))}
       </p>
       <div class="fields">
-        <FileField id="operatorFile" label={texts.file} onChange={choose} />
+        <FileField id="operatorFile" label={texts.file} onChange={choose} isMultiple />
       </div>
       {open && <Preview open={open} onDone={() => setImported(true)} />}
     </>
@@ -43,7 +44,7 @@ export function Operator({ accounts: { settled } }: ScreenProps): VNode {
 
 function Preview({ open, onDone }: { readonly open: OpenReview<"operator-file">; onDone(): void }): VNode {
   const actions = useContext(Actions);
-  const { files, changes, faults, doubts, oldBills, check, notes } = open.preview;
+  const { files, changes, faults, doubts, oldBills, check, notes, offered } = open.preview;
   const changedBills = open.preview.changedBills.filter((number) => !oldBills.includes(number));
   const texts = t.community.operator;
   const canForce =
@@ -53,6 +54,7 @@ function Preview({ open, onDone }: { readonly open: OpenReview<"operator-file">;
       {files.map((file) => (
         <FileSummary {...file} />
       ))}
+      {offered.length > 0 && <OfferedPoints key={open.digest} open={open} />}
       {check && (
         <OperatorCheck
           check={check}
@@ -60,7 +62,7 @@ function Preview({ open, onDone }: { readonly open: OpenReview<"operator-file">;
         />
       )}
       {notes.length > 0 && <Findings title={t.community.check.notes} lines={notes} />}
-      {faults.length > 0 && <Findings title={texts.faults} lines={faults} isBad />}
+      {faults.length > 0 && offered.length === 0 && <Findings title={texts.faults} lines={faults} isBad />}
       {doubts.length > 0 && <Findings title={texts.doubts} lines={doubts.map(({ text }) => text)} />}
       {oldBills.length > 0 && <p class="notice bad">{texts.oldBills(oldBills.join(", "))}</p>}
       {changedBills.length > 0 && <p class="notice">{texts.changedBills(changedBills.join(", "))}</p>}

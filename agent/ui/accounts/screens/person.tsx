@@ -32,6 +32,9 @@ export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kin
     <>
       <Head title={accountText(own.account)}>
         <LinkButton href="#/accounts/balances" text={t.back} />
+        {own.member && (
+          <LinkButton href={`#/accounts/member/${own.account}`} text={t.community.form.change} />
+        )}
         {canMoveOut && <LinkButton href={`#/admin/move/${own.account}`} text={t.people.moveOut} />}
       </Head>
       <p class="quiet">{staysText(own)}</p>
@@ -70,7 +73,9 @@ function TaxFields({
   const nameOf = (status: string) => t.people.statuses[status || "private"] ?? status;
   const status = entry("taxStatus");
   const from = entry("taxFrom");
-  const options = ["", "exempt", "taxable"].map((one) => [one, nameOf(one)] as const);
+  const options = ["", "exempt", "flat-rate", "taxable", "reverse-charge"].map(
+    (one) => [one, nameOf(one)] as const,
+  );
   // The day of the previous status would apply the new one to periods that are already billed.
   const onChange = (value: string) => {
     status.onChange(value);

@@ -4,16 +4,14 @@ import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
 import type { BillingDetails } from "../../../config/policy/billingDetails.ts";
 import { compactIdentifier, sepaAreaOf } from "../../../input/bankIdentifiers.ts";
-import { Field, type FieldProps, Select, TextArea } from "../../shared/fields.tsx";
+import { Field, Select, TextArea } from "../../shared/fields.tsx";
 import { LinkButton } from "../../shared/form.tsx";
-import { number } from "../../shared/format.ts";
 import { Actions } from "../actions.ts";
 import { Head, type ScreenProps } from "../components.tsx";
 import { changedOf, DetailsForm, useChangeFields } from "../forms.tsx";
 import { dayText, t } from "../messages.ts";
 import { MailServer } from "./mailServer.tsx";
-
-type Entry = { entry(id: keyof BillingDetails): FieldProps };
+import { decimalText, type Entry, PriceFields } from "./tariffs.tsx";
 
 const LANGUAGES = [
   ["en", "English"],
@@ -21,7 +19,15 @@ const LANGUAGES = [
 ] as const;
 
 const ADDRESS = ["street", "postcode", "town", "country"] as const;
-const DECIMALS = ["taxPercent", "memberFee", "buyerPrice", "sellerPrice"] as const;
+const DECIMALS = [
+  "taxPercent",
+  "soldTaxPercent",
+  "flatRateTaxPercent",
+  "memberFee",
+  "buyerPrice",
+  "sellerPrice",
+] as const;
+const DATED = [...DECIMALS, "netPrices", "tariffBuyerPrice", "tariffSellerPrice"] as const;
 
 export function Settings({ accounts, item }: ScreenProps): VNode {
   return item === "mail" ? <MailServer accounts={accounts} /> : <BillSettings accounts={accounts} />;
@@ -37,7 +43,7 @@ function BillSettings({ accounts }: Pick<ScreenProps, "accounts">): VNode {
   for (const id of DECIMALS) if (values[id] === shown[id]) details[id] = accounts.details[id];
   const entry = (id: keyof BillingDetails) => ({ ...bind(id), label: labels[id], hint: hints[id] });
   const asksFirstDay =
-    values.changeFrom !== "" || (accounts.canIssue && DECIMALS.some((id) => values[id] !== shown[id]));
+    values.changeFrom !== "" || (accounts.canIssue && DATED.some((id) => values[id] !== shown[id]));
   const refusal = useContext(Actions).refusal.value;
   useLayoutEffect(() => {
     document.getElementById(`${refusal?.detail.field}`)?.closest("details")?.setAttribute("open", "");
@@ -50,11 +56,12 @@ function BillSettings({ accounts }: Pick<ScreenProps, "accounts">): VNode {
       <p class="quiet">{t.settings.billsText}</p>
       <DetailsForm asked={{ kind: "details", details: changedOf(details, accounts.details) }} onDone={reset}>
         <IssuerFields entry={entry} accounts={accounts} />
-        {accounts.kind === "community" && <PriceFields entry={entry} />}
+        {accounts.kind === "community" && <PriceFields entry={entry} tariffs={accounts.tariffs} />}
         <RateFields entry={entry} />
         {asksFirstDay && <Field {...entry("changeFrom")} type="date" />}
         <BankFields entry={entry} />
         <TextFields entry={entry} />
+        {accounts.kind === "community" && <StartFields entry={entry} accounts={accounts} />}
         <DatedChanges entry={entry} accounts={accounts} />
       </DetailsForm>
     </>
@@ -99,16 +106,17 @@ function TextFields({ entry }: Entry): VNode {
   );
 }
 
-function PriceFields({ entry }: Entry): VNode {
+/** The first number cannot change once a bill has it. */
+function StartFields({ entry, accounts }: Entry & Pick<ScreenProps, "accounts">): VNode {
+  const isNumbered = accounts.accounts.some(({ billedTo }) => billedTo !== null);
   return (
-    <section>
-      <h2>{t.community.prices}</h2>
-      <p class="quiet">{t.community.pricesText}</p>
+    <details>
+      <summary>{t.community.start}</summary>
       <div class="fields">
-        <Field {...entry("buyerPrice")} inputmode="decimal" />
-        <Field {...entry("sellerPrice")} inputmode="decimal" />
+        <Field {...entry("firstDay")} type="date" />
+        {!isNumbered && <Field {...entry("firstBill")} />}
       </div>
-    </section>
+    </details>
   );
 }
 
@@ -119,6 +127,10 @@ function RateFields({ entry }: Entry): VNode {
       <div class="fields">
         <Field {...entry("taxPercent")} inputmode="decimal" />
         <Field {...entry("memberFee")} inputmode="decimal" />
+      </div>
+      <div class="fields">
+        <Field {...entry("soldTaxPercent")} inputmode="decimal" />
+        <Field {...entry("flatRateTaxPercent")} inputmode="decimal" />
       </div>
       <div class="fields">
         <Field {...entry("taxNumber")} />
@@ -133,11 +145,21 @@ function DatedChanges({ entry, accounts }: Entry & Pick<ScreenProps, "accounts">
     ...t.settings.labels,
     ...t.settings.otherLabels,
   };
-  const textsOf = ({ from: _, taxPercent = {}, ...others }: (typeof accounts.settingChanges)[number]) => [
+  const textsOf = ({
+    from: _,
+    taxPercent = {},
+    tariffs = {},
+    netPrices,
+    ...others
+  }: (typeof accounts.settingChanges)[number]) => [
     ...Object.entries(taxPercent).map(
       ([kind, rate]) =>
         `${labels.taxPercent}${kind === "usual" ? "" : `, ${kind}`}: ${decimalText(`${rate}`)}`,
     ),
+    ...Object.entries(tariffs).flatMap(([tariff, prices]) =>
+      Object.entries(prices).map(([name, value]) => `${labels[name]}, ${tariff}: ${decimalText(`${value}`)}`),
+    ),
+    ...(netPrices === undefined ? [] : [`${labels.netPrices}: ${t.community.tariffs.net[`${netPrices}`]}`]),
     ...Object.entries(others).map(([name, value]) => `${labels[name] ?? name}: ${decimalText(`${value}`)}`),
   ];
   return (
@@ -169,9 +191,4 @@ function BankFields({ entry }: Entry): VNode {
       </div>
     </details>
   );
-}
-
-/** Writes a stored decimal with the user's separator, and keeps all of its digits. */
-function decimalText(stored: string): string {
-  return stored.replace(".", number(0, 1).charAt(1));
 }

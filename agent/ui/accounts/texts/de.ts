@@ -113,8 +113,15 @@ export const de: Texts = {
       taxNumber: "Nötig für ein Unternehmen, das Strom verkauft",
     },
     tax: "Steuer auf Verkäufe",
-    taxText: "Auf den Strom, den dieses Konto verkauft, fällt nur bei Regelbesteuerung Umsatzsteuer an.",
-    statuses: { private: "Privat", exempt: "Kleinunternehmen", taxable: "Regelbesteuerung" },
+    taxText:
+      "Auf den Strom, den dieses Konto verkauft, fällt nur bei Regelbesteuerung und Pauschalierung Umsatzsteuer an.",
+    statuses: {
+      private: "Privat",
+      exempt: "Kleinunternehmen",
+      taxable: "Regelbesteuerung",
+      "flat-rate": "Pauschalierte Landwirtschaft",
+      "reverse-charge": "Unternehmen mit Reverse Charge",
+    },
     earlierTax: (status, day) => `Früherer Status: ${status}${day && `, ab ${day}`}`,
     bank: "Bankverbindung",
     bankText:

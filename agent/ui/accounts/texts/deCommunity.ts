@@ -6,14 +6,50 @@ const members = (number: number) => `${number} ${number === 1 ? "Mitglied" : "Mi
 export const deCommunity: typeof enCommunity = {
   directions: { consumption: "Verbrauch", generation: "Erzeugung" },
   next: {
-    members: "Die Gemeinschaft hat noch keine Mitglieder.",
+    members:
+      "Die Gemeinschaft hat noch keine Mitglieder. Sie können sie aus der Datei Ihres Netzbetreibers übernehmen.",
+    prevented: (month) =>
+      `Für ${month} lassen sich noch keine Rechnungen ausstellen. Die Vorschau nennt den Grund.`,
+    doubtful: (month) =>
+      `Die Werte für ${month} sind zweifelhaft. Akzeptieren Sie sie, oder importieren Sie eine korrigierte Datei.`,
     prices: "Bevor Sie Rechnungen ausstellen können, braucht edso die Preise für Bezug und Lieferung.",
     file: "Importieren Sie die Datei Ihres Netzbetreibers für die Tage, die Sie abrechnen wollen.",
     toFile: "Datei des Netzbetreibers importieren",
   },
   prices: "Preise",
   pricesText:
-    "Beide gelten je kWh und enthalten eine etwaige Steuer. Schreiben Sie 14 Cent als 0,14. Die Differenz bleibt bei der Gemeinschaft. Geben Sie für eine spätere Änderung unten auch ihren ersten Tag ein.",
+    "Die Preise gelten je kWh. Schreiben Sie 14 Cent als 0,14. Die Differenz bleibt bei der Gemeinschaft. Geben Sie für eine spätere Änderung unten auch ihren ersten Tag ein.",
+  tariffs: {
+    title: "Weitere Tarife",
+    text: "Geben Sie einen Namen und mindestens einen Preis ein, um einen Tarif anzulegen oder zu ändern. Ohne eigenen Preis gilt der Standardpreis.",
+    one: "Tarif",
+    standard: "Standard",
+    net: { false: "ist enthalten (brutto)", true: "kommt hinzu (netto)" },
+  },
+  start: "Umstieg von anderer Software",
+  offered: {
+    title: "Zählpunkte ohne Mitglied",
+    text: "Prüfen Sie, wem jeder Zählpunkt gehört. Zählpunkte mit demselben Namen gehören zu einem Mitglied, auch wenn es schon gespeichert ist.",
+    holder: (line, point) => `${line}. Inhaber von ${point}`,
+    add: "Diese Mitglieder anlegen",
+  },
+  form: {
+    add: "Mitglied anlegen",
+    change: "Zählpunkte",
+    text: "Wenn ein Zählpunkt endet, tragen Sie seinen letzten Tag ein. Für einen Tarifwechsel fügen Sie den Zählpunkt ab diesem Tag erneut hinzu.",
+    account: "Mitgliedsnummer",
+    accountHint: "Optional",
+    point: (line) => `Zählpunkt ${line}`,
+    direction: "Richtung",
+    bothDirections: "wie vom Netzbetreiber gemeldet",
+    from: "Erster Tag",
+    until: "Letzter Tag",
+    addPoint: "Zählpunkt hinzufügen",
+    openingBalance: "Anfangssaldo",
+    openingHint:
+      "Was das Mitglied beim Umstieg auf edso schuldete. Schreiben Sie ein Guthaben mit Minuszeichen.",
+    review: "Mitglied prüfen",
+  },
   balances:
     "„Offen“ ist der Rest der letzten Rechnung. Der heutige Stand enthält auch die seither importierte Energie und die Zahlungen. Ein negativer Betrag ist ein Guthaben.",
   allocation: (bought, sold) =>
@@ -23,16 +59,14 @@ export const deCommunity: typeof enCommunity = {
   acceptText: "Sie können diese Werte trotzdem abrechnen. Die Rechnungen nennen dann den Vorbehalt.",
   members: {
     listText:
-      "Wählen Sie eine CSV- oder xlsx-Datei mit den Spalten Name und Zählpunkt und einer Zeile je Zählpunkt. Sie kann auch Konto, Adresse, den ersten und den letzten Tag und die Bankverbindung enthalten.",
+      "Wählen Sie den Export von eegfaktura oder eine CSV- oder xlsx-Datei mit den Spalten Name und Zählpunkt und einer Zeile je Zählpunkt. Sie kann auch Konto, Adresse, den ersten und den letzten Tag, Tarif, Anfangssaldo und Bankverbindung enthalten.",
     file: "Mitgliederliste",
     columns: { member: "Mitglied", points: "Zählpunkte", standing: "Änderung" },
     standings: { new: "neu", changed: "geändert", same: "keine" },
-    dropped: (points) => `Die Liste entfernt ${points}, auch für die Vergangenheit.`,
+    dropped: (points) => `Das entfernt ${points}, auch für die Vergangenheit.`,
     unlisted: (accounts) => `Diese Konten stehen nicht in der Liste und bleiben unverändert: ${accounts}.`,
     store: (number) => `${members(number)} speichern`,
     stored: (number) => `Sie haben ${members(number)} gespeichert.`,
-    leaving:
-      "Um Zählpunkte zu ändern oder den letzten Tag eines Mitglieds einzutragen, importieren Sie die Liste erneut.",
   },
   check: {
     title: "Prüfung der Werte des Netzbetreibers",
@@ -49,7 +83,7 @@ export const deCommunity: typeof enCommunity = {
     notes: "Hinweise zur Prüfung",
   },
   operator: {
-    text: "Wählen Sie eine EDA-Arbeitsmappe, einen EDC-Export, SDAT-Nachrichten in einer ZIP-Datei oder eine einfache CSV-Datei. Eine spätere Datei korrigiert die früheren.",
+    text: "Wählen Sie eine oder mehrere EDA-Arbeitsmappen, EDC-Exporte, SDAT-Nachrichten oder einfache CSV-Dateien. Eine spätere Datei korrigiert die früheren.",
     stored: (first, last) => `Die importierten Dateien reichen vom ${first} bis zum ${last}.`,
     file: "Datei des Netzbetreibers",
     period: (first, last) => `${first} bis ${last}`,

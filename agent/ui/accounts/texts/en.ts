@@ -116,8 +116,15 @@ export const en = {
     bankText:
       "A payout needs the IBAN, and a direct debit also needs the mandate. These details stay on the device that keeps the accounts.",
     tax: "Tax on sales",
-    taxText: "The energy that this account sells carries VAT only if it is a taxable business.",
-    statuses: { private: "Private", exempt: "Exempt small business", taxable: "Taxable business" } as ByKey,
+    taxText:
+      "The energy that this account sells carries VAT only if it is a taxable business or a flat-rate farmer.",
+    statuses: {
+      private: "Private",
+      exempt: "Exempt small business",
+      taxable: "Taxable business",
+      "flat-rate": "Flat-rate farmer",
+      "reverse-charge": "Business with reverse charge",
+    } as ByKey,
     earlierTax: (status: string, day: string) => `Earlier status: ${status}${day && `, from ${day}`}`,
     access: "The tenant’s own page",
     accessText: (url: string, account: string) =>

@@ -5,14 +5,48 @@ const count = (number: number, one: string) => `${number} ${one}${number === 1 ?
 export const enCommunity = {
   directions: { consumption: "consumption", generation: "generation" },
   next: {
-    members: "The community has no members yet.",
+    members:
+      "The community has no members yet. Your grid operator’s file offers its metering points as members.",
+    prevented: (month: string) => `Something prevents the bills for ${month}. The preview names the cause.`,
+    doubtful: (month: string) =>
+      `The values for ${month} are doubtful. Accept them, or import a corrected file.`,
     prices: "Before you can issue bills, edso needs the prices for buyers and sellers.",
     file: "Import your grid operator’s file for the days that you want to bill.",
     toFile: "Import the operator’s file",
   },
   prices: "Prices",
   pricesText:
-    "Both are per kWh and include any tax. Write 14 cents as 0.14. The difference stays with the community. For a later change, also enter its first day below.",
+    "Prices are per kWh. Write 14 cents as 0.14. The difference stays with the community. For a later change, also enter its first day below.",
+  tariffs: {
+    title: "Further tariffs",
+    text: "Enter a name and at least one price to add or change a tariff. An empty price is the standard one.",
+    one: "Tariff",
+    standard: "Standard",
+    net: { false: "is included", true: "is added" },
+  },
+  start: "Switching from other software",
+  offered: {
+    title: "Metering points without a member",
+    text: "Check who holds each point. Points with the same name belong to one member, also if that member is already stored.",
+    holder: (line: number, point: string) => `${line}. Holder of ${point}`,
+    add: "Add these members",
+  },
+  form: {
+    add: "Add a member",
+    change: "Metering points",
+    text: "When a point ends, enter its last day. To change its tariff on a day, add the point again from that day.",
+    account: "Member number",
+    accountHint: "Optional",
+    point: (line: number) => `Metering point ${line}`,
+    direction: "Direction",
+    bothDirections: "as the operator reports it",
+    from: "First day",
+    until: "Last day",
+    addPoint: "Add a metering point",
+    openingBalance: "Opening balance",
+    openingHint: "What the member owed when you switched to edso. Write a credit with a minus sign.",
+    review: "Check the member",
+  },
   balances:
     "“Open” is the rest of the latest bill. “Owed today” also includes the imported energy and the payments since then. A negative amount is a credit.",
   allocation: (bought: string, sold: string) =>
@@ -22,15 +56,14 @@ export const enCommunity = {
   acceptText: "You can bill these values all the same. The bills then state the doubt.",
   members: {
     listText:
-      "Select a CSV or xlsx file with the columns name and metering point, and one row for each point. It may also have the account, the address, the first and the last day, and bank details.",
+      "Select the export of eegfaktura, or a CSV or xlsx file with the columns name and metering point, and one row for each point. It may also have the account, the address, the first and the last day, the tariff, the opening balance and bank details.",
     file: "List of members",
     columns: { member: "Member", points: "Metering points", standing: "Change" },
     standings: { new: "new", changed: "changed", same: "none" },
-    dropped: (points: string) => `The list takes away ${points}, also for the past.`,
+    dropped: (points: string) => `This takes away ${points}, also for the past.`,
     unlisted: (accounts: string) => `These accounts are not in the list, and stay as they are: ${accounts}.`,
     store: (members: number) => `Store ${count(members, "member")}`,
     stored: (members: number) => `You have stored ${count(members, "member")}.`,
-    leaving: "To change a member’s metering points or to enter its last day, import the list again.",
   },
   check: {
     title: "Check of the operator’s figures",
@@ -48,7 +81,7 @@ export const enCommunity = {
     notes: "Notes on the check",
   },
   operator: {
-    text: "Select an EDA workbook, an EDC export, SDAT messages in a ZIP file or a plain CSV file. A later file corrects the earlier ones.",
+    text: "Select one or more EDA workbooks, EDC exports, SDAT messages or plain CSV files. A later file corrects the earlier ones.",
     stored: (first: string, last: string) => `The imported files reach from ${first} to ${last}.`,
     file: "Grid operator’s file",
     period: (first: string, last: string) => `${first} to ${last}`,

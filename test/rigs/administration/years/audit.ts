@@ -8,6 +8,8 @@ import { decimal } from "./statements.ts";
 
 type Line = Bill["figures"]["lines"][number];
 
+type Start = { readonly parties: readonly Party[]; readonly firstNumber: number };
+
 export class Audit {
   /** The payments that the treasurer has imported. */
   readonly imported = new Set<Payment>();
@@ -19,8 +21,10 @@ export class Audit {
   readonly #oracle: Oracle;
   readonly #bank: Bank;
   readonly #report: Report;
+  readonly #start: Start;
 
-  constructor(oracle: Oracle, bank: Bank, report: Report) {
+  constructor(oracle: Oracle, bank: Bank, report: Report, start: Start) {
+    this.#start = start;
     this.#oracle = oracle;
     this.#bank = bank;
     this.#report = report;
@@ -48,8 +52,8 @@ export class Audit {
         this.#report("bill-changed", `bill ${number} is not as it was issued`);
       return;
     }
-    if (number !== this.#bills.size + 1)
-      this.#report("bill-number", `bill ${number} follows bill ${this.#bills.size}`);
+    const next = this.#start.firstNumber + this.#bills.size;
+    if (number !== next) this.#report("bill-number", `bill ${number} follows bill ${next - 1}`);
     if (bill.account !== "house") {
       this.#checkBalances(bill);
       this.#checkTaxes(bill);
@@ -97,7 +101,11 @@ export class Audit {
   /** Checks that the bank has moved exactly what a party owes for the time before `end`. */
   checkSettled(party: Party, end: number): void {
     const paid = this.#bank.payments.filter((payment) => payment.party === party);
-    const left = totalIn("EUR", [...this.#chargesOf(party.account, end), ...this.#negated(paid)]);
+    const left = totalIn("EUR", [
+      party.opening,
+      ...this.#chargesOf(party.account, end),
+      ...this.#negated(paid),
+    ]);
     if (Math.abs(left) > MICRO_PER_CENT / 2)
       this.#report("settlement", `${party.account} still owes ${left / 1e6}`);
   }
@@ -111,7 +119,10 @@ export class Audit {
     const billed = this.billsOf(party.account).map((bill) =>
       amountOf(bill, bill.figures.totalCents + (bill.figures.balanceRoundingCents ?? 0)),
     );
-    return totalIn(currency, [...billed, ...this.#negated([...paid, ...invented])]) / MICRO_PER_CENT;
+    const opening = billed.length > 0 ? [party.opening] : [];
+    return (
+      totalIn(currency, [...opening, ...billed, ...this.#negated([...paid, ...invented])]) / MICRO_PER_CENT
+    );
   }
 
   /** An advance or a payout that no closing balance includes yet leads to an order only with the next bill. */
@@ -138,9 +149,10 @@ export class Audit {
   #checkBalances(bill: Bill): void {
     const { number, account, figures, style } = bill;
     const previous = this.billsOf(account).findLast((one) => one.figures.fromMs < figures.fromMs);
-    const closing = previous
-      ? totalIn(style.currency ?? "", [amountOf(previous, previous.figures.dueCents)]) / MICRO_PER_CENT
-      : 0;
+    const carried = previous
+      ? [amountOf(previous, previous.figures.dueCents)]
+      : this.#start.parties.flatMap((party) => (party.account === account ? party.opening : []));
+    const closing = totalIn(style.currency ?? "", carried) / MICRO_PER_CENT;
     const replaced = this.#bills.get(bill.corrects ?? 0);
     if (figures.openingCents !== closing && figures.openingCents !== replaced?.figures.openingCents)
       this.#report(

@@ -4,8 +4,9 @@ import { join } from "node:path";
 import { ibanOf } from "./bank.ts";
 import { addDays, FIRST_DAY } from "./calendar.ts";
 import { undoNewest } from "./mistakes.ts";
-import type { Party } from "./oracle.ts";
+import { MICRO_PER_CENT, type Party } from "./oracle.ts";
 import { termsOn } from "./plan.ts";
+import { decimal } from "./statements.ts";
 import { command, type World } from "./world.ts";
 
 /** What one party bought or sold on a day. */
@@ -38,6 +39,11 @@ export class Operator {
     this.#provisional =
       mayErr && draw.chance(0.4) ? days.filter((day) => !this.#sent.has(day) && draw.chance(0.2)) : [];
     const lines = ["point,from,to,bought,sold,quality"];
+    // The first file begins before the accounts, with energy that other software has billed.
+    if (this.#sent.size === 0 && plan.has("start"))
+      lines.push(
+        `${pointOf(world.parties[0] as Party, false)},${addDays(FIRST_DAY, -9)},${FIRST_DAY},50,,measured`,
+      );
     for (const day of days) {
       const rows = drawDay(world, day);
       for (const row of this.#sent.get(day) ?? []) oracle.share(row.party, day, -row.wh, row.isSale);
@@ -72,7 +78,7 @@ async function importSwapped(world: World, [, ...rows]: readonly string[]): Prom
 /** Imports a list with some parties. It has the last day of a party once the treasurer knows it. */
 export async function listMembers(world: World, parties: readonly Party[], address?: string): Promise<void> {
   const rows = parties.map((party) => {
-    const { account, name, home, from, to, hasMandate, isBusiness } = party;
+    const { account, name, home, from, to, hasMandate, taxStatus, isReduced, opening } = party;
     return [
       ...[
         account,
@@ -84,12 +90,13 @@ export async function listMembers(world: World, parties: readonly Party[], addre
         .join(", "),
       ...[from, to !== null && to <= addDays(world.today, 1) ? addDays(to, -1) : "", ibanOf(party)],
       ...(hasMandate ? [`M-${account}`, addDays(FIRST_DAY, -1)] : ["", ""]),
-      ...(isBusiness ? ["taxable", from, `DE12345${account}`] : ["", "", ""]),
+      ...(taxStatus === "private" ? ["", "", ""] : [taxStatus, from, `DE12345${account}`]),
+      ...[isReduced ? "Reduced" : "", opening.micro === 0 ? "" : decimal(opening.micro / MICRO_PER_CENT)],
     ].join(";");
   });
   const path = join(world.directory, "members.csv");
   const headings =
-    "account;name;address;metering points;first day;last day;iban;mandate;signed;tax status;tax from;tax number";
+    "account;name;address;metering points;first day;last day;iban;mandate;signed;tax status;tax from;tax number;tariff;opening balance";
   await writeFile(path, [headings, ...rows].join("\n"));
   await command(world, ["community", "members", path, "--yes"]);
 }
@@ -99,13 +106,16 @@ function pointOf({ home }: Party, isSale: boolean): string {
 }
 
 /** The sellers together sell what the buyers buy. */
-function drawDay({ draw, parties }: World, day: string): readonly Row[] {
+function drawDay({ draw, parties, plan }: World, day: string): readonly Row[] {
+  // With tax on top of a price, only whole steps cost whole millionths.
+  const step = plan.isNet ? 100 : 1;
+  const upTo = (wh: number) => step * draw.whole(0, wh / step);
   const present = parties.filter(({ from, to }) => from <= day && (to === null || day < to));
-  const purchases = present.map((party) => ({ party, day, isSale: false, wh: draw.whole(0, 6_000) }));
+  const purchases = present.map((party) => ({ party, day, isSale: false, wh: upTo(6_000) }));
   const sellers = present.filter(({ home }) => SOLAR_HOMES.includes(home));
   let left = purchases.reduce((sum, { wh }) => sum + wh, 0);
   const sales = sellers.map((party, at) => {
-    const wh = at + 1 < sellers.length ? draw.whole(0, left) : left;
+    const wh = at + 1 < sellers.length ? upTo(left) : left;
     left -= wh;
     return { party, day, isSale: true, wh };
   });

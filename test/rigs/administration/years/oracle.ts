@@ -1,6 +1,6 @@
 /** Computes what each account should pay from the true energy, the prices and the rates. It reads nothing of edso's. */
 import { addDays, DAY_MS, daysInMonthOf, FIRST_DAY, INTERVAL_MS } from "./calendar.ts";
-import { CROWNS_PER_EURO, type Plan, startOf, type Terms, termsOn } from "./plan.ts";
+import { CROWNS_PER_EURO, FLAT_RATE_PERCENT, type Plan, startOf, type Terms, termsOn } from "./plan.ts";
 
 /** A home's energy in one interval, in Wh. */
 export type Flow = {
@@ -30,7 +30,11 @@ export type Party = {
   /** The first day without the home. */
   readonly to: string | null;
   readonly hasMandate: boolean;
-  readonly isBusiness: boolean;
+  readonly taxStatus: "private" | "exempt" | "taxable" | "flat-rate" | "reverse-charge";
+  /** True if a community's member has the tariff in which buyers pay no fee and sellers pay it instead. */
+  readonly isReduced: boolean;
+  /** What the party owed when the accounts started. */
+  readonly opening: Amount;
 };
 
 export const MICRO_PER_CENT = 10_000;
@@ -47,6 +51,11 @@ export function totalIn(currency: string, amounts: readonly Amount[]): number {
 
 function hasHomeOn({ from, to }: Party, day: string): boolean {
   return from <= day && (to === null || day < to);
+}
+
+function rateOf({ taxStatus }: Party, isSale: boolean, usual: number): number {
+  if (!isSale || taxStatus === "taxable") return usual;
+  return taxStatus === "flat-rate" ? FLAT_RATE_PERCENT : 0;
 }
 
 export class Oracle {
@@ -155,8 +164,11 @@ export class Oracle {
 
   /** Adds what a community's grid operator has allocated to a party on a day. Negative energy takes it back. */
   share(party: Party, day: string, wh: number, isSale: boolean): void {
-    const { trade, fee } = termsOn(this.#plan, day);
-    this.#add(startOf(this.#plan, day), party, (wh * (isSale ? -trade : trade + fee)) / 1_000, isSale);
+    const { trade, fee, taxPercent } = termsOn(this.#plan, day);
+    const price = (isSale ? trade : trade + fee) - (party.isReduced ? fee : 0);
+    const added = this.#plan.isNet ? rateOf(party, isSale, taxPercent) : 0;
+    const micro = (wh * price * (100 + added)) / 100_000;
+    this.#add(startOf(this.#plan, day), party, isSale ? -micro : micro, isSale);
   }
 
   #buy(interval: number, home: number, wh: number, price: number): void {
@@ -169,23 +181,17 @@ export class Oracle {
     if (party !== undefined) this.#add(interval, party, micro, isSale);
   }
 
-  #add(
-    interval: number,
-    { account, isBusiness }: Party,
-    micro: number,
-    isSale: boolean,
-    taxAt = interval,
-  ): void {
+  #add(interval: number, party: Party, micro: number, isSale: boolean, taxAt = interval): void {
     const { currency } = this.#termsAt(interval);
     const { taxPercent } = this.#termsAt(taxAt);
     if (micro !== 0)
       this.charges.push({
-        account,
+        account: party.account,
         interval,
         currency,
         micro,
         isSale,
-        taxPercent: isSale && !isBusiness ? 0 : taxPercent,
+        taxPercent: rateOf(party, isSale, taxPercent),
       });
   }
 

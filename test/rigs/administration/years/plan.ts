@@ -10,10 +10,11 @@ export const FEATURES = [
   ...["prices", "tax", "member-fee", "currency", "time-zone", "moves", "late-energy", "invoices"],
   ...["corrections", "adjustments", "skipped-months", "pruning", "dead-card", "deputy"],
   ...["returns", "collective-bookings", "wrong-transfers", "mistakes", "kills"],
+  ...["tariffs", "start"],
 ] as const;
 export type Feature = (typeof FEATURES)[number];
 
-/** The terms from a day on. Prices are in millionths of the currency per kWh, and include tax. */
+/** The terms from a day on. Prices are in millionths of the currency per kWh, and include tax unless the plan says otherwise. */
 export type Terms = {
   readonly from: string;
   readonly change: "start" | "prices" | "tax" | "currency" | "time-zone";
@@ -56,6 +57,9 @@ export type Plan = {
   readonly kind: Kind;
   readonly isByRegisters: boolean;
   readonly keepDays: number;
+  /** True if a community's prices per kWh exclude tax. */
+  readonly isNet: boolean;
+  readonly firstNumber: number;
   readonly terms: readonly Terms[];
   readonly events: readonly Event[];
   /** From this day on, nothing new goes wrong, so that the treasurer can settle everything. */
@@ -68,6 +72,7 @@ export const HOMES = 5;
 /** The treasurer and the deputy live in the first two homes, and do not move. */
 export const OFFICERS = 2;
 export const CROWNS_PER_EURO = 25;
+export const FLAT_RATE_PERCENT = 13;
 /** A debit can return for eight weeks, and the month after that collects it again. */
 const CALM_MONTHS = 4;
 
@@ -93,6 +98,8 @@ export function drawPlan(draw: Draw, kind: Kind, months: number, without: readon
     kind,
     isByRegisters: kind === "site" && draw.chance(0.3),
     keepDays: has("pruning") ? draw.whole(150, 400) : 36_500,
+    isNet: kind === "community" && has("tariffs") && draw.chance(0.5),
+    firstNumber: kind === "community" && has("start") ? draw.whole(2, 20_000) : 1,
     terms,
     events: events.filter((event) => !without.some((feature) => feature === features[event.kind])),
     calmFrom: dayOf(months),

@@ -7,12 +7,13 @@ import { addDays, FIRST_DAY } from "./calendar.ts";
 import { enrolmentOf, HOME_NAMES, typedPrices } from "./founding.ts";
 import { listMembers } from "./operator.ts";
 import type { Party } from "./oracle.ts";
-import { CROWNS_PER_EURO, type Event, type Terms, termsOn } from "./plan.ts";
+import { CROWNS_PER_EURO, type Event, FLAT_RATE_PERCENT, type Terms, termsOn } from "./plan.ts";
 import { command, signing, treasurerOf, type World } from "./world.ts";
 
 /** Writes `bill.yaml` with the changes that are known up to a day. */
 export async function writeBillSettings(world: World, upTo = FIRST_DAY): Promise<void> {
-  const { isByRegisters, terms } = world.plan;
+  const { isByRegisters, isNet, firstNumber, terms } = world.plan;
+  const hasTariffs = world.kind === "community" && world.plan.has("tariffs");
   const [first, ...changes] = terms
     .filter(({ from, change }) => from <= upTo && change !== "time-zone")
     .map((one) => ({
@@ -22,8 +23,11 @@ export async function writeBillSettings(world: World, upTo = FIRST_DAY): Promise
         buyerPrice: (one.trade + one.fee) / 1e6,
         sellerPrice: one.trade / 1e6,
       }),
+      ...(hasTariffs && {
+        tariffs: { Reduced: { buyerPrice: one.trade / 1e6, sellerPrice: (one.trade - one.fee) / 1e6 } },
+      }),
       ...(isByRegisters && { price: one.fixedPrice / 1e6 }),
-      taxPercent: { usual: one.taxPercent },
+      taxPercent: { usual: one.taxPercent, ...(hasTariffs && { "flat-rate": FLAT_RATE_PERCENT }) },
       memberFee: one.memberFee / 1e6,
     }));
   const settings = {
@@ -33,6 +37,8 @@ export async function writeBillSettings(world: World, upTo = FIRST_DAY): Promise
     taxNumber: "DE123456789",
     basis: isByRegisters ? "registers" : "intervals",
     ...first,
+    ...(isNet && { netPrices: true }),
+    ...(firstNumber > 1 && { firstDay: FIRST_DAY, firstBill: `R-${firstNumber}` }),
     changes,
     ...(world.kind === "community" && { currency: termsOn(world.plan, upTo).currency }),
   };
@@ -74,9 +80,10 @@ async function enter(world: World, party: Party): Promise<void> {
   const mandate = party.hasMandate
     ? ["--mandate-id", `M-${account}`, "--mandate-date", addDays(FIRST_DAY, -1)]
     : [];
-  const tax = party.isBusiness
-    ? ["--tax-status", "taxable", "--tax-from", from, "--tax-number", `DE12345${account}`]
-    : [];
+  const tax =
+    party.taxStatus !== "private"
+      ? ["--tax-status", party.taxStatus, "--tax-from", from, "--tax-number", `DE12345${account}`]
+      : [];
   await command(world, ["sepa", "details", account, "--iban", ibanOf(party), ...mandate, ...tax]);
 }
 

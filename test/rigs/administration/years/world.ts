@@ -17,7 +17,7 @@ import { Homes } from "./homes.ts";
 import { Ledger, verify } from "./ledger.ts";
 import type { Pending } from "./mistakes.ts";
 import { Operator } from "./operator.ts";
-import { Oracle, type Party } from "./oracle.ts";
+import { MICRO_PER_CENT, Oracle, type Party } from "./oracle.ts";
 import { drawPlan, type Feature, HOMES, type Kind, OFFICERS, type Plan } from "./plan.ts";
 
 export type Options = {
@@ -62,6 +62,7 @@ export type World = Options & {
   commands: number;
 };
 
+const TAX_STATUSES = ["private", "exempt", "taxable", "flat-rate", "reverse-charge"] as const;
 const NAMES = "Abel Berg Cerny Dvorak Ernst Fiala Gruber Horak Imhof Janda Kral Lang Marek Novak".split(" ");
 
 export async function createWorld(options: Options): Promise<World> {
@@ -102,7 +103,7 @@ export async function createWorld(options: Options): Promise<World> {
     report,
     gateways,
     agents: new Agents(ledger, () => nowMsOf(world)),
-    audit: new Audit(oracle, bank, report),
+    audit: new Audit(oracle, bank, report, { parties, firstNumber: plan.firstNumber }),
     today: FIRST_DAY,
     importedTo: FIRST_DAY,
     balancedUntil: "",
@@ -166,7 +167,9 @@ export function signing({ kind, directory }: World): readonly string[] {
 }
 
 /** Returns everybody who will ever have an account, in the order of their numbers. */
-function drawParties(draw: Draw, { events }: Plan): readonly Party[] {
+function drawParties(draw: Draw, { events, kind, has, terms }: Plan): readonly Party[] {
+  const hasTariffs = kind === "community" && has("tariffs");
+  const hasStart = kind === "community" && has("start");
   const moves = events.filter((event) => event.kind === "move");
   const arrivals = [
     ...Array.from({ length: HOMES }, (_, home) => ({ home, from: FIRST_DAY })),
@@ -179,6 +182,11 @@ function drawParties(draw: Draw, { events }: Plan): readonly Party[] {
     from,
     to: moves.find((move) => move.home === home && move.first > from)?.first ?? null,
     hasMandate: draw.chance(0.6),
-    isBusiness: draw.chance(0.4),
+    taxStatus: hasTariffs ? (draw.one(TAX_STATUSES) ?? "private") : draw.chance(0.4) ? "taxable" : "private",
+    isReduced: hasTariffs && draw.chance(0.5),
+    opening: {
+      currency: `${terms[0]?.currency}`,
+      micro: hasStart && from === FIRST_DAY ? MICRO_PER_CENT * draw.whole(-5_000, 5_000) : 0,
+    },
   }));
 }

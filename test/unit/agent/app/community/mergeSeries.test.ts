@@ -6,6 +6,7 @@ import { OperatorValues } from "../../../../../agent/app/community/operatorValue
 import { QUALITIES } from "../../../../../agent/app/operator/operatorFile.ts";
 
 const test = suite("app/community/mergeSeries");
+const SPAN = { from: 0, to: 30 };
 const SERIES = { point: "AT1", direction: "consumption" } as const;
 const PROVISIONAL = { quality: QUALITIES.indexOf("provisional") };
 
@@ -26,7 +27,7 @@ function valuesOf(...stored) {
 
 /** Names the lists that a merge has filled. */
 function outcome(stored, amounts, isForced = false) {
-  const merge = merged({ name: "file" }, { ...SERIES, amounts }, valuesOf(...stored), isForced);
+  const merge = merged({ name: "file" }, { ...SERIES, span: SPAN, amounts }, valuesOf(...stored), isForced);
   assert.is(merge.amounts.length, merge.added.length + merge.replacing.length);
   return ["added", "replacing", "kept", "confirmed"].filter((list) => merge[list].length > 0).join();
 }
@@ -59,7 +60,9 @@ test("a value replaces the stored one, unless that is newer or final", () => {
 
 test("a file without a date confirms a value with the date that it has", () => {
   const values = valuesOf(amount(5, { createdMs: 7 }));
-  assert.equal(merged({}, { ...SERIES, amounts: [amount(5)] }, values, false).confirmed, [[10, 11, 5, 0, 7]]);
+  assert.equal(merged({}, { ...SERIES, span: SPAN, amounts: [amount(5)] }, values, false).confirmed, [
+    [10, 11, 5, 0, 7],
+  ]);
 });
 
 test("a total is replaced only as a whole", () => {

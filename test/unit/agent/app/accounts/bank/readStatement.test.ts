@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { withoutPauses } from "../../../../../../agent/base/pausable.ts";
-import { workbookAsCsv } from "../../../../../../agent/input/workbook.ts";
+import { workbookAsCsv } from "../../../../../../agent/input/workbookTable.ts";
 import {
   bankFile,
   camtOf,

@@ -39,7 +39,7 @@ async function issue(dataDirectory, planned, settings = SETTINGS) {
     for (const [path, text] of files) writeFileSync(join(dataDirectory, path), text);
     actions.push(action);
   };
-  const accounting = { dataDirectory, intervalMs: DAY_MS, settings, change };
+  const accounting = { dataDirectory, intervalMs: DAY_MS, settings, change, issued: { entries: [] } };
   await issueBills(accounting, "chain", planned, (account) => `of ${account}`);
   return actions;
 }

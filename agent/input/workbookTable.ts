@@ -1,0 +1,45 @@
+/** Takes the one table of a workbook. Load this file with `import()`, because it brings the XML parser. */
+
+import type { Pausable } from "../base/pausable.ts";
+import { ConfigError } from "./configError.ts";
+import { msg } from "./message.ts";
+import { tableFault } from "./tableFile.ts";
+import { readWorkbook, type Sheet } from "./workbook.ts";
+
+/** A longer gap is shortened, so that a few far-off rows cannot become a large file. */
+const MAX_EMPTY_ROWS = 16;
+
+/**
+ * Converts a workbook with one sheet to CSV in UTF-8, for readers of tables. A row keeps its number as its line.
+ *
+ * @param known the names under which other software exports the list among further sheets
+ * @throws ConfigError `TABLE_INVALID`, also if several sheets have cells
+ */
+export function* workbookAsCsv(
+  path: string,
+  bytes: Uint8Array,
+  maxBytes: number,
+  known: readonly string[] = [],
+): Pausable<Uint8Array> {
+  const sheets = yield* readWorkbook(path, bytes, maxBytes);
+  const { rows } = sheets.find(({ name }) => known.includes(name)) ?? onlySheet(path, sheets);
+  const quoted = (value: string) => (/[";\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value);
+  const lines = rows.map(({ line, values }, at) => {
+    const empty = Math.min(Math.max(0, line - (rows[at - 1]?.line ?? 0) - 1), MAX_EMPTY_ROWS);
+    return `${"\n".repeat(empty)}${values.map(quoted).join(";")}\n`;
+  });
+  return new TextEncoder().encode(lines.join(""));
+}
+
+/**
+ * Returns the one sheet of the list, or an empty sheet if there is none.
+ *
+ * @throws ConfigError `TABLE_INVALID` if there are several, because reading one would ignore the others
+ */
+export function onlySheet(path: string, sheets: readonly Sheet[]): Sheet {
+  if (sheets.length <= 1) return sheets[0] ?? { name: "", rows: [] };
+  const names = sheets.slice(0, 5).map(({ name }) => JSON.stringify(name.slice(0, 40)));
+  const message = msg`has several sheets: ${names.join(", ")}`;
+  const fix = msg`save the sheet to import as its own file`;
+  throw new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, fix)]);
+}

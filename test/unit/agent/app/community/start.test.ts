@@ -1,0 +1,104 @@
+/** A community that has switched from other software: its first day, its first number and its opening balances. */
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { documentOf } from "../../../../../agent/app/accounts/bills/documentOf.ts";
+import { journalOf } from "../../../../../agent/app/accounts/books/journalOf.ts";
+import { contentOf } from "../../../../../agent/app/accounts/document/billContent.ts";
+import { bookkeepingCsv } from "../../../../../agent/app/accounts/document/bookkeepingCsv.ts";
+import { planUndo } from "../../../../../agent/app/accounts/history/planUndo.ts";
+import { planTypedMembers } from "../../../../../agent/app/community/planMembers.ts";
+import { FIRST_BILL, printedNumber } from "../../../../../agent/config/policy/firstBill.ts";
+import {
+  FEBRUARY,
+  JANUARY,
+  MARCH,
+  shared,
+  withOakRoad,
+} from "../../../../support/accounts/inventedCommunity.ts";
+
+const START = { firstDay: FEBRUARY[0], firstBill: "R-0099" };
+const refusalOf = (promise) =>
+  promise.then(assert.unreachable, ({ code, detail }) => `${code} ${detail?.why}`);
+
+async function enter(world, ...rows) {
+  const { preview, commit } = await planTypedMembers(await world.open(), rows, false);
+  await commit();
+  return preview.notes.join("; ");
+}
+
+test("nothing before the first day is billed, owed or booked", () =>
+  withOakRoad(async (world) => {
+    world.setSettings(START);
+    await world.load([...shared(JANUARY, 70), ...shared(FEBRUARY, 10)]);
+    const accounting = await world.open();
+    assert.is((await accounting.overview()).accounts[0].dueCents, 200);
+    assert.is((await accounting.importTerms(JANUARY[0])).days[0], FEBRUARY[0]);
+    assert.is(await refusalOf(world.bill(JANUARY)), "COMMUNITY_PERIOD the accounts start on 2027-02-01");
+    const bills = await world.bill([JANUARY[0], FEBRUARY[1]]);
+    assert.equal(
+      bills.map(({ figures }) => [figures.fromMs, figures.totalCents]),
+      [200, -100].map((cents) => [Date.parse(FEBRUARY[0]), cents]),
+    );
+    assert.equal((await world.planBills(FEBRUARY)).preview.warnings, []);
+  }));
+
+test("the numbers continue from the chosen one, and the documents show its prefix", () =>
+  withOakRoad(async (world) => {
+    world.setSettings(START);
+    await world.load([...shared(FEBRUARY, 10), ...shared(MARCH, 10)]);
+    await world.bill(FEBRUARY);
+    world.setSettings({ firstDay: MARCH[0], firstBill: "X-1" });
+    const { warnings } = (await world.planBills(MARCH)).preview;
+    assert.match(warnings.join(), /start on 2027-02-01.*continue from the first bill, R-0099/);
+    await world.load(shared(FEBRUARY, 20));
+    const [correction] = await world.bill(FEBRUARY, { corrects: true });
+    const [later] = await world.bill(MARCH);
+    assert.equal([correction.number, correction.corrects, later.number], [101, 99, 103]);
+    const { name, facts } = contentOf(await (await world.open()).bill(101));
+    assert.equal([name.split(" ").at(-1), facts[1][1]], ["R-0101", "R-0099"]);
+    assert.match(JSON.stringify(contentOf(documentOf(later)).due), "Closing balance of bill R-0101");
+    assert.match(bookkeepingCsv([documentOf(correction)], ","), "R-0101,reversal,R-0099");
+    rmSync(join(world.data, "accounts/bills/issued-99.json"));
+    assert.match(await refusalOf(world.open()), "is missing");
+  }));
+
+test("a first number is above 0, and gives its width to the later ones", () => {
+  const valid = ["7", "007", "R7", "2027/0001", "EEG-2027-15"];
+  const invalid = ["", "0", "R-000", "R-", "-1", "1234567890", "=1+1", "R 1"];
+  assert.equal(
+    [...valid, ...invalid].filter((text) => FIRST_BILL.test(text)),
+    valid,
+  );
+  assert.equal(
+    valid.map((firstBill) => printedNumber({ firstBill }, 120)),
+    ["120", "120", "R120", "2027/0120", "EEG-2027-120"],
+  );
+});
+
+test("only a member's first bill opens with the opening balance, also for a member who has left", () =>
+  withOakRoad(async (world) => {
+    const buyer = { account: "1", name: "Ada", point: "AT1", openingBalance: "12,50" };
+    const notes = await enter(world, buyer, { account: "3", name: "Cem", openingBalance: "-4" });
+    assert.match(notes, "enter the first day of the accounts");
+    world.setSettings(START);
+    await world.load([...shared(FEBRUARY, 10), ...shared(MARCH, 10)]);
+    const owed = async () => (await (await world.open()).overview()).accounts.map(({ dueCents }) => dueCents);
+    assert.equal(await owed(), [1_650, -200, -400]);
+    const bills = await world.bill(MARCH);
+    assert.equal(
+      bills.map(({ account, figures }) => `${account} ${figures.openingCents} ${figures.dueCents}`),
+      ["0001 1250 1450", "0002 0 -100", "0003 -400 -400", "0001 1450 1650", "0002 -100 -200"],
+    );
+    assert.equal(await owed(), [1_650, -200, -400]);
+    assert.match(await journalOf(await world.open()), /Equity:Opening balances +-12\.50/);
+
+    assert.match(await enter(world, { ...buyer, openingBalance: "0" }), "once you correct bill 99");
+    await world.bill(FEBRUARY, { corrects: true });
+    assert.equal(await owed(), [400, -200, -400]);
+    await (await planUndo(await world.open(), { target: "3" })).commit();
+    assert.is((await world.open()).community.members["0001"].openingBalance, "12.50");
+  }));
+
+test.run();
