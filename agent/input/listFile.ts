@@ -16,6 +16,12 @@ const MAX_LIST_BYTES = 1_048_576;
 /** A sheet's XML is about ten times as large as its cells. */
 const MAX_UNPACKED_FACTOR = 16;
 
+type ListOptions = {
+  /** Recognises, by its first lines, a sheet that other software exports together with further ones. */
+  readonly isList?: (lines: readonly string[]) => boolean;
+  readonly maxBytes?: number;
+};
+
 /**
  * Reads a table from a file.
  *
@@ -46,10 +52,7 @@ export async function readList(path: string): Promise<Uint8Array> {
 export async function listAsCsv(
   name: string,
   bytes: Uint8Array,
-  {
-    sheets = [],
-    maxBytes = MAX_LIST_BYTES,
-  }: { readonly sheets?: readonly string[]; readonly maxBytes?: number } = {},
+  { isList, maxBytes = MAX_LIST_BYTES }: ListOptions = {},
 ): Promise<Uint8Array> {
   const csv = isZip(bytes)
     ? await withPauses(
@@ -57,7 +60,7 @@ export async function listAsCsv(
           name,
           bytes,
           MAX_UNPACKED_FACTOR * maxBytes,
-          sheets,
+          isList,
         ),
       )
     : bytes;

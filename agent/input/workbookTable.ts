@@ -3,7 +3,7 @@
 import type { Pausable } from "../base/pausable.ts";
 import { ConfigError } from "./configError.ts";
 import { msg } from "./message.ts";
-import { tableFault } from "./tableFile.ts";
+import { MAX_TITLE_ROWS, tableFault } from "./tableFile.ts";
 import { readWorkbook, type Sheet } from "./workbook.ts";
 
 /** A longer gap is shortened, so that a few far-off rows cannot become a large file. */
@@ -12,17 +12,17 @@ const MAX_EMPTY_ROWS = 16;
 /**
  * Converts a workbook with one sheet to CSV in UTF-8, for readers of tables. A row keeps its number as its line.
  *
- * @param known the names under which other software exports the list among further sheets
+ * @param isList selects a sheet among several by its first lines
  * @throws ConfigError `TABLE_INVALID`, also if several sheets have cells
  */
 export function* workbookAsCsv(
   path: string,
   bytes: Uint8Array,
   maxBytes: number,
-  known: readonly string[] = [],
+  isList: (lines: readonly string[]) => boolean = () => false,
 ): Pausable<Uint8Array> {
   const sheets = yield* readWorkbook(path, bytes, maxBytes);
-  const { rows } = sheets.find(({ name }) => known.includes(name)) ?? onlySheet(path, sheets);
+  const { rows } = sheets.find((sheet) => isList(firstLinesOf(sheet))) ?? onlySheet(path, sheets);
   const quoted = (value: string) => (/[";\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value);
   const lines = rows.map(({ line, values }, at) => {
     const empty = Math.min(Math.max(0, line - (rows[at - 1]?.line ?? 0) - 1), MAX_EMPTY_ROWS);
@@ -42,4 +42,8 @@ export function onlySheet(path: string, sheets: readonly Sheet[]): Sheet {
   const message = msg`has several sheets: ${names.join(", ")}`;
   const fix = msg`save the sheet to import as its own file`;
   throw new ConfigError("TABLE_INVALID", path, [tableFault(1, "", message, fix)]);
+}
+
+function firstLinesOf({ rows }: Sheet): readonly string[] {
+  return rows.slice(0, MAX_TITLE_ROWS).map(({ values }) => values.join(";"));
 }

@@ -32,7 +32,8 @@ export async function columnPhrases(directory: string): Promise<Surface> {
     ],
     [
       CSV_TABLES.members,
-      async (name: string) => parseMemberList({ name, bytes: await readFile(name) }, { tenants: {} }),
+      async (name: string) =>
+        parseMemberList({ name, bytes: await readFile(name) }, { tenants: {}, settings: { changes: [] } }),
     ],
   ] as const;
   const found: Surface[] = [paymentPhrases(), await bankPhrases()];

@@ -1,12 +1,10 @@
 /** A registered community's side of the accounting operations. */
 
 import type { CommunityPayment } from "../../config/stored/communityRecords.ts";
-import { microCoinsOf } from "../../core/market/coins.ts";
 import type { SiteAccount } from "../../core/market/siteAccount.ts";
 import type { BillEntry } from "../../core/site/accountSteps.ts";
 import { DAY_MS } from "../../core/units.ts";
 import { dateAt, firstOfDate, laterDate } from "../../input/calendar.ts";
-import { msg } from "../../input/message.ts";
 import type { Accounting, CommunityAccounting, StoredChange } from "../accounts/accounting.ts";
 import { billAdvice } from "../accounts/bills/billAdvice.ts";
 import {
@@ -19,7 +17,6 @@ import { documentOf } from "../accounts/bills/documentOf.ts";
 import { centsOf } from "../accounts/bills/figures.ts";
 import { issueBills } from "../accounts/bills/issueBills.ts";
 import { RECENT_MS } from "../accounts/bills/issuedSeries.ts";
-import type { RunBill } from "../accounts/bills/planRun.ts";
 import { commitTo } from "../accounts/commitChange.ts";
 import { earlierPayments, type ImportPlan, type ImportTerms } from "../accounts/payments/importPlan.ts";
 import { payerTerms } from "../accounts/payments/payerTerms.ts";
@@ -32,6 +29,7 @@ import { communityOverview, importedDays } from "./communityOverview.ts";
 import { addPayments } from "./communityPayments.ts";
 import { dateOfDay } from "./days.ts";
 import { planMemberBills } from "./planMemberBills.ts";
+import { runWarnings } from "./runWarnings.ts";
 
 /** Members may pay in advance up to this many days before the first imported day. An earlier date is a typo. */
 const DAYS_IN_ADVANCE = 366;
@@ -107,7 +105,7 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
       ...advice,
       unread: [],
       lacksEarlierBills: false,
-      warnings: [...run.drafted.warnings, ...lossWarnings(run.bills), ...advice.warnings],
+      warnings: [...run.drafted.warnings, ...(await runWarnings(community, run.bills)), ...advice.warnings],
       check: { billedCents, ledgerCents: billedCents, billRoundingCents: 0, unbilledWh: 0 },
       allocation: { boughtWh, soldWh, billedBoughtWh: billedWh(false), billedSoldWh: billedWh(true) },
     },
@@ -122,15 +120,6 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
     bills,
     onLedger: null,
   };
-}
-
-function lossWarnings(bills: readonly RunBill[]): readonly string[] {
-  const isAtLoss = ({ standing, part: { settings } }: RunBill) =>
-    standing === "new" &&
-    microCoinsOf(settings.sellerPrice ?? "0") > microCoinsOf(settings.buyerPrice ?? "0");
-  return bills.some(isAtLoss)
-    ? [msg`the sellers' price is above the buyers' price, so the community makes a loss`]
-    : [];
 }
 
 async function importTerms(community: Community, firstDay: string): Promise<ImportTerms> {

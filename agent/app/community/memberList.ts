@@ -16,23 +16,20 @@ import {
 import { laterDate } from "../../input/calendar.ts";
 import type { ColumnReport } from "../../input/columnReport.ts";
 import type { ConfigFault } from "../../input/configError.ts";
-import { listAsCsv } from "../../input/listFile.ts";
 import { msg } from "../../input/message.ts";
-import { normalisedCell, parseTable, tableFault } from "../../input/tableFile.ts";
+import { normalisedCell, tableFault } from "../../input/tableFile.ts";
 import { type DateOrder, dateReader, type Parsed } from "../../input/valueParsers.ts";
 import type { Accounting, NamedFile } from "../accounts/accounting.ts";
 import type { Take } from "../accounts/moves/typedMove.ts";
 import { recipientIn } from "../accounts/recipientColumns.ts";
 import type { BANK_HEADINGS } from "../accounts/sepa/bankDetailsList.ts";
 import { parseTenantText } from "../accounts/site/typedValues.ts";
-import { adaptedRows, EEGFAKTURA_SHEETS } from "./eegfakturaRows.ts";
 import { balanceIn, directionIn, pointsIn, tariffIn } from "./memberCells.ts";
-import { type Column, HEADINGS, type MemberRow, meaningOf, UNUSED_HEADINGS } from "./memberColumns.ts";
+import { type Column, HEADINGS, type MemberRow, meaningOf } from "./memberColumns.ts";
+import { readMemberTable } from "./memberTable.ts";
 
 /** A point without an end has the last day 31.12.9999 in the EDA portal, and 31.12.2999 in eegfaktura. */
 const NO_END = "2999";
-/** This holds 5,000 metering points with all of eegfaktura's columns. */
-export const MAX_MEMBER_LIST_BYTES = 3 * 1_048_576;
 
 type Details = Partial<
   Record<
@@ -70,20 +67,19 @@ type Known = Pick<Accounting, "tenants" | "settings">;
  * @throws ConfigError `TABLE_INVALID` if the file is no such list
  */
 export async function parseMemberList(
-  { name, bytes }: NamedFile,
+  file: NamedFile,
   known: Known,
   dates?: DateOrder,
 ): Promise<MemberList & { readonly report: ColumnReport }> {
-  const csv = await listAsCsv(name, bytes, { sheets: EEGFAKTURA_SHEETS, maxBytes: MAX_MEMBER_LIST_BYTES });
-  const { columns, guessedEncoding, ...table } = parseTable(name, csv, HEADINGS, ["name", "point"]);
-  const has = (column: Column) => columns.some(({ readAs }) => readAs === column);
-  const { rows, notes } = adaptedRows(table.rows, has("debitType"));
-  const meanings = columns.map(({ heading, readAs }) => ({
-    heading,
-    readAs: readAs === null || readAs in UNUSED_HEADINGS ? null : meaningOf(readAs),
-  }));
-  const report = { guessedEncoding, columns: meanings };
-  return { ...listedMembers(rows, known, dates), notes, hasTariffs: has("tariff"), report };
+  const { rows, columns, guessedEncoding, notes } = await readMemberTable(file, known.settings);
+  const hasTariffs = columns.some(({ readAs }) => readAs === "tariff");
+  const meanings = columns.map(({ heading, readAs }) => ({ heading, readAs: readAs && meaningOf(readAs) }));
+  return {
+    ...listedMembers(rows, known, dates),
+    notes,
+    hasTariffs,
+    report: { guessedEncoding, columns: meanings },
+  };
 }
 
 /** Reads the rows of a form as a list. */

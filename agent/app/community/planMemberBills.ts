@@ -28,12 +28,13 @@ import { taxedAdjustments } from "../accounts/books/adjustmentTax.ts";
 import { changedBefore } from "./billBasis.ts";
 import { type Community, INTERVAL_MS } from "./community.ts";
 import { CommunityError } from "./communityError.ts";
-import { type DaySpan, dateOfDay, dayAt, dayNumber, spanText } from "./days.ts";
+import { type DaySpan, dateOfDay, dayAt, spanText } from "./days.ts";
 import { withAcceptedDoubts } from "./doubts.ts";
 import { daysOfPart, draftMemberBill } from "./draftMemberBill.ts";
 import { daysBeforeBills } from "./earlierDays.ts";
-import { type AllEnergy, heldDays } from "./memberEnergy.ts";
+import { type AllEnergy, heldDays, type PointEnergy } from "./memberEnergy.ts";
 import { readValues } from "./operatorValues.ts";
+import { missingPrices, pricedSupplies } from "./tariffs.ts";
 import { energyChecks } from "./verdict.ts";
 
 export type CommunityDrafts = Drafts & {
@@ -95,7 +96,6 @@ export async function planMemberBills(
     run.drafted.warnings.add(
       msg`the imported energy ${spanText(early)} has no bills; bill those days, or enter the first day of the accounts under Details`,
     );
-  for (const warning of startWarnings(community)) run.drafted.warnings.add(warning);
   return { ...run, bills: await withAcceptedDoubts(community, run, accepted, request) };
 }
 
@@ -106,16 +106,6 @@ function periodFinder({ time }: Community): (days: DaySpan) => Period {
       Number.isFinite(day) ? time.instantOf(dateOfDay(day)) / INTERVAL_MS : day < 0 ? 0 : 2 ** 31,
     );
   return ({ from, to }) => ({ from: intervalOf(from), to: intervalOf(to) });
-}
-
-/** Says which settings of the start have no effect, because bills were issued before they changed. */
-function startWarnings({ settings, firstDay, firstBill }: Community): readonly string[] {
-  const isLater = settings.firstDay !== undefined && dayNumber(settings.firstDay) > firstDay;
-  const isOther = settings.firstBill !== undefined && settings.firstBill !== firstBill;
-  return [
-    isLater && msg`the accounts start on ${dateOfDay(firstDay)}, because bills from that day are issued`,
-    isOther && msg`the numbers continue from the first bill, ${firstBill ?? 1}, because it is issued`,
-  ].filter((warning) => warning !== false);
 }
 
 /** Returns the requested days from the start of the accounts. */
@@ -149,7 +139,7 @@ async function drafts(
   const redraft = (part: Part) => {
     const { account } = part;
     const { points, faults } = energyOf(part);
-    const fault = allIn(part).faults[0] ?? faults[0];
+    const fault = allIn(part).faults[0] ?? faults[0] ?? unpricedTariff(community, part, points);
     if (fault !== undefined) {
       uncompared.add(account);
       warnings.add(
@@ -172,6 +162,16 @@ async function drafts(
     warnings,
     uncompared,
   };
+}
+
+/** A tariff that had no prices in the time of an issued bill must not prevent the bills of later times. */
+function unpricedTariff(
+  community: Community,
+  part: Part,
+  points: readonly PointEnergy[],
+): string | undefined {
+  const named = part.issued === null ? [] : points.filter(({ tariff }) => tariff !== undefined);
+  return missingPrices(pricedSupplies(named, part.settings, "private"), daysOfPart(community, part))[0];
 }
 
 /** A bill lists the payments of its own time, and those of the time since the previous bill. */

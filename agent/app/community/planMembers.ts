@@ -24,13 +24,7 @@ import { accountsOf, type Community } from "./community.ts";
 import { overlaps } from "./days.ts";
 import { memberAdvice } from "./memberAdvice.ts";
 import { heldDays } from "./memberEnergy.ts";
-import {
-  type ListedMember,
-  type MemberList,
-  parseMemberList,
-  type TypedRow,
-  typedMemberList,
-} from "./memberList.ts";
+import { type ListedMember, type MemberList, parseMemberList } from "./memberList.ts";
 
 type Shown = MembersPreview["members"][number];
 export type MemberChanges = MembersPreview & {
@@ -56,35 +50,16 @@ export async function planMembers(
   return { preview: { ...preview, unlisted, report: list.report }, commit };
 }
 
-/**
- * Like {@link planMembers}, for the rows of a form.
- *
- * @param adds true if a stored member keeps its metering points, and gets the typed ones too
- */
-export function planTypedMembers(
+/** @param path the file of the list, if it has one */
+export async function planList(
   accounting: CommunityAccounting,
-  rows: readonly TypedRow[],
-  adds: boolean,
-): Promise<LocalPlan<MemberChanges>> {
-  const list = typedMemberList(rows, accounting);
-  return planList(accounting, adds ? withStoredHoldings(accounting.community, list) : list, undefined);
-}
-
-async function planList(
-  accounting: CommunityAccounting,
-  list: MemberList,
+  given: MemberList,
   path: string | undefined,
 ): Promise<LocalPlan<MemberChanges>> {
   const { community } = accounting;
+  const list = given.hasTariffs ? given : withStoredTariffs(community, given);
   const banks = await readBankDetails(community.dataDirectory);
-  const changes = [...list.listed].map(([account, one]) =>
-    changeOf(
-      community,
-      account,
-      list.hasTariffs ? one : withStoredTariffs(community, account, one),
-      banks[account],
-    ),
-  );
+  const changes = [...list.listed].map(([account, one]) => changeOf(community, account, one, banks[account]));
   const faults = [
     ...list.faults,
     ...changes.flatMap((one) => one.faults),
@@ -112,28 +87,27 @@ async function planList(
   return { preview: { members, unlisted: [], redirectsMoney, notes }, commit: recipients.commit };
 }
 
-function withStoredHoldings({ members, tenants }: Community, list: MemberList): MemberList {
+function withStoredTariffs({ members }: Community, list: MemberList): MemberList {
   const faults = [...list.faults];
   const listed = new Map(list.listed);
   for (const [account, one] of list.listed) {
-    const { line, details, holdings } = one;
-    const { name = details.name } = tenants[account] ?? {};
-    if (name !== details.name)
-      faults.push(
-        tableFault(line, "account", msg`belongs to ${name}`, msg`use another number, or leave it empty`),
-      );
-    const stored = (members[account]?.holdings ?? []).map((holding) => ({ ...holding, line }));
-    listed.set(account, { ...one, holdings: [...stored, ...holdings] });
+    const holdings = one.holdings.map((holding) => {
+      const stored = members[account]?.holdings.filter((other) => isSameTime(other, holding)) ?? [];
+      const [tariff, ...others] = new Set(stored.map((other) => other.tariff));
+      if (others.length > 0)
+        faults.push(
+          tableFault(
+            holding.line,
+            "point",
+            msg`${holding.point} has several tariffs in this time`,
+            msg`give it one row for each tariff's days`,
+          ),
+        );
+      return { ...holding, ...(tariff !== undefined && { tariff }) };
+    });
+    listed.set(account, { ...one, holdings });
   }
   return { ...list, listed, faults };
-}
-
-function withStoredTariffs({ members }: Community, account: string, listed: ListedMember): ListedMember {
-  const holdings = listed.holdings.map((holding) => {
-    const { tariff } = members[account]?.holdings.findLast((one) => isSameTime(one, holding)) ?? {};
-    return { ...holding, ...(tariff !== undefined && { tariff }) };
-  });
-  return { ...listed, holdings };
 }
 
 /** Returns true if two holdings have the same series on any day. */

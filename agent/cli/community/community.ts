@@ -8,7 +8,7 @@ import { type NamedFile, todayOf } from "../../app/accounts/accounting.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { planPayment } from "../../app/accounts/payments/planPayment.ts";
 import { operatorReport } from "../../app/community/checkOperator.ts";
-import { MAX_MEMBER_LIST_BYTES } from "../../app/community/memberList.ts";
+import { MAX_MEMBER_LIST_BYTES } from "../../app/community/memberTable.ts";
 import { planMembers, storedMembers } from "../../app/community/planMembers.ts";
 import { planOperatorImport } from "../../app/community/planOperatorImport.ts";
 import { REPORT_START } from "../../app/estimate/report/reportStyle.ts";

@@ -36,7 +36,7 @@ const holding = z.object({
 /** The time during which a member takes part with a metering point. */
 export type Holding = Readonly<z.infer<typeof holding>>;
 
-const member = z.object({
+export const storedMember = z.object({
   holdings: z.array(holding),
   /** The name of the member's home in a street, if it has a gateway. */
   gateway: z.string().nullable(),
@@ -46,7 +46,7 @@ const member = z.object({
     .regex(/^-?\d{1,12}(\.\d{1,6})?$/)
     .optional(),
 });
-export type Member = Readonly<z.infer<typeof member>>;
+export type Member = Readonly<z.infer<typeof storedMember>>;
 
 const schema = z.object({
   /** A random value. It takes the place of a ledger's ID in payment references and lists of bills. */
@@ -55,7 +55,7 @@ const schema = z.object({
   scheme: z.string(),
   /** The zone in which the operator's values are added up to days. It never changes. */
   timeZone: z.string().refine(isTimeZone),
-  members: z.record(z.string().refine(isTenant), member),
+  members: z.record(z.string().refine(isTenant), storedMember),
 });
 export type CommunityFile = Readonly<z.infer<typeof schema>>;
 

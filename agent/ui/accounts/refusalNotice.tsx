@@ -20,13 +20,13 @@ export function RefusalNotice({ code, detail }: JobRefusal): VNode {
       </p>
     );
   const advice = t.obstacles[`${obstacle}`];
+  const isOfForm = code === "TABLE_INVALID" && detail.path === "";
+  const headline = isOfForm ? t.community.form.refused : refusalText(code);
   const isOfMail = code.startsWith("MAIL_");
   const isExplained = advice || isOfMail || Object.hasOwn(t.mail.server.labels, `${name}`);
   return (
     <div class="notice bad" role="alert">
-      <b>
-        {(typeof name === "string" && t.faults[name]) || t.mailObstacles[`${obstacle}`] || refusalText(code)}
-      </b>
+      <b>{(typeof name === "string" && t.faults[name]) || t.mailObstacles[`${obstacle}`] || headline}</b>
       {advice && <p>{advice}</p>}
       {!isExplained && <Explanation code={code} detail={detail} />}
       {isOfMail && typeof why === "string" && (

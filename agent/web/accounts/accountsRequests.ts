@@ -3,6 +3,7 @@
 import * as z from "zod";
 import { DOUBTS } from "../../api/printed/community.ts";
 import { columnMapping } from "../../config/stored/bankImportsFile.ts";
+import { storedMember } from "../../config/stored/communityFile.ts";
 import { signInRequest } from "../requestSchemas.ts";
 
 /** Longer than any valid value, so that the billing code can say what is wrong with one. */
@@ -50,6 +51,12 @@ const memberRow = z.strictObject({
 });
 export type MemberRow = z.infer<typeof memberRow>;
 
+const rows = z.array(memberRow).min(1).max(MAX_MEMBER_ROWS);
+const memberForm = z.union([
+  z.object({ rows, purpose: z.enum(["new", "offered"]) }),
+  z.object({ rows, purpose: z.literal("change"), shown: storedMember }),
+]);
+
 /** A change that is reviewed before it is made. `upload` is the id that the upload of a file has returned. */
 export const changeRequest = z.discriminatedUnion("kind", [
   z.object({
@@ -77,11 +84,7 @@ export const changeRequest = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("move"), move: texts("flat", "to", "on", "name", "address", "register") }),
   z.object({ kind: z.literal("moves"), upload: key, dates }),
   z.object({ kind: z.literal("members"), upload: key, dates }),
-  z.object({
-    kind: z.literal("member-rows"),
-    rows: z.array(memberRow).min(1).max(MAX_MEMBER_ROWS),
-    adds: z.boolean(),
-  }),
+  z.object({ kind: z.literal("member-rows"), form: memberForm }),
   z.object({ kind: z.literal("operator-file"), upload: key, isForced: z.boolean() }),
   z.object({ kind: z.literal("move-out"), account: key }),
   z.object({ kind: z.literal("sepa"), order: z.enum(["debit", "payout"]), retry: z.boolean().optional() }),

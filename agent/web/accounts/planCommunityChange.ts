@@ -1,7 +1,8 @@
 /** Plans the changes that only a registered community has. */
 
 import type { CommunityAccounting } from "../../app/accounts/accounting.ts";
-import { planMembers, planTypedMembers } from "../../app/community/planMembers.ts";
+import { planMembers } from "../../app/community/planMembers.ts";
+import { planTypedMembers } from "../../app/community/planTypedMembers.ts";
 import type { ChangeRequest } from "./accountsRequests.ts";
 import { inPercent } from "./jobs.ts";
 import type { AnyPlan, ChangeSources } from "./plannedChange.ts";
@@ -20,7 +21,7 @@ export async function planCommunityChange(
   }
   const plan = await (change.kind === "members"
     ? planMembers(accounting, sources.upload(change.upload)[0], change.dates)
-    : planTypedMembers(accounting, change.rows, change.adds));
+    : planTypedMembers(accounting, change.form));
   // An opening balance is money that a member owes or gets.
   const changesBalance = plan.preview.members.some(
     ({ account, openingBalance }) => openingBalance !== accounting.community.members[account]?.openingBalance,

@@ -1,5 +1,5 @@
 /** A community in a temporary directory, with invented members and files, on which tests run commands. */
-import { appendFile, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
@@ -34,7 +34,7 @@ export type CommunityWorld = {
   bill(from: string, to: string, ...options: readonly string[]): Promise<Done>;
 };
 
-/** Buyers pay 0.20 and sellers receive 0.10 per kWh. */
+/** Buyers pay 0.20 and sellers receive 0.10 per kWh. The bills are in English. */
 export function withCommunity(
   use: (world: CommunityWorld) => Promise<void>,
   overrides: CliOverrides = {},
@@ -76,9 +76,9 @@ export function withCommunity(
         ),
     };
     await must("community", "init", "--scheme", "at");
-    await appendFile(
+    await writeFile(
       join(data, "bill.yaml"),
-      "issuer: Oak Road Community\nbuyerPrice: 0.20\nsellerPrice: 0.10\n",
+      "currency: EUR\nissuer: Oak Road Community\nbuyerPrice: 0.20\nsellerPrice: 0.10\n",
     );
     assert.is((await world.members(MEMBERS)).exit, 0);
     await use(world);

@@ -108,7 +108,7 @@ function accountEntries(history: AccountHistory, rows: ReadonlyMap<Movement, Ban
     const correction = issued.find(({ corrects }) => corrects === bill.number);
     const reversal = {
       ...entry,
-      title: `Reversal of ${entry.title.toLowerCase()}`,
+      title: `Reversal of ${entry.title.replace(/^./, (first) => first.toLowerCase())}`,
       date: correction ? dateAt(timeOf(correction), correction.issuedMs) : entry.date,
       tags: { bill: bill.number, "replaced-by": correction?.number },
       postings: entry.postings.map((posting) => ({ ...posting, amount: -posting.amount })),

@@ -34,8 +34,14 @@ export function MemberForm({ own }: { readonly own: AccountState | undefined }):
       numbers.flatMap((at) => POINT_COLUMNS.map((column) => [`${column}${at}`, stored[at]?.[column] ?? ""])),
     ),
   });
-  const review = () =>
-    actions.review({ kind: "member-rows", rows: typedRows(values, numbers, own), adds: !own });
+  const review = () => {
+    const rows = typedRows(values, numbers, own);
+    const shown = own?.member;
+    actions.review({
+      kind: "member-rows",
+      form: shown ? { rows, purpose: "change", shown } : { rows, purpose: "new" },
+    });
+  };
   const onDone = () => {
     reset();
     setAdded(own === undefined ? 1 : 0);

@@ -32,7 +32,11 @@ export function OfferedPoints({ open }: { readonly open: OpenReview<"operator-fi
     tariff: values[`tariff${at}`] ?? "",
   }));
   const onDone = () => actions.review(open.change, open.file);
-  const add = () => actions.saveDetails({ kind: "member-rows", rows, adds: true }, { done: t.saved, onDone });
+  const add = () =>
+    actions.saveDetails(
+      { kind: "member-rows", form: { rows, purpose: "offered" } },
+      { done: t.saved, onDone },
+    );
   return (
     <ChangeForm submitText={texts.add} onSubmit={add}>
       <h2>{texts.title}</h2>

@@ -29,14 +29,14 @@ export const deCommunity: typeof enCommunity = {
   start: "Umstieg von anderer Software",
   offered: {
     title: "Zählpunkte ohne Mitglied",
-    text: "Prüfen Sie, wem jeder Zählpunkt gehört. Zählpunkte mit demselben Namen gehören zu einem Mitglied, auch wenn es schon gespeichert ist.",
+    text: "Tragen Sie ein, wem jeder Zählpunkt gehört. Zählpunkte mit demselben Namen gehören zu einem Mitglied, auch wenn es schon gespeichert ist.",
     holder: (line, point) => `${line}. Inhaber von ${point}`,
     add: "Diese Mitglieder anlegen",
   },
   form: {
     add: "Mitglied anlegen",
     change: "Zählpunkte",
-    text: "Wenn ein Zählpunkt endet, tragen Sie seinen letzten Tag ein. Für einen Tarifwechsel fügen Sie den Zählpunkt ab diesem Tag erneut hinzu.",
+    text: "Wenn ein Zählpunkt endet, tragen Sie seinen letzten Tag ein. Für einen Tarifwechsel beenden Sie ihn am Vortag und fügen ihn erneut hinzu.",
     account: "Mitgliedsnummer",
     accountHint: "Optional",
     point: (line) => `Zählpunkt ${line}`,
@@ -49,6 +49,7 @@ export const deCommunity: typeof enCommunity = {
     openingHint:
       "Was das Mitglied beim Umstieg auf edso schuldete. Schreiben Sie ein Guthaben mit Minuszeichen.",
     review: "Mitglied prüfen",
+    refused: "Korrigieren Sie diese Eingaben.",
   },
   balances:
     "„Offen“ ist der Rest der letzten Rechnung. Der heutige Stand enthält auch die seither importierte Energie und die Zahlungen. Ein negativer Betrag ist ein Guthaben.",

@@ -51,7 +51,7 @@ export const deRefusals: typeof enRefusals = {
     flatRateTaxPercent: "Die Steuer ist ein Prozentsatz von 0 bis 100.",
     firstBill: "Geben Sie eine Nummer über 0 ein, mit oder ohne Präfix, zum Beispiel R-0142.",
     memberFee: "Geben Sie einen Betrag wie 2,50 ein.",
-    changeFrom: "Ändern Sie auch den Steuersatz oder den Beitrag, oder lassen Sie den Tag leer.",
+    changeFrom: "Ändern Sie auch einen Preis, den Steuersatz oder den Beitrag, oder lassen Sie den Tag leer.",
     street: "Eine Anschrift braucht eine Straße mit höchstens 70 Zeichen.",
     postcode: "Eine Anschrift braucht eine Postleitzahl mit höchstens 16 Zeichen.",
     town: "Eine Anschrift braucht einen Ort mit höchstens 35 Zeichen.",

@@ -46,7 +46,7 @@ export const deSettings: typeof enSettings = {
       firstDay: "Erster Tag der Konten",
       firstBill: "Nummer der ersten Rechnung",
       memberFee: "Beitrag je Mitglied",
-      changeFrom: "Erster Tag des neuen Satzes oder Beitrags",
+      changeFrom: "Erster Tag des neuen Preises, Satzes oder Beitrags",
       taxNumber: "Ihre Steuernummer oder USt-IdNr.",
       taxExemption: "Grund für Posten ohne Umsatzsteuer",
       street: "Straße und Hausnummer",

@@ -27,14 +27,14 @@ export const enCommunity = {
   start: "Switching from other software",
   offered: {
     title: "Metering points without a member",
-    text: "Check who holds each point. Points with the same name belong to one member, also if that member is already stored.",
+    text: "Enter or check who holds each point. Points with the same name belong to one member, also if that member is already stored.",
     holder: (line: number, point: string) => `${line}. Holder of ${point}`,
     add: "Add these members",
   },
   form: {
     add: "Add a member",
     change: "Metering points",
-    text: "When a point ends, enter its last day. To change its tariff on a day, add the point again from that day.",
+    text: "When a point ends, enter its last day. To change its tariff on a day, end it on the day before, and add it again.",
     account: "Member number",
     accountHint: "Optional",
     point: (line: number) => `Metering point ${line}`,
@@ -46,6 +46,7 @@ export const enCommunity = {
     openingBalance: "Opening balance",
     openingHint: "What the member owed when you switched to edso. Write a credit with a minus sign.",
     review: "Check the member",
+    refused: "Correct these entries.",
   },
   balances:
     "“Open” is the rest of the latest bill. “Owed today” also includes the imported energy and the payments since then. A negative amount is a credit.",

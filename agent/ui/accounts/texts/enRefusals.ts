@@ -54,7 +54,7 @@ export const enRefusals = {
     flatRateTaxPercent: "The tax is a percentage from 0 to 100.",
     firstBill: "Enter a number above 0, with or without a prefix, such as R-0142.",
     memberFee: "Enter an amount such as 2.50.",
-    changeFrom: "Change the tax rate or the fee too, or leave this day empty.",
+    changeFrom: "Change a price, the tax rate or the fee too, or leave this day empty.",
     street: "An address needs a street of at most 70 characters.",
     postcode: "An address needs a postcode of at most 16 characters.",
     town: "An address needs a town of at most 35 characters.",

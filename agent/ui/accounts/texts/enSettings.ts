@@ -44,7 +44,7 @@ export const enSettings = {
       firstDay: "First day of the accounts",
       firstBill: "Number of the first bill",
       memberFee: "Fee for each member",
-      changeFrom: "First day of the new rate or fee",
+      changeFrom: "First day of the new price, rate or fee",
       taxNumber: "Your tax number",
       taxExemption: "Reason for charges without VAT",
       street: "Street and number",

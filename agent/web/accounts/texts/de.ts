@@ -12,7 +12,6 @@ const COLUMNS = new Map(Object.entries({
   account: "Konto", name: "Name", firstname: "Vorname", address: "Anschrift", street: "Straße", housenumber: "Hausnummer", postcode: "Postleitzahl", city: "Ort", country: "Land",
   holder: "Kontoinhaber", iban: "IBAN", bic: "BIC", mandateid: "Mandatsreferenz", mandatedate: "Mandatsdatum", email: "E-Mail", taxstatus: "Steuerstatus", taxnumber: "Steuernummer", taxfrom: "Steuerstatus ab",
   point: "Zählpunkt", meteringpoint: "Zählpunkt", direction: "Richtung", from: "Erster Tag", firstday: "Erster Tag", until: "Letzter Tag", lastday: "Letzter Tag", gateway: "Gateway", tariff: "Tarif", openingbalance: "Anfangssaldo",
-  pointstatus: "Status des Zählpunkts", debittype: "Art der Lastschrift", role: "Rolle",
   flat: "Wohnung", to: "Konto", on: "Einzug", day: "Tag", register: "Zählerstand", meterreading: "Zählerstand",
   entry: "Buchung", date: "Datum", amount: "Betrag", credit: "Eingang", debit: "Ausgang", currency: "Währung", status: "Status", payer: "Zahler", payee: "Empfänger", ownaccount: "Ihr Bankkonto", originalamount: "Betrag vor Gebühr",
 }));

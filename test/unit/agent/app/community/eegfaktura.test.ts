@@ -113,13 +113,41 @@ test("numbers with letters and mandates that edso cannot use are left out with a
     assert.not(Object.values(await readBankDetails(world.data)).some(({ mandateId }) => mandateId));
   }));
 
+test("a number that two members have, and a second e-mail address, are left out with a note", () =>
+  withOakRoad(async (world) => {
+    world.setMembers();
+    const file = exported({ ...ANNA, "E-Mail": "a@example.org;b@example.org" }, { ...FARM, "Mit. Nr.": "7" });
+    const { members, notes } = await imported(world, file);
+    assert.equal([members.length, (await readBankDetails(world.data))["0001"].email], [2, "a@example.org"]);
+    assert.match(notes.join(), /line 3 is not a plain number or is used twice.*addresses in line 2/);
+  }));
+
 test("a list without a column for tariffs keeps the stored ones, and an empty cell in that column removes one", () =>
   withOakRoad(async (world) => {
     await imported(world, exported(FARM));
+    world.setSettings({ tariffs: { Other: {} } });
     const tariffAfter = async (text) =>
       (await imported(world, { name: "list.csv", bytes: Buffer.from(text) })).members[0].holdings[0].tariff;
     assert.is(await tariffAfter("name;point\nOak Farm;AT8\n"), "Farm 2026");
     assert.is(await tariffAfter("name;point;tariff\nOak Farm;AT8;\n"), undefined);
+    await tariffAfter(
+      "name;point;from;until;tariff\nOak Farm;AT8;;2026-10-31;\nOak Farm;AT8;2026-11-01;;Other\n",
+    );
+    const refused = await tariffAfter("name;point\nOak Farm;AT8\n").catch(({ faults }) => faults[0].message);
+    assert.is(refused, "AT8 has several tariffs in this time");
+  }));
+
+test("a list for release 0.3.0 keeps its meaning, although it has headings that are read elsewhere", () =>
+  withOakRoad(async (world) => {
+    const text = `Name;Zählpunkt;Mitgliedsnr;Name 1;Name 2;Aktiviert;Zählpunktstatus;USt.;Tarif;Anfangssaldo
+      Cem;AT5;1;a;b;ja;aktiv;20%;Haushalt;5`;
+    world.setMembers();
+    const { members, notes } = await imported(world, { name: "list.csv", bytes: Buffer.from(text) });
+    assert.equal(
+      members.map(({ name, holdings, openingBalance }) => [name, holdings, openingBalance]),
+      [["Cem", [{ point: "AT5", direction: null, from: null, to: null }], undefined]],
+    );
+    assert.match(notes.join(), /tariffs is not read.*opening balances is not read/);
   }));
 
 test.run();

@@ -9,7 +9,7 @@ import { failsWith } from "../../../../support/base/failure.ts";
 
 const TENANTS = { "0001": { name: "Ada", address: "1 Oak Road" }, "0002": { name: "Ben", address: "" } };
 const fileOf = (lines) => ({ name: "lists/members.csv", bytes: Buffer.from(lines.join("\n")) });
-const parse = (lines, tenants = {}) => parseMemberList(fileOf(lines), { tenants });
+const parse = (lines, tenants = {}) => parseMemberList(fileOf(lines), { tenants, settings: { changes: [] } });
 const textsOf = (faults) => faults.map(({ line, key, message }) => `${line} ${key} ${message}`);
 
 async function holdingsIn(heading, ...rows) {

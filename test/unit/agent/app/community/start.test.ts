@@ -8,22 +8,29 @@ import { journalOf } from "../../../../../agent/app/accounts/books/journalOf.ts"
 import { contentOf } from "../../../../../agent/app/accounts/document/billContent.ts";
 import { bookkeepingCsv } from "../../../../../agent/app/accounts/document/bookkeepingCsv.ts";
 import { planUndo } from "../../../../../agent/app/accounts/history/planUndo.ts";
-import { planTypedMembers } from "../../../../../agent/app/community/planMembers.ts";
+import { createCommunity, openCommunity } from "../../../../../agent/app/community/community.ts";
+import { planTypedMembers } from "../../../../../agent/app/community/planTypedMembers.ts";
 import { FIRST_BILL, printedNumber } from "../../../../../agent/config/policy/firstBill.ts";
 import {
   FEBRUARY,
   JANUARY,
   MARCH,
   shared,
+  storedPayment,
   withOakRoad,
+  writeIn,
 } from "../../../../support/accounts/inventedCommunity.ts";
 
 const START = { firstDay: FEBRUARY[0], firstBill: "R-0099" };
 const refusalOf = (promise) =>
   promise.then(assert.unreachable, ({ code, detail }) => `${code} ${detail?.why}`);
 
-async function enter(world, ...rows) {
-  const { preview, commit } = await planTypedMembers(await world.open(), rows, false);
+/** Stores one member as the form does. */
+async function enter(world, row) {
+  const accounting = await world.open();
+  const shown = accounting.community.members[`000${row.account}`];
+  const form = { rows: [row], ...(shown ? { purpose: "change", shown } : { purpose: "new" }) };
+  const { preview, commit } = await planTypedMembers(accounting, form);
   await commit();
   return preview.notes.join("; ");
 }
@@ -42,6 +49,18 @@ test("nothing before the first day is billed, owed or booked", () =>
       [200, -100].map((cents) => [Date.parse(FEBRUARY[0]), cents]),
     );
     assert.equal((await world.planBills(FEBRUARY)).preview.warnings, []);
+  }));
+
+test("the first run names a payment that was recorded for a day before the start", () =>
+  withOakRoad(async (world) => {
+    world.setSettings(START);
+    await world.load(shared(FEBRUARY, 10));
+    const later = storedPayment(FEBRUARY[0], 100, { account: "0002" });
+    writeIn(world.data, "accounts/payments/1.json", [storedPayment("2027-01-31", 100), later]);
+    assert.match(
+      (await world.planBills(FEBRUARY)).preview.warnings.join(),
+      "account 0001 has payments from before",
+    );
   }));
 
 test("the numbers continue from the chosen one, and the documents show its prefix", () =>
@@ -64,6 +83,14 @@ test("the numbers continue from the chosen one, and the documents show its prefi
     assert.match(await refusalOf(world.open()), "is missing");
   }));
 
+test("a new community has its country's language if edso has it", () =>
+  withOakRoad(async ({ root }) => {
+    for (const [scheme, language] of Object.entries({ at: "de", ch: "de", cz: "en" })) {
+      await createCommunity(join(root, scheme), { name: "Elm", scheme, timeZone: "UTC", currency: "EUR" });
+      assert.is((await openCommunity(join(root, scheme), Date.now)).settings.language, language);
+    }
+  }));
+
 test("a first number is above 0, and gives its width to the later ones", () => {
   const valid = ["7", "007", "R7", "2027/0001", "EEG-2027-15"];
   const invalid = ["", "0", "R-000", "R-", "-1", "1234567890", "=1+1", "R 1"];
@@ -80,8 +107,13 @@ test("a first number is above 0, and gives its width to the later ones", () => {
 test("only a member's first bill opens with the opening balance, also for a member who has left", () =>
   withOakRoad(async (world) => {
     const buyer = { account: "1", name: "Ada", point: "AT1", openingBalance: "12,50" };
-    const notes = await enter(world, buyer, { account: "3", name: "Cem", openingBalance: "-4" });
-    assert.match(notes, "enter the first day of the accounts");
+    world.setMembers();
+    await enter(world, buyer);
+    await enter(world, { account: "2", name: "Ben", point: "AT2" });
+    assert.match(
+      await enter(world, { account: "3", name: "Cem", openingBalance: "-4" }),
+      "enter the first day of the accounts",
+    );
     world.setSettings(START);
     await world.load([...shared(FEBRUARY, 10), ...shared(MARCH, 10)]);
     const owed = async () => (await (await world.open()).overview()).accounts.map(({ dueCents }) => dueCents);
@@ -97,8 +129,27 @@ test("only a member's first bill opens with the opening balance, also for a memb
     assert.match(await enter(world, { ...buyer, openingBalance: "0" }), "once you correct bill 99");
     await world.bill(FEBRUARY, { corrects: true });
     assert.equal(await owed(), [400, -200, -400]);
-    await (await planUndo(await world.open(), { target: "3" })).commit();
+    await (await planUndo(await world.open(), { target: "5" })).commit();
     assert.is((await world.open()).community.members["0001"].openingBalance, "12.50");
+  }));
+
+test("the form refuses a new member with a stored name or number, and a change from an old tab", () =>
+  withOakRoad(async (world) => {
+    const cem = { account: "3", name: "Cem", point: "AT3" };
+    await enter(world, cem);
+    const shown = (await world.open()).community.members["0003"];
+    await enter(world, { ...cem, tariff: "Social" });
+    for (const [form, expected] of [
+      [{ purpose: "new", rows: [{ name: "Cem", point: "AT4" }] }, "is that of account 0003"],
+      [{ purpose: "new", rows: [{ ...cem, point: "AT4" }] }, "belongs to Cem"],
+      [{ purpose: "change", shown, rows: [{ ...cem, until: "2027-03-31" }] }, "has changed in the meantime"],
+    ]) {
+      const faults = await planTypedMembers(await world.open(), form).catch((error) => error.faults);
+      assert.equal(
+        faults.map(({ message }) => message),
+        [expected],
+      );
+    }
   }));
 
 test.run();

@@ -108,6 +108,26 @@ test("a run warns of a farmer without a flat rate, and of a reverse charge witho
     }
   }));
 
+test("a run names the bill from before a tax status that was entered late", () =>
+  withOakRoad(async (world) => {
+    await world.load([...shared(JANUARY, 100), ...shared(FEBRUARY, 100)]);
+    await world.bill(JANUARY);
+    const warnings = async () => (await world.planBills(FEBRUARY)).preview.warnings.join();
+    assert.not.match(await warnings(), "another tax status");
+    setStatus(world, "exempt");
+    assert.match(await warnings(), "bill 2 has another tax status than account 0002");
+  }));
+
+test("a tariff without prices in a billed time does not prevent the next bills", () =>
+  withOakRoad(async (world) => {
+    await world.load([...shared(JANUARY, 100), ...shared(FEBRUARY, 100)]);
+    await world.bill(JANUARY);
+    world.setSettings({ changes: [{ from: FEBRUARY[0], ...SOCIAL }] });
+    world.setMembers([social("AT1")], [holding("AT2")]);
+    assert.match((await world.planBills(FEBRUARY)).preview.warnings.join(), /not compared.*tariff Social/);
+    assert.equal(totalsOf(await world.bill(FEBRUARY)), [1_200, -1_000]);
+  }));
+
 test("the form adds a tariff, dates its change, and names the field of a price in cents", () =>
   withOakRoad(async (world) => {
     const save = async (details) => (await planDetails(await world.open(), details)).commit();

@@ -1,8 +1,8 @@
 /** The preview of an import, the overview and a run of bills agree, and totals do not displace days. */
 import { test } from "uvu";
 import * as assert from "uvu/assert";
-import { planTypedMembers } from "../../../../../agent/app/community/planMembers.ts";
 import { planOperatorImport } from "../../../../../agent/app/community/planOperatorImport.ts";
+import { planTypedMembers } from "../../../../../agent/app/community/planTypedMembers.ts";
 import {
   csvFile,
   FEBRUARY,
@@ -119,7 +119,8 @@ test("a file offers the points that have values and no member, and adding them m
       offered.map(({ point, direction, from, to }) => `${point} ${direction} ${from} ${to}`),
       [`AT1 consumption ${JANUARY[0]} ${MID}`, `AT3 consumption ${MID} null`],
     );
-    const add = async (row) => (await planTypedMembers(await world.open(), [row], true)).commit();
+    const add = async (row) =>
+      (await planTypedMembers(await world.open(), { rows: [row], purpose: "offered" })).commit();
     await add({ account: "3", name: "Cem", point: "AT1", until: "2027-01-15" });
     await add({ name: "Cem", point: "AT3", from: MID });
     const after = await load(world, rows);

@@ -112,7 +112,9 @@ test("requests that wait in one queue keep their own languages", async () => {
 test("a refusal says whether it is translated, and names columns in German", () =>
   inLanguage("de", async () => {
     const list = { name: "members.csv", bytes: Buffer.from("Name\nAda\n") };
-    const { detail } = refusalOf(await parseMemberList(list, { tenants: {} }).catch((error) => error));
+    const { detail } = refusalOf(
+      await parseMemberList(list, { tenants: {}, settings: { changes: [] } }).catch((error) => error),
+    );
     assert.ok(detail.isTranslated);
     assert.match(JSON.stringify(detail.faults), "hat keine Spalte Zählpunkt");
     assert.ok(refusalOf(notUndone("")).detail.isTranslated);
