@@ -69,7 +69,7 @@ export function eegfakturaTable(
     const cells = {
       ...row.cells,
       account: isNumbered ? memberId : "",
-      email: email.replace(/\s*;.*/, ""),
+      email: /[^\s;]+/.exec(email)?.[0] ?? "",
       taxNumber: taxNumber || nationalTaxNumber,
       ...(!hasCoreMandate(row) && { mandateId: "", mandateDate: "" }),
     };
