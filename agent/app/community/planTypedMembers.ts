@@ -12,12 +12,12 @@ import type { Community } from "./community.ts";
 import { type ListedMember, type TypedRow, typedMemberList } from "./memberList.ts";
 import { type MemberChanges, planList } from "./planMembers.ts";
 
-export type MemberForm = {
-  readonly rows: readonly TypedRow[];
-} & /** With offered points, a stored member of the same name keeps its own points, and gets the typed ones too. */
-(
+/**
+ * With offered points, a stored member of the same name keeps its own points, and gets the typed ones too. `shown` is the
+ * member as the form has shown it.
+ */
+export type MemberForm = { readonly rows: readonly TypedRow[] } & (
   | { readonly purpose: "new" | "offered" }
-  /** `shown` is the member as the form has shown it. */
   | { readonly purpose: "change"; readonly shown: Member }
 );
 
