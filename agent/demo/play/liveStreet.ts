@@ -30,6 +30,8 @@ const READING_MS = 2_500;
 const PRICES_WITHIN = 4;
 /** A gateway needs two boundaries for its next reading, and one more block settles the gap before it. */
 const SKIPS_AFTER = { "unplug-meter": 1, "plug-meter": 3, "stop-dso": 1, "start-gateway": 3 } as const;
+/** A busy computer may read a meter too late, which prolongs the gap. The clock then skips at most this much further. */
+const MAX_SKIPS_FOR_GAP = 12;
 
 type StartAgent = (configFile: string, name: string) => Promise<RunningAgent>;
 
@@ -47,6 +49,7 @@ export class LiveStreet {
   #isUnplugged = false;
   #isSkipping = false;
   #skipsLeft = 0;
+  #skipsForGap = 0;
 
   constructor(street: PlayableStreet, startAgent: StartAgent, stopping: AbortSignal) {
     // The gateways start within the history's last interval, so that they measure all of the next one.
@@ -103,6 +106,7 @@ export class LiveStreet {
       if (action === "stop-dso" && stopped === undefined) await this.#stopDso();
       if (action === "start-gateway" && stopped !== undefined) await this.#startGateway(stopped);
       this.#skipsLeft = Math.max(this.#skipsLeft, SKIPS_AFTER[action]);
+      this.#skipsForGap = action === "plug-meter" || action === "start-gateway" ? MAX_SKIPS_FOR_GAP : 0;
       this.#isSkipping = true;
     });
   }
@@ -136,6 +140,11 @@ export class LiveStreet {
     if (settlement.unsettledIntervals > 0 || voters.connected < this.#agents.size) return;
     const { changes } = await agent.changes();
     const { policies, nextInterval } = await agent.policies();
+    if (this.#skipsLeft === 0 && this.#skipsForGap > 0) {
+      const hasGap = (await agent.charter()).members.some(({ openGaps = [] }) => openGaps.length > 0);
+      this.#skipsForGap = hasGap ? this.#skipsForGap - 1 : 0;
+      this.#skipsLeft = hasGap ? 1 : 0;
+    }
     this.#isSkipping =
       this.#skipsLeft > 0 ||
       changes.some(({ state }) => state === "waiting") ||
