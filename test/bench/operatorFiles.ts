@@ -3,7 +3,7 @@
  * EDA workbook in the layout of 2024, and on one with a tenth of its metering points.
  */
 import { execFile } from "node:child_process";
-import { writeFile } from "node:fs/promises";
+import { appendFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import type { OperatorImportView } from "../../agent/api/printed/community.ts";
@@ -79,6 +79,7 @@ async function measure(count: number, cwd: string) {
   const rows = series.map(({ point }, at) => `Member ${at},${point}\n`);
   await writeFile(join(cwd, "members.csv"), `name,metering point\n${rows.join("")}`);
   await community("init --scheme at");
+  await appendFile(join(cwd, "oak/bill.yaml"), "buyerPrice: 0.14\nsellerPrice: 0.11\n");
   await community("members members.csv --yes");
   const { stdout, stderr } = await community("import month.xlsx --yes --json");
   const { files, changes, faults, check }: OperatorImportView = JSON.parse(stdout);
