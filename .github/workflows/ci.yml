@@ -23,7 +23,8 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.release && 180 || github.event_name == 'schedule' && 90 || 40 }}
+    # Each limit is about twice the time that two slow cores need.
+    timeout-minutes: ${{ inputs.release && 300 || github.event_name == 'schedule' && 150 || 60 }}
     container:
       # The script installs Debian's packages. The tests need network namespaces, FUSE and loop devices.
       image: node:24-bookworm
@@ -35,6 +36,20 @@ jobs:
       # The checkout belongs to the runner's user, and the package build reads the date of the commit.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - run: .ci/run ${{ inputs.release && '--release' || github.event_name == 'schedule' && '--full' || '' }}
+
+  # A new advisory must not fail an unrelated commit. The bundled libraries are devDependencies, so none is omitted.
+  audit:
+    if: inputs.release || github.event_name == 'schedule'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v4
+        with:
+          node-version: 24
+      - run: npm audit --include=dev --audit-level=high
 
   tarball:
     runs-on: ubuntu-24.04
@@ -52,7 +67,7 @@ jobs:
           name: tarball
           path: edso-*.tgz
           if-no-files-found: error
-          retention-days: 1
+          retention-days: 7
 
   # Installs the npm package as a treasurer does, and bills a community's month with it.
   month:

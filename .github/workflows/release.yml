@@ -128,6 +128,11 @@ jobs:
         with:
           name: release
           path: release
+      # The tests have billed a month with this npm package on Linux, Windows and macOS.
+      - uses: actions/download-artifact@v4
+        with:
+          name: tarball
+          path: release
       - name: Create a draft release
         env:
           GH_TOKEN: ${{ github.token }}
