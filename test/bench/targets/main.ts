@@ -23,7 +23,7 @@ import { measureRecalls } from "./slowBoards.ts";
 import { measureStart } from "./start.ts";
 import { measureStoppedSite } from "./stoppedSite.ts";
 import { measureCrowd, measureTraffic } from "./street.ts";
-import { MARKS, merged, moved, targetTable, withEarlier } from "./table.ts";
+import { MARKS, merged, moved, pageTable, targetTable, withEarlier } from "./table.ts";
 
 const STORED = join(import.meta.dirname, "stored.json");
 const PAGE = resolve(import.meta.dirname, "../../../BENCHMARKS.md");
@@ -140,5 +140,5 @@ async function run({ size, store, program, against, only }: ReturnType<typeof re
 
 function keep(rows: readonly Figure[]): void {
   writeFileSync(STORED, `${JSON.stringify(rows, null, 2)}\n`);
-  writeFileSync(PAGE, withPart(readFileSync(PAGE, "utf8"), targetTable(rows), MARKS));
+  writeFileSync(PAGE, withPart(readFileSync(PAGE, "utf8"), pageTable(rows), MARKS));
 }

@@ -25,14 +25,17 @@ export function withEarlier(figures: readonly Figure[], earlier: readonly Figure
 
 export function targetTable(figures: readonly Figure[]): string {
   const rows = inOrder(figures).map((figure) => {
-    const { id, what, unit, value, earlier = null, baseline } = figure;
-    const shown = (number: number | null) =>
-      number === null ? "–" : `${rounded(number).toLocaleString("en-US")} ${unit}`.trim();
-    const result = `${shown(value)}${isMissed(figure) ? ", **missed**" : ""}`;
-    return [`\`${id}\``, what, targetText(figure, shown), shown(earlier), result, baseline];
+    const { id, what, earlier = null, baseline } = figure;
+    return [`\`${id}\``, what, targetText(figure), shown(earlier, figure), resultText(figure), baseline];
   });
   const names = ["Name", "What is measured", "Target", "Earlier release", "Result"];
   return tableOf([[...names, "Details from the same run"], ...rows]);
+}
+
+/** Formats the table for BENCHMARKS.md. The details and the earlier release stay in `stored.json`. */
+export function pageTable(figures: readonly Figure[]): string {
+  const rows = inOrder(figures).map((figure) => [figure.what, targetText(figure), resultText(figure)]);
+  return tableOf([["What is measured", "Target", "Result"], ...rows]);
 }
 
 /** Returns a line for each figure that has changed by more than a fifth. */
@@ -45,9 +48,18 @@ export function moved(figures: readonly Figure[], stored: readonly Figure[]): re
   });
 }
 
-function targetText({ target }: Figure, shown: (number: number) => string): string {
+function shown(number: number | null, { unit }: Figure): string {
+  return number === null ? "–" : `${rounded(number).toLocaleString("en-US")} ${unit}`.trim();
+}
+
+function targetText(figure: Figure): string {
+  const { target } = figure;
   if (target === null) return "none";
-  return "atMost" in target ? `≤ ${shown(target.atMost)}` : `≥ ${shown(target.atLeast)}`;
+  return "atMost" in target ? `≤ ${shown(target.atMost, figure)}` : `≥ ${shown(target.atLeast, figure)}`;
+}
+
+function resultText(figure: Figure): string {
+  return `${shown(figure.value, figure)}${isMissed(figure) ? ", **missed**" : ""}`;
 }
 
 function isMissed({ value, target }: Figure): boolean {

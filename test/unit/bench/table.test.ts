@@ -1,7 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { Figure } from "../../bench/targets/figure.ts";
-import { merged, moved, targetTable, withEarlier } from "../../bench/targets/table.ts";
+import { merged, moved, pageTable, targetTable, withEarlier } from "../../bench/targets/table.ts";
 
 const COST: Figure = {
   id: "dues",
@@ -33,6 +33,13 @@ test("keeps a stored figure that was not measured again, and marks a miss", () =
   assert.equal(targetTable(rows).split("\n").slice(2), [
     "| `dues` | cost | ≤ 20 ms | – | 10 ms | a |",
     "| `round` | rate | ≥ 20 | – | 10, **missed** | b |",
+  ]);
+});
+
+test("gives the page only the target and the result", () => {
+  assert.equal(pageTable([RATE, COST]).split("\n").slice(2), [
+    "| cost | ≤ 20 ms | 10 ms |",
+    "| rate | ≥ 20 | 10, **missed** |",
   ]);
 });
 
