@@ -127,7 +127,7 @@ export const de: typeof en = {
     lead: "Nach einem Auszug bereiten Sie das Gateway hier für den nächsten Haushalt vor.",
     impossible: "Dieses Gateway lässt sich hier nicht zurücksetzen",
     obstacles: {
-      site: "Es gehört zu einem Gebäude. Erfassen Sie einen Mieterwechsel stattdessen unter „Rechnungen“.",
+      site: "Es gehört zu einem Gebäude. Erfassen Sie einen Mieterwechsel stattdessen unter „Salden“.",
       "settings-elsewhere": "Seine Einstellungen liegen in einer Datei, die diese Seite nicht löschen kann. Bitten Sie Ihren Installationsbetrieb, es zurückzusetzen.",
       "unsaved-key": "Es hat die einzige Kopie des Admin-Schlüssels. Speichern Sie die Schlüsseldatei zuerst in der Einrichtung.",
       "only-home": "Nur dieses Gateway hat die Messwerte der Gemeinschaft, auch die noch nicht abgerechneten. Laden Sie zuerst einen weiteren Haushalt ein.",

@@ -130,7 +130,7 @@ export const en = {
     lead: "After a household has moved out, this prepares its gateway for the next one.",
     impossible: "This gateway cannot be reset here",
     obstacles: {
-      site: "It belongs to a building. Record a tenant’s move under Bills instead.",
+      site: "It belongs to a building. Record a tenant’s move under Balances instead.",
       "settings-elsewhere": "Its settings are in a file that this page cannot delete. Ask your installer to reset it.",
       "unsaved-key": "It has the only copy of the street’s admin key. Save the key file in the setup wizard first.",
       "only-home": "It has the street’s only ledger, with all readings that are not billed yet. Invite another home first.",
