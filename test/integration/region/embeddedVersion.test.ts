@@ -11,11 +11,11 @@ import { eventLog } from "../../support/fakes/eventLog.ts";
 import { edsoRegion } from "../../support/region/regionCli.ts";
 
 const STEPS = "set-up.md#if-the-embedded-database-has-another-version";
-const CHANGELOG = join(import.meta.dirname, "../../../CHANGELOG.md");
+const UPGRADES = join(import.meta.dirname, "../../../docs/reference/compatibility.md");
 
 const test = suite("the version of the embedded database");
 
-test("is that of the installed PGlite, and the changelog has the steps if a release had another", () =>
+test("is that of the installed PGlite, and the manual has the steps if a release had another", () =>
   withUnpacked("c8f0e240/region.tar.br", async (directory) => {
     const data = join(directory, "data");
     const database = join(data, "database");
@@ -47,8 +47,8 @@ test("is that of the installed PGlite, and the changelog has the steps if a rele
     assert.is(versionOfFiles(database), EMBEDDED_VERSION, "PGlite has another version than EMBEDDED_VERSION");
     assert.match((await run("login", "list")).out, /grid-admin/);
     assert.ok(
-      released === EMBEDDED_VERSION || readFileSync(CHANGELOG, "utf8").includes(STEPS),
-      `the upgrade steps in CHANGELOG.md must link to ${STEPS}`,
+      released === EMBEDDED_VERSION || readFileSync(UPGRADES, "utf8").includes(STEPS),
+      `the upgrade steps in docs/reference/compatibility.md must link to ${STEPS}`,
     );
   }));
 
