@@ -212,7 +212,7 @@ export const statusView = z.object({
   observesCode: z
     .string()
     .nullable()
-    .describe("The same reason as a stable error code. The codes are in docs/guides/troubleshooting.md."),
+    .describe("The same reason as a stable error code. The codes are in docs/reference/status.md."),
   hindrances: z
     .array(blockerView)
     .describe("Everything that stops the gateway from voting, most severe first. Empty for a voter."),

@@ -66,7 +66,7 @@ export const METERS = {
   METER_SIGN_CONTRADICTS: { exit: 65, what: "the meter's power reading contradicts its energy counters", next: "check the measuring mode in the meter's settings" },
   METER_SWAP_REFUSED: { exit: 65, what: "the meter swap was rejected", next: COMPARE_METERS },
   METER_UNREADABLE: { exit: 69, what: "the meter cannot be read", next: "check the connection and the settings" },
-  METER_HOURLY_COUNTERS: { what: "A meter sends its counters less often than once an interval, so the home does not trade. Its energy is settled from one counter to the next, at the prices of late energy.", next: "none needed; to trade, the home needs another meter, or a street with intervals of one hour (see docs/reference/dlms.md)" },
+  METER_HOURLY_COUNTERS: { what: "A meter sends its counters less often than once an interval, so the home does not trade. Its energy is settled from one counter to the next, at the prices of late energy.", next: "none needed; to trade, the home needs another meter, or a street with intervals of one hour (see docs/reference/utility-meters.md)" },
   METER_TOKEN_EXPIRING: { what: "The token with which a meter is read expires within 30 days.", next: "get a new token from the manufacturer, and enter it under Meters in the web UI, or put it into the file that keyFile names and restart the agent" },
   METER_WARNING: { what: "A meter reports a problem of its own, such as wrong wiring. Its energy is still settled as it is counted.", next: "ask the installer to check the meter; `edso meter read` shows the warning" },
   METER_WHOLE_KWH: { what: "A meter reports only whole kWh, so its energy is settled in steps of 1 kWh.", next: "enter the utility's PIN at the meter, and turn on its INF setting (extended data)" },

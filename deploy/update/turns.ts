@@ -1,7 +1,7 @@
 /**
  * Keeps the gateways of a street from restarting together for automatic updates.
  *
- * @source docs/reference/compatibility.md, "Turns"
+ * @source docs/reference/installation.md, "Turns"
  */
 import { readFile } from "node:fs/promises";
 import { replaceDurably } from "../../agent/files/durableFile.ts";

@@ -73,7 +73,7 @@ const FAILURES = {
   ],
   "unknown-message": [
     "DRIVER_BAD_ANSWER",
-    "the meter sends intact DLMS frames, but their content is not a data notification that edso reads: see docs/reference/dlms.md",
+    "the meter sends intact DLMS frames, but their content is not a data notification that edso reads: see docs/reference/telegram-formats.md",
   ],
   "unknown-list": [
     "DRIVER_BAD_ANSWER",

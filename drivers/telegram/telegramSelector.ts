@@ -2,7 +2,7 @@
  * Selects the telegrams of one meter that can be used. A DLMS meter may send several lists in turn, of which
  * only some have counters, and some meters send that list only once an hour.
  *
- * @source docs/reference/dlms.md
+ * @source docs/reference/telegram-formats.md
  */
 import type { UnixMs } from "../../agent/core/units.ts";
 import type { MeterKey } from "../../agent/ports/commissioning.ts";

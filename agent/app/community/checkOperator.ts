@@ -1,7 +1,7 @@
 /**
  * Reconciles the files of an import with the scheme's rule and with the members' gateways.
  *
- * @source docs/reference/community.md, "Checking the operator"
+ * @source docs/reference/schemes.md, "Reconciliation"
  */
 
 import { existsSync } from "node:fs";

@@ -1,7 +1,11 @@
 /**
  * Decides which records of a member are closed. The others give the same open debts and sums as those of all years.
  *
- * @source docs/contributing/accounts-files.md, "Closed records"
+ * The open records are the payments since the second newest bill began, the open items of older bills, and the last
+ * orders. A waiting order keeps everything after it open. A return, a reversal or a change of currency keeps 400 days
+ * open.
+ *
+ * @source docs/reference/accounts.md, "Files"
  */
 
 import { conversionsOf } from "../../config/policy/datedSettings.ts";

@@ -1,7 +1,7 @@
 /**
  * Closes a community's accounts for a move, and opens their copy. Two open copies would use the same bill numbers.
  *
- * @source docs/reference/community.md, "Moving the accounts"
+ * @source docs/guides/community.md, "Move the accounts to a gateway"
  */
 
 import { createHash } from "node:crypto";

@@ -2,7 +2,7 @@
  * Stores the imports of a grid operator's files, and reads the values that are in force. An import records only the
  * values that it has changed, so a later one always wins.
  *
- * @source docs/contributing/accounts-files.md
+ * @source docs/reference/accounts.md
  */
 
 import { join } from "node:path";

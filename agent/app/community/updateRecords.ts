@@ -1,7 +1,10 @@
 /**
  * Brings the stored open records of a community up to date. It usually reads only the files that were added since.
  *
- * @source docs/contributing/accounts-files.md, "Closed records"
+ * All years are read again for a member whose new record is a return or a reversal, or is dated in closed time. After
+ * a cancelled order or a restore, they are read for all members.
+ *
+ * @source docs/reference/accounts.md, "Files"
  */
 
 import { isDeepStrictEqual } from "node:util";

@@ -2,7 +2,7 @@
  * Finds the meters that announce themselves on the local network. The search only listens. A device is contacted
  * once the user has chosen it, because on a shared network it may be a neighbour's.
  *
- * @source docs/reference/network-search.md
+ * @source docs/reference/http-meters.md
  */
 
 import type { AnnouncedService, NetworkSearch } from "../../ports/announcements.ts";

@@ -2,7 +2,7 @@
  * Stores what the ledger does not know about the rows of imported statements: the SEPA order that a row names, the
  * bank's fee, and the rows that belong to no account. There is one file for each year, without names or texts.
  *
- * @source docs/contributing/accounts-files.md
+ * @source docs/reference/accounts.md
  */
 
 import { join } from "node:path";

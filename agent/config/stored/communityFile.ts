@@ -1,7 +1,7 @@
 /**
  * Stores what defines a registered community: its scheme, and the metering points of its members.
  *
- * @source docs/contributing/accounts-files.md
+ * @source docs/reference/accounts.md
  */
 
 import { existsSync } from "node:fs";

@@ -3,7 +3,7 @@
  *
  * Each file lists consecutive bills, is named after the first of them, and is never replaced.
  *
- * @source docs/contributing/accounts-files.md
+ * @source docs/reference/accounts.md
  */
 
 import { opendirSync } from "node:fs";

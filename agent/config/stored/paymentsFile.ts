@@ -1,7 +1,7 @@
 /**
  * Reads and writes the copy of a street's payments.
  *
- * @source docs/contributing/accounts-files.md
+ * @source docs/reference/accounts.md
  */
 
 import { existsSync } from "node:fs";

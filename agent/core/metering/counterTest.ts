@@ -1,7 +1,7 @@
 /**
  * Tests a meter's counters at commissioning, within the minute or two that an installer waits.
  *
- * @source docs/reference/meter-checks.md, "Counters"
+ * @source docs/reference/meter-faults.md, "Counters"
  */
 import type { MeterRole } from "../membership/meterRoles.ts";
 import { compareSpan, NO_PROGRESS, type PowerSample, withSample } from "./counterSpan.ts";

@@ -1,7 +1,7 @@
 /**
  * Compares a meter's counters with its power while a known load is on.
  *
- * @source docs/reference/meter-checks.md, "Testing with a known load"
+ * @source docs/reference/meter-faults.md, "Testing with a known load"
  */
 import type { TestSample } from "./counterTest.ts";
 

@@ -3,7 +3,7 @@
  * has registers at both ends, so catch-up readings settle its energy from one counter to the next. Nothing is
  * interpolated.
  *
- * @source docs/reference/dlms.md, "Meters that send their counters once an hour"
+ * @source docs/reference/utility-meters.md, "Meters that send their counters once an hour"
  */
 import { type IntervalIndex, intervalIndex, wh } from "../units.ts";
 import type { Gap } from "./coverage.ts";

@@ -2,7 +2,7 @@
  * Checks that a meter counts in the direction that its role needs, by comparing the sign of its power with
  * the counter that advances.
  *
- * @source docs/reference/meter-checks.md, "Counting direction"
+ * @source docs/reference/meter-faults.md, "Counting direction"
  */
 import type { MeterRole } from "../membership/enrolment.ts";
 

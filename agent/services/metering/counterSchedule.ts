@@ -1,7 +1,7 @@
 /**
  * Follows the meters that send their counters only at fixed times, such as once an hour.
  *
- * @source docs/reference/dlms.md, "Meters that send their counters once an hour"
+ * @source docs/reference/utility-meters.md, "Meters that send their counters once an hour"
  */
 import { intervalStartMs } from "../../core/metering/interval.ts";
 import { skipsBoundaries } from "../../core/metering/periodicCounters.ts";

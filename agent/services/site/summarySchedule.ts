@@ -1,7 +1,7 @@
 /**
  * Decides when a site's daily summaries are written: after a start, and after the first block of each local day.
  *
- * @source docs/contributing/site-summaries.md, "Writing"
+ * @source docs/contributing/daily-totals.md, "A site's summaries"
  */
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { HOUR_MS, MINUTE_MS } from "../../core/units.ts";

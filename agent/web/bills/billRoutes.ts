@@ -2,7 +2,7 @@
  * The routes for the bills that a household has received. They need the owner's session, because a bill shows a
  * name, an address and a debt.
  *
- * @source docs/reference/street-bills.md, "Delivery"
+ * @source docs/reference/bills.md, "Delivery"
  */
 
 import { Hono } from "hono";

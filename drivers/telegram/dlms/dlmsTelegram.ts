@@ -2,7 +2,7 @@
  * Finds and reads the DLMS/COSEM messages that a meter pushes: in HDLC frames, in M-Bus frames, or without
  * framing.
  *
- * @source docs/reference/dlms.md
+ * @source docs/reference/telegram-formats.md
  */
 import type { MeterKey } from "../../../agent/ports/commissioning.ts";
 import type { BegunTelegram, FoundTelegram, Telegram, TelegramFault } from "../telegram.ts";

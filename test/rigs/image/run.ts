@@ -1,6 +1,6 @@
 /**
  * `npm run rig -- image` boots a gateway's image in qemu, with simulated meters on its USB adapter, and exposes it to
- * faults from the field. docs/contributing/rigs.md lists the checks. The exit code is 0 only if every test passed.
+ * faults from the field. Each file in scenarios/ says what it checks. The exit code is 0 only if every test passed.
  */
 import { execFile } from "node:child_process";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";

@@ -14,7 +14,7 @@ export type SimCommand =
   | { readonly kind: "scale"; readonly members: number; readonly heights: number }
   | { readonly kind: "bugs"; readonly pattern: string; readonly seeds: number };
 
-export const USAGE = `npm run rig -- sim --seed N [--mode safety|liveness|liar|straggler|censor|recovery|grid|suspension|rules|votes|restart] [--n 4] [--byzantine 1] [--lines 60]
+export const USAGE = `npm run rig -- sim --seed N [--mode ${MODES.join("|")}] [--n 4] [--byzantine 1] [--lines 60]
 npm run rig -- sim --seeds A..B [--mode …] [--n …] [--byzantine …] [--workers 2]
 npm run rig -- sim --campaign safety --seeds A..B [--n …] [--workers 2] [--file .sim/campaign.jsonl]
 npm run rig -- sim --ci [--total 1000] [--workers 2]

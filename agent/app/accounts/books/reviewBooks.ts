@@ -2,7 +2,7 @@
  * Reviews the accounts for what release 0.2.0 collected, paid out or taxed wrongly. It stores nothing, so a finding
  * lasts exactly until its cause is corrected.
  *
- * @source docs/guides/month.md, "Check the accounts after an upgrade from 0.2.0"
+ * @source docs/reference/compatibility.md, "Accounts of release 0.2.0"
  */
 
 import type { Finding } from "../../../api/printed/booksReview.ts";

@@ -1,7 +1,7 @@
 /**
  * Reads the bills that this household's gateway has fetched from the treasurer's.
  *
- * @source docs/reference/street-bills.md, "Delivery"
+ * @source docs/reference/bills.md, "Delivery"
  */
 
 import type { Bill } from "../../../api/printed/bills.ts";

@@ -1,7 +1,7 @@
 /**
  * The days on which banks execute SEPA orders, and the periods of the direct debit scheme.
  *
- * @source docs/reference/bills.md, "SEPA files"
+ * @source docs/reference/bank-files.md, "SEPA files"
  */
 
 import { laterDate } from "../../../input/calendar.ts";

@@ -1,7 +1,7 @@
 /**
  * Determines the direct debits or payouts that issued bills call for.
  *
- * @source docs/reference/bills.md, "SEPA files"
+ * @source docs/reference/bank-files.md, "SEPA files"
  */
 
 import type { SepaBatch, SepaOrder, SkippedOrder } from "../../../api/printed/sepa.ts";

@@ -2,7 +2,7 @@
  * Stores each summary in a gzipped file with two lines of JSON: the head and the tallies. The gzip checksum detects
  * damage. A merged summary lists the checksums of its days' files, and is used only while all of them match.
  *
- * @source docs/contributing/site-summaries.md, "Files"
+ * @source docs/contributing/daily-totals.md, "A site's summaries"
  */
 
 import { lchown, mkdir, readdir, stat } from "node:fs/promises";

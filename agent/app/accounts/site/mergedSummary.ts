@@ -1,7 +1,7 @@
 /**
  * Adds up consecutive daily summaries, so that balances and the view of a year need about one summary for each month.
  *
- * @source docs/contributing/site-summaries.md, "Merged summaries"
+ * @source docs/contributing/daily-totals.md, "A site's summaries"
  */
 
 import type { MemberId } from "../../../core/membership/address.ts";

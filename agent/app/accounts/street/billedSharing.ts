@@ -1,7 +1,7 @@
 /**
  * Decides whether a street's ledger may be billed, by how its shared energy left the supplier's bill.
  *
- * @source docs/reference/street-bills.md, "Which periods can be billed"
+ * @source docs/reference/bills.md, "Which periods can be billed"
  */
 
 import type { Period } from "../../../core/ledger/reports/statement.ts";

@@ -2,7 +2,7 @@
  * Lists the households that a street has ever had, and gives each an account number. The numbers follow the
  * membership history, which is kept permanently, so every gateway computes the same ones.
  *
- * @source docs/reference/street-bills.md, "Accounts"
+ * @source docs/reference/bills.md, "Accounts"
  */
 
 import { readRosterHistoryEntry } from "../../../core/ledger/chain/rosterHistoryEntry.ts";

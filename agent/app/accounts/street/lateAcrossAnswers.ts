@@ -2,7 +2,7 @@
  * Finds late energy that the ledger has settled under another answer about sharing than the one under which it flowed.
  * Nobody knows how an outage's energy divides between two times, so the treasurer decides on an adjustment.
  *
- * @source docs/reference/street-bills.md, "Which periods can be billed"
+ * @source docs/reference/bills.md, "Which periods can be billed"
  */
 
 import type { Period } from "../../../core/ledger/reports/statement.ts";

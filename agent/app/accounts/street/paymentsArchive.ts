@@ -1,7 +1,7 @@
 /**
  * Keeps a street's payments after their blocks are pruned, and saves reading them from the blocks again.
  *
- * @source docs/contributing/accounts-files.md
+ * @source docs/reference/accounts.md
  */
 
 import { existsSync } from "node:fs";

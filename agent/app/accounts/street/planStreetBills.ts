@@ -1,7 +1,7 @@
 /**
  * Gives a run of bills the figures of a street's ledger.
  *
- * @source docs/reference/street-bills.md
+ * @source docs/reference/bills.md
  */
 
 import { join } from "node:path";

@@ -1,7 +1,7 @@
 /**
  * Reads the payments of a street's households, and defines how a payment's bank date is kept on the ledger.
  *
- * @source docs/reference/street-bills.md, "Payments"
+ * @source docs/reference/bills.md, "Payments"
  */
 
 import type { BillSettings } from "../../../config/policy/billSettings.ts";

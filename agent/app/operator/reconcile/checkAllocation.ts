@@ -1,7 +1,7 @@
 /**
  * Recomputes the operator's rule from the readings in its own file, and compares purchases with sales.
  *
- * @source docs/reference/reconciliation.md, "The allocation"
+ * @source docs/reference/schemes.md, "The allocation"
  */
 
 import type { AllocationFinding, ReconciliationView } from "../../../api/printed/reconciliation.ts";

@@ -1,7 +1,7 @@
 /**
  * Compares each member's official import and export with the readings that its gateway signed.
  *
- * @source docs/reference/reconciliation.md, "The readings"
+ * @source docs/reference/schemes.md, "The readings"
  */
 
 import type { ReadingFinding, ReconciliationView } from "../../../api/printed/reconciliation.ts";

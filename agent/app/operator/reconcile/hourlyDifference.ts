@@ -2,7 +2,7 @@
  * Compares the operator's readings of one day with a gateway's, hour by hour, and names the likely cause of a
  * difference. All energy is in thousandths of a Wh.
  *
- * @source docs/reference/reconciliation.md, "The readings"
+ * @source docs/reference/schemes.md, "The readings"
  */
 import type { ReadingFinding } from "../../../api/printed/reconciliation.ts";
 import { total } from "../schemes/proportional.ts";

@@ -2,7 +2,7 @@
  * Joins the series of several files interval by interval. The readings and the shared energy are joined separately,
  * because an operator may send each in its own file.
  *
- * @source docs/reference/reconciliation.md, "The allocation"
+ * @source docs/reference/schemes.md, "The allocation"
  */
 
 import { mapPausably, type Pausable } from "../../../base/pausable.ts";

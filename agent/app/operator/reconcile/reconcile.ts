@@ -1,7 +1,7 @@
 /**
  * Checks a grid operator's figures against its own rule and against the members' gateways. It changes no bill.
  *
- * @source docs/reference/reconciliation.md
+ * @source docs/reference/schemes.md
  */
 
 import type { ReconciliationView } from "../../../api/printed/reconciliation.ts";

@@ -1,7 +1,7 @@
 /**
  * Reads the energy that gateways signed from a street's ledger, by hour.
  *
- * @source docs/reference/reconciliation.md, "Signed readings"
+ * @source docs/reference/schemes.md, "Signed readings"
  */
 import {
   keysOf,

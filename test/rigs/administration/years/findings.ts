@@ -1,6 +1,6 @@
 /** What a run reports when edso does something wrong. */
 
-/** The checks, which docs/contributing/testing.md describes. */
+/** The checks, which docs/contributing/simulations.md#accounts-over-years describes. */
 export type Check =
   | "command"
   | "bill-number"

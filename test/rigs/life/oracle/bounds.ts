@@ -1,4 +1,4 @@
-/** The tolerances of the oracle, each with its reason. docs/contributing/whole-life-test.md lists them. */
+/** The tolerances of the oracle, each with its reason. docs/contributing/simulations.md lists the main ones. */
 
 /** Meters are read up to 0.2 s before a boundary, in which a connection of 17 kW carries just under 1 Wh. */
 export const SAMPLING_WH = 1;

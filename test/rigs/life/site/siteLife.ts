@@ -2,7 +2,7 @@
  * The whole-life test of a lone site. The real agent runs in a simulated building, and its accounts are checked against
  * the true power flows and the prices.
  *
- * @source docs/contributing/whole-life-test.md
+ * @source docs/contributing/simulations.md
  */
 
 import { checkEnergy } from "./checkEnergy.ts";
