@@ -19,7 +19,7 @@ import { buildProgram } from "../support/processes/demoProcess.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 
 /**
- * Each member's Wh in each of August's 2,976 quarter hours, and its bill in cents, which is calculated by hand. Buyers pay
+ * Each member's Wh in each of August's 2,976 quarter hours, and its bill in cents, which is calculated below. Buyers pay
  * 0.15 or 0.10, and sellers get 0.11, all without tax.
  */
 const MEMBERS = [
