@@ -1,6 +1,6 @@
 /** Writes the files of a build. */
 
-import { chmodSync, mkdirSync, renameSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
 /** The repository's folder. The build resolves every relative path against it. */
@@ -15,9 +15,13 @@ export function inAscii(text: string): string {
   return text.replace(/[\u0080-\uffff]/g, (wide) => `\\u${wide.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
-/** Writes a file atomically, so that a process that starts meanwhile sees either the old or the new file. */
+/**
+ * Writes a file atomically, so that a process that starts meanwhile sees either the old or the new file. A file that has
+ * these contents already stays untouched, because tar fails if a folder changes while it is packed.
+ */
 export function writeWhole(name: string, contents: string | Uint8Array): void {
   const path = resolve(ROOT, name);
+  if (existsSync(path) && readFileSync(path).equals(Buffer.from(contents))) return;
   const unfinished = `${path}.${process.pid}`;
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(unfinished, contents);

@@ -2,7 +2,7 @@
 
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { statSync } from "node:fs";
+import { statSync, utimesSync } from "node:fs";
 import { readdir, readFile } from "node:fs/promises";
 import { resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -23,9 +23,12 @@ export type CommandResult = { readonly code: number; readonly stdout: string; re
 
 /** Bundles the program as `npm start` does. This happens once in a test run. */
 export async function buildProgram(): Promise<void> {
-  const built = statSync(`${ROOT}/dist/metafile.json`, { throwIfNoEntry: false });
+  const metafile = `${ROOT}/dist/metafile.json`;
+  const built = statSync(metafile, { throwIfNoEntry: false });
   if (built !== undefined && built.mtimeMs > Number(process.env.TESTS_BEGAN_MS)) return;
   await run(process.execPath, ["build.js"], { cwd: ROOT });
+  // The build leaves an unchanged file untouched.
+  utimesSync(metafile, new Date(), new Date());
 }
 
 /** Runs `edso` and returns its result, whatever its exit status. */
