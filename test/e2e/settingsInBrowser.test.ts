@@ -59,12 +59,12 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
           await agent.logged("notification.sent");
           assert.is(await tab.evaluate("document.getElementById('address').value"), "");
 
-          // The guides name each screen and its buttons, and leave the fields to the form.
-          await does(tab, "Connections", "Home Assistant");
-          await tab.fill("Address of the broker", `mqtts://127.0.0.1:${port}`);
+          await does(tab, "Connections", "Home Assistant", [
+            "Address of the broker",
+            `mqtts://127.0.0.1:${port}`,
+          ]);
           await does(tab, ["User name", LOGIN.user], ["Password", "wrong"], "More settings");
-          await tab.selectFile("Certificate authority", join(directory, "ca.pem"));
-          await does(tab, "Test");
+          await does(tab, ["Certificate authority", { file: join(directory, "ca.pem") }], "Test");
           await tab.sees("refused the login");
           await does(tab, ["Password", LOGIN.password]);
           await save(tab);
@@ -80,13 +80,16 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
           assert.is((await fetch(uri, { headers: { authorization: `Bearer ${auth.token}` } })).status, 200);
           await other.close();
 
-          await does(tab, "Connections", "Other devices");
-          await tab.fill("Power of the device", "2.000");
-          await does(tab, "Create automations");
+          await does(
+            tab,
+            "Connections",
+            "Other devices",
+            ["Power of the device", "2.000"],
+            "Create automations",
+          );
           await tab.sees("whole number of watts");
-          await tab.does(["Power of the device", "2000"], ["Entity id of the switch", "switch.tank"]);
-          await tab.fill("Entity id of its power sensor", "sensor.tank");
-          await does(tab, "Create automations", "Download");
+          await does(tab, ["Power of the device", "2000"], ["Entity id of the switch", "switch.tank"]);
+          await does(tab, ["Entity id of its power sensor", "sensor.tank"], "Create automations", "Download");
           const { rest_command, template } = parse(readFileSync(await tab.saveDownload(directory), "utf8"));
           const { url: to, headers } = rest_command.edso_heater_claim;
           const body = JSON.stringify({ device: "heater", minW: 2_000, maxW: 2_000, powerW: 1_987.4 });
@@ -96,8 +99,13 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
             heard.some(({ payload }) => payload?.includes(announced)),
           );
 
-          await does(tab, "Connections", "Water heater or heat pump");
-          await tab.does(["Power of the device", "2000"], ["Modbus unit id", "6"]);
+          await does(
+            tab,
+            "Connections",
+            "Water heater or heat pump",
+            ["Power of the device", "2000"],
+            ["Modbus unit id", "6"],
+          );
           await save(tab);
           await tab.sees("The board does not respond");
           await does(tab, "Turn off");
