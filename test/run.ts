@@ -12,7 +12,7 @@ import { canIsolate } from "./support/runner/isolation.ts";
 import { propertySeed, SEED_VARIABLE } from "./support/runner/propertySeed.ts";
 import { closingLine, isPassed, runTests, type Totals } from "./support/runner/runTests.ts";
 import { planOf } from "./support/runner/testPlan.ts";
-import { groupOf, isQuick } from "./support/runner/tiers.ts";
+import { isQuick, tierOf } from "./support/runner/tiers.ts";
 
 const HELP = `npm test              the quick tests
 npm test -- WORD …    the files whose path contains one of the words, quick or not
@@ -108,6 +108,6 @@ function isChosen(file: string, { words, without = [], commit, full }: Choice): 
   const isNamed = (word: string) => file.includes(word);
   if (without.some(isNamed) || (words.length > 0 && !words.some(isNamed))) return false;
   if (full) return true;
-  if (commit) return groupOf(path).tier === "commit";
+  if (commit) return tierOf(path, costOf(path)) === "commit";
   return words.length > 0 || isQuick(path, costOf(path));
 }

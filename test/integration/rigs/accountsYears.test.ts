@@ -1,104 +1,24 @@
-/** A short run of the test of accounts over years, and the faults that it must find. */
-import { readFile, rm, writeFile } from "node:fs/promises";
+/** A year of the test of accounts over years. `accountsMonths.test.ts` has the faults that it must find. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
-import type { Check } from "../../rigs/administration/years/findings.ts";
-import { FEATURES, KINDS } from "../../rigs/administration/years/plan.ts";
-import { simulate } from "../../rigs/administration/years/simulate.ts";
-import type { Options } from "../../rigs/administration/years/world.ts";
-import { cheapDirectory } from "../../rigs/rig.ts";
-import { edso } from "../../support/commands/cliWorld.ts";
+import { KINDS } from "../../rigs/administration/years/plan.ts";
+import { findingsOf } from "../../support/accounts/simulatedYears.ts";
 import { propertySeed } from "../../support/runner/propertySeed.ts";
 
-type Edso = Options["edso"];
-
 const SEED = Math.abs(propertySeed("accountsYears")) % 1_000_000_000;
-
-const PLANTED: readonly (readonly [fault: string, check: Check, edso: Edso])[] = [
-  ["a bill number that repeats", "bill-number", inBills(/"number":6,/, '"number":1,')],
-  [
-    "a bill that forgets the previous balance",
-    "opening-balance",
-    inBills(/"openingCents":-?\d+/g, '"openingCents":0'),
-  ],
-  ["an issued bill that changes", "bill-changed", inBills(/("standing":"issued".*?"name":")/, "$1Dr ")],
-  ["a bill without its VAT", "vat", inBills(/"taxCents":\d+/, '"taxCents":0')],
-  [
-    "a wrong price",
-    "charges",
-    withArguments((args) => (args[0] === "tariff" ? args.with(args.indexOf("--trade") + 1, "0.1") : args)),
-  ],
-  ["a message id that repeats", "repeated-id", inSepaFiles(/<MsgId>[^<]*/, "<MsgId>1")],
-  ["a debit above its bill", "order-amount", inSepaFiles(/(<InstdAmt Ccy="EUR">)/, "$11")],
-  [
-    "an import that records nothing",
-    "books",
-    withArguments((args) => (args[0] === "pay" ? [...args, "--preview"] : args)),
-  ],
-  [
-    "a last debit that is never made",
-    "settlement",
-    withArguments((args, nowMs) =>
-      nowMs > Date.parse("2027-07-01") && args[1] === "debits"
-        ? args.slice(0, args.indexOf("--out")).concat(args.slice(-2))
-        : args,
-    ),
-  ],
-];
 
 const years = suite("the accounts over years");
 
 for (const kind of KINDS)
   years(`every party of a ${kind} has paid exactly what it owes after a year`, async () => {
-    assert.equal(await run({ kind, months: 12, seed: SEED }), []);
+    assert.equal(await findingsOf({ kind, months: 12, seed: SEED }), []);
   });
 
 years(
   "a household that left and paid before a change of currency owes no cent, in the items or the journal",
   async () => {
-    assert.equal(await run({ kind: "street", months: 12, seed: 1027 }), []);
+    assert.equal(await findingsOf({ kind: "street", months: 12, seed: 1027 }), []);
   },
 );
 
-for (const [fault, check, planted] of PLANTED)
-  years(`the oracle finds ${fault}`, async () => {
-    const without = FEATURES.filter((feature) => feature !== "prices");
-    const findings = await run({ kind: "street", months: 3, seed: 1, without, edso: planted }, check);
-    assert.ok(
-      findings.some((finding) => finding.check === check),
-      JSON.stringify(findings),
-    );
-  });
-
 years.run();
-
-async function run(options: Pick<Options, "kind" | "months" | "seed"> & Partial<Options>, sought?: Check) {
-  const directory = await cheapDirectory("accounts-years");
-  const usual = { protocolVersion: NEWEST_PROTOCOL_VERSION, without: [], directory, edso, onEvent: () => {} };
-  const stopsAt = (check: Check) => check === (sought ?? check);
-  return simulate({ ...usual, ...options }, stopsAt).finally(() => rm(directory, { recursive: true }));
-}
-
-function withArguments(alter: (args: readonly string[], nowMs: number) => readonly string[]): Edso {
-  return (args, overrides) => edso(alter(args, overrides?.nowMs?.() ?? 0), overrides);
-}
-
-function inBills(pattern: RegExp, replacement: string): Edso {
-  return async (args, overrides) => {
-    const done = await edso(args, overrides);
-    return args[0] === "bill"
-      ? { ...done, json: () => JSON.parse(done.out.replace(pattern, replacement)) }
-      : done;
-  };
-}
-
-function inSepaFiles(pattern: RegExp, replacement: string): Edso {
-  return async (args, overrides) => {
-    const done = await edso(args, overrides);
-    const file = args[0] === "sepa" && args.includes("--json") ? done.json().file : null;
-    if (typeof file === "string")
-      await writeFile(file, (await readFile(file, "utf8")).replace(pattern, replacement));
-    return done;
-  };
-}

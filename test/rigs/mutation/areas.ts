@@ -1,7 +1,8 @@
 /** The code that the rig mutates, and the tests that must catch the mutations of each area. */
 import { readdirSync } from "node:fs";
 import { join, posix, resolve } from "node:path";
-import { groupOf } from "../../support/runner/tiers.ts";
+import { recordedCosts } from "../../support/runner/fileCosts.ts";
+import { tierOf } from "../../support/runner/tiers.ts";
 
 /** Both patterns match paths from the root of the repository. */
 export type Area = { readonly name: string; readonly sources: RegExp; readonly tests: RegExp };
@@ -17,7 +18,7 @@ const TEXTS_AND_LAYOUT =
   /\w+Messages\.ts|mailTexts|reasonText|document\/(pdf\/|billPdf|billHtml|billContent|billTables|chargeTables)/;
 const ACCOUNTS_TESTS = [
   /^test\/unit\/agent\/(app\/(accounts|community)\/|cli\/(bankImport|site\/))/,
-  /^test\/integration\/(accounts\/|community\/|services\/newCard\.|rigs\/accountsYears)/,
+  /^test\/integration\/(accounts\/|community\/|services\/newCard\.|rigs\/accountsMonths)/,
 ];
 const ADMINISTRATION_TESTS = [
   /^test\/unit\/agent\/(app\/admin|services\/changes|cli\/(admin|site))\//,
@@ -82,10 +83,12 @@ export function sourceFiles(areas: readonly Area[]): readonly string[] {
 
 /** Returns the test files of these areas that `.ci/run` runs, with the unit tests first. */
 export function testFilesOf(areas: readonly Area[]): readonly string[] {
+  const costOf = recordedCosts();
+  const isInCommit = (path: string) => tierOf(path, costOf(path)) === "commit";
   return ["test/unit", "test/integration"]
     .flatMap(filesBelow)
     .filter((path) => path.endsWith(".test.ts") && !MANY_CASES.test(path))
-    .filter((path) => groupOf(posix.relative("test", path)).tier === "commit")
+    .filter((path) => isInCommit(posix.relative("test", path)))
     .filter((path) => areas.some(({ tests }) => tests.test(path)));
 }
 

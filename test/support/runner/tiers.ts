@@ -9,6 +9,7 @@ export type Tier = "commit" | "full";
 
 export type Group = {
   readonly name: string;
+  /** The tier of the files, except for the long ones that {@link tierOf} moves to `full`. */
   readonly tier: Tier;
   /**
    * `nothing`: the files only compute. `loopback`: they start processes or open ports. `registry`: they also install
@@ -55,14 +56,6 @@ export const GROUPS: readonly Group[] = [
     needs: "registry",
     files: /^integration\/deploy\/(deb|installed|installer|regionDeb)\.test/,
   },
-  {
-    // A commit still runs the region's suite on PostgreSQL, the accounts over years, and the other tests of updates.
-    name: "long variants of integration tests",
-    tier: "full",
-    needs: "loopback",
-    files:
-      /^integration\/(region\/pglite|accounts\/sepaMonths|deploy\/updateCut|rigs\/administrationPlanted)\.test/,
-  },
   { name: "short runs of rigs", tier: "full", needs: "loopback", files: /^integration\/rigs\/short\// },
   {
     name: "commands and routes",
@@ -74,6 +67,16 @@ export const GROUPS: readonly Group[] = [
   { name: "other integration", tier: "commit", needs: "loopback", files: /^(integration|contract)\// },
   { name: "journeys", tier: "commit", needs: "loopback", files: RegExp(`^(${COMMIT_JOURNEYS.join("|")})$`) },
   { name: "other journeys and guides", tier: "full", needs: "loopback", files: /^e2e\// },
+];
+
+/** A commit leaves out an integration test that takes this much CPU time, so that `.ci/run` keeps its budget. */
+const COMMIT_SECONDS = 9;
+/** A commit runs these integration tests whatever they cost. */
+const ALWAYS_COMMIT: readonly RegExp[] = [
+  // They compare edso with an oracle, and plant the faults that the oracle must find.
+  /^integration\/(rigs\/(administration|accountsMonths)|market\/secondMarket)\.test/,
+  // No cheaper test installs the package, runs the region's SQL or opens a release's accounts.
+  /^integration\/(package\/install|region\/postgresql|released\/storedData)\.test/,
 ];
 
 /** `npm test` leaves out a file that takes this much CPU time. */
@@ -88,6 +91,12 @@ export function groupOf(path: string): Group {
   const group = GROUPS.find(({ files }) => files.test(path));
   if (group === undefined) throw new RangeError(`test/${path} belongs to no group in tiers.ts`);
   return group;
+}
+
+/** Returns the tier of a file. `cpuSeconds` is its recorded cost. */
+export function tierOf(path: string, cpuSeconds: number): Tier {
+  const isLong = path.startsWith("integration/") && cpuSeconds >= COMMIT_SECONDS;
+  return isLong && !ALWAYS_COMMIT.some((files) => files.test(path)) ? "full" : groupOf(path).tier;
 }
 
 /** Returns true if `npm test` runs the file. `cpuSeconds` is its recorded cost. */

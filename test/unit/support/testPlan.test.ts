@@ -10,7 +10,7 @@ import { recordedCosts, withMeasured } from "../../support/runner/fileCosts.ts";
 import { findTestFiles } from "../../support/runner/findTestFiles.ts";
 import { runInLanes } from "../../support/runner/runTests.ts";
 import { type PlanFacts, planOf } from "../../support/runner/testPlan.ts";
-import { COMMIT_JOURNEYS, GROUPS, groupOf, isQuick } from "../../support/runner/tiers.ts";
+import { COMMIT_JOURNEYS, GROUPS, groupOf, isQuick, tierOf } from "../../support/runner/tiers.ts";
 
 const TEST_DIR = join(import.meta.dirname, "../..");
 const PATHS = findTestFiles(TEST_DIR).map((file) => relative(TEST_DIR, file));
@@ -62,7 +62,8 @@ test("every journey of a commit exists", () => {
 });
 
 test("the recorded cost of a commit's tests is within their budget", () => {
-  const costs = PATHS.filter((path) => groupOf(path).tier === "commit").map(recordedCosts());
+  const costOf = recordedCosts();
+  const costs = PATHS.filter((path) => tierOf(path, costOf(path)) === "commit").map(costOf);
   const minutes = costs.reduce((sum, seconds) => sum + seconds, 0) / 60;
   assert.ok(minutes <= COMMIT_BUDGET_MINUTES, `${minutes} minutes`);
 });
@@ -75,13 +76,17 @@ for (const [path, seconds, quick, tier] of [
   ["unit/deploy/refusals.test.ts", 1, false, "commit"],
   ["unit/rigs/sim/seeds.test.ts", 1, false, "full"],
   ["contract/meter.test.ts", 1, false, "commit"],
-  ["integration/package/install.test.ts", 1, false, "commit"],
+  ["unit/rigs/sim/rulesBugs.test.ts", 99, false, "commit"],
+  ["integration/accounts/bills.test.ts", 8.9, false, "commit"],
+  ["integration/accounts/bills.test.ts", 9, false, "full"],
+  ["integration/rigs/administration.test.ts", 99, false, "commit"],
+  ["integration/package/install.test.ts", 99, false, "commit"],
   ["integration/deploy/deb.test.ts", 1, false, "full"],
-  ["e2e/killedDso.test.ts", 1, false, "commit"],
+  ["e2e/killedDso.test.ts", 99, false, "commit"],
   ["e2e/new.test.ts", 1, false, "full"],
 ] as const)
   test(`${path} with ${seconds} s is ${quick ? "" : "not "}quick and in the tier ${tier}`, () => {
-    assert.equal([isQuick(path, seconds), groupOf(path).tier], [quick, tier]);
+    assert.equal([isQuick(path, seconds), tierOf(path, seconds)], [quick, tier]);
   });
 
 test("files that wait start first, and among them the most expensive", () => {
