@@ -153,8 +153,11 @@ async function updateWhileUsing({
       ({ name, knows }) => !gateways.includes(name) || knows === NEWEST_PROTOCOL_VERSION,
     ),
   );
-  const said = await commands.run(`admin upgrade --admin-keys ${adminKeys} --yes --data ~/${first}`);
-  console.log(said.split("\n")[0]);
+  const { rules } = await commands.until(first, (agent) => agent.status());
+  if (rules?.inForce.edition !== NEWEST_PROTOCOL_VERSION) {
+    const said = await commands.run(`admin upgrade --admin-keys ${adminKeys} --yes --data ~/${first}`);
+    console.log(said.split("\n")[0]);
+  }
   for (const name of gateways)
     await commands.until(
       name,

@@ -8,6 +8,7 @@ import * as assert from "uvu/assert";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
 import { buildProgram, PROGRAM } from "../../support/processes/demoProcess.ts";
 import { closingLine, EXIT_USAGE, optionsOrExit, parseFlags, UsageError, valueFlag, whole } from "../rig.ts";
+import { billCommunity, FIRST_WITH_COMMUNITIES } from "./billedCommunity.ts";
 import { billSite, billStreet, FIRST_WITH_SITES } from "./billedUpdate.ts";
 import { type MixedStreet, withMixedStreet } from "./mixedStreet.ts";
 import { RELEASED_VERSION, runSameVersion } from "./sameVersion.ts";
@@ -53,7 +54,11 @@ if (knows > NEWEST_PROTOCOL_VERSION) {
   process.exit(EXIT_USAGE);
 }
 const isOlder = knows < NEWEST_PROTOCOL_VERSION;
-const billed = isOlder ? [...(knows >= FIRST_WITH_SITES ? [billSite] : []), billStreet] : [];
+const billed = [
+  ...(knows >= FIRST_WITH_COMMUNITIES ? [billCommunity] : []),
+  ...(knows >= FIRST_WITH_SITES ? [billSite] : []),
+  billStreet,
+];
 const scenarios = bills
   ? billed.map((bill) => () => bill(earlier))
   : [
@@ -61,11 +66,7 @@ const scenarios = bills
       ...(isOlder && upgrades ? [updateAll, leaveOneBehind] : []),
     ];
 if (scenarios.length === 0) {
-  console.error(
-    bills
-      ? `releases: --bills needs a program that lacks protocol version ${NEWEST_PROTOCOL_VERSION}`
-      : `releases: --no-upgrade needs a program with protocol version ${RELEASED_VERSION} or later`,
-  );
+  console.error(`releases: --no-upgrade needs a program with protocol version ${RELEASED_VERSION} or later`);
   process.exit(EXIT_USAGE);
 }
 for (const scenario of scenarios) await scenario();
