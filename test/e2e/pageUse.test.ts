@@ -259,6 +259,15 @@ test("a step can be completed by keyboard, and the next step is announced to scr
     assert.is(await tab.evaluate("document.activeElement.textContent"), "Set up the meters");
   }));
 
+test("the step indicator does not touch the question above it", () =>
+  withPage({ bench: fakeBench() }, async ({ url }) => {
+    const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
+    await tab.sees("2 meters found");
+    const question = (await tab.page.locator(".question").first().boundingBox())!;
+    const steps = (await tab.page.locator(".steps").boundingBox())!;
+    assert.ok(steps.y - (question.y + question.height) >= 12);
+  }));
+
 test("a second phone shows what the first one does, and keeps what its user has typed", () =>
   withPage({ bench: fakeBench() }, async ({ url }) => {
     const phones = [await browser.open(`${url}/#code=${OWN_CODE}`, SMALL_PHONE)];
