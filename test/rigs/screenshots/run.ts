@@ -10,6 +10,7 @@ import { admin } from "./admin.ts";
 import { bestTime } from "./bestTime.ts";
 import { bills } from "./bills.ts";
 import { dashboard } from "./dashboard.ts";
+import { estimate } from "./estimate.ts";
 import { mainScreens } from "./mainScreens.ts";
 import { meters } from "./meters.ts";
 import { nowAndHealth } from "./nowAndHealth.ts";
@@ -40,6 +41,7 @@ const SETS = new Map<string, TakeSet>(
     bills,
     site,
     region,
+    estimate,
   }),
 );
 

@@ -15,7 +15,7 @@ import { saveAdminKey } from "../../support/browser/saveAdminKey.ts";
 import { guideReader } from "../../support/guides/guideReader.ts";
 import { Board } from "../../support/web/foundingStreet.ts";
 import { type EmptyGateway, withEmptyGateway } from "./emptyGateway.ts";
-import { type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
+import { type Framing, type Screenshots, WHOLE_PAGE } from "./screenshots.ts";
 
 /** A large roof supplies a neighbour who charges a car, so that a few minutes are worth whole cents. */
 const POWER = { seller: { solarW: 14_000, homeW: 430 }, buyer: { solarW: null, homeW: 11_400 } };
@@ -87,14 +87,14 @@ async function phoneAt(browser: Chromium, { url, name }: EmptyGateway): Promise<
 
 /** Steps 1 and 2. The name of the home is already filled in from the SD card. */
 async function setUpMeters(tab: Tab, { code, line }: EmptyGateway, shots?: Screenshots): Promise<void> {
-  const photograph = (name: string) => shots?.take(tab, `page-${name}`);
+  const photograph = (name: string, framing?: Framing) => shots?.take(tab, `page-${name}`, framing);
   await does(tab, ["Setup code", code]);
   await photograph("code");
   await does(tab, "Continue");
   await tab.sees("turn on a kettle");
   line.turnKettle("on");
   await tab.sees("Direction OK: the load rose");
-  await photograph("meters");
+  await photograph("meters", { downTo: ".meters" });
   await does(tab, "Save and continue");
   line.turnKettle("off");
   await tab.sees("Join or create a street");

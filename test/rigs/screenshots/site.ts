@@ -1,5 +1,7 @@
 /** The screenshots of a house of 24 flats, as its manager and a tenant see it. */
+import { appendFile } from "node:fs/promises";
 import { join } from "node:path";
+import { BILL_FILE_NAME } from "../../../agent/config/policy/billFileName.ts";
 import { readTenants } from "../../../agent/config/stored/tenantsFile.ts";
 import { accountNumbered } from "../../../agent/core/market/siteAccount.ts";
 import type { Chromium, Tab } from "../../support/browser/chromium.ts";
@@ -17,6 +19,8 @@ import type { Screenshots } from "./screenshots.ts";
 
 export function site(browser: Chromium, shots: Screenshots): Promise<void> {
   return withMonth(startHouse, async (house) => {
+    // Without a tax number, the preview of the bills shows a warning.
+    await appendFile(join(house.directory, "data", BILL_FILE_NAME), "taxNumber: DE123456789\n");
     const manager = await browser.open(house.url, { width: 1280, height: 860 });
     await manager.press("Set a password");
     await setPassword(manager, house);
