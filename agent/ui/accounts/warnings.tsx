@@ -3,9 +3,17 @@
 import type { VNode } from "preact";
 import { withManualLinks } from "../shared/manualLinks.tsx";
 
+/** A message puts the name of a setting or a command in backticks. */
+const QUOTED = /`([^`]+)`/;
+
 export function Notes({ texts }: { readonly texts: readonly string[] }): VNode[] {
   return texts.map((text) => (
-    <p>{withManualLinks(text.replace(/^(?!edso|docs|\S+\.\w)./, (first) => first.toUpperCase()))}</p>
+    <p>
+      {text
+        .replace(/^(?!edso|docs|\S+\.\w)./, (first) => first.toUpperCase())
+        .split(QUOTED)
+        .map((part, at) => (at % 2 === 0 ? withManualLinks(part) : <q>{part}</q>))}
+    </p>
   ));
 }
 

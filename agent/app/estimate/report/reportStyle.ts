@@ -14,6 +14,7 @@ section.long { break-inside: auto; }
 .tiles { display: grid; grid-template-columns: repeat(auto-fit, minmax(10em, 1fr)); gap: 0.7em; margin: 1.2em 0; }
 .tiles b { display: block; font-size: 1.6em; letter-spacing: -0.02em; }
 .caution { background: #fff6dd; border-left: 4px solid #c98a00; border-radius: 0.3em; padding: 0.7em 1em; }
+p.caution { margin-bottom: 0.8em; }
 .caution h2 { font-size: 1em; }
 .saving { --source: #1d7d55; }
 .loss { --source: #b3382c; }
