@@ -3,6 +3,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { meaningOf } from "../../agent/app/accounts/bank/headings.ts";
 import { type KnownRecipients, parseBankDetailsList } from "../../agent/app/accounts/sepa/bankDetailsList.ts";
+import { eegfakturaTable } from "../../agent/app/community/eegfakturaTable.ts";
 import { parseMemberList } from "../../agent/app/community/memberList.ts";
 import { readMeteringPointList } from "../../agent/app/site/meteringPointList.ts";
 import {
@@ -36,7 +37,7 @@ export async function columnPhrases(directory: string): Promise<Surface> {
         parseMemberList({ name, bytes: await readFile(name) }, { tenants: {}, settings: { changes: [] } }),
     ],
   ] as const;
-  const found: Surface[] = [paymentPhrases(), await bankPhrases()];
+  const found: Surface[] = [paymentPhrases(), eegfakturaPhrases(), await bankPhrases()];
   for (const [table, read] of readers) {
     const refusal: Refusal = (path) =>
       read(path).then(String, (error) => JSON.stringify(error.faults ?? null));
@@ -80,6 +81,22 @@ async function bankPhrases(): Promise<Surface> {
       meaningOf(heading)?.field ?? "unknown",
     ]),
   );
+}
+
+/** Returns those headings of eegfaktura's files that the product reads as the released column. */
+function eegfakturaPhrases(): Surface {
+  const { name, required, columns } = CSV_TABLES.eegfaktura;
+  const readAs = (heading: string) => {
+    const headings = [...new Set([...required, heading])];
+    const csv = `${headings.join(";")}\n${headings.map(() => "1").join(";")}\n`;
+    return eegfakturaTable(name, Buffer.from(csv)).columns.find((one) => one.heading === heading)?.readAs;
+  };
+  const phrases = Object.entries(columns).flatMap(([column, headings]) =>
+    headings
+      .filter((heading) => readAs(heading) === column)
+      .map((heading) => `column heading "${heading}" for ${column} of ${name}`),
+  );
+  return Object.fromEntries(phrases.map((phrase) => [phrase, ""]));
 }
 
 /** Returns those headings of a payment file that the product reads as the released column. */
