@@ -13,6 +13,8 @@ import { EdsoProcess } from "../support/processes/edsoProcess.ts";
 import { askSocket } from "./askSocket.ts";
 import { clockAt, clockFrom, withCommands } from "./commandsOn.ts";
 import { doAccounts } from "./doAccounts.ts";
+import { HISTORY_QUESTION } from "./laterAccounts/answers.ts";
+import { undoLast } from "./laterAccounts/steps.ts";
 import { pack, record } from "./recordedFiles.ts";
 import { unpackStreet } from "./storedStreet.ts";
 
@@ -25,6 +27,7 @@ const ACCOUNTS = [
   "books items",
   "books items 2",
   "books review",
+  HISTORY_QUESTION,
   "sepa files",
   "sepa debits",
   "sepa payouts",
@@ -94,6 +97,8 @@ async function writeSite(data: string): Promise<void> {
       days: NOVEMBER,
       today: TODAY,
     });
+    await command("site move flat-3 --to 7 --on 2027-01-01 --yes --name", "Tenant 7");
+    await undoLast({ command, keys: [] });
     await command("owner key evcc");
     await writeFile(join(data, "../passphrase"), "teapot violin harbour moss\n", { mode: 0o600 });
     await command("backup --out DATA/../keys.backup --passphrase-file DATA/../passphrase");
@@ -115,5 +120,6 @@ function answersOf(data: string, atMs: number, lines: readonly string[]) {
 /** The wording for people may change, and so may the number of daily totals, which the agent computes again. */
 function isLeftOut(line: string, key: string): boolean {
   if (line.startsWith("mail ")) return key === "subject" || key === "text";
+  if (line === HISTORY_QUESTION) return key === "what" || key === "details";
   return key === (line === "ledger verify" ? "totals" : "why");
 }

@@ -1,19 +1,21 @@
 /**
  * `npx tsx test/released/writeLaterAccounts.ts VERSION PROGRAM KIND` lets a built release keep the accounts of a
- * `community`, a `site` or a `street` through corrections, returns and other later events. It stores them with the
- * release's answers.
+ * `community`, a `site` or a `street` through corrections, returns and other later events. The kind `history` is a
+ * community that undoes its changes. The script stores the accounts with the release's answers.
  */
 import { mkdir, writeFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { ANSWERS_FILE } from "./laterAccounts/answers.ts";
 import { writeCommunity } from "./laterAccounts/community.ts";
+import { writeHistory } from "./laterAccounts/history.ts";
 import { writeSite } from "./laterAccounts/site.ts";
 import { writeStreet } from "./laterAccounts/street.ts";
 import { pack } from "./recordedFiles.ts";
 
 const WRITERS = new Map([
   ["community", writeCommunity],
+  ["history", writeHistory],
   ["site", writeSite],
   ["street", writeStreet],
 ]);
@@ -21,7 +23,7 @@ const WRITERS = new Map([
 const [version, program, kind = ""] = process.argv.slice(2);
 const write = WRITERS.get(kind);
 if (version === undefined || program === undefined || write === undefined)
-  throw new Error("usage: writeLaterAccounts.ts VERSION PROGRAM community|site|street");
+  throw new Error("usage: writeLaterAccounts.ts VERSION PROGRAM community|history|site|street");
 await withTemporaryDirectory(async (parent) => {
   const directory = join(parent, kind);
   await mkdir(directory);

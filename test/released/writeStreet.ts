@@ -1,7 +1,7 @@
 /**
  * Stores the next stage of the street:
  * `npx tsx test/released/writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills]
- * [--batches]`. It runs the street of the folder FROM with PROGRAM for a few blocks, and writes the folder TO.
+ * [--batches] [--history]`. It runs the street of the folder FROM with PROGRAM for a few blocks, and writes the folder TO.
  */
 
 import { execFileSync } from "node:child_process";
@@ -9,10 +9,12 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import * as assert from "uvu/assert";
 import type { StreetInfoView } from "../../agent/api/streetInfo.ts";
+import type { Block } from "../../agent/core/ledger/blocks/block.ts";
 import { MixedStreet, WITNESS } from "../rigs/releases/mixedStreet.ts";
-import { agree, upgradeByCommand } from "../rigs/releases/steps.ts";
+import { upgradeByCommand } from "../rigs/releases/steps.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { billStreet } from "./billStreet.ts";
+import { continueAccounts } from "./continueAccounts.ts";
 import { handOverAccounts } from "./handOverAccounts.ts";
 import { setTariffs } from "./setTariffs.ts";
 import { startGateways } from "./storedGateway.ts";
@@ -25,7 +27,7 @@ const INTERVAL_MS = 5_000;
 const [from, to, program, ...options] = process.argv.slice(2);
 if (from === undefined || to === undefined || program === undefined)
   throw new Error(
-    "usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills] [--batches]",
+    "usage: writeStreet.ts FROM TO PROGRAM [--upgrade] [--tariffs] [--outage] [--treasurer] [--bills] [--batches] [--history]",
   );
 const folder = join(import.meta.dirname, to);
 
@@ -57,18 +59,14 @@ async function runOn(street: MixedStreet, stored: StoredStreet) {
     await street.install(stored.members.at(-1)!, resolve(program!), async () =>
       street.block((await street.height()) + BLOCKS),
     );
-  await agree(street, BLOCKS);
+  await street.block((await completeBlock(street, stored)).header.height + BLOCKS, stored.members);
   if (options.includes("--treasurer"))
     await withTemporaryDirectory((directory) => handOverAccounts(street, stored, directory));
   if (options.includes("--bills")) await billStreet(street, stored);
   if (options.includes("--batches")) await submitBatches(street, stored);
+  if (options.includes("--history")) await continueAccounts({ program: resolve(program!), street, stored });
   const { members } = await street.ask<StreetInfoView>(WITNESS, "charter");
-  const nextBlock = async () => street.block((await street.height()) + 1, stored.members);
-  let { header, body } = await nextBlock();
-  while (
-    body.intervals.some(({ outcome }) => outcome.missing.length > members.length - stored.members.length)
-  )
-    ({ header, body } = await nextBlock());
+  const { header, body } = await completeBlock(street, stored);
   const { interval, readings } = body.intervals.at(-1)!;
   const before = JSON.parse(readFileSync(join(import.meta.dirname, from!, "street.json"), "utf8"));
   const meters = before.meters.map((meter: { member: string; unitId: 1 | 2 }) => {
@@ -79,4 +77,14 @@ async function runOn(street: MixedStreet, stored: StoredStreet) {
     return { ...meter, [meter.unitId === 1 ? "exportWh" : "importWh"]: Number(register) };
   });
   return { height: header.height, until: new Date((interval + 1) * INTERVAL_MS).toISOString(), meters };
+}
+
+/** Waits for a new block that lacks only the readings of the homes whose gateways never start. */
+async function completeBlock(street: MixedStreet, stored: StoredStreet): Promise<Block> {
+  const { members } = await street.ask<StreetInfoView>(WITNESS, "charter");
+  const absent = members.length - stored.members.length;
+  for (;;) {
+    const block = await street.block((await street.height()) + 1, stored.members);
+    if (block.body.intervals.every(({ outcome }) => outcome.missing.length <= absent)) return block;
+  }
 }

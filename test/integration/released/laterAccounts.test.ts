@@ -1,4 +1,4 @@
-/** The accounts that release 0.3.0 kept through corrections, returns and other later events give its answers. */
+/** The accounts that a release kept through corrections, returns and other later events give its answers. */
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -12,16 +12,21 @@ import { buildProgram } from "../../support/processes/demoProcess.ts";
 
 const RARE_ARCHIVE = "0.3.0/later-rare.tar.br";
 
-const test = suite("the later accounts of release 0.3.0");
+const test = suite("the later accounts of a release");
 
 test.before(buildProgram);
 
 for (const kind of ["community", "site", "street"])
   test(`give the same answers for a ${kind}`, () =>
-    withUnpacked(`0.3.0/later-${kind}.tar.br`, (directory) => assertSameAnswers(join(directory, kind))));
+    withUnpacked(`0.3.0/later-${kind}.tar.br`, (directory) =>
+      assertSameAnswers(join(directory, kind), withoutCorrected),
+    ));
 
 test("give the same answers for rare bills and after pruning", () =>
-  withUnpacked(RARE_ARCHIVE, assertSameAnswers));
+  withUnpacked(RARE_ARCHIVE, (directory) => assertSameAnswers(directory, withoutCorrected)));
+
+test("give the same answers for a community that has undone its changes", () =>
+  withUnpacked("0.4.0/later-history.tar.br", (directory) => assertSameAnswers(join(directory, "history"))));
 
 test("include each rare kind of bill, and bills whose blocks are pruned", () =>
   withUnpacked(RARE_ARCHIVE, async (directory) => {
@@ -38,11 +43,12 @@ test("include each rare kind of bill, and bills whose blocks are pruned", () =>
     }
   }));
 
-async function assertSameAnswers(directory: string): Promise<void> {
+/** @param binding returns the part of the recorded answers that must still hold */
+async function assertSameAnswers(directory: string, binding = (answers: unknown) => answers): Promise<void> {
   const recorded: Record<string, Answers> = JSON.parse(await readFile(join(directory, ANSWERS_FILE), "utf8"));
   for (const [name, before] of Object.entries(recorded)) {
     const today = await answersOf(join(directory, name), before.at, Object.keys(before.answers));
-    assert.equal(notHeld(withoutCorrected(before.answers), today.answers), [], name);
+    assert.equal(notHeld(binding(before.answers), today.answers), [], name);
   }
 }
 

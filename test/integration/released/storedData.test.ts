@@ -1,4 +1,4 @@
-/** The accounts, backups and regional database that release 0.3.0 stored give the answers that it gave. */
+/** The accounts, backups and regional database that a release stored give the answers that it gave. */
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -24,11 +24,14 @@ type Region = {
 };
 
 /** Each release whose data `writeAccounts.ts` and `writeRegion.ts` have recorded, with the folder of its street. */
-const RELEASES = { "0.3.0": "version6" };
+const RELEASES = { "0.3.0": "version6", "0.4.0": "0.4.0" };
 
 for (const [release, streetFolder] of Object.entries(RELEASES)) {
   const archive = `${release}/accounts.tar.br`;
-  const accounts = recorded<Record<"community" | "site" | "street", Accounts>>(`${release}/accounts.json`);
+  const recordedAccounts = recorded<Record<"community" | "site" | "street", Accounts>>(
+    `${release}/accounts.json`,
+  );
+  const accounts = release === "0.3.0" ? withoutCorrected(recordedAccounts) : recordedAccounts;
   const region = recorded<Region>(`${release}/region.json`);
   const test = suite(`the data of release ${release}`);
 
@@ -78,7 +81,7 @@ for (const [release, streetFolder] of Object.entries(RELEASES)) {
 function answersAsBefore(data: string, { at, answers }: Accounts): Promise<void> {
   return withCommands(data, clockAt(Date.parse(at)), async (command) => {
     for (const [line, answer] of Object.entries(answers))
-      assert.equal(notHeld(withoutCorrected(answer), JSON.parse(await command(`${line} --json`))), [], line);
+      assert.equal(notHeld(answer, JSON.parse(await command(`${line} --json`))), [], line);
   });
 }
 

@@ -4,6 +4,7 @@ import { clockAt, withCommands } from "../commandsOn.ts";
 /** The name of the file beside the data directories that holds the release's answers for each of them. */
 export const ANSWERS_FILE = "answers.json";
 
+export const HISTORY_QUESTION = "books history --count 100";
 const JOURNAL = "books journal";
 /** These fields have wording for people, which may change. */
 const WORDING = ["why", "what", "faults", "warnings", "subject"];
@@ -35,6 +36,7 @@ export function answersOf(
 function parsed(line: string, output: string): unknown {
   const isWording = (key: string) =>
     WORDING.includes(key) ||
+    (line === HISTORY_QUESTION && key === "details") ||
     (line.startsWith("mail ") && key === "text") ||
     (line.startsWith("community ") && key === "notes");
   return JSON.parse(output, (key, value) => {

@@ -133,13 +133,13 @@ async function cancelDay({ data, command }: steps.Accounts): Promise<void> {
   await command("community import DATA/../cancellation.xml --yes");
 }
 
-async function listMembers({ data, command }: steps.Accounts, list: string): Promise<void> {
+export async function listMembers({ data, command }: steps.Accounts, list: string): Promise<void> {
   await writeFile(join(data, "../members.csv"), list);
   await command("community members DATA/../members.csv --yes");
 }
 
 /** Imports one total for each metering point. */
-async function importTotal(
+export async function importTotal(
   { data, command }: steps.Accounts,
   from: string,
   to: string,

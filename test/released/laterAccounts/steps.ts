@@ -5,6 +5,7 @@ import { join } from "node:path";
 import * as assert from "uvu/assert";
 import type { BankImportView } from "../../../agent/api/printed/bankImport.ts";
 import type { BillsView } from "../../../agent/api/printed/bills.ts";
+import type { HistoryView } from "../../../agent/api/printed/booksHistory.ts";
 import type { SepaBatch, SepaFilesView, SepaOrder } from "../../../agent/api/printed/sepa.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { MAIL_LOGIN, withMailServer } from "../../support/network/mailServer.ts";
@@ -89,6 +90,12 @@ export function order({ command }: Accounts, options: string): Promise<SepaBatch
   });
 }
 
+/** Returns the orders of all SEPA files. */
+export async function ordersOf({ command }: Accounts): Promise<readonly SepaOrder[]> {
+  const { batches }: SepaFilesView = JSON.parse(await command("sepa files --json"));
+  return batches.flatMap(({ orders }) => orders);
+}
+
 /** Cancels a whole file of direct debits and one order of the next, creates that order again, and pays out. */
 export async function orderAndCancel(accounts: Accounts): Promise<void> {
   await accounts.command(`sepa cancel ${(await order(accounts, "debits")).number} --yes`);
@@ -104,9 +111,9 @@ export async function orderAndCancel(accounts: Accounts): Promise<void> {
  */
 export async function importStatements(accounts: Accounts): Promise<void> {
   const { data, command, today, keys } = accounts;
-  const { batches }: SepaFilesView = JSON.parse(await command("sepa files --json"));
+  const orders = await ordersOf(accounts);
   const [one, two, three] = ["0001", "0002", "0003"].map((account) =>
-    batches.flatMap(({ orders }) => orders).findLast((each) => each.account === account),
+    orders.findLast((each) => each.account === account),
   ) as [SepaOrder, SepaOrder, SepaOrder];
   const day = today.split("-").reverse().join("/");
   const row = (cents: number, text: string, id = "") =>
@@ -190,6 +197,15 @@ export async function revokeAndErase({ command }: Accounts): Promise<void> {
   await command("sepa details 2 --mandate-id", "");
   await command("sepa details 3 --forget");
   await command("books adjust 1 --charge 7.00 --yes --text", "A lost key");
+}
+
+/** Undoes the newest entry of the history. */
+export async function undoLast(
+  { command, keys }: Pick<Accounts, "command" | "keys">,
+  options = "",
+): Promise<void> {
+  const { entries }: HistoryView = JSON.parse(await command("books history --json"));
+  await command(`books undo ${entries[0]?.number} --yes ${options}`.trim(), ...keys);
 }
 
 export async function changeSettings({ data }: Accounts, change: (text: string) => string): Promise<void> {

@@ -13,17 +13,21 @@ import { type StoredStreet, unpackStreet } from "../storedStreet.ts";
 import { type Answers, answersOf } from "./answers.ts";
 import * as steps from "./steps.ts";
 
-const DEPUTY = "dep2";
+export const DEPUTY = "dep2";
 const TODAY = "2026-12-18";
 /** The end of the period that the stored street has billed. */
-const BILLED_TO = "2026-12-18T19:39:35Z";
+export const BILLED_TO = "2026-12-18T19:39:35Z";
 const DAY_MS = 86_400_000;
 /** The accounts of the two treasurers do not need these entries, and most of them are large. */
 const UNNEEDED_ENTRIES = ["page.json", "votes.journal", "outbox.journal", "frames"];
 /** Of the other gateways, only these entries are stored. */
 const HOUSEHOLD_ENTRIES = ["accounts-copy", "own-bills"];
 
-type Running = { readonly program: string; readonly street: MixedStreet; readonly stored: StoredStreet };
+export type Running = {
+  readonly program: string;
+  readonly street: MixedStreet;
+  readonly stored: StoredStreet;
+};
 
 /** Writes the gateways' data directories, and returns the answers for both treasurers. */
 export async function writeStreet(program: string, directory: string): Promise<Record<string, Answers>> {
@@ -135,7 +139,7 @@ async function issueLostDocuments(running: Running, accounts: steps.Accounts, fr
   await running.street.block((await running.street.height()) + 2, running.stored.members);
 }
 
-async function takeOver(running: Running, name: string, ...options: readonly string[]): Promise<void> {
+export async function takeOver(running: Running, name: string, ...options: readonly string[]): Promise<void> {
   const { street } = running;
   const twoBlocks = async () => street.block((await street.height()) + 2, [name]);
   await twoBlocks();
@@ -151,7 +155,7 @@ async function takeOver(running: Running, name: string, ...options: readonly str
   await street.ask<HoldersView>(name, "treasurer/holders", ({ names }) => names.length > 0);
 }
 
-async function on(
+export async function on(
   running: Running,
   name: string,
   use: (accounts: steps.Accounts) => Promise<unknown>,
@@ -164,7 +168,7 @@ async function on(
   await withCommands(data, clock, (command) => use({ program, data, command, today: TODAY, keys }), program);
 }
 
-async function settledTo({ street }: Running): Promise<string> {
+export async function settledTo({ street }: Running): Promise<string> {
   const { nextInterval, intervalMs } = await street.ask<TariffView>(WITNESS, "tariff");
   return new Date(nextInterval * intervalMs).toISOString().replace(".000", "");
 }

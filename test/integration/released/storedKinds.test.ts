@@ -1,0 +1,115 @@
+/** The archives of release 0.4.0 hold the files and fields that it added, and today's code reads those that no answer shows. */
+import { readdirSync, readFileSync } from "node:fs";
+import { join, relative } from "node:path";
+import { suite } from "uvu";
+import * as assert from "uvu/assert";
+import { readContents } from "../../../agent/app/backup/contents.ts";
+import { decodeRecords } from "../../../agent/services/metering/storedMeterRecords.ts";
+import { notHeld } from "../../released/heldAnswer.ts";
+import { recorded, withUnpacked } from "../../released/recordedFiles.ts";
+import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
+
+const STREET = "0.4.0/street.tar.gz";
+const HISTORY_KINDS = [
+  ...["recipients", "settings", "erasure", "adjustment", "bills", "sepa"],
+  ...["operator-files", "withdrawal", "payments", "bank-file", "reversal"],
+];
+
+/** Each entry maps the start of a path to what its files must hold: `field`, or `field=value`. */
+const EXPECTED: readonly (readonly [archive: string, data: string, Record<string, readonly string[]>])[] = [
+  [
+    "0.4.0/later-history.tar.br",
+    "history/data",
+    {
+      "accounts/history/": [...HISTORY_KINDS.map((kind) => `kind=${kind}`), "undoes", "cancels"],
+      "accounts/bills/": [
+        ...["tariff=Reduced", "tariffs", "netPrices=true", "firstBill=R-0142", "hasOpeningBalance=true"],
+        ...["status=flat-rate", "status=reverse-charge", "cancels", "issuer=Oak Road Energy"],
+      ],
+      "accounts/community.json": ["tariff=Farm", "openingBalance=-4.50"],
+      "accounts/operator/": ["withdraws"],
+      "accounts/payments/": ["isReversal=true"],
+      "accounts/bank-rows/": ["entry", "formerAccounts", "unknownOrder"],
+      "accounts/bank-balances.json": ["openingCents=150000"],
+      "accounts/bank-details.json": ["revokedMandates", "taxStatus=flat-rate", "taxStatus=reverse-charge"],
+      "accounts/.open-records": ["olderItems"],
+    },
+  ],
+  [
+    "0.4.0/accounts.tar.br",
+    "site/data",
+    {
+      "accounts/history/": ["kind=flats", "moved", "undoes"],
+      "accounts/sheets/498816.merged-1.gz": [],
+      "last-backup.json": ["hasNeighbours"],
+    },
+  ],
+  [
+    STREET,
+    "street/dep1",
+    {
+      "accounts/history/": ["kind=bank-file", "kind=reversal", "undoes", "cancels"],
+      "accounts/bills/": ["cancels", "issuer=Oak Road Energy"],
+      "accounts/confirmation": [],
+      "accounts/unchecked-ibans": [],
+      "accounts/former-bill.yaml": [],
+    },
+  ],
+];
+
+const test = suite("the archives of release 0.4.0");
+
+test.before(buildProgram);
+
+for (const [archive, data, expected] of EXPECTED)
+  test(`include each new kind of file and field: ${data}`, () =>
+    withUnpacked(archive, async (directory) => {
+      const files = [...filesIn(join(directory, data))];
+      for (const [start, wanted] of Object.entries(expected)) {
+        const texts = files.flatMap(([path, text]) => (path.startsWith(start) ? text : []));
+        assert.ok(texts.length > 0, `${start} is missing`);
+        const found = wanted.length === 0 ? [] : texts.flatMap(fieldsOf);
+        for (const field of wanted) assert.ok(found.includes(field), `${start} lacks ${field}`);
+      }
+    }));
+
+test("have records of a gateway's meters that can still be read", () =>
+  withUnpacked(STREET, async (directory) => {
+    const records = decodeRecords(readFileSync(join(directory, "street/dep1/meter-records.json")));
+    assert.equal(
+      records?.meters.map(({ serial }) => serial),
+      ["36257100", "36257101"],
+    );
+  }));
+
+test("have a treasurer's backup that restores every file of the accounts", () =>
+  withUnpacked(STREET, async (directory) => {
+    const pathOf = (name: string) => join(directory, "street", name);
+    const options = ["--data", pathOf("restored"), "--passphrase-file", pathOf("passphrase")];
+    const { code, stderr } = await edso("restore", pathOf("keys.backup"), ...options);
+    assert.is(code, 0, stderr);
+    const restored = filesIn(pathOf("restored/accounts"));
+    for (const [path, text] of filesIn(pathOf("dep1/accounts"))) assert.is(restored.get(path), text, path);
+  }));
+
+test("have a backup's contents whose note of the neighbours can still be read", () => {
+  const { bytes, fields } = recorded<{ bytes: string; fields: unknown }>("0.4.0/backupContents.json");
+  assert.equal(notHeld(fields, readContents(new Uint8Array(Buffer.from(bytes, "hex")), "sample.backup")), []);
+});
+
+/** Returns the text of each file below a directory, by its relative path. */
+function filesIn(directory: string): ReadonlyMap<string, string> {
+  const entries = readdirSync(directory, { recursive: true, withFileTypes: true });
+  const paths = entries.flatMap((entry) => (entry.isFile() ? join(entry.parentPath, entry.name) : []));
+  return new Map(paths.map((path) => [relative(directory, path), readFileSync(path, "utf8")]));
+}
+
+/** Lists the fields in a file's JSON, each also with its value. It works for a file that has more than JSON. */
+function fieldsOf(text: string): readonly string[] {
+  return [...text.matchAll(/"(\w+)": ?(?:"([^"]*)"|(\w+))?/g)].flatMap(([, field = "", quoted, plain]) => [
+    field,
+    `${field}=${quoted ?? plain}`,
+  ]);
+}
+
+test.run();
