@@ -75,8 +75,8 @@ const COMMIT_SECONDS = 9;
 const ALWAYS_COMMIT: readonly RegExp[] = [
   // They compare edso with an oracle, and plant the faults that the oracle must find.
   /^integration\/(rigs\/(administration|accountsMonths)|market\/secondMarket)\.test/,
-  // No cheaper test installs the package, runs the region's SQL or opens a release's accounts.
-  /^integration\/(package\/install|region\/postgresql|released\/storedData)\.test/,
+  // A commit must not break the installation, the region's SQL, a release's accounts or the web UI's access control.
+  /^integration\/(package\/install|region\/postgresql|released\/storedData|page\/access)\.test/,
 ];
 
 /** `npm test` leaves out a file that takes this much CPU time. */

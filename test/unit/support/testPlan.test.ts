@@ -15,10 +15,10 @@ import { COMMIT_JOURNEYS, GROUPS, groupOf, isQuick, tierOf } from "../../support
 const TEST_DIR = join(import.meta.dirname, "../..");
 const PATHS = findTestFiles(TEST_DIR).map((file) => relative(TEST_DIR, file));
 /**
- * Two cores have 40 minutes of CPU time in 20 minutes. The records are those of files in processes of their own, and
- * sharing processes saves about as much as the other parts of `.ci/run` need.
+ * Two cores have 40 minutes of CPU time in 20 minutes. The other parts of `.ci/run` take 5 of them, and a 2 GHz Xeon
+ * needs a quarter more than the records say.
  */
-const COMMIT_BUDGET_MINUTES = 40;
+const COMMIT_BUDGET_MINUTES = 28;
 const FACTS: PlanFacts = { sourceOf: () => "", costOf: () => 1, canIsolate: true, mayShare: true };
 
 const plan = (paths: readonly string[], facts: Partial<PlanFacts> = {}) =>
