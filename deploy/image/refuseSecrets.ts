@@ -31,11 +31,18 @@ export function refuseSecrets(root: string): void {
 /** Returns the files under `root` that contain keys, passwords or a machine identity. */
 export function secretsIn(root: string): readonly string[] {
   const names = FOLDERS.filter((folder) => existsSync(join(root, folder))).flatMap((folder) =>
-    readdirSync(join(root, folder), { recursive: true, withFileTypes: true })
-      .filter((entry) => entry.isFile())
-      .map((entry) => join(entry.parentPath, entry.name).slice(root.length + 1)),
+    filesBelow(root, folder),
   );
   return names.filter((name) => isSecret(join(root, name), name)).sort();
+}
+
+/** Node's own recursive listing follows links, and a link such as var/run leads into the machine that builds. */
+function filesBelow(root: string, folder: string): readonly string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
+    const name = join(folder, entry.name);
+    if (entry.isDirectory()) return filesBelow(root, name);
+    return entry.isFile() ? [name] : [];
+  });
 }
 
 function isSecret(path: string, name: string): boolean {

@@ -1,5 +1,5 @@
 /** An image with a key, a password or an identity in it is refused. */
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -32,6 +32,14 @@ test("each is reported, and lookalikes are not", () =>
     put(root, SECRET);
     assert.equal(secretsIn(root), Object.keys(SECRET).sort());
     assert.throws(() => refuseSecrets(root), /^DEPLOY_FILE: .*etc\/machine-id/);
+  }));
+
+test("a link such as var/run does not lead the search into the files of the machine that builds", () =>
+  withTemporaryDirectory(async (directory) => {
+    put(join(directory, "machine"), SECRET);
+    put(join(directory, "image"), { "var/log/empty": "" });
+    symlinkSync(join(directory, "machine"), join(directory, "image/var/run"));
+    assert.equal(secretsIn(join(directory, "image")), []);
   }));
 
 test.run();
