@@ -1,6 +1,7 @@
 /** Tests the dashboard on the image, through the firewall, systemd's socket and the web UI's sandbox. */
 import * as assert from "uvu/assert";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
+import { eventually } from "../../support/base/until.ts";
 import type { Home } from "./home.ts";
 import type { Lab } from "./lab.ts";
 
@@ -26,6 +27,11 @@ export async function ownerOnCard(home: Home, { notes }: Lab): Promise<void> {
       const claimed = await fetch(`${origin}/page/v1/owner/claim`, { method: "POST", headers, body });
       assert.is(claimed.status, 200, await claimed.text());
       headers.cookie = claimed.headers.get("set-cookie")?.split(";")[0] ?? "";
+      await eventually("the agent has responded to the web UI", async () => {
+        const { home: first, health } = await ask("/api/v1/household/now");
+        assert.ok(first, JSON.stringify(health));
+        return true;
+      });
       const { home: told } = await ask("/api/v1/household/now");
       assert.is(told.name, home.parts.name);
       const { periods } = await ask(`/api/v1/household/sums?edges=0,${told.lastInterval + 1}`);
