@@ -4,9 +4,9 @@
  * disk.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { chmod, chown, cp, lchown, lstat, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { chmod, chown, lchown, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { connect } from "node:net";
-import { join, resolve } from "node:path";
+import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
@@ -14,6 +14,7 @@ import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntr
 import { ConfigError } from "../../agent/input/configError.ts";
 import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
+import { copyState } from "./copyState.ts";
 import { type MovedConfig, movedConfig } from "./movedConfig.ts";
 
 /** The service's directories, relative to the root of its file system. */
@@ -47,7 +48,7 @@ export async function takeOver(folder: string, root: string): Promise<{ name: st
   await refuseRunning(config, folder);
   const staged = join(root, `${STATE}.taking-over`);
   await explained(async () => {
-    await copyState(config, moved, staged);
+    await copyState(config.dataDirectory, [CONFIG_FILE, SCHEMA_FILE], moved, staged);
     await giveTo(owner, staged);
     await writeSettings(folder, root, moved.text, owner);
     await runTool("sync", []);
@@ -152,29 +153,6 @@ async function explained(work: () => Promise<void>, staged: string): Promise<voi
     const why = error instanceof Error ? error.message : String(error);
     const { what, next } = CODES.TAKE_OVER_FILE;
     throw new DeployError("TAKE_OVER_FILE", { what, why, next }, error);
-  }
-}
-
-async function copyState({ dataDirectory }: Config, { others }: MovedConfig, staged: string): Promise<void> {
-  const left = [CONFIG_FILE, SCHEMA_FILE].map((name) => resolve(dataDirectory, name));
-  await rm(staged, { recursive: true, force: true });
-  await cp(dataDirectory, staged, {
-    recursive: true,
-    preserveTimestamps: true,
-    verbatimSymlinks: true,
-    filter: async (path) => !left.includes(resolve(path)) && !(await lstat(path)).isSocket(),
-  });
-  for (const [path, name] of others) {
-    const target = join(staged, name);
-    if (!existsSync(path)) continue;
-    if (existsSync(target)) {
-      throw new DeployError("TAKE_OVER_FILE", {
-        what: `${path} cannot be copied to the new data folder`,
-        why: `${dataDirectory} already has a file with that name`,
-        next: "rename one of the two files, and update its name in edso.yaml",
-      });
-    }
-    await cp(path, target);
   }
 }
 

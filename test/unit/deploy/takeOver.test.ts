@@ -1,5 +1,14 @@
 /** A gateway that may not be taken over is refused before anything is changed. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { createServer } from "node:net";
 import { join } from "node:path";
 import { suite } from "uvu";
@@ -79,6 +88,46 @@ else {
       mkdirSync(join(state, "owner"));
       await takeOver(folder, root);
       assert.equal(readdirSync(state), ["keys"]);
+    }));
+
+  test("copies the files of a folder and of a genesis that are links", () =>
+    withGateway(async ({ folder, root, state }) => {
+      writeFileSync(`${folder}.cbor`, "genesis");
+      symlinkSync(`${folder}.cbor`, `${folder}-genesis`);
+      writeFileSync(join(folder, "edso.yaml"), CONFIG.replace("genesis.cbor", `${folder}-genesis`));
+      symlinkSync(folder, `${folder}-link`);
+      await takeOver(`${folder}-link`, root);
+      assert.is(readFileSync(join(state, "keys/ledger.pem"), "utf8"), "key");
+      const copied = readdirSync(state, { withFileTypes: true });
+      assert.equal(
+        copied.map((entry) => entry.isSymbolicLink()),
+        [false, false],
+      );
+      assert.equal([statSync(folder).uid, readdirSync(folder)], [0, ["edso.yaml"]]);
+    }));
+
+  for (const [what, name, isAbsolute] of [
+    ["keys that are a link, because they would stay behind", "keys", true],
+    ["a key that is a link", "keys/ledger.pem", true],
+    ["a link that would lead nowhere after the move", "ledger", false],
+  ] as const)
+    test(`refuses ${what}`, () =>
+      withGateway(async (places) => {
+        const elsewhere = join(places.folder, "../elsewhere");
+        mkdirSync(join(places.folder, "ledger"));
+        renameSync(join(places.folder, name), elsewhere);
+        symlinkSync(isAbsolute ? elsewhere : "../elsewhere", join(places.folder, name));
+        assert.is(await refusalOf(places), "TAKE_OVER_FILE");
+        assert.ok(existsSync(join(places.folder, "keys/ledger.pem")));
+      }));
+
+  test("keeps a link to a ledger on another disk", () =>
+    withGateway(async ({ folder, root, state }) => {
+      mkdirSync(join(root, "disk/blocks"), { recursive: true });
+      symlinkSync(join(root, "disk"), join(folder, "ledger"));
+      await takeOver(folder, root);
+      assert.equal(readdirSync(join(state, "ledger")), ["blocks"]);
+      assert.is(statSync(join(root, "disk/blocks")).uid, 0);
     }));
 
   test("refuses a second gateway", () =>
