@@ -14,7 +14,28 @@ env:
   EDSO_RESERVE_PUB: ${{ vars.EDSO_RESERVE_PUB }}
 
 jobs:
+  tag:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - name: Check the tag, the changelog and the public keys
+        run: |
+          version=$(jq --raw-output .version package.json)
+          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but package.json has version $version."
+            exit 1
+          fi
+          if ! grep --quiet "^## $version " CHANGELOG.md; then
+            echo "::error::CHANGELOG.md has no heading for version $version."
+            exit 1
+          fi
+          : "${EDSO_RELEASE_PUB:?}" "${EDSO_RESERVE_PUB:?}"
+
   tests:
+    needs: tag
     uses: ./.github/workflows/ci.yml
     with:
       release: true
@@ -32,14 +53,9 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
-      - name: Check the tag and the public keys
+      - name: Store the public keys
         run: |
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
-          version=$(node --print 'require("./package.json").version')
-          if [ "$GITHUB_REF_NAME" != "v$version" ]; then
-            echo "::error::The tag is $GITHUB_REF_NAME, but package.json has version $version."
-            exit 1
-          fi
           printf '%s\n' "${EDSO_RELEASE_PUB:?}" >/tmp/release.pub
           printf '%s\n' "${EDSO_RESERVE_PUB:?}" >/tmp/reserve.pub
       - name: Install the tools

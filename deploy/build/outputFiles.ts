@@ -1,6 +1,6 @@
 /** Writes the files of a build. */
 
-import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { chmodSync, existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 
 /** The repository's folder. The build resolves every relative path against it. */
@@ -21,10 +21,12 @@ export function inAscii(text: string): string {
  */
 export function writeWhole(name: string, contents: string | Uint8Array): void {
   const path = resolve(ROOT, name);
-  if (existsSync(path) && readFileSync(path).equals(Buffer.from(contents))) return;
+  const isProgram = /\.m?js$/.test(path);
+  const isUsable = existsSync(path) && (!isProgram || (statSync(path).mode & 0o100) !== 0);
+  if (isUsable && readFileSync(path).equals(Buffer.from(contents))) return;
   const unfinished = `${path}.${process.pid}`;
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(unfinished, contents);
-  if (/\.m?js$/.test(path)) chmodSync(unfinished, 0o755);
+  if (isProgram) chmodSync(unfinished, 0o755);
   renameSync(unfinished, path);
 }
