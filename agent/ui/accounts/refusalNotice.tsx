@@ -5,9 +5,8 @@ import type { ColumnsQuestion } from "../../app/accounts/bank/columnsError.ts";
 import type { JobRefusal } from "../../web/accounts/accountsViews.ts";
 import { ErrorCode } from "../shared/errorCode.tsx";
 import { language } from "../shared/locale.ts";
-import { withManualLinks } from "../shared/manualLinks.tsx";
 import { t } from "./messages.ts";
-import { Notes } from "./warnings.tsx";
+import { Notes, withMarkup } from "./warnings.tsx";
 
 type FileFault = Readonly<Record<"key" | "message" | "fix", string>> & { readonly line: number };
 
@@ -48,7 +47,7 @@ function Explanation({ code, detail: { why, fix, path, faults, isTranslated } }:
     ({ line, key, message, fix }) => (
       <li>
         <b>{t.line(line)}</b>{" "}
-        {isReadable ? withManualLinks([t.fileFault(key, message), ...adviceIn(fix)].join("; ")) : key}
+        {isReadable ? withMarkup([t.fileFault(key, message), ...adviceIn(fix)].join("; ")) : key}
       </li>
     ),
   );

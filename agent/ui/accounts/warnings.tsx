@@ -1,6 +1,6 @@
 /** Shows messages that the server has worded in the user's language. */
 
-import type { VNode } from "preact";
+import type { ComponentChildren, VNode } from "preact";
 import { withManualLinks } from "../shared/manualLinks.tsx";
 
 /** A message puts the name of a setting or a command in backticks. */
@@ -8,13 +8,13 @@ const QUOTED = /`([^`]+)`/;
 
 export function Notes({ texts }: { readonly texts: readonly string[] }): VNode[] {
   return texts.map((text) => (
-    <p>
-      {text
-        .replace(/^(?!edso|docs|\S+\.\w)./, (first) => first.toUpperCase())
-        .split(QUOTED)
-        .map((part, at) => (at % 2 === 0 ? withManualLinks(part) : <q>{part}</q>))}
-    </p>
+    <p>{withMarkup(text.replace(/^(?!edso|docs|\S+\.\w)./, (first) => first.toUpperCase()))}</p>
   ));
+}
+
+/** Shows a message with quotation marks in place of backticks, and with links to the manual. */
+export function withMarkup(text: string): ComponentChildren {
+  return text.split(QUOTED).map((part, at) => (at % 2 === 0 ? withManualLinks(part) : <q>{part}</q>));
 }
 
 export function Warnings({ texts }: { readonly texts: readonly string[] }): VNode | null {
