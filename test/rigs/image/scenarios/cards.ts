@@ -18,7 +18,8 @@ export async function cards(lab: Lab): Promise<void> {
   await notes.test("the image contains no key, password or token", async () => {
     assert.equal(await secretsIn(lab.boot.disk, lab.directory), []);
   });
-  const told = await Promise.all(["one", "two"].map((name, number) => ownThings(lab, name, number)));
+  // The guests start one after the other, so that the scenario needs only one core.
+  const told = [await ownThings(lab, "one", 0), await ownThings(lab, "two", 1)];
   for (const name of Object.keys(OWN))
     await notes.test(`two cards have different ${name}`, () => {
       const [one, other] = told.map((things) => things.get(name) ?? "");
