@@ -69,6 +69,11 @@ function recordLog(log: string): boolean {
   }
   const count = recordCosts(log);
   console.log(`The log has the costs of ${count} files.`);
+  const newCostOf = recordedCosts();
+  for (const path of findTestFiles(TEST_DIR).map((file) => relative(TEST_DIR, file))) {
+    const tier = tierOf(path, newCostOf(path));
+    if (tier !== tierOf(path, costOf(path))) console.log(`test/${path} moves to the tier ${tier}.`);
+  }
   return count > 0;
 }
 

@@ -6,7 +6,7 @@ import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
-import { PHONE } from "../support/browser/pageFlaws.ts";
+import { controlFlaws, PHONE, pageFlaws } from "../support/browser/pageFlaws.ts";
 
 /** The page delays `hashchange` by this time, as a busy browser does. The test passes with any delay. */
 const LATE_HASH_CHANGE_MS = 500;
@@ -44,6 +44,18 @@ test("an exception and a violation of the content security policy are faults", a
     <meta http-equiv="Content-Security-Policy" content="default-src 'none'"><script>window.hasRun = true</script>`);
   assert.is(await tab.evaluate("window.hasRun"), undefined);
   assert.match(tab.faults.join(), /planted.*Content Security Policy/s);
+});
+
+test("faint text and content that is too wide are flaws of a page", async () => {
+  await show(
+    `<meta name="viewport" content="width=device-width"><h1 style="color: #eee; width: 900px">Title</h1>`,
+  );
+  assert.match((await pageFlaws(tab)).join(), /color-contrast.*wider/);
+});
+
+test("a small control and a field without a label are flaws of the controls", async () => {
+  await show(`<button>Small</button><input style="height: 50px">`);
+  assert.match((await controlFlaws(tab)).join(), /^small: <button.*,nameless: <input[^,]*$/);
 });
 
 test.run();

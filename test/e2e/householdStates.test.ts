@@ -178,8 +178,6 @@ test("200 homes whose names have markup, right-to-left text or 60 letters appear
     for (const text of ["Verlauf", "Jahr", "Als Tabelle"]) await tab.press(text);
     await shows(tab, "4 Messwerte sind nicht", "Dezember");
     assert.equal([await tab.evaluate("document.images.length"), tab.faults], [0, []]);
-    await tab.evaluate("document.querySelector('h1').style = 'color: #eee; width: 900px'");
-    assert.match((await pageFlaws(tab)).join(), /color-contrast.*wider/, "planted flaws are found");
   });
 });
 

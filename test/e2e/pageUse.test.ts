@@ -1,6 +1,6 @@
 /**
- * Tests the usability of the setup wizard: small phones, gloves, a keyboard, two phones at once, no JavaScript and a
- * gateway that goes offline.
+ * Tests the usability of the setup wizard: small phones, gloves, a keyboard, two phones at once and a gateway
+ * that goes offline.
  */
 
 import { writeFile } from "node:fs/promises";
@@ -13,6 +13,7 @@ import { readStreetName } from "../../agent/config/stored/displayNameFiles.ts";
 import type { PageModules } from "../../agent/web/pageModules.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { Chromium, type Tab } from "../support/browser/chromium.ts";
+import { controlFlaws } from "../support/browser/pageFlaws.ts";
 import { saveAdminKey } from "../support/browser/saveAdminKey.ts";
 import { fakeBench } from "../support/fakes/fakeBench.ts";
 import { fakeHome } from "../support/fakes/fakeFounding.ts";
@@ -41,7 +42,7 @@ test("on each screen every control is large enough, has a name, and fits the nar
     const tab = await browser.open(url, SMALL_PHONE);
     const shows = async (text: string) => {
       await tab.sees(text);
-      assert.equal(await flawsOf(tab), [], text);
+      assert.equal(await controlFlaws(tab), [], text);
       assert.not.match(
         await tab.evaluate("document.body.innerText"),
         /\bblocks?\b|GridAdmin|Regulator|load profile/i,
@@ -51,6 +52,9 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await tab.fill("Setup code", OWN_CODE);
     await tab.press("Continue");
     await shows("turn on a kettle");
+    const question = (await tab.page.locator(".question").first().boundingBox())!;
+    const steps = (await tab.page.locator(".steps").boundingBox())!;
+    assert.ok(steps.y - (question.y + question.height) >= 12, "the step indicator touches the question");
     await tab.press("Is a meter missing?");
     await shows("Network meter address");
     await tab.fill("Name of this home", "Haus 5");
@@ -80,10 +84,6 @@ test("on each screen every control is large enough, has a name, and fits the nar
     await withTemporaryDirectory((phone) => saveAdminKey(tab, phone));
     await tab.press("Add a home on this network");
     await shows("This tab has the admin key.");
-    await tab.evaluate(
-      "document.querySelector('summary').style.minHeight = 0, document.querySelector('label').remove()",
-    );
-    assert.ok((await flawsOf(tab)).length > 0, "a planted flaw is found");
   }));
 
 test("a home allows a port, founds a street alone and invites another, and the code is sent encrypted", () => {
@@ -102,7 +102,7 @@ test("a home allows a port, founds a street alone and invites another, and the c
     await tab.fill("Name of the street", "Mühlweg");
     for (const text of ["Continue", "Continue and invite later"]) await tab.press(text);
     await tab.sees("How does shared energy leave the supplier’s bill?");
-    assert.equal(await flawsOf(tab), []);
+    assert.equal(await controlFlaws(tab), []);
     await tab.press("Set prices later");
     await tab.sees("The street will have no prices");
     for (const label of ["Passphrase", "Confirm passphrase"]) await tab.fill(label, PASSPHRASE);
@@ -118,12 +118,12 @@ test("a home allows a port, founds a street alone and invites another, and the c
     await chooseFile(tab, "invite-passphrase-file", "the key");
     await tab.fill("Passphrase", PASSPHRASE);
     await tab.fill("Public address of this home", "haus5.example.org");
-    assert.equal(await flawsOf(tab), []);
+    assert.equal(await controlFlaws(tab), []);
     await tab.press("Create invitation");
     await tab.sees(INVITATION);
     await tab.evaluate("document.querySelector('img').decode()");
     assert.equal(asked, ["haus-7", "/dns4/haus5.example.org/tcp/4001", "the key", PASSPHRASE]);
-    assert.equal([await flawsOf(tab), tab.faults], [[], []]);
+    assert.equal([await controlFlaws(tab), tab.faults], [[], []]);
     await tab.press("Invite another home");
     assert.is(await tab.page.inputValue("#outside"), "haus5.example.org");
     await tab.press("Setup");
@@ -141,7 +141,7 @@ test("the form for prices asks for a sign-in, shows errors at their fields, and 
     const tab = await browser.open(`${url}/#/prices`, SMALL_PHONE);
     const shows = async (text: string, focus?: string) => {
       await tab.sees(text);
-      assert.equal(await flawsOf(tab), [], text);
+      assert.equal(await controlFlaws(tab), [], text);
       if (focus !== undefined) assert.is(await tab.evaluate("document.activeElement.id"), focus);
     };
     await tab.fill("Setup code", OWN_CODE);
@@ -200,7 +200,7 @@ test("an invitation is read from its file, its refusal is explained, and no port
     await tab.press("Join the street");
     await tab.sees("This invitation is for haus-7.");
     await tab.sees("Use the short name haus-7");
-    assert.equal([codes, await flawsOf(tab)], [[INVITATION.replaceAll("-", "")], []]);
+    assert.equal([codes, await controlFlaws(tab)], [[INVITATION.replaceAll("-", "")], []]);
     await tab.press("Use the short name haus-7");
     await tab.sees("turn on a kettle");
     await tab.press("Save and continue");
@@ -259,15 +259,6 @@ test("a step can be completed by keyboard, and the next step is announced to scr
     assert.is(await tab.evaluate("document.activeElement.textContent"), "Set up the meters");
   }));
 
-test("the step indicator does not touch the question above it", () =>
-  withPage({ bench: fakeBench() }, async ({ url }) => {
-    const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
-    await tab.sees("2 meters found");
-    const question = (await tab.page.locator(".question").first().boundingBox())!;
-    const steps = (await tab.page.locator(".steps").boundingBox())!;
-    assert.ok(steps.y - (question.y + question.height) >= 12);
-  }));
-
 test("a second phone shows what the first one does, and keeps what its user has typed", () =>
   withPage({ bench: fakeBench() }, async ({ url }) => {
     const phones = [await browser.open(`${url}/#code=${OWN_CODE}`, SMALL_PHONE)];
@@ -279,13 +270,6 @@ test("a second phone shows what the first one does, and keeps what its user has 
     assert.is(await other.evaluate("document.querySelector('#home').value"), "Half ty");
     await one.press("Save and continue");
     for (const phone of phones) await phone.sees("Haus 5 is ready.");
-  }));
-
-test("without JavaScript it says so, in both languages", () =>
-  withPage({}, async ({ url }) => {
-    const tab = await browser.open(url, SMALL_PHONE, { javaScriptEnabled: false });
-    await tab.sees("This page needs JavaScript");
-    await tab.sees("Diese Seite braucht JavaScript");
   }));
 
 test("the wizard reports an unreachable gateway and keeps its content visible", async () => {
@@ -307,18 +291,3 @@ function chooseFile(tab: Tab, id: string, content: string): Promise<unknown> {
 }
 
 test.run();
-
-/**
- * Returns the elements that are too small to tap, have no name, or overflow the screen.
- * @source WCAG 2.2, 2.5.5 (44 by 44), 4.1.2 and 1.4.10
- */
-function flawsOf(tab: Tab): Promise<readonly string[]> {
-  return tab.evaluate(`(() => {
-    const seen = [...document.querySelectorAll("button, a, input, select, summary")].filter((each) => each.checkVisibility());
-    const hit = (each) => (each.matches("[type=checkbox], [type=radio]") ? each.closest("label") : each).getBoundingClientRect();
-    const small = seen.filter((each) => hit(each).height < 44 || hit(each).width < 44);
-    const nameless = seen.filter((each) => !(each.labels?.[0]?.innerText ?? each.innerText).trim());
-    const wide = document.documentElement.scrollWidth > innerWidth ? ["the page is wider than the screen"] : [];
-    return [...small.map((each) => "small: " + each.outerHTML), ...nameless.map((each) => "nameless: " + each.outerHTML), ...wide];
-  })()`);
-}

@@ -33,7 +33,10 @@ const test = suite("the page's server");
 
 test("a visitor without a session sees the wizard but no data of the gateway", () =>
   withPage({}, async ({ ask }) => {
-    assert.match((await ask("/")).body, "This page needs JavaScript");
+    assert.match(
+      (await ask("/")).body,
+      /<noscript>.*This page needs JavaScript.*braucht JavaScript.*<\/noscript>/s,
+    );
     assert.is((await ask(`${API}/state`)).body, null);
     for (const action of ["scan", "household", "street/terms", "street/begin", "street/key/saved"]) {
       const { status, body } = await ask(`${API}/${action}`, {});

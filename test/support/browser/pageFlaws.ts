@@ -14,3 +14,18 @@ export async function pageFlaws(tab: Tab): Promise<readonly string[]> {
     ...(document.body.innerHTML.match(/NaN|undefined|Infinity|\\[object/g) ?? []),
   ])`);
 }
+
+/**
+ * Returns the elements that are too small to tap, have no name, or overflow the screen.
+ * @source WCAG 2.2, 2.5.5 (44 by 44), 4.1.2 and 1.4.10
+ */
+export function controlFlaws(tab: Tab): Promise<readonly string[]> {
+  return tab.evaluate(`(() => {
+    const seen = [...document.querySelectorAll("button, a, input, select, summary")].filter((each) => each.checkVisibility());
+    const hit = (each) => (each.matches("[type=checkbox], [type=radio]") ? each.closest("label") : each).getBoundingClientRect();
+    const small = seen.filter((each) => hit(each).height < 44 || hit(each).width < 44);
+    const nameless = seen.filter((each) => !(each.labels?.[0]?.innerText ?? each.innerText).trim());
+    const wide = document.documentElement.scrollWidth > innerWidth ? ["the page is wider than the screen"] : [];
+    return [...small.map((each) => "small: " + each.outerHTML), ...nameless.map((each) => "nameless: " + each.outerHTML), ...wide];
+  })()`);
+}

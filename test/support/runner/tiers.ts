@@ -29,6 +29,7 @@ export const COMMIT_JOURNEYS: readonly string[] = [
   "e2e/libmodbusAgent.test.ts",
   "e2e/fullBackup.test.ts",
   "e2e/releasedStreet.test.ts",
+  "e2e/chromiumDriver.test.ts",
   "e2e/page.test.ts",
   "e2e/billsInBrowser.test.ts",
 ];
@@ -70,13 +71,20 @@ export const GROUPS: readonly Group[] = [
 ];
 
 /** A commit leaves out an integration test that takes this much CPU time, so that `.ci/run` keeps its budget. */
-const COMMIT_SECONDS = 9;
+const COMMIT_SECONDS = 8;
 /** A commit runs these integration tests whatever they cost. */
-const ALWAYS_COMMIT: readonly RegExp[] = [
+export const ALWAYS_COMMIT: readonly string[] = [
   // They compare edso with an oracle, and plant the faults that the oracle must find.
-  /^integration\/(rigs\/(administration|accountsMonths)|market\/secondMarket)\.test/,
-  // A commit must not break the installation, the region's SQL, a release's accounts or the web UI's access control.
-  /^integration\/(package\/install|region\/postgresql|released\/storedData|page\/access)\.test/,
+  "integration/rigs/administration.test.ts",
+  "integration/rigs/accountsMonths.test.ts",
+  "integration/market/secondMarket.test.ts",
+  // A commit must not break the installation, the region's SQL, stored accounts or the web UI's access control.
+  "integration/package/install.test.ts",
+  "integration/region/postgresql.test.ts",
+  "integration/released/accounts.test.ts",
+  "integration/released/storedData.test.ts",
+  "integration/page/access.test.ts",
+  "integration/page/backup.test.ts",
 ];
 
 /** `npm test` leaves out a file that takes this much CPU time. */
@@ -96,7 +104,7 @@ export function groupOf(path: string): Group {
 /** Returns the tier of a file. `cpuSeconds` is its recorded cost. */
 export function tierOf(path: string, cpuSeconds: number): Tier {
   const isLong = path.startsWith("integration/") && cpuSeconds >= COMMIT_SECONDS;
-  return isLong && !ALWAYS_COMMIT.some((files) => files.test(path)) ? "full" : groupOf(path).tier;
+  return isLong && !ALWAYS_COMMIT.includes(path) ? "full" : groupOf(path).tier;
 }
 
 /** Returns true if `npm test` runs the file. `cpuSeconds` is its recorded cost. */

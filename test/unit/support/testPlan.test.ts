@@ -10,7 +10,14 @@ import { recordedCosts, withMeasured } from "../../support/runner/fileCosts.ts";
 import { findTestFiles } from "../../support/runner/findTestFiles.ts";
 import { runInLanes } from "../../support/runner/runTests.ts";
 import { type PlanFacts, planOf } from "../../support/runner/testPlan.ts";
-import { COMMIT_JOURNEYS, GROUPS, groupOf, isQuick, tierOf } from "../../support/runner/tiers.ts";
+import {
+  ALWAYS_COMMIT,
+  COMMIT_JOURNEYS,
+  GROUPS,
+  groupOf,
+  isQuick,
+  tierOf,
+} from "../../support/runner/tiers.ts";
 
 const TEST_DIR = join(import.meta.dirname, "../..");
 const PATHS = findTestFiles(TEST_DIR).map((file) => relative(TEST_DIR, file));
@@ -54,9 +61,9 @@ test("every test file has a group, and every group has files", () => {
   assert.throws(() => groupOf("elsewhere/new.test.ts"), /belongs to no group/);
 });
 
-test("every journey of a commit exists", () => {
+test("every file that is named for a commit exists", () => {
   assert.equal(
-    COMMIT_JOURNEYS.filter((path) => !existsSync(join(TEST_DIR, path))),
+    [...COMMIT_JOURNEYS, ...ALWAYS_COMMIT].filter((path) => !existsSync(join(TEST_DIR, path))),
     [],
   );
 });
@@ -77,8 +84,8 @@ for (const [path, seconds, quick, tier] of [
   ["unit/rigs/sim/seeds.test.ts", 1, false, "full"],
   ["contract/meter.test.ts", 1, false, "commit"],
   ["unit/rigs/sim/rulesBugs.test.ts", 99, false, "commit"],
-  ["integration/accounts/bills.test.ts", 8.9, false, "commit"],
-  ["integration/accounts/bills.test.ts", 9, false, "full"],
+  ["integration/accounts/bills.test.ts", 7.9, false, "commit"],
+  ["integration/accounts/bills.test.ts", 8, false, "full"],
   ["integration/rigs/administration.test.ts", 99, false, "commit"],
   ["integration/package/install.test.ts", 99, false, "commit"],
   ["integration/deploy/deb.test.ts", 1, false, "full"],
