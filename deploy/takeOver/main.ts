@@ -10,11 +10,11 @@ const USAGE = "edso-take-over [--root DIR] FOLDER";
 
 await runProgram(async () => {
   const { folder, root } = argumentsOf(process.argv.slice(2));
-  const { name, next } = await takeOver(folder, root);
+  const { name, oldData, next } = await takeOver(folder, root);
   console.log(
     [
       `took over ${name}: the keys, ledger and journals are now in /var/lib/edso, and the configuration is in /etc/edso/edso.yaml`,
-      `the keys were removed from ${folder}; delete that folder once the gateway is running`,
+      `the gateway's keys were removed from ${oldData}; delete its other files there once the service is running`,
       `next: ${next}`,
     ].join("\n"),
   );

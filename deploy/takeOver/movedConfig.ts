@@ -2,7 +2,7 @@
  * Rewrites a gateway's configuration for its new location. Only paths change, and all comments and other
  * lines are preserved.
  */
-import { basename, isAbsolute, join, relative } from "node:path";
+import { basename, isAbsolute, join, relative, resolve } from "node:path";
 import { type Document, isMap, isNode, parseDocument } from "yaml";
 import { isNetworkAddress } from "../../agent/config/settings/lineAddress.ts";
 import { type Config, isDefinitionFile } from "../../agent/config/settings/schema.ts";
@@ -40,13 +40,30 @@ export function movedConfig(text: string, config: Config, dataDirectory: string)
     { path: ["genesisFile"], value: placeOf(config.genesisFile) },
     { path: ["api", "socket"], value: insideOf(config.api.socket) ?? config.api.socket },
   ];
-  for (const [line, { port, meters }] of config.lines.entries()) {
+  for (const [section, key, file] of filesFromDataDirectory(config)) {
+    if (file === undefined) continue;
+    const place = placeOf(resolve(config.dataDirectory, file));
+    if (place !== resolve(dataDirectory, file)) changes.push({ path: [section, key], value: place });
+  }
+  for (const [line, { port, keyFile, meters }] of config.lines.entries()) {
+    if (keyFile !== undefined) changes.push({ path: ["lines", line, "keyFile"], value: placeOf(keyFile) });
     if (!isNetworkAddress(port)) changes.push({ path: ["lines", line, "port"], value: port });
     for (const [meter, { definition }] of meters.entries())
       if (isDefinitionFile(definition))
         changes.push({ path: ["lines", line, "meters", meter, "definition"], value: placeOf(definition) });
   }
   return { text: changed(text, changes), others };
+}
+
+/** Lists the settings whose relative paths start at the data folder. */
+function filesFromDataDirectory({ mqtt, notify, region, objectStore }: Config) {
+  return [
+    ["mqtt", "passwordFile", mqtt?.passwordFile],
+    ["mqtt", "caFile", mqtt?.caFile],
+    ["notify", "tokenFile", notify?.tokenFile],
+    ["region", "caFile", region?.caFile],
+    ["objectStore", "secretFile", objectStore?.secretFile],
+  ] as const;
 }
 
 function changed(text: string, changes: readonly Change[]): string {

@@ -3,9 +3,8 @@
  * sign contradictory messages, so the keys are removed from the old folder once the new copy is safely on
  * disk.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync, realpathSync } from "node:fs";
 import { chmod, chown, lchown, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
-import { connect } from "node:net";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
@@ -15,7 +14,8 @@ import { ConfigError } from "../../agent/input/configError.ts";
 import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
 import { copyState } from "./copyState.ts";
-import { type MovedConfig, movedConfig } from "./movedConfig.ts";
+import { movedConfig } from "./movedConfig.ts";
+import { refuseImmovable, refuseRunning, refuseTaken } from "./refusals.ts";
 
 /** The service's directories, relative to the root of its file system. */
 const STATE = "/var/lib/edso";
@@ -33,34 +33,42 @@ const CONFIG_MODE = 0o640;
 
 type Owner = { readonly uid: number; readonly gid: number };
 
+/** The gateway's name, its former data folder, and the command that starts it. */
+type TakenOver = { readonly name: string; readonly oldData: string; readonly next: string };
+
 /**
- * Moves the gateway, and returns its name and the command that starts it.
+ * Moves the gateway.
  *
  * @param folder a folder that `edso init` created
  * @param root the root of the file system with the package, which is `/` for the running system
  * @throws DeployError `TAKE_OVER_…`
  */
-export async function takeOver(folder: string, root: string): Promise<{ name: string; next: string }> {
+export async function takeOver(folder: string, root: string): Promise<TakenOver> {
   const owner = ownerIn(root);
   const config = gatewayIn(folder);
   const moved = movedConfig(readFileSync(join(folder, CONFIG_FILE), "utf8"), config, STATE);
-  refuseTaken(root, moved);
+  const oldData = config.dataDirectory;
+  const state = existsSync(join(root, STATE)) ? realpathSync(join(root, STATE)) : join(root, STATE);
+  refuseTaken({ oldData, state }, join(root, SETTINGS, CONFIG_FILE), moved.text);
+  refuseImmovable({ oldData, state });
   await refuseRunning(config, folder);
-  const staged = join(root, `${STATE}.taking-over`);
+  const staged = `${state}.taking-over`;
   await explained(async () => {
-    await copyState(config.dataDirectory, [CONFIG_FILE, SCHEMA_FILE], moved, staged);
+    await copyState(
+      { dataDirectory: oldData, left: [CONFIG_FILE, SCHEMA_FILE], others: moved.others },
+      staged,
+    );
     await giveTo(owner, staged);
     await writeSettings(folder, root, moved.text, owner);
     await runTool("sync", []);
     // The package starts the setup wizard, which has left its setup code here.
-    for (const name of UNCONFIGURED_ENTRIES)
-      await rm(join(root, STATE, name), { recursive: true, force: true });
-    await rename(staged, join(root, STATE));
+    for (const name of UNCONFIGURED_ENTRIES) await rm(join(state, name), { recursive: true, force: true });
+    await rename(staged, state);
   }, staged);
   await runTool("sync", []);
-  await rm(join(config.dataDirectory, "keys"), { recursive: true });
+  await rm(join(oldData, "keys"), { recursive: true });
   const next = existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
-  return { name: config.name, next };
+  return { name: config.name, oldData, next };
 }
 
 function ownerIn(root: string): Owner {
@@ -107,37 +115,6 @@ function gatewayIn(folder: string): Config {
       fault === undefined ? error.message : `${fault.line}:${fault.column}: ${fault.key} ${fault.message}`;
     throw refuse(`${join(folder, CONFIG_FILE)}: ${found}`, error);
   }
-}
-
-/**
- * Refuses to overwrite an existing gateway. An identical configuration file is accepted, because a take-over
- * that a power cut interrupted may have written it.
- */
-function refuseTaken(root: string, { text }: MovedConfig): void {
-  const state = join(root, STATE);
-  const file = join(root, SETTINGS, CONFIG_FILE);
-  const hasState =
-    existsSync(state) && readdirSync(state).some((name) => !UNCONFIGURED_ENTRIES.includes(name));
-  if (!hasState && (!existsSync(file) || readFileSync(file, "utf8") === text)) return;
-  throw new DeployError("TAKE_OVER_TAKEN", {
-    what: CODES.TAKE_OVER_TAKEN.what,
-    why: hasState ? `${state} is not empty` : `${file} already exists`,
-    next: CODES.TAKE_OVER_TAKEN.next,
-  });
-}
-
-async function refuseRunning({ api }: Config, folder: string): Promise<void> {
-  const isRunning = await new Promise<boolean>((resolved) => {
-    const socket = connect(api.socket);
-    socket.once("connect", () => resolved(true)).once("error", () => resolved(false));
-    socket.once("connect", () => socket.destroy());
-  });
-  if (!isRunning) return;
-  throw new DeployError("TAKE_OVER_RUNNING", {
-    what: `an agent is still running from ${folder}`,
-    why: `it responds on ${api.socket}, and two agents with the same keys would sign contradictory messages`,
-    next: CODES.TAKE_OVER_RUNNING.next,
-  });
 }
 
 /**

@@ -46,6 +46,24 @@ test("takes along what lies outside the data folder", () => {
   assert.is(config.genesisFile, "/var/lib/edso/street.cbor");
 });
 
+test("takes along the file of a meter's key", () => {
+  const { config } = moved(`name: dep1\ndataDirectory: .\n${LINES}    keyFile: keys/meter-1.key\n`);
+  assert.is(config.lines[0]?.keyFile, "/var/lib/edso/keys/meter-1.key");
+});
+
+test("takes along the files of passwords and certificates, and leaves a path that stays right", () => {
+  const { config, others } = moved(`name: dep1
+dataDirectory: .
+mqtt: { url: "mqtts://broker.example", username: edso, passwordFile: mqtt-password, caFile: ../ca.pem }
+notify: { url: "https://ntfy.example/home", format: ntfy, tokenFile: ${OLD}/token }
+${LINES}`);
+  assert.equal(
+    [config.mqtt?.passwordFile, config.mqtt?.caFile, config.notify?.tokenFile],
+    ["mqtt-password", "/var/lib/edso/ca.pem", "/var/lib/edso/token"],
+  );
+  assert.equal([...others], [["/home/pi/edso/ca.pem", "ca.pem"]]);
+});
+
 test("moves a socket in the data folder, and leaves one elsewhere", () => {
   const at = (socket: string) =>
     moved(`name: dep1\ndataDirectory: .\napi: { socket: ${socket} }\n${LINES}`).config.api.socket;

@@ -1,16 +1,19 @@
 /** A gateway that may not be taken over is refused before anything is changed. */
+import { spawnSync } from "node:child_process";
 import {
+  cpSync,
   existsSync,
   mkdirSync,
   readdirSync,
   readFileSync,
   renameSync,
+  rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { createServer } from "node:net";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DeployError } from "../../../deploy/deployError.ts";
@@ -106,28 +109,80 @@ else {
       assert.equal([statSync(folder).uid, readdirSync(folder)], [0, ["edso.yaml"]]);
     }));
 
-  for (const [what, name, isAbsolute] of [
-    ["keys that are a link, because they would stay behind", "keys", true],
-    ["a key that is a link", "keys/ledger.pem", true],
-    ["a link that would lead nowhere after the move", "ledger", false],
-  ] as const)
-    test(`refuses ${what}`, () =>
+  for (const name of ["keys", "keys/ledger.pem"])
+    test(`refuses ${name} as a link, because the key would stay behind`, () =>
       withGateway(async (places) => {
         const elsewhere = join(places.folder, "../elsewhere");
-        mkdirSync(join(places.folder, "ledger"));
         renameSync(join(places.folder, name), elsewhere);
-        symlinkSync(isAbsolute ? elsewhere : "../elsewhere", join(places.folder, name));
+        symlinkSync(elsewhere, join(places.folder, name));
         assert.is(await refusalOf(places), "TAKE_OVER_FILE");
         assert.ok(existsSync(join(places.folder, "keys/ledger.pem")));
       }));
 
-  test("keeps a link to a ledger on another disk", () =>
+  for (const [where, targetOf] of [
+    ["on another disk", (folder: string) => join(folder, "../disk")],
+    ["in the old folder", (folder: string) => join(folder, "ledger-2026")],
+    ["beside the old folder", () => "../disk"],
+  ] as const)
+    test(`gives the service its own copy of a linked ledger ${where}`, () =>
+      withGateway(async ({ folder, root, state }) => {
+        const target = resolve(folder, targetOf(folder));
+        mkdirSync(target);
+        writeFileSync(join(target, "blocks"), "blocks");
+        symlinkSync(targetOf(folder), join(folder, "ledger"));
+        await takeOver(folder, root);
+        assert.is(statSync(join(target, "blocks")).uid, 0);
+        rmSync(target, { recursive: true });
+        assert.is(readFileSync(join(state, "ledger/blocks"), "utf8"), "blocks");
+        assert.is(statSync(join(state, "ledger/blocks")).uid, UID);
+      }));
+
+  test("accepts a linked folder whose settings name its genesis by the real path", () =>
     withGateway(async ({ folder, root, state }) => {
-      mkdirSync(join(root, "disk/blocks"), { recursive: true });
-      symlinkSync(join(root, "disk"), join(folder, "ledger"));
+      writeFileSync(join(folder, "genesis.cbor"), "genesis");
+      writeFileSync(join(folder, "edso.yaml"), CONFIG.replace("genesis.cbor", `${folder}/genesis.cbor`));
+      symlinkSync(folder, `${folder}-link`);
+      await takeOver(`${folder}-link`, root);
+      assert.is(readFileSync(join(state, "genesis.cbor"), "utf8"), "genesis");
+    }));
+
+  test("follows a link in place of the service's folder", () =>
+    withGateway(async ({ folder, root, state }) => {
+      renameSync(state, join(root, "disk"));
+      symlinkSync(join(root, "disk"), state);
       await takeOver(folder, root);
-      assert.equal(readdirSync(join(state, "ledger")), ["blocks"]);
-      assert.is(statSync(join(root, "disk/blocks")).uid, 0);
+      assert.equal(readdirSync(join(root, "disk")), ["keys"]);
+    }));
+
+  for (const [what, mount] of [
+    ["a read-only folder", 'mount --bind -o ro "$1" "$1"'],
+    ["a mount point as the service's folder", 'mount --bind "$2/var/lib/edso" "$2/var/lib/edso"'],
+  ])
+    test(`refuses ${what} before it changes anything`, () =>
+      withGateway(async ({ folder, root, state }) => {
+        writeFileSync(join(state, "claim-code"), "K7QM-2X9F\n");
+        const script = `${mount} && "$0" --import tsx deploy/takeOver/main.ts --root "$2" "$1"`;
+        const { stderr } = spawnSync("unshare", [
+          "--mount",
+          "sh",
+          "-c",
+          script,
+          process.execPath,
+          folder,
+          root,
+        ]);
+        assert.match(String(stderr), "TAKE_OVER_FILE");
+        assert.equal([readdirSync(state), readdirSync(join(root, "etc"))], [["claim-code"], ["passwd"]]);
+      }));
+
+  test("says to delete the old keys only if the service has a copy of them", () =>
+    withGateway(async ({ folder, root, state }) => {
+      const adviceFor = (given: string) => takeOver(given, root).then(String, (error) => error.explanation.next);
+      cpSync(folder, state, { recursive: true });
+      assert.match(await adviceFor(folder), `delete ${folder}/keys`);
+      assert.not.match(await adviceFor(state), "delete");
+      writeFileSync(join(state, "keys/ledger.pem"), "another key");
+      assert.not.match(await adviceFor(folder), "delete");
     }));
 
   test("refuses a second gateway", () =>

@@ -1,0 +1,85 @@
+/** The checks that stop a take-over before it changes anything. */
+import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
+import { connect } from "node:net";
+import { join } from "node:path";
+import { CODES } from "../../agent/codes/codes.ts";
+import type { Config } from "../../agent/config/settings/schema.ts";
+import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
+import { DeployError } from "../deployError.ts";
+
+/** The gateway's present data folder, and the real path of the service's. */
+type Folders = { readonly oldData: string; readonly state: string };
+
+/** @source proc_pid_mountinfo(5) */
+const MOUNT_POINT_FIELD = 4;
+
+/**
+ * Refuses to overwrite an existing gateway. A `configFile` that already has the new `text` is accepted, because a
+ * take-over that a power cut interrupted may have written it.
+ *
+ * @throws DeployError `TAKE_OVER_TAKEN`
+ */
+export function refuseTaken({ oldData, state }: Folders, configFile: string, text: string): void {
+  const hasState =
+    existsSync(state) && readdirSync(state).some((name) => !UNCONFIGURED_ENTRIES.includes(name));
+  if (!hasState && (!existsSync(configFile) || readFileSync(configFile, "utf8") === text)) return;
+  const { what, next } = CODES.TAKE_OVER_TAKEN;
+  const oldKeys = join(oldData, "keys");
+  if (isCopy(oldKeys, join(state, "keys"))) {
+    throw new DeployError("TAKE_OVER_TAKEN", {
+      what,
+      why: `${state} has the same keys, perhaps because an earlier take-over was interrupted`,
+      next: `start only the service, and delete ${oldKeys} once it is running`,
+    });
+  }
+  const why = hasState ? `${state} is not empty` : `${configFile} already exists`;
+  throw new DeployError("TAKE_OVER_TAKEN", { what, why, next });
+}
+
+/** Returns true if `copy` is another folder that has every file of `folder`. */
+function isCopy(folder: string, copy: string): boolean {
+  if (!existsSync(copy) || realpathSync(copy) === realpathSync(folder)) return false;
+  const files = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
+  const isSame = (name: string) =>
+    existsSync(join(copy, name)) && readFileSync(join(copy, name)).equals(readFileSync(join(folder, name)));
+  return files.length > 0 && files.every(({ name }) => isSame(name));
+}
+
+/**
+ * Refuses keys that cannot be removed afterwards, and a folder of the service that a rename cannot replace.
+ *
+ * @throws DeployError `TAKE_OVER_FILE`
+ */
+export function refuseImmovable({ oldData, state }: Folders): void {
+  try {
+    accessSync(oldData, constants.W_OK);
+  } catch {
+    throw new DeployError("TAKE_OVER_FILE", {
+      what: `the keys cannot be removed from ${oldData}`,
+      why: "the folder is read-only",
+      next: "mount its disk for writing, and run the command again",
+    });
+  }
+  const mounts = readFileSync("/proc/self/mountinfo", "utf8").split("\n");
+  if (!mounts.some((line) => line.split(" ")[MOUNT_POINT_FIELD] === state)) return;
+  throw new DeployError("TAKE_OVER_FILE", {
+    what: `${state} cannot be replaced`,
+    why: "it is a mount point",
+    next: "move the gateway with `edso backup --full` and `edso restore` instead",
+  });
+}
+
+/** @throws DeployError `TAKE_OVER_RUNNING` if the gateway's agent responds */
+export async function refuseRunning({ api }: Config, folder: string): Promise<void> {
+  const isRunning = await new Promise<boolean>((resolved) => {
+    const socket = connect(api.socket);
+    socket.once("connect", () => resolved(true)).once("error", () => resolved(false));
+    socket.once("connect", () => socket.destroy());
+  });
+  if (!isRunning) return;
+  throw new DeployError("TAKE_OVER_RUNNING", {
+    what: `an agent is still running from ${folder}`,
+    why: `it responds on ${api.socket}, and two agents with the same keys would sign contradictory messages`,
+    next: CODES.TAKE_OVER_RUNNING.next,
+  });
+}
