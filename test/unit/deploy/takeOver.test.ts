@@ -177,7 +177,8 @@ else {
 
   test("says to delete the old keys only if the service has a copy of them", () =>
     withGateway(async ({ folder, root, state }) => {
-      const adviceFor = (given: string) => takeOver(given, root).then(String, (error) => error.explanation.next);
+      const adviceFor = (given: string) =>
+        takeOver(given, root).then(String, (error) => error.explanation.next);
       cpSync(folder, state, { recursive: true });
       assert.match(await adviceFor(folder), `delete ${folder}/keys`);
       assert.not.match(await adviceFor(state), "delete");
