@@ -1,7 +1,7 @@
 /** Copies a gateway's data folder, and the files that its configuration names elsewhere, for a take-over. */
 import { existsSync, realpathSync } from "node:fs";
-import { cp, lstat, readlink, realpath, rm } from "node:fs/promises";
-import { join, relative, sep } from "node:path";
+import { cp, lstat, readlink, realpath, rm, stat, symlink } from "node:fs/promises";
+import { dirname, join, relative, sep } from "node:path";
 import { DeployError } from "../deployError.ts";
 import type { MovedConfig } from "./movedConfig.ts";
 
@@ -12,7 +12,7 @@ type Source = Pick<MovedConfig, "others"> & {
 };
 
 /**
- * Makes the copy in the folder `staged`. It copies a link's target in place of the link, because the service can
+ * Makes the copy in the folder `staged`. It copies linked files and folders in place of their links, because the service can
  * write only to its own folder.
  *
  * @throws DeployError `TAKE_OVER_FILE`
@@ -24,18 +24,21 @@ export async function copyState({ dataDirectory, left, others }: Source, staged:
     recursive: true,
     preserveTimestamps: true,
     dereference: true,
-    filter: async (path) => {
+    filter: async (path, copy) => {
       const name = relative(source, path);
       if (left.includes(name)) return false;
       const stats = await lstat(path);
-      if (stats.isSymbolicLink() && name.split(sep)[0] === "keys") await refuseLinkedKey(path);
-      return !stats.isSocket();
+      if (!stats.isSymbolicLink()) return !stats.isSocket();
+      if (name.split(sep)[0] === "keys") await refuseLinkedKey(path);
+      if (await leadsToData(path)) return true;
+      await symlink(await readlink(path), copy);
+      return false;
     },
   });
   for (const [path, name] of others) {
     const namesake = join(source, name);
-    if (!existsSync(path)) continue;
-    if (existsSync(namesake) && realpathSync(namesake) === realpathSync(path)) continue;
+    const exists = existsSync(path);
+    if (exists && existsSync(namesake) && realpathSync(namesake) === realpathSync(path)) continue;
     if (existsSync(join(staged, name))) {
       throw new DeployError("TAKE_OVER_FILE", {
         what: `${path} cannot be copied to the new data folder`,
@@ -43,8 +46,16 @@ export async function copyState({ dataDirectory, left, others }: Source, staged:
         next: "rename one of the two files, and update its name in edso.yaml",
       });
     }
-    await cp(path, join(staged, name), { dereference: true });
+    if (exists) await cp(path, join(staged, name), { dereference: true });
   }
+}
+
+/** Returns false for a link to nothing, to a device or a socket, or to a folder that contains the link. */
+async function leadsToData(link: string): Promise<boolean> {
+  if (!existsSync(link)) return false;
+  const target = await stat(link);
+  if (!target.isDirectory()) return target.isFile();
+  return relative(await realpath(link), await realpath(dirname(link))).split(sep)[0] === "..";
 }
 
 /** Removing the link would leave a second copy of the key behind. */

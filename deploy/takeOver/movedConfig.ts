@@ -14,6 +14,9 @@ export type MovedConfig = {
   readonly others: ReadonlyMap<string, string>;
 };
 
+/** The unit's `ProtectHome` hides these folders. */
+const HIDDEN_FROM_SERVICE = /^\/(home|root|run\/user)\//;
+
 /** A setting and its new value. */
 type Change = { readonly path: readonly (string | number)[]; readonly value: string };
 
@@ -35,6 +38,9 @@ export function movedConfig(text: string, config: Config, dataDirectory: string)
     if (inside === undefined) others.set(path, basename(path));
     return inside ?? join(dataDirectory, basename(path));
   };
+  // A file of the system stays in its place, because another program may renew it.
+  const readablePlaceOf = (path: string): string =>
+    HIDDEN_FROM_SERVICE.test(path) ? placeOf(path) : (insideOf(path) ?? path);
   const changes: Change[] = [
     { path: ["dataDirectory"], value: dataDirectory },
     { path: ["genesisFile"], value: placeOf(config.genesisFile) },
@@ -42,11 +48,12 @@ export function movedConfig(text: string, config: Config, dataDirectory: string)
   ];
   for (const [section, key, file] of filesFromDataDirectory(config)) {
     if (file === undefined) continue;
-    const place = placeOf(resolve(config.dataDirectory, file));
+    const place = readablePlaceOf(resolve(config.dataDirectory, file));
     if (place !== resolve(dataDirectory, file)) changes.push({ path: [section, key], value: place });
   }
   for (const [line, { port, keyFile, meters }] of config.lines.entries()) {
-    if (keyFile !== undefined) changes.push({ path: ["lines", line, "keyFile"], value: placeOf(keyFile) });
+    if (keyFile !== undefined)
+      changes.push({ path: ["lines", line, "keyFile"], value: readablePlaceOf(keyFile) });
     if (!isNetworkAddress(port)) changes.push({ path: ["lines", line, "port"], value: port });
     for (const [meter, { definition }] of meters.entries())
       if (isDefinitionFile(definition))

@@ -1,5 +1,5 @@
 /** The checks that stop a take-over before it changes anything. */
-import { accessSync, constants, existsSync, readdirSync, readFileSync, realpathSync } from "node:fs";
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
@@ -36,13 +36,19 @@ export function refuseTaken({ oldData, state }: Folders, configFile: string, tex
   throw new DeployError("TAKE_OVER_TAKEN", { what, why, next });
 }
 
-/** Returns true if `copy` is another folder that has every file of `folder`. */
+/** Returns true if `copy` has its own copy of every file of `folder`. */
 function isCopy(folder: string, copy: string): boolean {
-  if (!existsSync(copy) || realpathSync(copy) === realpathSync(folder)) return false;
   const files = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
-  const isSame = (name: string) =>
-    existsSync(join(copy, name)) && readFileSync(join(copy, name)).equals(readFileSync(join(folder, name)));
-  return files.length > 0 && files.every(({ name }) => isSame(name));
+  return files.length > 0 && files.every(({ name }) => isCopiedFile(join(folder, name), join(copy, name)));
+}
+
+/** A link or a bind mount can give one file two paths, and deleting one of them would then lose it. */
+function isCopiedFile(file: string, copy: string): boolean {
+  if (!existsSync(copy)) return false;
+  const one = statSync(file);
+  const other = statSync(copy);
+  const isOneFile = one.dev === other.dev && one.ino === other.ino;
+  return !isOneFile && readFileSync(file).equals(readFileSync(copy));
 }
 
 /**
@@ -52,12 +58,12 @@ function isCopy(folder: string, copy: string): boolean {
  */
 export function refuseImmovable({ oldData, state }: Folders): void {
   try {
-    accessSync(oldData, constants.W_OK);
+    for (const folder of [oldData, join(oldData, "keys")]) accessSync(folder, constants.W_OK);
   } catch {
     throw new DeployError("TAKE_OVER_FILE", {
       what: `the keys cannot be removed from ${oldData}`,
-      why: "the folder is read-only",
-      next: "mount its disk for writing, and run the command again",
+      why: "they are on a read-only disk",
+      next: "mount the disk for writing, and run the command again",
     });
   }
   const mounts = readFileSync("/proc/self/mountinfo", "utf8").split("\n");

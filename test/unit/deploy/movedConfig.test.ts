@@ -56,11 +56,13 @@ test("takes along the files of passwords and certificates, and leaves a path tha
 dataDirectory: .
 mqtt: { url: "mqtts://broker.example", username: edso, passwordFile: mqtt-password, caFile: ../ca.pem }
 notify: { url: "https://ntfy.example/home", format: ntfy, tokenFile: ${OLD}/token }
+region: { url: "https://region.example", caFile: /etc/ssl/certs/ca.pem }
 ${LINES}`);
   assert.equal(
     [config.mqtt?.passwordFile, config.mqtt?.caFile, config.notify?.tokenFile],
     ["mqtt-password", "/var/lib/edso/ca.pem", "/var/lib/edso/token"],
   );
+  assert.is(config.region?.caFile, "/etc/ssl/certs/ca.pem");
   assert.equal([...others], [["/home/pi/edso/ca.pem", "ca.pem"]]);
 });
 

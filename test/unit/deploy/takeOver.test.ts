@@ -6,6 +6,7 @@ import {
   mkdirSync,
   readdirSync,
   readFileSync,
+  readlinkSync,
   renameSync,
   rmSync,
   statSync,
@@ -137,6 +138,21 @@ else {
         assert.is(statSync(join(state, "ledger/blocks")).uid, UID);
       }));
 
+  test("keeps links to a device, to nothing and to their own folder as they are", () =>
+    withGateway(async ({ folder, root, state }) => {
+      const links = { port: "/dev/null", gone: "nothing", loop: "loop", here: ".", above: ".." };
+      for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, name));
+      await takeOver(folder, root);
+      for (const [name, target] of Object.entries(links)) assert.is(readlinkSync(join(state, name)), target);
+    }));
+
+  test("does not put another file of the same name in place of a missing one", () =>
+    withGateway(async (places) => {
+      writeFileSync(join(places.folder, "genesis.cbor"), "another street");
+      writeFileSync(join(places.folder, "edso.yaml"), CONFIG.replace("genesis.cbor", "../genesis.cbor"));
+      assert.is(await refusalOf(places), "TAKE_OVER_FILE");
+    }));
+
   test("accepts a linked folder whose settings name its genesis by the real path", () =>
     withGateway(async ({ folder, root, state }) => {
       writeFileSync(join(folder, "genesis.cbor"), "genesis");
@@ -183,6 +199,9 @@ else {
       assert.match(await adviceFor(folder), `delete ${folder}/keys`);
       assert.not.match(await adviceFor(state), "delete");
       writeFileSync(join(state, "keys/ledger.pem"), "another key");
+      assert.not.match(await adviceFor(folder), "delete");
+      rmSync(join(state, "keys/ledger.pem"));
+      symlinkSync(join(folder, "keys/ledger.pem"), join(state, "keys/ledger.pem"));
       assert.not.match(await adviceFor(folder), "delete");
     }));
 
