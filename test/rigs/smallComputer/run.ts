@@ -143,7 +143,7 @@ async function workChecks(
   });
   const { counts, silence, state, bankFile, payments } = done;
   const errors = own.flatMap(({ events }) =>
-    events.filter(({ level }) => level === "error").map(({ event }) => event),
+    events.filter(({ level }) => level === "error").map((line) => JSON.stringify(line)),
   );
   return [
     [
