@@ -71,7 +71,7 @@ export const GROUPS: readonly Group[] = [
 ];
 
 /** A commit leaves out an integration test that takes this much CPU time, so that `.ci/run` keeps its budget. */
-const COMMIT_SECONDS = 8;
+const COMMIT_SECONDS = 5;
 /** A commit runs these integration tests whatever they cost. */
 export const ALWAYS_COMMIT: readonly string[] = [
   // They compare edso with an oracle, and plant the faults that the oracle must find.
@@ -85,10 +85,14 @@ export const ALWAYS_COMMIT: readonly string[] = [
   "integration/released/storedData.test.ts",
   "integration/page/access.test.ts",
   "integration/page/backup.test.ts",
+  // Nor may it break a gateway's restart, its catching up, or the answers of a release.
+  "integration/services/restart.test.ts",
+  "integration/services/sync.test.ts",
+  "integration/released/answers.test.ts",
 ];
 
 /** `npm test` leaves out a file that takes this much CPU time. */
-const QUICK_SECONDS = 2;
+const QUICK_SECONDS = 1;
 /** `npm test` runs these whatever they cost, because almost any change can break them. */
 const ALWAYS_QUICK = /^(architecture|unit\/released\/surface|unit\/agent\/core\/releasedFormats)\.test/;
 /** The tests of the rigs and of packaging, which `npm test` leaves out because some of them need Debian's programs. */

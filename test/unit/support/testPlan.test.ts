@@ -23,9 +23,9 @@ const TEST_DIR = join(import.meta.dirname, "../..");
 const PATHS = findTestFiles(TEST_DIR).map((file) => relative(TEST_DIR, file));
 /**
  * Two cores have 40 minutes of CPU time in 20 minutes. The other parts of `.ci/run` take 5 of them, and a 2 GHz Xeon
- * needs a quarter more than the records say.
+ * needs half as much again as the records say.
  */
-const COMMIT_BUDGET_MINUTES = 28;
+const COMMIT_BUDGET_MINUTES = 23.5;
 const FACTS: PlanFacts = { sourceOf: () => "", costOf: () => 1, canIsolate: true, mayShare: true };
 
 const plan = (paths: readonly string[], facts: Partial<PlanFacts> = {}) =>
@@ -77,15 +77,15 @@ test("the recorded cost of a commit's tests is within their budget", () => {
 
 for (const [path, seconds, quick, tier] of [
   ["architecture.test.ts", 5, true, "commit"],
-  ["unit/agent/core/market/balance.test.ts", 1.9, true, "commit"],
-  ["unit/agent/core/market/balance.test.ts", 2, false, "commit"],
-  ["integration/services/street.test.ts", 1, true, "commit"],
-  ["unit/deploy/refusals.test.ts", 1, false, "commit"],
-  ["unit/rigs/sim/seeds.test.ts", 1, false, "full"],
-  ["contract/meter.test.ts", 1, false, "commit"],
+  ["unit/agent/core/market/balance.test.ts", 0.9, true, "commit"],
+  ["unit/agent/core/market/balance.test.ts", 1, false, "commit"],
+  ["integration/services/street.test.ts", 0.9, true, "commit"],
+  ["unit/deploy/refusals.test.ts", 0.9, false, "commit"],
+  ["unit/rigs/sim/seeds.test.ts", 0.9, false, "full"],
+  ["contract/meter.test.ts", 0.9, false, "commit"],
   ["unit/rigs/sim/rulesBugs.test.ts", 99, false, "commit"],
-  ["integration/accounts/bills.test.ts", 7.9, false, "commit"],
-  ["integration/accounts/bills.test.ts", 8, false, "full"],
+  ["integration/accounts/bills.test.ts", 4.9, false, "commit"],
+  ["integration/accounts/bills.test.ts", 5, false, "full"],
   ["integration/rigs/administration.test.ts", 99, false, "commit"],
   ["integration/package/install.test.ts", 99, false, "commit"],
   ["integration/deploy/deb.test.ts", 1, false, "full"],
