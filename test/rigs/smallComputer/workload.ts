@@ -48,7 +48,7 @@ export async function runWorkload(
     const [reviewed] = await Promise.all([work.issueBills(), work.importPayments()]);
     repeat(() => work.reviewPayments().then(() => counts.bankFiles++));
     repeat(async () => {
-      if (blocks.length === 0) return void (await work.reviewBills());
+      while (blocks.length === 0 && !ending.signal.aborted) await work.reviewBills();
       zip = await work.downloadBills();
       counts.zipFiles += 1;
     });
