@@ -69,14 +69,16 @@ export async function withProcesses<Result>(
       lines.push(await startSimulatedLine({ ...time, ...wire, meters, nowMs: clock.nowMs }));
       return lines.at(-1)!.path;
     });
-    const agent = start(edsoIn("agent"), "start", "--no-page", "--data", directory);
-    const agents = [agent];
-    await agent.logged("agent.started", 1, PATIENCE_MS);
+    const agents: EdsoProcess[] = [];
     // Handshakes time out if all gateways start at once.
     for (const neighbour of neighbours) {
       agents.push(start([process.execPath, PROGRAM], "start", "--no-page", "--data", neighbour));
       await agents.at(-1)!.logged("agent.started", 1, PATIENCE_MS);
     }
+    // The gateway starts last, because it logs an error if it waits long for a quorum.
+    const agent = start(edsoIn("agent"), "start", "--no-page", "--data", directory);
+    agents.push(agent);
+    await agent.logged("agent.started", 1, PATIENCE_MS);
     const page = start(
       edsoIn("page"),
       "page",

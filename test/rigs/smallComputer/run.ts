@@ -11,7 +11,6 @@ import { join } from "node:path";
 import { PASSWORD } from "../../support/accounts/accountsManager.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { buildProgram } from "../../support/processes/demoProcess.ts";
-import type { LogEvent } from "../../support/processes/edsoProcess.ts";
 import { endOfRun, IGNORE_TIMING, leftOut, oneOf, parseFlags, runRig, valueFlag, whole } from "../rig.ts";
 import { controlGroupsLack, SmallComputer, type Usage } from "./controlGroups.ts";
 import { type CommittedBlock, withProcesses } from "./processes.ts";
@@ -128,13 +127,6 @@ function scenarioChecks(
   });
 }
 
-/** The neighbours start one after another, so the gateway may rightly report too few of them before its first block. */
-function errorsIn(events: readonly LogEvent[]): readonly LogEvent[] {
-  const firstBlock = events.findIndex(({ event }) => event === "block.committed");
-  const isStart = ({ code }: LogEvent, at: number) => code === "PEERS_TOO_FEW" && at < firstBlock;
-  return events.filter((line, at) => line.level === "error" && !isStart(line, at));
-}
-
 async function workChecks(
   place: Place,
   scenario: Scenario,
@@ -150,7 +142,9 @@ async function workChecks(
     return { own, shown, ...(await runWorkload(running, scenario, backupFile)) };
   });
   const { counts, silence, state, bankFile, payments } = done;
-  const errors = own.flatMap(({ events }) => errorsIn(events)).map((line) => JSON.stringify(line));
+  const errors = own
+    .flatMap(({ events }) => events.filter(({ level }) => level === "error"))
+    .map((line) => JSON.stringify(line));
   return [
     [
       shown.every((text) => text.startsWith(`MemTotal: ${TOTAL_MIB * 1_024} kB`)),
