@@ -84,10 +84,13 @@ export const ALWAYS_COMMIT: readonly string[] = [
   "integration/released/accounts.test.ts",
   "integration/released/storedData.test.ts",
   "integration/page/access.test.ts",
+  "integration/page/roles.test.ts",
   "integration/page/backup.test.ts",
-  // Nor may it break a gateway's restart, its catching up, or the answers of a release.
+  // Nor may it break a gateway's restart, its catching up, its checks of a peer's input, or the answers of a release.
   "integration/services/restart.test.ts",
   "integration/services/sync.test.ts",
+  "integration/services/syncByzantinePeers.test.ts",
+  "integration/services/badInput.test.ts",
   "integration/released/answers.test.ts",
 ];
 
