@@ -23,7 +23,7 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    # Each limit is about twice the time that two slow cores need.
+    # Each limit is at least twice the time that two slow cores need.
     timeout-minutes: ${{ inputs.release && 300 || github.event_name == 'schedule' && 150 || 60 }}
     container:
       # The script installs Debian's packages. The tests need network namespaces, FUSE and loop devices.
