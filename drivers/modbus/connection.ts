@@ -38,7 +38,7 @@ type Result = { readonly data?: readonly (number | boolean)[] } | undefined;
 /** Maximum number of times to wait for silence. A bus with continuous traffic is used anyway after that. */
 const MAX_SILENCE_WAITS = 8;
 
-/** The register values of one response (none for a write) and the raw frames of the exchange. */
+/** The register values of one response (none for a write) and the raw frames of the round trip. */
 export type LineAnswer = {
   readonly words: readonly number[];
   readonly frame: RawFrame;

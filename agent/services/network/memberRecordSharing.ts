@@ -2,7 +2,7 @@
  * Publishes one signed record of this home, and collects the record of every other home. It sends requests only
  * after a record, a connection or the roster has changed.
  *
- * @source docs/reference/protocol/display-names.md, "Exchange"
+ * @source docs/reference/protocol/display-names.md, "Distribution"
  */
 
 import { onTick } from "../../base/ticks.ts";

@@ -120,7 +120,7 @@ export class PeerPresence {
     return [...this.#tracked.values()].filter(isListed).map(({ member }) => member.id);
   }
 
-  /** Records a completed exchange, in which this gateway sent `own` and the neighbour sent `theirs`. */
+  /** Records a completed round trip, in which this gateway sent `own` and the neighbour sent `theirs`. */
   noteLists(peerId: string, own: readonly MemberId[], theirs: readonly MemberId[]): void {
     const neighbour = this.#tracked.get(peerId);
     if (neighbour === undefined) return;

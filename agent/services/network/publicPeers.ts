@@ -40,7 +40,7 @@ export type PublicPeerModules = OwnPublicAddressModules & {
 
 /** How often the list of connected peers is checked. */
 const CHECK_MS = 2_000;
-/** The time between two exchanges with a neighbour while nothing has changed. */
+/** The time between two round trips with a neighbour while nothing has changed. */
 const PERIOD_MS = 600_000;
 const LIMITS = { timeoutMs: 10_000, maxAnswerBytes: MAX_PUBLIC_PEER_UPDATE_BYTES };
 /**
