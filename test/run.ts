@@ -1,6 +1,6 @@
 /** `npm test` runs test files, and ends with `N passed, N failed`. */
 import "../deploy/launch/requireNode.js";
-import { readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -80,11 +80,16 @@ function recordLog(log: string): boolean {
 function parse(args: readonly string[]) {
   try {
     const { values, positionals } = parseArgs({ args: [...args], options: FLAGS, allowPositionals: true });
-    return { ...values, words: positionals };
+    return { ...values, words: positionals.map(wordOf) };
   } catch (error) {
     console.error(`${(error as Error).message}\n\n${HELP}`);
     return null;
   }
+}
+
+/** Shells and editors write a file's path with `./` or in full. */
+function wordOf(given: string): string {
+  return /^\.?\//.test(given) && existsSync(given) ? relative(process.cwd(), given) : given;
 }
 
 async function runChosen(choice: Choice): Promise<Totals> {

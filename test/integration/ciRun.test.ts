@@ -86,8 +86,9 @@ test("a failed check and a rig without counts are one failure each", async () =>
   assert.is(status, 1);
 });
 
-test("an unknown part and a malformed seed are refused", async () => {
+test("an unknown part, a part of another tier and a malformed seed are refused", async () => {
   assert.is((await ciRun("8", "everything")).status, 64);
+  assert.is((await ciRun("8", "powercuts")).status, 64);
   assert.is((await ciRun("eight", "tests")).status, 64);
 });
 

@@ -1,6 +1,6 @@
 /** The runner fails bad files that uvu alone would pass, and passes good files. */
 import { spawnSync } from "node:child_process";
-import { join } from "node:path";
+import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -259,6 +259,11 @@ closing("npm's command narrows the named files by their tier and by --without", 
     npmTest(...flags, "contract/frameStore.test", "sim/suspension.test").stdout.match(/\S+\.test\.ts/g);
   assert.equal(filesOf("--commit"), ["test/contract/frameStore.test.ts"]);
   assert.equal(filesOf("--full", "--without", "sim/"), ["test/contract/frameStore.test.ts"]);
+});
+
+closing("npm's command takes a path as a shell or an editor writes it", () => {
+  const file = "test/unit/agent/core/units.test.ts";
+  for (const path of [`./${file}`, resolve(file)]) assert.match(npmTest(path).stdout, `ok    ${file}`);
 });
 
 closing("npm's command marks the output of --separate", () => {

@@ -4,6 +4,7 @@ import type { UnixMs } from "../../../agent/core/units.ts";
 import { QUARTER_MS } from "../base/quarterMs.ts";
 import { waitLongerForMeters } from "../devices/steppedMeters.ts";
 import { CommandStreet } from "./commandStreet.ts";
+import { buildProgram } from "./demoProcess.ts";
 import {
   agentAt,
   applyChangesDuring,
@@ -66,8 +67,9 @@ export class SteppedStreet extends CommandStreet {
 }
 
 /** Runs a test with a new street. */
-export function withSteppedStreet(use: (street: SteppedStreet) => Promise<void>): Promise<void> {
-  return withSteppedDirectory((clock, root) => {
+export async function withSteppedStreet(use: (street: SteppedStreet) => Promise<void>): Promise<void> {
+  await buildProgram();
+  await withSteppedDirectory((clock, root) => {
     const street = new SteppedStreet(root, clock);
     return use(street).finally(() => street.close());
   });
