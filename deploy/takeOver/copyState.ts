@@ -2,8 +2,13 @@
 import { existsSync, realpathSync } from "node:fs";
 import { cp, lstat, readlink, realpath, rm, stat, symlink } from "node:fs/promises";
 import { dirname, join, relative, sep } from "node:path";
+import { SITE_ADMIN_KEYS } from "../../agent/config/stored/siteFiles.ts";
 import { DeployError } from "../deployError.ts";
+import { isWithin } from "./isWithin.ts";
 import type { MovedConfig } from "./movedConfig.ts";
+
+/** The folders that must not stay in the old data folder. */
+export const KEY_FOLDERS: readonly string[] = ["keys", SITE_ADMIN_KEYS];
 
 type Source = Pick<MovedConfig, "others"> & {
   readonly dataDirectory: string;
@@ -29,8 +34,10 @@ export async function copyState({ dataDirectory, left, others }: Source, staged:
       if (left.includes(name)) return false;
       const stats = await lstat(path);
       if (!stats.isSymbolicLink()) return !stats.isSocket();
-      if (name.split(sep)[0] === "keys") await refuseLinkedKey(path);
-      if (await leadsToData(path)) return true;
+      const [top] = name.split(sep);
+      if (top === "keys") await refuseLinkedKey(path);
+      // A GridAdmin who has linked the keys keeps them off the gateway on purpose.
+      if (top !== SITE_ADMIN_KEYS && (await leadsToData(path, source))) return true;
       await symlink(await readlink(path), copy);
       return false;
     },
@@ -50,12 +57,15 @@ export async function copyState({ dataDirectory, left, others }: Source, staged:
   }
 }
 
-/** Returns false for a link to nothing, to a device or a socket, or to a folder that contains the link. */
-async function leadsToData(link: string): Promise<boolean> {
+/** Returns false for a link to nothing, to a device or a socket, or to a folder through which the copy has come. */
+async function leadsToData(link: string, source: string): Promise<boolean> {
   if (!existsSync(link)) return false;
-  const target = await stat(link);
-  if (!target.isDirectory()) return target.isFile();
-  return relative(await realpath(link), await realpath(dirname(link))).split(sep)[0] === "..";
+  const stats = await stat(link);
+  if (!stats.isDirectory()) return stats.isFile();
+  const target = await realpath(link);
+  for (let passed = link; passed !== source; passed = dirname(passed))
+    if (isWithin(await realpath(dirname(passed)), target)) return false;
+  return true;
 }
 
 /** Removing the link would leave a second copy of the key behind. */

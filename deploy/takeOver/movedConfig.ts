@@ -2,10 +2,11 @@
  * Rewrites a gateway's configuration for its new location. Only paths change, and all comments and other
  * lines are preserved.
  */
-import { basename, isAbsolute, join, relative, resolve } from "node:path";
+import { basename, join, relative, resolve } from "node:path";
 import { type Document, isMap, isNode, parseDocument } from "yaml";
 import { isNetworkAddress } from "../../agent/config/settings/lineAddress.ts";
 import { type Config, isDefinitionFile } from "../../agent/config/settings/schema.ts";
+import { isWithin } from "./isWithin.ts";
 
 /** The new configuration text, and the files that must be copied in addition to the old data folder. */
 export type MovedConfig = {
@@ -29,10 +30,10 @@ type Change = { readonly path: readonly (string | number)[]; readonly value: str
  */
 export function movedConfig(text: string, config: Config, dataDirectory: string): MovedConfig {
   const others = new Map<string, string>();
-  const insideOf = (path: string): string | undefined => {
-    const inside = relative(config.dataDirectory, path);
-    return inside.startsWith("..") || isAbsolute(inside) ? undefined : join(dataDirectory, inside);
-  };
+  const insideOf = (path: string): string | undefined =>
+    isWithin(path, config.dataDirectory)
+      ? join(dataDirectory, relative(config.dataDirectory, path))
+      : undefined;
   const placeOf = (path: string): string => {
     const inside = insideOf(path);
     if (inside === undefined) others.set(path, basename(path));

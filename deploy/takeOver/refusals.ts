@@ -1,17 +1,29 @@
 /** The checks that stop a take-over before it changes anything. */
-import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  statSync,
+} from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
 import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
 import { DeployError } from "../deployError.ts";
+import { isEvaluationImage } from "../firstBoot/evaluationImage.ts";
+import { KEY_FOLDERS } from "./copyState.ts";
+import { isWithin } from "./isWithin.ts";
 
 /** The gateway's present data folder, and the real path of the service's. */
 type Folders = { readonly oldData: string; readonly state: string };
 
 /** @source proc_pid_mountinfo(5) */
 const MOUNT_POINT_FIELD = 4;
+const USE_BACKUP = "move the gateway with `edso backup --full` and `edso restore` instead";
 
 /**
  * Refuses to overwrite an existing gateway. A `configFile` that already has the new `text` is accepted, because a
@@ -24,12 +36,11 @@ export function refuseTaken({ oldData, state }: Folders, configFile: string, tex
     existsSync(state) && readdirSync(state).some((name) => !UNCONFIGURED_ENTRIES.includes(name));
   if (!hasState && (!existsSync(configFile) || readFileSync(configFile, "utf8") === text)) return;
   const { what, next } = CODES.TAKE_OVER_TAKEN;
-  const oldKeys = join(oldData, "keys");
-  if (isCopy(oldKeys, join(state, "keys"))) {
+  if (isCopy(join(oldData, "keys"), join(state, "keys"))) {
     throw new DeployError("TAKE_OVER_TAKEN", {
       what,
       why: `${state} has the same keys, perhaps because an earlier take-over was interrupted`,
-      next: `start only the service, and delete ${oldKeys} once it is running`,
+      next: "start only the copy that ran last, and delete the other copy's keys once it is running",
     });
   }
   const why = hasState ? `${state} is not empty` : `${configFile} already exists`;
@@ -52,11 +63,29 @@ function isCopiedFile(file: string, copy: string): boolean {
 }
 
 /**
- * Refuses keys that cannot be removed afterwards, and a folder of the service that a rename cannot replace.
+ * Refuses a folder that the system at `root` would not see when it runs.
  *
  * @throws DeployError `TAKE_OVER_FILE`
  */
-export function refuseImmovable({ oldData, state }: Folders): void {
+export function refuseUnseen(state: string, root: string): void {
+  const what = `the service would not find the gateway in ${state}`;
+  if (isEvaluationImage(root)) {
+    const why = "the evaluation image mounts its data partition there";
+    throw new DeployError("TAKE_OVER_FILE", { what, why, next: USE_BACKUP });
+  }
+  if (existsSync(state) && !isWithin(state, realpathSync(root))) {
+    const why = `a link leads there from ${root}, and it is outside that system`;
+    throw new DeployError("TAKE_OVER_FILE", { what, why, next: USE_BACKUP });
+  }
+}
+
+/**
+ * Refuses keys that cannot be removed afterwards, a folder of the service that a rename cannot replace, and a gateway
+ * that the copy in `staged` would overwrite.
+ *
+ * @throws DeployError `TAKE_OVER_FILE`
+ */
+export function refuseImmovable({ oldData, state }: Folders, staged: string): void {
   try {
     for (const folder of [oldData, join(oldData, "keys")]) accessSync(folder, constants.W_OK);
   } catch {
@@ -66,13 +95,31 @@ export function refuseImmovable({ oldData, state }: Folders): void {
       next: "mount the disk for writing, and run the command again",
     });
   }
-  const mounts = readFileSync("/proc/self/mountinfo", "utf8").split("\n");
-  if (!mounts.some((line) => line.split(" ")[MOUNT_POINT_FIELD] === state)) return;
+  const source = realpathSync(oldData);
+  if (existsSync(staged) && isWithin(source, realpathSync(staged))) {
+    throw new DeployError("TAKE_OVER_FILE", {
+      what: `${oldData} cannot be moved`,
+      why: `the command replaces ${staged} with its own copy`,
+      next: "move the gateway's folder elsewhere, and run the command again",
+    });
+  }
+  const mounted = [state, ...KEY_FOLDERS.map((name) => join(source, name))].find(isMountPoint);
+  if (mounted === undefined) return;
   throw new DeployError("TAKE_OVER_FILE", {
-    what: `${state} cannot be replaced`,
+    what: `${mounted} cannot be removed`,
     why: "it is a mount point",
-    next: "move the gateway with `edso backup --full` and `edso restore` instead",
+    next: USE_BACKUP,
   });
+}
+
+/** The kernel writes white space and backslashes in a mount point's path as octal numbers. */
+function isMountPoint(path: string): boolean {
+  const escaped = path.replace(
+    /[ \t\n\\]/g,
+    (sign) => `\\${sign.charCodeAt(0).toString(8).padStart(3, "0")}`,
+  );
+  const mounts = readFileSync("/proc/self/mountinfo", "utf8").split("\n");
+  return mounts.some((line) => line.split(" ")[MOUNT_POINT_FIELD] === escaped);
 }
 
 /** @throws DeployError `TAKE_OVER_RUNNING` if the gateway's agent responds */

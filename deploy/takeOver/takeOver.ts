@@ -13,9 +13,10 @@ import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntr
 import { ConfigError } from "../../agent/input/configError.ts";
 import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
-import { copyState } from "./copyState.ts";
+import { copyState, KEY_FOLDERS } from "./copyState.ts";
 import { movedConfig } from "./movedConfig.ts";
-import { refuseImmovable, refuseRunning, refuseTaken } from "./refusals.ts";
+import { refuseImmovable, refuseRunning, refuseTaken, refuseUnseen } from "./refusals.ts";
+import { withLock } from "./withLock.ts";
 
 /** The service's directories, relative to the root of its file system. */
 const STATE = "/var/lib/edso";
@@ -44,15 +45,20 @@ type TakenOver = { readonly name: string; readonly oldData: string; readonly nex
  * @throws DeployError `TAKE_OVER_…`
  */
 export async function takeOver(folder: string, root: string): Promise<TakenOver> {
+  const state = existsSync(join(root, STATE)) ? realpathSync(join(root, STATE)) : join(root, STATE);
+  return withLock(state, () => move(folder, root, state));
+}
+
+async function move(folder: string, root: string, state: string): Promise<TakenOver> {
   const owner = ownerIn(root);
   const config = gatewayIn(folder);
   const moved = movedConfig(readFileSync(join(folder, CONFIG_FILE), "utf8"), config, STATE);
   const oldData = config.dataDirectory;
-  const state = existsSync(join(root, STATE)) ? realpathSync(join(root, STATE)) : join(root, STATE);
-  refuseTaken({ oldData, state }, join(root, SETTINGS, CONFIG_FILE), moved.text);
-  refuseImmovable({ oldData, state });
-  await refuseRunning(config, folder);
   const staged = `${state}.taking-over`;
+  refuseTaken({ oldData, state }, join(root, SETTINGS, CONFIG_FILE), moved.text);
+  refuseUnseen(state, root);
+  refuseImmovable({ oldData, state }, staged);
+  await refuseRunning(config, folder);
   await explained(async () => {
     await copyState(
       { dataDirectory: oldData, left: [CONFIG_FILE, SCHEMA_FILE], others: moved.others },
@@ -61,12 +67,14 @@ export async function takeOver(folder: string, root: string): Promise<TakenOver>
     await giveTo(owner, staged);
     await writeSettings(folder, root, moved.text, owner);
     await runTool("sync", []);
+    // A supervisor may have started the agent during the copy.
+    await refuseRunning(config, folder);
     // The package starts the setup wizard, which has left its setup code here.
     for (const name of UNCONFIGURED_ENTRIES) await rm(join(state, name), { recursive: true, force: true });
     await rename(staged, state);
   }, staged);
   await runTool("sync", []);
-  await rm(join(oldData, "keys"), { recursive: true });
+  for (const name of KEY_FOLDERS) await rm(join(oldData, name), { recursive: true, force: true });
   const next = existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
   return { name: config.name, oldData, next };
 }
@@ -106,7 +114,8 @@ function gatewayIn(folder: string): Config {
     );
   try {
     const config = loadConfig(join(folder, CONFIG_FILE), {});
-    if (!existsSync(join(config.dataDirectory, "keys"))) throw refuse(`${config.dataDirectory} has no keys`);
+    if (!existsSync(join(config.dataDirectory, "keys")))
+      throw refuse(`${config.dataDirectory} has no keys, perhaps because it has already been moved`);
     return config;
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;

@@ -15,6 +15,7 @@ import {
 } from "node:fs";
 import { createServer } from "node:net";
 import { join, resolve } from "node:path";
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { DeployError } from "../../../deploy/deployError.ts";
@@ -40,7 +41,7 @@ const test = suite("take-over");
 async function withGateway(use: (places: Places) => Promise<void>): Promise<void> {
   await withTemporaryDirectory(async (directory) => {
     const folder = join(directory, "dep1");
-    const root = join(directory, "root");
+    const root = join(directory, "my card");
     const state = join(root, "var/lib/edso");
     for (const made of [join(folder, "keys"), join(root, "etc"), state]) mkdirSync(made, { recursive: true });
     writeFileSync(join(folder, "edso.yaml"), CONFIG);
@@ -146,6 +147,70 @@ else {
       for (const [name, target] of Object.entries(links)) assert.is(readlinkSync(join(state, name)), target);
     }));
 
+  test("copies two folders that link to each other only once", () =>
+    withGateway(async ({ folder, root, state }) => {
+      const disk = join(folder, "../disk");
+      mkdirSync(disk);
+      symlinkSync(disk, join(folder, "ledger"));
+      symlinkSync(folder, join(disk, "gateway"));
+      await takeOver(folder, root);
+      assert.is(readlinkSync(join(state, "ledger/gateway")), folder);
+    }));
+
+  test("moves the keys of a site's GridAdmin too", () =>
+    withGateway(async ({ folder, root, state }) => {
+      mkdirSync(join(folder, "grid-admin"));
+      writeFileSync(join(folder, "grid-admin/ledger.key"), "admin key");
+      await takeOver(folder, root);
+      assert.is(readFileSync(join(state, "grid-admin/ledger.key"), "utf8"), "admin key");
+      assert.equal(readdirSync(folder), ["edso.yaml"]);
+    }));
+
+  test("leaves a GridAdmin's linked keys on their own disk", () =>
+    withGateway(async ({ folder, root, state }) => {
+      const stick = join(folder, "../stick");
+      mkdirSync(stick);
+      writeFileSync(join(stick, "ledger.key"), "admin key");
+      symlinkSync(stick, join(folder, "grid-admin"));
+      await takeOver(folder, root);
+      assert.equal([readlinkSync(join(state, "grid-admin")), readdirSync(stick)], [stick, ["ledger.key"]]);
+    }));
+
+  test("refuses a card whose system would not see the keys", () =>
+    withGateway(async (places) => {
+      const onLaptop = join(places.folder, "../laptop");
+      renameSync(places.state, onLaptop);
+      symlinkSync(onLaptop, places.state);
+      assert.is(await refusalOf(places), "TAKE_OVER_FILE");
+      rmSync(places.state);
+      mkdirSync(join(places.root, "usr/lib/edso-image"), { recursive: true });
+      assert.is(await refusalOf(places), "TAKE_OVER_FILE");
+    }));
+
+  test("does not delete a gateway that is in the place of its own copy", () =>
+    withGateway(async (places) => {
+      const folder = `${places.state}.taking-over`;
+      renameSync(places.folder, folder);
+      assert.is(await refusalOf({ ...places, folder }), "TAKE_OVER_FILE");
+      assert.is(readFileSync(join(folder, "keys/ledger.pem"), "utf8"), "key");
+    }));
+
+  test("refuses to run twice at the same time", () =>
+    withGateway(async (places) => {
+      const first = takeOver(places.folder, places.root);
+      const [second] = await Promise.all([refusalOf(places), first]);
+      assert.is(second, "TAKE_OVER_RUNNING");
+      assert.is(readFileSync(join(places.state, "keys/ledger.pem"), "utf8"), "key");
+    }));
+
+  test("refuses an agent that starts during the copy", () =>
+    withGateway(async (places) => {
+      const refusal = refusalOf(places);
+      while (!existsSync(`${places.state}.taking-over`)) await nextTurn();
+      const agent = createServer((socket) => socket.end()).listen(join(places.folder, "agent.sock"));
+      assert.is(await refusal.finally(() => agent.close()), "TAKE_OVER_RUNNING");
+    }));
+
   test("does not put another file of the same name in place of a missing one", () =>
     withGateway(async (places) => {
       writeFileSync(join(places.folder, "genesis.cbor"), "another street");
@@ -173,6 +238,7 @@ else {
   for (const [what, mount] of [
     ["a read-only folder", 'mount --bind -o ro "$1" "$1"'],
     ["a mount point as the service's folder", 'mount --bind "$2/var/lib/edso" "$2/var/lib/edso"'],
+    ["keys that are a mount point", 'mount --bind "$1/keys" "$1/keys"'],
   ])
     test(`refuses ${what} before it changes anything`, () =>
       withGateway(async ({ folder, root, state }) => {
@@ -191,12 +257,12 @@ else {
         assert.equal([readdirSync(state), readdirSync(join(root, "etc"))], [["claim-code"], ["passwd"]]);
       }));
 
-  test("says to delete the old keys only if the service has a copy of them", () =>
+  test("says to delete one folder's keys only if the other has a copy of them", () =>
     withGateway(async ({ folder, root, state }) => {
       const adviceFor = (given: string) =>
         takeOver(given, root).then(String, (error) => error.explanation.next);
       cpSync(folder, state, { recursive: true });
-      assert.match(await adviceFor(folder), `delete ${folder}/keys`);
+      assert.match(await adviceFor(folder), "start only the copy that ran last, and delete the other");
       assert.not.match(await adviceFor(state), "delete");
       writeFileSync(join(state, "keys/ledger.pem"), "another key");
       assert.not.match(await adviceFor(folder), "delete");
