@@ -1,7 +1,7 @@
 /** `npm test` runs test files, and ends with `N passed, N failed`. */
 import "../deploy/launch/requireNode.js";
 import { existsSync, readFileSync } from "node:fs";
-import { relative } from "node:path";
+import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { buildProgram } from "./support/processes/demoProcess.ts";
@@ -80,16 +80,17 @@ function recordLog(log: string): boolean {
 function parse(args: readonly string[]) {
   try {
     const { values, positionals } = parseArgs({ args: [...args], options: FLAGS, allowPositionals: true });
-    return { ...values, words: positionals.map(wordOf) };
+    return { ...values, without: (values.without ?? []).map(wordOf), words: positionals.map(wordOf) };
   } catch (error) {
     console.error(`${(error as Error).message}\n\n${HELP}`);
     return null;
   }
 }
 
-/** Shells and editors write a file's path with `./` or in full. */
+/** Shells and editors write a file's path in full, or from the folder in which npm was called. */
 function wordOf(given: string): string {
-  return /^\.?\//.test(given) && existsSync(given) ? relative(process.cwd(), given) : given;
+  const path = resolve(process.env.INIT_CWD ?? ".", given);
+  return /^\.{0,2}\//.test(given) && existsSync(path) ? relative(process.cwd(), path) : given;
 }
 
 async function runChosen(choice: Choice): Promise<Totals> {
@@ -113,7 +114,7 @@ async function runChosen(choice: Choice): Promise<Totals> {
   return runTests(plan, { signal, summary: (results) => costLines(TEST_DIR, results) }, console.log);
 }
 
-function isChosen(file: string, { words, without = [], commit, full }: Choice): boolean {
+function isChosen(file: string, { words, without, commit, full }: Choice): boolean {
   const path = relative(TEST_DIR, file);
   const isNamed = (word: string) => file.includes(word);
   if (without.some(isNamed) || (words.length > 0 && !words.some(isNamed))) return false;

@@ -1,14 +1,11 @@
 /** Copies a gateway's data folder, and the files that its configuration names elsewhere, for a take-over. */
 import { existsSync, realpathSync } from "node:fs";
 import { cp, lstat, readlink, realpath, rm, stat, symlink } from "node:fs/promises";
-import { dirname, join, relative, sep } from "node:path";
+import { dirname, join, relative, resolve, sep } from "node:path";
 import { SITE_ADMIN_KEYS } from "../../agent/config/stored/siteFiles.ts";
 import { DeployError } from "../deployError.ts";
-import { isWithin } from "./isWithin.ts";
 import type { MovedConfig } from "./movedConfig.ts";
-
-/** The folders that must not stay in the old data folder. */
-export const KEY_FOLDERS: readonly string[] = ["keys", SITE_ADMIN_KEYS];
+import { isWithin, realPlace } from "./paths.ts";
 
 type Source = Pick<MovedConfig, "others"> & {
   readonly dataDirectory: string;
@@ -36,9 +33,12 @@ export async function copyState({ dataDirectory, left, others }: Source, staged:
       if (!stats.isSymbolicLink()) return !stats.isSocket();
       const [top] = name.split(sep);
       if (top === "keys") await refuseLinkedKey(path);
-      // A GridAdmin who has linked the keys keeps them off the gateway on purpose.
-      if (top !== SITE_ADMIN_KEYS && (await leadsToData(path, source))) return true;
-      await symlink(await readlink(path), copy);
+      const written = await readlink(path);
+      const target = realPlace(resolve(dirname(path), written));
+      // A GridAdmin who has put the keys elsewhere keeps them off the gateway on purpose.
+      if (top === SITE_ADMIN_KEYS && !isWithin(target, source)) await symlink(target, copy);
+      else if (await leadsToData(path, source)) return true;
+      else await symlink(written, copy);
       return false;
     },
   });

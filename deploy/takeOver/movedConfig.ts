@@ -6,7 +6,7 @@ import { basename, join, relative, resolve } from "node:path";
 import { type Document, isMap, isNode, parseDocument } from "yaml";
 import { isNetworkAddress } from "../../agent/config/settings/lineAddress.ts";
 import { type Config, isDefinitionFile } from "../../agent/config/settings/schema.ts";
-import { isWithin } from "./isWithin.ts";
+import { isWithin } from "./paths.ts";
 
 /** The new configuration text, and the files that must be copied in addition to the old data folder. */
 export type MovedConfig = {

@@ -1,13 +1,5 @@
 /** The checks that stop a take-over before it changes anything. */
-import {
-  accessSync,
-  constants,
-  existsSync,
-  readdirSync,
-  readFileSync,
-  realpathSync,
-  statSync,
-} from "node:fs";
+import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
@@ -15,8 +7,7 @@ import type { Config } from "../../agent/config/settings/schema.ts";
 import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
 import { DeployError } from "../deployError.ts";
 import { isEvaluationImage } from "../firstBoot/evaluationImage.ts";
-import { KEY_FOLDERS } from "./copyState.ts";
-import { isWithin } from "./isWithin.ts";
+import { isWithin, realPlace } from "./paths.ts";
 
 /** The gateway's present data folder, and the real path of the service's. */
 type Folders = { readonly oldData: string; readonly state: string };
@@ -63,18 +54,19 @@ function isCopiedFile(file: string, copy: string): boolean {
 }
 
 /**
- * Refuses a folder that the system at `root` would not see when it runs.
+ * Refuses `folders`, given by their real paths, that the system at `root` would not see when it runs.
  *
  * @throws DeployError `TAKE_OVER_FILE`
  */
-export function refuseUnseen(state: string, root: string): void {
-  const what = `the service would not find the gateway in ${state}`;
+export function refuseUnseen(folders: readonly string[], root: string): void {
+  const what = `the service in ${root} would not find the gateway`;
   if (isEvaluationImage(root)) {
-    const why = "the evaluation image mounts its data partition there";
+    const why = "the evaluation image mounts its data partition over the service's folders";
     throw new DeployError("TAKE_OVER_FILE", { what, why, next: USE_BACKUP });
   }
-  if (existsSync(state) && !isWithin(state, realpathSync(root))) {
-    const why = `a link leads there from ${root}, and it is outside that system`;
+  const outside = folders.find((folder) => !isWithin(folder, realPlace(root)));
+  if (outside !== undefined) {
+    const why = `a link leads to ${outside}, which is outside that system`;
     throw new DeployError("TAKE_OVER_FILE", { what, why, next: USE_BACKUP });
   }
 }
@@ -95,15 +87,15 @@ export function refuseImmovable({ oldData, state }: Folders, staged: string): vo
       next: "mount the disk for writing, and run the command again",
     });
   }
-  const source = realpathSync(oldData);
-  if (existsSync(staged) && isWithin(source, realpathSync(staged))) {
+  const source = realPlace(oldData);
+  if (isWithin(source, realPlace(staged))) {
     throw new DeployError("TAKE_OVER_FILE", {
       what: `${oldData} cannot be moved`,
       why: `the command replaces ${staged} with its own copy`,
       next: "move the gateway's folder elsewhere, and run the command again",
     });
   }
-  const mounted = [state, ...KEY_FOLDERS.map((name) => join(source, name))].find(isMountPoint);
+  const mounted = [state, join(source, "keys")].find(isMountPoint);
   if (mounted === undefined) return;
   throw new DeployError("TAKE_OVER_FILE", {
     what: `${mounted} cannot be removed`,

@@ -3,18 +3,20 @@
  * sign contradictory messages, so the keys are removed from the old folder once the new copy is safely on
  * disk.
  */
-import { existsSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { chmod, chown, lchown, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
+import { SITE_ADMIN_KEYS } from "../../agent/config/stored/siteFiles.ts";
 import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
 import { ConfigError } from "../../agent/input/configError.ts";
 import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
-import { copyState, KEY_FOLDERS } from "./copyState.ts";
+import { copyState } from "./copyState.ts";
 import { movedConfig } from "./movedConfig.ts";
+import { realPlace } from "./paths.ts";
 import { refuseImmovable, refuseRunning, refuseTaken, refuseUnseen } from "./refusals.ts";
 import { withLock } from "./withLock.ts";
 
@@ -34,8 +36,15 @@ const CONFIG_MODE = 0o640;
 
 type Owner = { readonly uid: number; readonly gid: number };
 
-/** The gateway's name, its former data folder, and the command that starts it. */
-type TakenOver = { readonly name: string; readonly oldData: string; readonly next: string };
+type TakenOver = {
+  readonly name: string;
+  /** The gateway's former data folder. */
+  readonly oldData: string;
+  /** The keys of a site's GridAdmin in that folder. They stay there, because a lost gateway is replaced with them. */
+  readonly adminKeys: string | null;
+  /** The command that starts the gateway. */
+  readonly next: string;
+};
 
 /**
  * Moves the gateway.
@@ -45,7 +54,7 @@ type TakenOver = { readonly name: string; readonly oldData: string; readonly nex
  * @throws DeployError `TAKE_OVER_…`
  */
 export async function takeOver(folder: string, root: string): Promise<TakenOver> {
-  const state = existsSync(join(root, STATE)) ? realpathSync(join(root, STATE)) : join(root, STATE);
+  const state = realPlace(join(root, STATE));
   return withLock(state, () => move(folder, root, state));
 }
 
@@ -56,7 +65,7 @@ async function move(folder: string, root: string, state: string): Promise<TakenO
   const oldData = config.dataDirectory;
   const staged = `${state}.taking-over`;
   refuseTaken({ oldData, state }, join(root, SETTINGS, CONFIG_FILE), moved.text);
-  refuseUnseen(state, root);
+  refuseUnseen([state, realPlace(join(root, SETTINGS))], root);
   refuseImmovable({ oldData, state }, staged);
   await refuseRunning(config, folder);
   await explained(async () => {
@@ -74,9 +83,10 @@ async function move(folder: string, root: string, state: string): Promise<TakenO
     await rename(staged, state);
   }, staged);
   await runTool("sync", []);
-  for (const name of KEY_FOLDERS) await rm(join(oldData, name), { recursive: true, force: true });
+  await rm(join(oldData, "keys"), { recursive: true });
+  const adminKeys = join(oldData, SITE_ADMIN_KEYS);
   const next = existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
-  return { name: config.name, oldData, next };
+  return { name: config.name, oldData, adminKeys: existsSync(adminKeys) ? adminKeys : null, next };
 }
 
 function ownerIn(root: string): Owner {

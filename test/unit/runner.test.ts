@@ -244,7 +244,10 @@ closing("does not pass a run in which nothing failed and nothing passed", () => 
 
 const RUNNER = fileURLToPath(new URL("../run.ts", import.meta.url));
 const npmTest = (...args: readonly string[]) =>
-  spawnSync(process.execPath, ["--import", "tsx", RUNNER, ...args], { encoding: "utf8" });
+  spawnSync(process.execPath, ["--import", "tsx", RUNNER, ...args], {
+    encoding: "utf8",
+    env: { ...process.env, INIT_CWD: process.cwd() },
+  });
 const lastLine = (text: string): string | undefined => text.trimEnd().split("\n").at(-1);
 
 closing("npm's command fails on a pattern that matches no file", () => {
@@ -264,6 +267,7 @@ closing("npm's command narrows the named files by their tier and by --without", 
 closing("npm's command takes a path as a shell or an editor writes it", () => {
   const file = "test/unit/agent/core/units.test.ts";
   for (const path of [`./${file}`, resolve(file)]) assert.match(npmTest(path).stdout, `ok    ${file}`);
+  assert.match(npmTest(file, "--without", `./${file}`).stdout, "the flags exclude every file");
 });
 
 closing("npm's command marks the output of --separate", () => {

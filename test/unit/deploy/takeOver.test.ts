@@ -14,7 +14,7 @@ import {
   writeFileSync,
 } from "node:fs";
 import { createServer } from "node:net";
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -157,13 +157,13 @@ else {
       assert.is(readlinkSync(join(state, "ledger/gateway")), folder);
     }));
 
-  test("moves the keys of a site's GridAdmin too", () =>
+  test("copies the keys of a site's GridAdmin, and names the folder to keep", () =>
     withGateway(async ({ folder, root, state }) => {
       mkdirSync(join(folder, "grid-admin"));
       writeFileSync(join(folder, "grid-admin/ledger.key"), "admin key");
-      await takeOver(folder, root);
-      assert.is(readFileSync(join(state, "grid-admin/ledger.key"), "utf8"), "admin key");
-      assert.equal(readdirSync(folder), ["edso.yaml"]);
+      assert.is((await takeOver(folder, root)).adminKeys, join(folder, "grid-admin"));
+      for (const place of [folder, state])
+        assert.is(readFileSync(join(place, "grid-admin/ledger.key"), "utf8"), "admin key");
     }));
 
   test("leaves a GridAdmin's linked keys on their own disk", () =>
@@ -171,18 +171,24 @@ else {
       const stick = join(folder, "../stick");
       mkdirSync(stick);
       writeFileSync(join(stick, "ledger.key"), "admin key");
-      symlinkSync(stick, join(folder, "grid-admin"));
+      symlinkSync("../stick", join(folder, "grid-admin"));
       await takeOver(folder, root);
       assert.equal([readlinkSync(join(state, "grid-admin")), readdirSync(stick)], [stick, ["ledger.key"]]);
     }));
 
-  test("refuses a card whose system would not see the keys", () =>
+  for (const name of ["var/lib/edso", "var/lib", "etc/edso"])
+    test(`refuses a card whose ${name} is a link that leaves the card`, () =>
+      withGateway(async (places) => {
+        const onLaptop = join(places.folder, "../laptop");
+        mkdirSync(onLaptop);
+        rmSync(join(places.root, name), { recursive: true, force: true });
+        symlinkSync(onLaptop, join(places.root, name));
+        assert.is(await refusalOf(places), "TAKE_OVER_FILE");
+        assert.equal(readdirSync(onLaptop), []);
+      }));
+
+  test("refuses the evaluation image, whose data partition would hide the keys", () =>
     withGateway(async (places) => {
-      const onLaptop = join(places.folder, "../laptop");
-      renameSync(places.state, onLaptop);
-      symlinkSync(onLaptop, places.state);
-      assert.is(await refusalOf(places), "TAKE_OVER_FILE");
-      rmSync(places.state);
       mkdirSync(join(places.root, "usr/lib/edso-image"), { recursive: true });
       assert.is(await refusalOf(places), "TAKE_OVER_FILE");
     }));
@@ -197,7 +203,8 @@ else {
 
   test("refuses to run twice at the same time", () =>
     withGateway(async (places) => {
-      const first = takeOver(places.folder, places.root);
+      rmSync(places.state, { recursive: true });
+      const first = takeOver(places.folder, relative(".", places.root));
       const [second] = await Promise.all([refusalOf(places), first]);
       assert.is(second, "TAKE_OVER_RUNNING");
       assert.is(readFileSync(join(places.state, "keys/ledger.pem"), "utf8"), "key");
@@ -206,7 +213,9 @@ else {
   test("refuses an agent that starts during the copy", () =>
     withGateway(async (places) => {
       const refusal = refusalOf(places);
-      while (!existsSync(`${places.state}.taking-over`)) await nextTurn();
+      let hasEnded = false;
+      while (!hasEnded && !existsSync(`${places.state}.taking-over`))
+        hasEnded = await Promise.race([refusal.then(() => true), nextTurn(false)]);
       const agent = createServer((socket) => socket.end()).listen(join(places.folder, "agent.sock"));
       assert.is(await refusal.finally(() => agent.close()), "TAKE_OVER_RUNNING");
     }));
@@ -262,7 +271,7 @@ else {
       const adviceFor = (given: string) =>
         takeOver(given, root).then(String, (error) => error.explanation.next);
       cpSync(folder, state, { recursive: true });
-      assert.match(await adviceFor(folder), "start only the copy that ran last, and delete the other");
+      assert.match(await adviceFor(folder), "delete the other copy's keys");
       assert.not.match(await adviceFor(state), "delete");
       writeFileSync(join(state, "keys/ledger.pem"), "another key");
       assert.not.match(await adviceFor(folder), "delete");
