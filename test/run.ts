@@ -1,6 +1,6 @@
 /** `npm test` runs test files, and ends with `N passed, N failed`. */
 import "../deploy/launch/requireNode.js";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
@@ -89,8 +89,10 @@ function parse(args: readonly string[]) {
 
 /** Shells and editors write a file's path in full, or from the folder in which npm was called. */
 function wordOf(given: string): string {
-  const path = resolve(process.env.INIT_CWD ?? ".", given);
-  return /^\.{0,2}\//.test(given) && existsSync(path) ? relative(process.cwd(), path) : given;
+  if (!/^\.{0,2}\//.test(given)) return given;
+  const path = relative(process.cwd(), resolve(process.env.INIT_CWD ?? ".", given));
+  if (!path.startsWith(`${TEST_DIR}/`) && path !== TEST_DIR) return given;
+  return given.endsWith("/") ? `${path}/` : path;
 }
 
 async function runChosen(choice: Choice): Promise<Totals> {

@@ -11,13 +11,11 @@ const USAGE = "edso-take-over [--root DIR] FOLDER";
 await runProgram(async () => {
   const { folder, root } = argumentsOf(process.argv.slice(2));
   const { name, oldData, adminKeys, next } = await takeOver(folder, root);
+  const kept = adminKeys === null ? "" : `, except the GridAdmin's keys in ${adminKeys}, which you must keep`;
   console.log(
     [
       `took over ${name}: the keys, ledger and journals are now in /var/lib/edso, and the configuration is in /etc/edso/edso.yaml`,
-      `the gateway's keys were removed from ${oldData}; delete its other files there once the service is running`,
-      ...(adminKeys === null
-        ? []
-        : [`${adminKeys} still has the GridAdmin's keys; keep them in a safe place`]),
+      `the gateway's keys were removed from ${oldData}; delete its other files there once the service is running${kept}`,
       `next: ${next}`,
     ].join("\n"),
   );

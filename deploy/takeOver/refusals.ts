@@ -1,4 +1,4 @@
-/** The checks that stop a take-over before it changes anything. */
+/** The checks that stop a take-over before it can do harm. */
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
@@ -7,7 +7,7 @@ import type { Config } from "../../agent/config/settings/schema.ts";
 import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
 import { DeployError } from "../deployError.ts";
 import { isEvaluationImage } from "../firstBoot/evaluationImage.ts";
-import { isWithin, realPlace } from "./paths.ts";
+import { brokenLinkIn, isWithin, realPlace } from "./paths.ts";
 
 /** The gateway's present data folder, and the real path of the service's. */
 type Folders = { readonly oldData: string; readonly state: string };
@@ -31,11 +31,25 @@ export function refuseTaken({ oldData, state }: Folders, configFile: string, tex
     throw new DeployError("TAKE_OVER_TAKEN", {
       what,
       why: `${state} has the same keys, perhaps because an earlier take-over was interrupted`,
-      next: "start only the copy that ran last, and delete the other copy's keys once it is running",
+      next: "start the service, or the old copy if it has run since then, and delete the other copy's keys once it is running",
     });
   }
   const why = hasState ? `${state} is not empty` : `${configFile} already exists`;
   throw new DeployError("TAKE_OVER_TAKEN", { what, why, next });
+}
+
+/**
+ * Refuses to delete keys that the service lacks. The lock does not keep out a run in another network namespace.
+ *
+ * @throws DeployError `TAKE_OVER_FILE`
+ */
+export function refuseUncopiedKeys({ oldData, state }: Folders): void {
+  if (isCopy(join(oldData, "keys"), join(state, "keys"))) return;
+  throw new DeployError("TAKE_OVER_FILE", {
+    what: `the keys in ${state} differ from those in ${oldData}, which is unchanged`,
+    why: "another program wrote to one of the folders during the take-over",
+    next: `move the files of ${state} elsewhere, and run the command again`,
+  });
 }
 
 /** Returns true if `copy` has its own copy of every file of `folder`. */
@@ -62,6 +76,11 @@ export function refuseUnseen(folders: readonly string[], root: string): void {
   const what = `the service in ${root} would not find the gateway`;
   if (isEvaluationImage(root)) {
     const why = "the evaluation image mounts its data partition over the service's folders";
+    throw new DeployError("TAKE_OVER_FILE", { what, why, next: USE_BACKUP });
+  }
+  const broken = folders.map(brokenLinkIn).find((link) => link !== null);
+  if (broken !== undefined) {
+    const why = `${broken} is a link to a folder that does not exist here`;
     throw new DeployError("TAKE_OVER_FILE", { what, why, next: USE_BACKUP });
   }
   const outside = folders.find((folder) => !isWithin(folder, realPlace(root)));

@@ -3,8 +3,8 @@
  * sign contradictory messages, so the keys are removed from the old folder once the new copy is safely on
  * disk.
  */
-import { existsSync, readFileSync } from "node:fs";
-import { chmod, chown, lchown, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { chmod, chown, lchown, mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
@@ -17,7 +17,7 @@ import { runTool } from "../runTool.ts";
 import { copyState } from "./copyState.ts";
 import { movedConfig } from "./movedConfig.ts";
 import { realPlace } from "./paths.ts";
-import { refuseImmovable, refuseRunning, refuseTaken, refuseUnseen } from "./refusals.ts";
+import { refuseImmovable, refuseRunning, refuseTaken, refuseUncopiedKeys, refuseUnseen } from "./refusals.ts";
 import { withLock } from "./withLock.ts";
 
 /** The service's directories, relative to the root of its file system. */
@@ -54,13 +54,13 @@ type TakenOver = {
  * @throws DeployError `TAKE_OVER_…`
  */
 export async function takeOver(folder: string, root: string): Promise<TakenOver> {
-  const state = realPlace(join(root, STATE));
-  return withLock(state, () => move(folder, root, state));
-}
-
-async function move(folder: string, root: string, state: string): Promise<TakenOver> {
   const owner = ownerIn(root);
   const config = gatewayIn(folder);
+  return withLock(root, () => withLock(config.dataDirectory, () => move(folder, config, root, owner)));
+}
+
+async function move(folder: string, config: Config, root: string, owner: Owner): Promise<TakenOver> {
+  const state = realPlace(join(root, STATE));
   const moved = movedConfig(readFileSync(join(folder, CONFIG_FILE), "utf8"), config, STATE);
   const oldData = config.dataDirectory;
   const staged = `${state}.taking-over`;
@@ -83,10 +83,18 @@ async function move(folder: string, root: string, state: string): Promise<TakenO
     await rename(staged, state);
   }, staged);
   await runTool("sync", []);
-  await rm(join(oldData, "keys"), { recursive: true });
+  refuseUncopiedKeys({ oldData, state });
+  await removeKeys(oldData);
   const adminKeys = join(oldData, SITE_ADMIN_KEYS);
   const next = existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
   return { name: config.name, oldData, adminKeys: existsSync(adminKeys) ? adminKeys : null, next };
+}
+
+/** Renames the keys first, so that an interruption cannot leave a gateway with only some of them. */
+async function removeKeys(oldData: string): Promise<void> {
+  const removed = await mkdtemp(join(oldData, "removed-keys-"));
+  await rename(join(oldData, "keys"), removed);
+  await rm(removed, { recursive: true });
 }
 
 function ownerIn(root: string): Owner {
@@ -124,7 +132,8 @@ function gatewayIn(folder: string): Config {
     );
   try {
     const config = loadConfig(join(folder, CONFIG_FILE), {});
-    if (!existsSync(join(config.dataDirectory, "keys")))
+    const keys = join(config.dataDirectory, "keys");
+    if (!existsSync(keys) || readdirSync(keys).length === 0)
       throw refuse(`${config.dataDirectory} has no keys, perhaps because it has already been moved`);
     return config;
   } catch (error) {

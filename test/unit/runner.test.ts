@@ -268,6 +268,7 @@ closing("npm's command takes a path as a shell or an editor writes it", () => {
   const file = "test/unit/agent/core/units.test.ts";
   for (const path of [`./${file}`, resolve(file)]) assert.match(npmTest(path).stdout, `ok    ${file}`);
   assert.match(npmTest(file, "--without", `./${file}`).stdout, "the flags exclude every file");
+  assert.match(npmTest(file, "--without", "./test/unit/agent/core/units/").stdout, `ok    ${file}`);
 });
 
 closing("npm's command marks the output of --separate", () => {

@@ -61,6 +61,13 @@ async function refusalOf({ folder, root }: Places): Promise<string> {
   return code;
 }
 
+/** Returns in the turn in which a take-over creates the path, or when the take-over has ended. */
+async function untilCreated(path: string, run: Promise<unknown>): Promise<void> {
+  let hasEnded = false;
+  while (!hasEnded && !existsSync(path))
+    hasEnded = await Promise.race([run.then(() => true), nextTurn(false)]);
+}
+
 if (process.getuid?.() !== 0) leaveOut("taking a gateway over", "only root can give files to another user");
 else {
   test("gives everything to the service, and leaves no second copy of the keys", () =>
@@ -187,6 +194,16 @@ else {
         assert.equal(readdirSync(onLaptop), []);
       }));
 
+  for (const name of ["var/lib/edso", "var/lib"])
+    test(`refuses a card whose ${name} is a link to a folder that only the card's system has`, () =>
+      withGateway(async (places) => {
+        rmSync(join(places.root, name), { recursive: true });
+        symlinkSync(join(places.folder, "../missing"), join(places.root, name));
+        const why = await takeOver(places.folder, places.root).then(String, (error) => error.explanation.why);
+        assert.match(why, `${name} is a link`);
+        assert.equal(readdirSync(join(places.root, "etc")), ["passwd"]);
+      }));
+
   test("refuses the evaluation image, whose data partition would hide the keys", () =>
     withGateway(async (places) => {
       mkdirSync(join(places.root, "usr/lib/edso-image"), { recursive: true });
@@ -201,21 +218,36 @@ else {
       assert.is(readFileSync(join(folder, "keys/ledger.pem"), "utf8"), "key");
     }));
 
-  test("refuses to run twice at the same time", () =>
+  for (const shared of ["root", "folder"] as const)
+    test(`refuses a second run with the same ${shared} at the same time`, () =>
+      withGateway((places) =>
+        withGateway(async (other) => {
+          const first = takeOver(places.folder, places.root);
+          const second = refusalOf({ ...other, [shared]: relative(".", places[shared]) });
+          assert.is((await Promise.all([second, first]))[0], "TAKE_OVER_RUNNING");
+          assert.is(readFileSync(join(places.state, "keys/ledger.pem"), "utf8"), "key");
+        }),
+      ));
+
+  test("keeps the old keys if the service's copy lacks one", () =>
+    withGateway(async ({ folder, root, state }) => {
+      const code = takeOver(folder, root).then(String, (error) => error.code);
+      await untilCreated(join(state, "keys"), code);
+      rmSync(join(state, "keys/ledger.pem"));
+      assert.is(await code, "TAKE_OVER_FILE");
+      assert.is(readFileSync(join(folder, "keys/ledger.pem"), "utf8"), "key");
+    }));
+
+  test("refuses a folder whose keys are gone", () =>
     withGateway(async (places) => {
-      rmSync(places.state, { recursive: true });
-      const first = takeOver(places.folder, relative(".", places.root));
-      const [second] = await Promise.all([refusalOf(places), first]);
-      assert.is(second, "TAKE_OVER_RUNNING");
-      assert.is(readFileSync(join(places.state, "keys/ledger.pem"), "utf8"), "key");
+      rmSync(join(places.folder, "keys/ledger.pem"));
+      assert.is(await refusalOf(places), "TAKE_OVER_NO_GATEWAY");
     }));
 
   test("refuses an agent that starts during the copy", () =>
     withGateway(async (places) => {
       const refusal = refusalOf(places);
-      let hasEnded = false;
-      while (!hasEnded && !existsSync(`${places.state}.taking-over`))
-        hasEnded = await Promise.race([refusal.then(() => true), nextTurn(false)]);
+      await untilCreated(`${places.state}.taking-over`, refusal);
       const agent = createServer((socket) => socket.end()).listen(join(places.folder, "agent.sock"));
       assert.is(await refusal.finally(() => agent.close()), "TAKE_OVER_RUNNING");
     }));
