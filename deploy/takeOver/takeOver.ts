@@ -4,7 +4,7 @@
  * disk.
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { chmod, chown, lchown, mkdir, mkdtemp, readdir, rename, rm, writeFile } from "node:fs/promises";
+import { chmod, chown, lchown, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import { loadConfig } from "../../agent/config/settings/load.ts";
@@ -26,6 +26,7 @@ const SETTINGS = "/etc/edso";
 const CONFIG_FILE = "edso.yaml";
 /** The JSON Schema for editors, which is stored next to the configuration. */
 const SCHEMA_FILE = "edso.schema.json";
+const REMOVED_KEYS = "removed-keys";
 const USER = "edso";
 const UNIT = "usr/lib/systemd/system/edso.service";
 /** A running web UI still sees the previous data directory, so it must restart too. */
@@ -90,11 +91,18 @@ async function move(folder: string, config: Config, root: string, owner: Owner):
   return { name: config.name, oldData, adminKeys: existsSync(adminKeys) ? adminKeys : null, next };
 }
 
-/** Renames the keys first, so that an interruption cannot leave a gateway with only some of them. */
+/**
+ * Renames the keys first, so that an interruption cannot leave a gateway with only some of them. A full disk or an
+ * overlay file system may refuse that.
+ */
 async function removeKeys(oldData: string): Promise<void> {
-  const removed = await mkdtemp(join(oldData, "removed-keys-"));
-  await rename(join(oldData, "keys"), removed);
-  await rm(removed, { recursive: true });
+  const keys = join(oldData, "keys");
+  const removed = join(oldData, REMOVED_KEYS);
+  const isRenamed = await rename(keys, removed).then(
+    () => true,
+    () => false,
+  );
+  await rm(isRenamed ? removed : keys, { recursive: true });
 }
 
 function ownerIn(root: string): Owner {
@@ -133,9 +141,15 @@ function gatewayIn(folder: string): Config {
   try {
     const config = loadConfig(join(folder, CONFIG_FILE), {});
     const keys = join(config.dataDirectory, "keys");
-    if (!existsSync(keys) || readdirSync(keys).length === 0)
+    if (existsSync(keys) && readdirSync(keys).length > 0) return config;
+    const removed = join(config.dataDirectory, REMOVED_KEYS);
+    if (!existsSync(removed))
       throw refuse(`${config.dataDirectory} has no keys, perhaps because it has already been moved`);
-    return config;
+    throw new DeployError("TAKE_OVER_NO_GATEWAY", {
+      what: `${folder} has already been moved`,
+      why: "the take-over was interrupted while it deleted the old keys",
+      next: `start the service, and delete ${removed} once it is running`,
+    });
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const [fault] = error.faults;

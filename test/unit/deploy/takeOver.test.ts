@@ -238,6 +238,24 @@ else {
       assert.is(readFileSync(join(folder, "keys/ledger.pem"), "utf8"), "key");
     }));
 
+  test("deletes old keys that it cannot rename", () =>
+    withGateway(async ({ folder, root }) => {
+      mkdirSync(join(folder, "removed-keys/other"), { recursive: true });
+      await takeOver(folder, root);
+      assert.equal(readdirSync(folder, { recursive: true }).sort(), [
+        "edso.yaml",
+        "removed-keys",
+        "removed-keys/other",
+      ]);
+    }));
+
+  test("names the keys that an interrupted deletion has left", () =>
+    withGateway(async ({ folder, root }) => {
+      renameSync(join(folder, "keys"), join(folder, "removed-keys"));
+      const next = await takeOver(folder, root).then(String, (error) => error.explanation.next);
+      assert.match(next, `start the service, and delete ${folder}/removed-keys once it is running`);
+    }));
+
   test("refuses a folder whose keys are gone", () =>
     withGateway(async (places) => {
       rmSync(join(places.folder, "keys/ledger.pem"));
