@@ -6,6 +6,7 @@ import * as assert from "uvu/assert";
 import { blockAt } from "../support/processes/blockWith.ts";
 import { buildProgram } from "../support/processes/demoProcess.ts";
 import { type LoneSite, withLoneSite } from "../support/processes/loneSite.ts";
+import { untilAnswering } from "../support/processes/nextBlock.ts";
 import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 /** The main meter, the solar plant and two flats. */
@@ -45,7 +46,7 @@ async function loseCard(site: LoneSite, root: string): Promise<void> {
   await site.end("SIGKILL");
 
   assert.match(await site.edso(["restore", file, "--data", restored, ...passphrase]), "the only gateway");
-  await site.start(restored).logged("agent.started");
+  await untilAnswering([site.start(restored)]);
   await site.edso(["recover", "alone", "--yes", "--data", restored]);
   // The gateway begins to meter, measures an interval, and then signs the readings that span the gap before it.
   await site.nextBlock();

@@ -10,6 +10,7 @@ import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { agentClient } from "../support/commands/agentClient.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
+import { untilAnswering } from "../support/processes/nextBlock.ts";
 
 const test = suite("neighbours");
 const NAMES = ["anna", "bert"];
@@ -54,11 +55,12 @@ test("find each other on their network or by the configuration, and all sides re
       [];
     const running = NAMES.map((name) => startGateway(join(root, name)));
     try {
+      await untilAnswering(running);
       for (const gateway of running) await gateway.logged("peer_connected", 1);
       assert.equal([await codesOf("anna"), await codesOf("bert")], [[], []]);
       const copy = startGateway(join(root, "copy"));
       running.push(copy);
-      await copy.logged("agent.started", 1);
+      await untilAnswering([copy]);
       for (const name of ["bert", "copy"])
         while (!(await codesOf(name)).includes("KEY_CLONED")) await sleep(200);
       assert.equal(await codesOf("anna"), ["NEIGHBOUR_KEY_CLONED"]);

@@ -11,7 +11,7 @@ import { sitePolicyText, startHouse } from "../rigs/site/simulatedHouse.ts";
 import { blockWith } from "../support/processes/blockWith.ts";
 import { buildProgram, PROGRAM } from "../support/processes/demoProcess.ts";
 import { inNetwork } from "../support/processes/inNetwork.ts";
-import { applyChangesDuring, nextBlock, stepDuring } from "../support/processes/nextBlock.ts";
+import { applyChangesDuring, nextBlock, stepDuring, untilAnswering } from "../support/processes/nextBlock.ts";
 import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
 const test = suite("a site");
@@ -31,7 +31,7 @@ test("settles what its main meter counts, and continues on a successor from the 
       const start = async (name: string) => {
         const gateway = network.startGateway(`${root}/${name}`, "--no-page");
         running.push(gateway);
-        await gateway.logged("agent.started");
+        await untilAnswering([gateway]);
         return gateway;
       };
       const killOldest = async () => {

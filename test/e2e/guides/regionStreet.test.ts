@@ -8,6 +8,7 @@ import { edsoArguments } from "../../support/commands/commandLines.ts";
 import { guideSteps, guideText, missingLines } from "../../support/guides/guideSteps.ts";
 import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
 import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
+import { untilAnswering } from "../../support/processes/nextBlock.ts";
 import { hasPostgres } from "../../support/region/postgresCluster.ts";
 import { createSite } from "../../support/region/siteWithBlocks.ts";
 import { command, publishKeys, withRegionalService } from "../../support/region/withRegionalService.ts";
@@ -25,6 +26,7 @@ async function follow(root: string, url: string): Promise<void> {
   const gateway = new EdsoProcess(["start", "--no-page", "--data", data]);
   try {
     await gateway.logged("region.connected");
+    await untilAnswering([{ directory: data }]);
     let written = "";
     for (const step of guideSteps(page)) {
       if (step.kind !== "run") continue;

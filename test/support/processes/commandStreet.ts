@@ -13,7 +13,7 @@ import { freePorts } from "../base/freePorts.ts";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { PROGRAM, runBuild } from "./demoProcess.ts";
 import { type GatewayProcess, startGateway } from "./edsoProcess.ts";
-import { agentAt } from "./nextBlock.ts";
+import { agentAt, untilAnswering } from "./nextBlock.ts";
 
 /** The metered seconds of an interval. */
 const QUARTER_S = 900;
@@ -139,8 +139,7 @@ export class CommandStreet {
     const command = [process.execPath, this.program];
     const gateway = startGateway(this.path(name), { EDSO_PAGE_PORT: "0", ...settings }, { command });
     this.#started.set(name, gateway);
-    await gateway.logged("agent.started");
-    await this.until(name, (agent) => agent.status().catch(() => null));
+    await untilAnswering([gateway]);
   }
 
   /** Asks a gateway repeatedly, and returns the first answer that has a result. */

@@ -4,7 +4,7 @@ import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import * as assert from "uvu/assert";
 import { sitePolicyText, startHouse } from "../../rigs/site/simulatedHouse.ts";
-import type { EdsoProcess, GatewayProcess } from "./edsoProcess.ts";
+import type { GatewayProcess } from "./edsoProcess.ts";
 import { nextBlock } from "./nextBlock.ts";
 import { OwnNetwork } from "./ownNetwork.ts";
 import type { SteppedClock } from "./steppedClock.ts";
@@ -30,7 +30,7 @@ export class LoneSite {
   }
 
   /** Starts the agent of a data directory, and returns its process. */
-  start(data: string): EdsoProcess {
+  start(data: string): GatewayProcess {
     this.#agent = this.#network.startGateway(data, "--no-page");
     return this.#agent;
   }

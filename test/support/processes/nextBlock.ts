@@ -111,6 +111,14 @@ export function applyChangesDuring<Result>(
   return repeatUntil(done, step, CHANGES_POLL_MS);
 }
 
+/**
+ * Waits until the gateways answer. An agent logs `agent.started` before it opens its socket, and loads its API with the
+ * first request, which on a busy machine takes longer than a command waits.
+ */
+export async function untilAnswering(gateways: readonly RunningGateway[]): Promise<void> {
+  await seenWhen(gateways, () => true);
+}
+
 /** Waits until the gateways answer, and each is connected to the voters among the others. */
 export async function untilConnected(gateways: readonly RunningGateway[]): Promise<void> {
   await seenWhen(gateways, (all) => {
