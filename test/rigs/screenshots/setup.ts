@@ -57,10 +57,9 @@ async function follow(
   await other.close();
   await createStreet(tab, shots, buyer.code);
   await seller.hasStarted();
-  const keyFile = await saveKey(tab, shots, join(root, "downloads"));
-  await does(tab, "Handover sheet", ["Installer’s contact details", "0123 456789"], "Save");
-  await tab.sees("Your changes are saved.");
-  await shots.take(tab, "page-handover", WHOLE_PAGE);
+  const downloads = join(root, "downloads");
+  const keyFile = await saveKey(tab, shots, downloads);
+  await handOver(tab, shots, downloads);
   await tab.press("Setup");
   await openDashboard(tab);
   await changePrice(tab, shots, keyFile);
@@ -129,6 +128,15 @@ async function saveKey(tab: Tab, shots: Screenshots, downloadPath: string): Prom
   await does(tab, "Readings and connections");
   await shots.take(tab, "page-settled");
   return file;
+}
+
+/** The handover sheet prints the backup code only after a backup has been made. */
+async function handOver(tab: Tab, shots: Screenshots, downloadPath: string): Promise<void> {
+  await does(tab, "Make a backup", "Download the backup");
+  await tab.saveDownload(downloadPath);
+  await does(tab, "Handover sheet", ["Installer’s contact details", "0123 456789"], "Save");
+  for (const text of ["Your changes are saved.", "Backup code"]) await tab.sees(text);
+  await shots.take(tab, "page-handover", WHOLE_PAGE);
 }
 
 /** Step 5, and the household's first visit. It ends when the dashboard shows what the home would save. */
