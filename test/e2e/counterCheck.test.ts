@@ -9,7 +9,7 @@ import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { waitLongerForMeters } from "../support/devices/steppedMeters.ts";
 import { buildProgram, edso } from "../support/processes/demoProcess.ts";
 import { startGateway } from "../support/processes/edsoProcess.ts";
-import { nextBlock } from "../support/processes/nextBlock.ts";
+import { nextBlock, untilAnswering } from "../support/processes/nextBlock.ts";
 import { setUpSolo } from "../support/processes/soloGateway.ts";
 import { withSteppedDirectory } from "../support/processes/steppedClock.ts";
 
@@ -68,6 +68,7 @@ test("a running gateway names a tenth, ten times and the wrong direction, also a
     };
     let agent = startGateway(data);
     try {
+      await untilAnswering([agent]);
       const begun = () =>
         agent.named("notice.begun").filter(({ code }) => `${code}`.startsWith("METER_COUNTER"));
       while (begun().length < 3) await agent.logged("notice.begun", agent.named("notice.begun").length + 1);
@@ -80,6 +81,7 @@ test("a running gateway names a tenth, ten times and the wrong direction, also a
       assert.match((await edso("doctor", "--data", data)).stdout, "METER_COUNTER_DIRECTION");
       await agent.stop();
       agent = startGateway(data);
+      await untilAnswering([agent]);
       await agent.logged("block.committed");
       assert.equal(await found(), before);
     } finally {

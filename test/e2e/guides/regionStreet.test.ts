@@ -26,7 +26,7 @@ async function follow(root: string, url: string): Promise<void> {
   const gateway = new EdsoProcess(["start", "--no-page", "--data", data]);
   try {
     await gateway.logged("region.connected");
-    await untilAnswering([{ directory: data }]);
+    await untilAnswering([Object.assign(gateway, { directory: data })]);
     let written = "";
     for (const step of guideSteps(page)) {
       if (step.kind !== "run") continue;

@@ -113,7 +113,7 @@ export function applyChangesDuring<Result>(
 
 /**
  * Waits until the gateways answer. An agent logs `agent.started` before it opens its socket, and loads its API with the
- * first request, which on a busy machine takes longer than a command waits.
+ * first request. On a busy machine, the loading can take longer than a command waits.
  */
 export async function untilAnswering(gateways: readonly RunningGateway[]): Promise<void> {
   await seenWhen(gateways, () => true);

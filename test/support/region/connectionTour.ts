@@ -13,6 +13,7 @@ import { PHONE } from "../browser/pageFlaws.ts";
 import { signIn } from "../browser/signIn.ts";
 import { edso } from "../processes/demoProcess.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../processes/edsoProcess.ts";
+import { untilAnswering } from "../processes/nextBlock.ts";
 import { PASSWORD } from "../web/accessWorld.ts";
 import { connectInBrowser, downloadGenesis, regionTexts, signInBrowser } from "./connectInBrowser.ts";
 import { createSite } from "./siteWithBlocks.ts";
@@ -39,11 +40,10 @@ export function connectionTour(
     withRegionalService(root, async (service) => {
       const data = join(root, "site");
       await createSite(data, INTERVAL_MS);
-      const processes = [
-        new EdsoProcess(["start", "--no-page", "--data", data], { settings: TRUSTED_CLOCK }),
-      ];
+      const agent = new EdsoProcess(["start", "--no-page", "--data", data], { settings: TRUSTED_CLOCK });
+      const processes = [agent];
       try {
-        await processes[0]?.logged("agent.started");
+        await untilAnswering([Object.assign(agent, { directory: data })]);
         const port = await startPage(data, processes);
         const tab = await browser.open(`http://edso.local:${port}/#/admin`, PHONE, { locale });
         await tab.waitsFor(`document.querySelector("h1")`);
