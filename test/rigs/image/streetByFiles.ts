@@ -6,6 +6,8 @@ import type { Home } from "./home.ts";
 
 /** This is short enough to wait for. An emulated board cannot keep up with shorter intervals. */
 const INTERVAL_SECONDS = 30;
+/** `edso doctor` warns of a street without prices. */
+const PRICES = ["--currency", "EUR", "--supplier-sells", "0.32", "--supplier-buys", "0.08"];
 const STATE = "/var/lib/edso";
 const HOUSEHOLD_LIMIT_MS = 300_000;
 const READY_LIMIT_MS = 600_000;
@@ -31,7 +33,7 @@ export async function foundByFiles(
   const terms = ["--street", "street", "--interval-seconds", String(INTERVAL_SECONDS), "--mode", "grid-tied"];
   const files = ["--out", genesis, "--admin-keys", join(directory, `${name}-admin`)];
   const others = beside.map((data) => join(data, "enrolment.cbor"));
-  const signed = await edso("admin", "genesis", ...files, ...terms, enrolment, ...others);
+  const signed = await edso("admin", "genesis", ...files, ...terms, ...PRICES, enrolment, ...others);
   if (signed.code !== 0) throw new Error(signed.stderr);
   for (const data of beside) await copyFile(genesis, join(data, "genesis.cbor"));
   const content = (await readFile(genesis)).toString("base64");

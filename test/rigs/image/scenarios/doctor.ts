@@ -66,7 +66,7 @@ const FAULTS: Readonly<Record<string, (visit: Visit) => Promise<void>>> = {
   "disk nearly full": async (visit) => {
     const fill = `fallocate -l $(($(df --output=avail -m ${DATA} | tail -n 1) - 30))M ${DATA}/old-export.cbor`;
     await logged(visit, "disk.trouble", () => visit.home.shell.run(`sudo -u edso sh -c '${fill}'`));
-    await doctorSays(visit, /largest in \S+ old-export.cbor .*✖ disk .*DISK_SPACE_LOW/);
+    await doctorSays(visit, /✖ disk .*DISK_SPACE_LOW.*largest in \S+ old-export.cbor /);
     await logged(visit, "disk.well", () => enter(visit, `sudo rm ${DATA}/old-export.cbor`));
   },
 };
