@@ -14,6 +14,7 @@ import { guideReader } from "../support/guides/guideReader.ts";
 import { LOGIN, MOSQUITTO, Mosquitto } from "../support/network/mosquitto.ts";
 import { edso } from "../support/processes/demoProcess.ts";
 import { withMeteredSolo } from "../support/processes/meteredSolo.ts";
+import { untilAnswering } from "../support/processes/nextBlock.ts";
 import { hasPrograms } from "../support/runner/hasPrograms.ts";
 import { Browser, PASSWORD } from "../support/web/accessWorld.ts";
 
@@ -44,6 +45,7 @@ if (hasPrograms("settings in the browser", "chromium", MOSQUITTO, "mosquitto_sub
           await broker.start();
           const heard = broker.subscribe();
           const url = String((await agent.logged("page.offered")).url);
+          await untilAnswering([agent]);
           const code = /\w{4}-\w{4}/.exec((await edso("owner", "code", "--data", data)).stdout)?.[0] ?? "";
           await new Browser().send(url, "owner/claim", { code, password: PASSWORD }, { isOpen: false });
           const tab = await browser.open(`${url}/#/settings`, PHONE);

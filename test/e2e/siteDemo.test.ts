@@ -11,6 +11,7 @@ import * as assert from "uvu/assert";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
 import { agentClient } from "../support/commands/agentClient.ts";
 import { buildProgram, edso, PROGRAM } from "../support/processes/demoProcess.ts";
+import { isRunning } from "../support/processes/isRunning.ts";
 
 const test = suite("edso site demo");
 
@@ -22,7 +23,7 @@ test("its gateway opens the generated ledger, accepts a payment from the command
     const ended = once(demo, "exit");
     const agent = agentClient(join(data, "agent.sock"));
     try {
-      while (demo.exitCode === null && !(await agent.status().catch(() => null))) await sleep(250);
+      while (isRunning(demo) && !(await agent.status().catch(() => null))) await sleep(250);
       assert.not.match(JSON.stringify(await agent.status()), "AMNESIA");
       const pay = () => edso("site", "book", "5", "--from", "cash", "--to", "1", "--yes", "--data", data);
       const first = await pay();

@@ -48,7 +48,7 @@ export function offeredRunning(program: string, onLogLine?: (line: string) => vo
 async function ask(run: Run, street: StoredStreet, gateway: StoredGateway): Promise<Surface> {
   const { socket, directory, process, line } = gateway;
   while ((await askSocket(socket, "/readyz")).status !== 200) {
-    if (process.child.exitCode !== null) throw new Error(`the gateway ended with ${process.child.exitCode}`);
+    if (!process.isRunning) throw new Error(`the gateway ended with ${await process.ended}`);
     await sleep(200);
   }
   const asked = { socket, height: street.height, framesHash: FRAMES, port: line.path };

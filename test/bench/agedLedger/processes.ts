@@ -5,6 +5,7 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
+import { isRunning } from "../../support/processes/isRunning.ts";
 import { OwnNetwork } from "../../support/processes/ownNetwork.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../targets/smallMachine.ts";
 
@@ -36,7 +37,7 @@ export async function peakMemoryOf(...args: readonly string[]): Promise<number> 
   const [program, ...rest] = onSmallMachine([process.execPath, ...args]);
   const child = spawn(program, rest, { env: ENV, stdio: ["ignore", "ignore", "inherit"] });
   let peakKiB = 0;
-  for (; child.exitCode === null && child.signalCode === null; await sleep(MEMORY_EVERY_MS)) {
+  for (; isRunning(child); await sleep(MEMORY_EVERY_MS)) {
     const status = readFileSync(`/proc/${child.pid}/status`, "latin1");
     peakKiB = Math.max(peakKiB, Number(/^RssAnon:\s+(\d+)/m.exec(status)?.[1] ?? 0));
   }

@@ -13,6 +13,7 @@ import { CONFIG_FILE_NAME } from "../../../agent/config/settings/configPath.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
+import { isRunning } from "../../support/processes/isRunning.ts";
 import { pidsOf } from "../street/costs.ts";
 import { blocksOf } from "../street/gatewayLog.ts";
 import { type MeasuredStreet, withStreet } from "../street/measuredStreet.ts";
@@ -24,7 +25,6 @@ import {
   type Activity,
   activityOf,
   highestFileMiB,
-  isRunning,
   START_LIMIT_MS,
   started,
   withChildren,

@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
+import { isRunning } from "../../support/processes/isRunning.ts";
 import { cpuMsOf } from "../street/costs.ts";
 import { memoryOf } from "./smallMachine.ts";
 
@@ -75,10 +76,6 @@ export async function activityOf(pids: readonly number[], time: Promise<unknown>
     wakeUps: (1000 * (sum(wakeUpsOf) - wakeUps)) / tookMs,
     cpuPercent: (100 * (sum(cpuMsOf) - cpuMs)) / tookMs,
   };
-}
-
-export function isRunning({ exitCode, signalCode }: ChildProcess): boolean {
-  return exitCode === null && signalCode === null;
 }
 
 /**

@@ -7,7 +7,7 @@ import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts
 import { edsoArguments } from "../../support/commands/commandLines.ts";
 import { guideSteps, guideText, missingLines } from "../../support/guides/guideSteps.ts";
 import { buildProgram, edso } from "../../support/processes/demoProcess.ts";
-import { EdsoProcess } from "../../support/processes/edsoProcess.ts";
+import { EdsoProcess, startGateway } from "../../support/processes/edsoProcess.ts";
 import { untilAnswering } from "../../support/processes/nextBlock.ts";
 import { hasPostgres } from "../../support/region/postgresCluster.ts";
 import { createSite } from "../../support/region/siteWithBlocks.ts";
@@ -23,10 +23,10 @@ async function follow(root: string, url: string): Promise<void> {
   const adapt = (text: string) => text.replace("https://region.example.org:8443", url);
   await appendFile(join(data, "edso.yaml"), `\n${adapt(/```yaml\n([^`]+)```/.exec(page)?.[1] ?? "")}`);
   for (const folder of [root, data]) await copyFile(join(root, "cert.pem"), join(folder, "region-ca.pem"));
-  const gateway = new EdsoProcess(["start", "--no-page", "--data", data]);
+  const gateway = startGateway(data, { EDSO_PAGE_PORT: "0" });
   try {
     await gateway.logged("region.connected");
-    await untilAnswering([Object.assign(gateway, { directory: data })]);
+    await untilAnswering([gateway]);
     let written = "";
     for (const step of guideSteps(page)) {
       if (step.kind !== "run") continue;

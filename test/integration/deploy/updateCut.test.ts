@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { isRunning } from "../../support/processes/isRunning.ts";
 import { leaveOut } from "../../support/runner/leaveOut.ts";
 import { bundleOf } from "./smallPackage.ts";
 import type { SystemCopy } from "./systemCopy.ts";
@@ -80,7 +81,7 @@ async function cutWhile(
   const program = system.spawn(...command);
   const ended = once(program, "close");
   await until();
-  if (program.exitCode === null) process.kill(-(program.pid ?? 0), "SIGKILL");
+  if (isRunning(program)) process.kill(-(program.pid ?? 0), "SIGKILL");
   await ended;
 }
 

@@ -5,6 +5,7 @@ import { promisify } from "node:util";
 import { freePorts } from "../../support/base/freePorts.ts";
 import { until } from "../../support/base/until.ts";
 import { ended, openTtyPair, said } from "../../support/devices/ttyPair.ts";
+import { isRunning } from "../../support/processes/isRunning.ts";
 
 const run = promisify(execFile);
 
@@ -61,7 +62,7 @@ export async function startTcpPymodbus(): Promise<PymodbusMeter> {
       () => false,
     );
   };
-  while (!isListening && server.exitCode === null) await listens();
+  while (!isListening && isRunning(server)) await listens();
   await until("pymodbus listens", () => isListening);
   return { port: `tcp://127.0.0.1:${port}`, mbpollAt: port, stop: () => ended(server) };
 }

@@ -6,6 +6,7 @@ import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { createSocket, type Socket } from "node:dgram";
 import { once } from "node:events";
 import { promisify } from "node:util";
+import { isRunning } from "../../support/processes/isRunning.ts";
 import { endsWithUs } from "./ownProcesses.ts";
 import { timeAnswer } from "./timeAnswer.ts";
 
@@ -90,7 +91,7 @@ export class Network {
 
   /** Stops the servers. The namespace disappears with its last process. */
   async stop(): Promise<void> {
-    const ended = this.#names.exitCode === null ? once(this.#names, "exit") : Promise.resolve();
+    const ended = isRunning(this.#names) ? once(this.#names, "exit") : Promise.resolve();
     this.#names.kill("SIGTERM");
     this.#clock.close();
     await ended;

@@ -2,6 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { isRunning } from "../../support/processes/isRunning.ts";
 import type { CheckOrder, CheckReport } from "./checker.ts";
 
 const CHECKER_MODULE = join(import.meta.dirname, "checker.ts");
@@ -59,7 +60,7 @@ export class Checker {
 
   /** Stops the process. */
   async stop(): Promise<void> {
-    if (this.#child.exitCode !== null) return;
+    if (!isRunning(this.#child)) return;
     const gone = once(this.#child, "exit");
     this.#child.disconnect();
     await gone;

@@ -5,6 +5,7 @@ import { closeSync, openSync } from "node:fs";
 import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
+import { isRunning } from "../../support/processes/isRunning.ts";
 import type { CutOrder, DeviceReport, DeviceSpec } from "./device.ts";
 
 const run = promisify(execFile);
@@ -80,8 +81,7 @@ export class RecordedDevice {
 
   /** Unmounts everything. No process may have a file open on the disk. */
   async stop(): Promise<void> {
-    const isRunning = this.#child.exitCode === null && this.#child.signalCode === null;
-    const ended = isRunning ? once(this.#child, "exit") : Promise.resolve();
+    const ended = isRunning(this.#child) ? once(this.#child, "exit") : Promise.resolve();
     await quietly("umount", [this.mountPoint]);
     await quietly("losetup", ["--detach", this.#loop]);
     // A loop device may release its file a moment after it was detached.

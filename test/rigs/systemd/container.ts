@@ -5,6 +5,7 @@ import { mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync 
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { eventually } from "../../support/base/until.ts";
+import { isRunning } from "../../support/processes/isRunning.ts";
 
 /** The container gets a control group below the rig's own, and sees it as the root. */
 const BOOT = `echo $$ >"$1/cgroup.procs" && exec unshare --mount-proc --cgroup --pid --fork sh -c '
@@ -60,13 +61,14 @@ export class Container {
     });
     this.#nspawn = nspawn;
     const isUp = async () => {
-      if (nspawn.exitCode !== null) return true;
+      if (!isRunning(nspawn)) return true;
       this.#init =
         readFileSync(join(this.#group, "payload/init.scope/cgroup.procs"), "utf8").split("\n")[0] ?? "";
       return /running|degraded/.test(await this.sh("systemctl is-system-running || true").catch(() => ""));
     };
     await eventually("the container has booted", isUp, BOOT_WAIT);
-    if (nspawn.exitCode !== null) throw new Error(`systemd-nspawn exited with ${nspawn.exitCode}`);
+    if (!isRunning(nspawn))
+      throw new Error(`systemd-nspawn ended with ${nspawn.exitCode ?? nspawn.signalCode}`);
     if (this.#link === undefined) return;
     const configure =
       'ip address add "$0/24" dev host0 && ip link set host0 up && ip route add default dev host0';
@@ -86,7 +88,7 @@ export class Container {
     const nspawn = this.#nspawn;
     if (nspawn === null) return;
     this.#nspawn = null;
-    const ended = nspawn.exitCode === null && nspawn.signalCode === null ? once(nspawn, "exit") : null;
+    const ended = isRunning(nspawn) ? once(nspawn, "exit") : null;
     writeFileSync(join(this.#group, "cgroup.kill"), "1");
     await ended;
     const isEmpty = async () =>

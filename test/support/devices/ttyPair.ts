@@ -4,6 +4,7 @@ import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePorts } from "../base/freePorts.ts";
+import { isRunning } from "../processes/isRunning.ts";
 
 /** Both ends. */
 export type TtyPair = {
@@ -58,7 +59,7 @@ export function said(child: ChildProcess, text: string): Promise<void> {
 
 /** Ends the child process, and waits until it has exited. */
 export function ended(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return Promise.resolve();
+  if (!isRunning(child)) return Promise.resolve();
   return new Promise((resolve) => {
     child.once("exit", () => resolve());
     child.kill("SIGTERM");

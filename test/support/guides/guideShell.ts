@@ -6,6 +6,7 @@ import { dirname, join, resolve } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withTemporaryDirectory } from "../base/temporaryDirectory.ts";
 import { buildProgram, PROGRAM } from "../processes/demoProcess.ts";
+import { isRunning } from "../processes/isRunning.ts";
 import {
   applyChangesDuring,
   nextBlock,
@@ -122,7 +123,7 @@ export class GuideShell {
         return started.output;
       },
       get isRunning() {
-        return started.child.exitCode === null;
+        return isRunning(started.child);
       },
     };
     this.#gateways.set(started, [gateway]);
@@ -263,7 +264,7 @@ async function withShell(
 /** Returns the output of a running command once it has the expected lines, has ended, or has taken too long. */
 export async function outputWith(expected: readonly string[], started: Started): Promise<string> {
   const endMs = Date.now() + WAIT_LIMIT_MS;
-  const isWaiting = () => started.child.exitCode === null && Date.now() < endMs;
+  const isWaiting = () => isRunning(started.child) && Date.now() < endMs;
   while (isWaiting() && missingLines(expected, started.output).length > 0) await sleep(POLL_MS);
   return started.output;
 }

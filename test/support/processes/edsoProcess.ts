@@ -6,6 +6,7 @@ import { closeSync, openSync } from "node:fs";
 import { createInterface } from "node:readline";
 import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
 import { PROGRAM } from "./demoProcess.ts";
+import { isRunning } from "./isRunning.ts";
 
 /** These variables would override a gateway's configuration file or change its log format. */
 const OVERRIDING_VARIABLE = /^(EDSO_.*|JOURNAL_STREAM|NODE_OPTIONS)$/;
@@ -67,7 +68,7 @@ export class EdsoProcess {
   }
 
   get isRunning(): boolean {
-    return this.child.exitCode === null && this.child.signalCode === null;
+    return isRunning(this.child);
   }
 
   /** Returns the events of that name that were logged so far. */

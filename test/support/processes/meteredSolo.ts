@@ -4,7 +4,7 @@ import type { SimulatedLine } from "../../../drivers/simulator/simulatedLine.ts"
 import { householdMeter, startMeterOfOneSpeed } from "../../rigs/image/meterLine.ts";
 import { waitLongerForMeters } from "../devices/steppedMeters.ts";
 import { buildProgram } from "./demoProcess.ts";
-import { type EdsoProcess, type GatewayProcess, startGateway } from "./edsoProcess.ts";
+import { type GatewayProcess, startGateway } from "./edsoProcess.ts";
 import { nextBlock } from "./nextBlock.ts";
 import { setUpSolo } from "./soloGateway.ts";
 import { withSteppedDirectory } from "./steppedClock.ts";
@@ -14,7 +14,7 @@ export type MeteredSolo = {
   readonly directory: string;
   readonly data: string;
   readonly line: SimulatedLine;
-  readonly start: () => EdsoProcess;
+  readonly start: () => GatewayProcess;
   /** Ends the current interval on the agent that was started last, and returns its height. */
   readonly nextBlock: () => Promise<number>;
 };

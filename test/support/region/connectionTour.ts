@@ -12,7 +12,7 @@ import type { Chromium, Tab } from "../browser/chromium.ts";
 import { PHONE } from "../browser/pageFlaws.ts";
 import { signIn } from "../browser/signIn.ts";
 import { edso } from "../processes/demoProcess.ts";
-import { EdsoProcess, TRUSTED_CLOCK } from "../processes/edsoProcess.ts";
+import { type EdsoProcess, startGateway } from "../processes/edsoProcess.ts";
 import { untilAnswering } from "../processes/nextBlock.ts";
 import { PASSWORD } from "../web/accessWorld.ts";
 import { connectInBrowser, downloadGenesis, regionTexts, signInBrowser } from "./connectInBrowser.ts";
@@ -40,10 +40,10 @@ export function connectionTour(
     withRegionalService(root, async (service) => {
       const data = join(root, "site");
       await createSite(data, INTERVAL_MS);
-      const agent = new EdsoProcess(["start", "--no-page", "--data", data], { settings: TRUSTED_CLOCK });
-      const processes = [agent];
+      const agent = startGateway(data, { EDSO_PAGE_PORT: "0" });
+      const processes: EdsoProcess[] = [agent];
       try {
-        await untilAnswering([Object.assign(agent, { directory: data })]);
+        await untilAnswering([agent]);
         const port = await startPage(data, processes);
         const tab = await browser.open(`http://edso.local:${port}/#/admin`, PHONE, { locale });
         await tab.waitsFor(`document.querySelector("h1")`);

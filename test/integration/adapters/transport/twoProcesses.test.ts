@@ -9,6 +9,7 @@ import { peerIdOf } from "../../../../agent/adapters/transport/peerId.ts";
 import { freePorts } from "../../../support/base/freePorts.ts";
 import { until } from "../../../support/base/until.ts";
 import { seedOf } from "../../../support/network/transportStreet.ts";
+import { isRunning } from "../../../support/processes/isRunning.ts";
 import type { ChildPlan, ChildReport } from "./transportChild.ts";
 
 const CHILD = fileURLToPath(new URL("./transportChild.ts", import.meta.url));
@@ -38,7 +39,7 @@ async function startProcesses(seeds: readonly number[]): Promise<readonly Gatewa
 type Gateway = { readonly peerId: string; readonly child: ChildProcess; readonly reports: ChildReport[] };
 
 async function end({ child }: Gateway): Promise<number | null> {
-  if (child.exitCode !== null) return child.exitCode;
+  if (!isRunning(child)) return child.exitCode;
   const exit = once(child, "exit");
   child.disconnect();
   await exit;
