@@ -36,7 +36,7 @@ export const DEPLOYMENT = {
   RELEASE_KEY_IN_REPOSITORY: { what: "the release signing key is inside the repository, where it could be published", next: "move it out of the repository; if it was ever committed, create a new key and publish the new public key" },
   RELEASE_NOT_SIGNED: { what: "a release file does not match its signature", next: "do not install it; download it again" },
   RELEASE_UNCOMMITTED: { what: "the checkout has uncommitted changes", next: "commit or remove them, so that the release can be rebuilt from its commit alone" },
-  TAKE_OVER_FILE: { what: "the gateway's files could not be copied", next: "fix the problem, then try again; the old folder is unchanged" },
+  TAKE_OVER_FILE: { what: "the gateway's files could not be moved", next: "follow the advice in the message, and delete no keys unless it says so" },
   TAKE_OVER_NOT_ROOT: { what: "only root can move a gateway to the system service", next: "run the same command with sudo" },
   TAKE_OVER_NO_GATEWAY: { what: "the folder does not contain a gateway", next: "specify the gateway's data directory" },
   TAKE_OVER_NO_USER: { what: "the user edso does not exist", next: "install the Debian package, then try again" },

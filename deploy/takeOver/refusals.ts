@@ -10,7 +10,7 @@ import { isEvaluationImage } from "../firstBoot/evaluationImage.ts";
 import { brokenLinkIn, isWithin, realPlace } from "./paths.ts";
 
 /** The gateway's present data folder, and the real path of the service's. */
-type Folders = { readonly oldData: string; readonly state: string };
+export type Folders = { readonly oldData: string; readonly state: string };
 
 /** @source proc_pid_mountinfo(5) */
 const MOUNT_POINT_FIELD = 4;
@@ -53,7 +53,7 @@ export function refuseUncopiedKeys({ oldData, state }: Folders): void {
 }
 
 /** Returns true if `copy` has its own copy of every file of `folder`. */
-function isCopy(folder: string, copy: string): boolean {
+export function isCopy(folder: string, copy: string): boolean {
   const files = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
   return files.length > 0 && files.every(({ name }) => isCopiedFile(join(folder, name), join(copy, name)));
 }

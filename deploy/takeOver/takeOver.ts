@@ -16,6 +16,7 @@ import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
 import { copyState } from "./copyState.ts";
 import { movedConfig } from "./movedConfig.ts";
+import { refuseRenamedKeys, removeKeys } from "./oldKeys.ts";
 import { realPlace } from "./paths.ts";
 import { refuseImmovable, refuseRunning, refuseTaken, refuseUncopiedKeys, refuseUnseen } from "./refusals.ts";
 import { withLock } from "./withLock.ts";
@@ -26,7 +27,6 @@ const SETTINGS = "/etc/edso";
 const CONFIG_FILE = "edso.yaml";
 /** The JSON Schema for editors, which is stored next to the configuration. */
 const SCHEMA_FILE = "edso.schema.json";
-const REMOVED_KEYS = "removed-keys";
 const USER = "edso";
 const UNIT = "usr/lib/systemd/system/edso.service";
 /** A running web UI still sees the previous data directory, so it must restart too. */
@@ -56,7 +56,7 @@ type TakenOver = {
  */
 export async function takeOver(folder: string, root: string): Promise<TakenOver> {
   const owner = ownerIn(root);
-  const config = gatewayIn(folder);
+  const config = gatewayIn(folder, root);
   return withLock(root, () => withLock(config.dataDirectory, () => move(folder, config, root, owner)));
 }
 
@@ -85,24 +85,10 @@ async function move(folder: string, config: Config, root: string, owner: Owner):
   }, staged);
   await runTool("sync", []);
   refuseUncopiedKeys({ oldData, state });
-  await removeKeys(oldData);
-  const adminKeys = join(oldData, SITE_ADMIN_KEYS);
   const next = existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
+  await removeKeys(oldData, next);
+  const adminKeys = join(oldData, SITE_ADMIN_KEYS);
   return { name: config.name, oldData, adminKeys: existsSync(adminKeys) ? adminKeys : null, next };
-}
-
-/**
- * Renames the keys first, so that an interruption cannot leave a gateway with only some of them. A full disk or an
- * overlay file system may refuse that.
- */
-async function removeKeys(oldData: string): Promise<void> {
-  const keys = join(oldData, "keys");
-  const removed = join(oldData, REMOVED_KEYS);
-  const isRenamed = await rename(keys, removed).then(
-    () => true,
-    () => false,
-  );
-  await rm(isRenamed ? removed : keys, { recursive: true });
 }
 
 function ownerIn(root: string): Owner {
@@ -127,7 +113,7 @@ function ownerIn(root: string): Owner {
   });
 }
 
-function gatewayIn(folder: string): Config {
+function gatewayIn(folder: string, root: string): Config {
   const refuse = (why: string, cause?: unknown) =>
     new DeployError(
       "TAKE_OVER_NO_GATEWAY",
@@ -142,14 +128,8 @@ function gatewayIn(folder: string): Config {
     const config = loadConfig(join(folder, CONFIG_FILE), {});
     const keys = join(config.dataDirectory, "keys");
     if (existsSync(keys) && readdirSync(keys).length > 0) return config;
-    const removed = join(config.dataDirectory, REMOVED_KEYS);
-    if (!existsSync(removed))
-      throw refuse(`${config.dataDirectory} has no keys, perhaps because it has already been moved`);
-    throw new DeployError("TAKE_OVER_NO_GATEWAY", {
-      what: `${folder} has already been moved`,
-      why: "the take-over was interrupted while it deleted the old keys",
-      next: `start the service, and delete ${removed} once it is running`,
-    });
+    refuseRenamedKeys({ oldData: config.dataDirectory, state: join(root, STATE) });
+    throw refuse(`${config.dataDirectory} has no keys, perhaps because it has already been moved`);
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const [fault] = error.faults;
@@ -170,8 +150,8 @@ async function explained(work: () => Promise<void>, staged: string): Promise<voi
     await rm(staged, { recursive: true, force: true });
     if (error instanceof DeployError) throw error;
     const why = error instanceof Error ? error.message : String(error);
-    const { what, next } = CODES.TAKE_OVER_FILE;
-    throw new DeployError("TAKE_OVER_FILE", { what, why, next }, error);
+    const next = "fix the problem, then try again; the old folder is unchanged";
+    throw new DeployError("TAKE_OVER_FILE", { what: CODES.TAKE_OVER_FILE.what, why, next }, error);
   }
 }
 

@@ -61,6 +61,12 @@ async function refusalOf({ folder, root }: Places): Promise<string> {
   return code;
 }
 
+/** Runs a mount command and then the take-over in their own mount namespace, and returns what they print to stderr. */
+function errorsAfter(mount: string, folder: string, root: string): string {
+  const script = `${mount} && "$0" --import tsx deploy/takeOver/main.ts --root "$2" "$1"`;
+  return String(spawnSync("unshare", ["--mount", "sh", "-c", script, process.execPath, folder, root]).stderr);
+}
+
 /** Returns in the turn in which a take-over creates the path, or when the take-over has ended. */
 async function untilCreated(path: string, run: Promise<unknown>): Promise<void> {
   let hasEnded = false;
@@ -249,11 +255,26 @@ else {
       ]);
     }));
 
-  test("names the keys that an interrupted deletion has left", () =>
-    withGateway(async ({ folder, root }) => {
+  test("says that the gateway has moved if an old key cannot be deleted", () =>
+    withGateway(async ({ folder, root, state }) => {
+      const errors = errorsAfter('mount --bind "$1/keys/ledger.pem" "$1/keys/ledger.pem"', folder, root);
+      assert.match(
+        errors,
+        `TAKE_OVER_FILE: the gateway was moved, but old keys remain in ${folder}/removed-keys`,
+      );
+      assert.match(errors, /EBUSY.*sudo -u edso edso start/s);
+      assert.is(readFileSync(join(state, "keys/ledger.pem"), "utf8"), "key");
+    }));
+
+  test("says to delete the keys that an interruption has left only if the service has them", () =>
+    withGateway(async ({ folder, root, state }) => {
+      const advice = () => takeOver(folder, root).then(String, (error) => error.explanation.next);
       renameSync(join(folder, "keys"), join(folder, "removed-keys"));
-      const next = await takeOver(folder, root).then(String, (error) => error.explanation.next);
-      assert.match(next, `start the service, and delete ${folder}/removed-keys once it is running`);
+      assert.match(await advice(), `keep ${folder}/removed-keys, because ${state} lacks these keys`);
+      cpSync(join(folder, "removed-keys"), join(state, "keys"), { recursive: true });
+      assert.match(await advice(), `start the service, and delete ${folder}/removed-keys once it is running`);
+      rmSync(join(folder, "removed-keys/ledger.pem"));
+      assert.not.match(await advice(), "removed-keys");
     }));
 
   test("refuses a folder whose keys are gone", () =>
@@ -298,21 +319,11 @@ else {
     ["a read-only folder", 'mount --bind -o ro "$1" "$1"'],
     ["a mount point as the service's folder", 'mount --bind "$2/var/lib/edso" "$2/var/lib/edso"'],
     ["keys that are a mount point", 'mount --bind "$1/keys" "$1/keys"'],
-  ])
+  ] as const)
     test(`refuses ${what} before it changes anything`, () =>
       withGateway(async ({ folder, root, state }) => {
         writeFileSync(join(state, "claim-code"), "K7QM-2X9F\n");
-        const script = `${mount} && "$0" --import tsx deploy/takeOver/main.ts --root "$2" "$1"`;
-        const { stderr } = spawnSync("unshare", [
-          "--mount",
-          "sh",
-          "-c",
-          script,
-          process.execPath,
-          folder,
-          root,
-        ]);
-        assert.match(String(stderr), "TAKE_OVER_FILE");
+        assert.match(errorsAfter(mount, folder, root), "TAKE_OVER_FILE");
         assert.equal([readdirSync(state), readdirSync(join(root, "etc"))], [["claim-code"], ["passwd"]]);
       }));
 
