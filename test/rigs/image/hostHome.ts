@@ -3,6 +3,7 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
+import { EXIT_WITH_PARENT } from "../../../agent/cli/shared/terminal/parentWatch.ts";
 import { edso } from "../../support/processes/demoProcess.ts";
 import { EdsoProcess, TRUSTED_CLOCK } from "../../support/processes/edsoProcess.ts";
 import { householdMeter, type Meters, startMeters } from "./meterLine.ts";
@@ -81,7 +82,9 @@ export class HostHome {
   }
 
   #start(...words: readonly string[]): void {
-    const launch = { settings: TRUSTED_CLOCK, logFile: `${this.#data}.log` };
+    // A web UI that watches its parent waits for that parent to hand it a port.
+    const settings = { ...TRUSTED_CLOCK, [EXIT_WITH_PARENT]: "0" };
+    const launch = { settings, logFile: `${this.#data}.log` };
     this.#process = new EdsoProcess([...words, "--data", this.#data], launch);
     endsWithUs(this.#process.child);
   }

@@ -131,7 +131,7 @@ function spawned(
   if (logFile === undefined) return spawn(file, args, { env, stdio: ["ignore", "pipe", "pipe"] });
   const log = openSync(logFile, "a");
   const child = spawn(file, args, {
-    env: { ...env, [EXIT_WITH_PARENT]: "1" },
+    env: { [EXIT_WITH_PARENT]: "1", ...env },
     stdio: ["ignore", log, log, "ipc"],
     detached: true,
   });
