@@ -1,7 +1,8 @@
 /** A Debian system whose own systemd runs in a container. It shares the rig's network namespace, or joins a bridge in it. */
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdirSync, readdirSync, readFileSync, rmdirSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmdirSync, writeFileSync } from "node:fs";
+import { rm } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { eventually } from "../../support/base/until.ts";
@@ -99,7 +100,7 @@ export class Container {
 
   async destroy(): Promise<void> {
     await this.kill();
-    rmSync(this.#root, { recursive: true, force: true });
+    await rm(this.#root, { recursive: true, force: true });
   }
 }
 
