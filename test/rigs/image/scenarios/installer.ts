@@ -138,7 +138,7 @@ async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<v
   assert.ok((await readFile(file)).length > 0, "the key is on the phone");
   await tab.selectFile("Select the saved file", file);
   await hands.on(tab, "Delete key from gateway");
-  await tab.sees("lime-street, 2 homes");
+  await tab.sees("Lime Street, 2 homes");
 }
 
 /** Step 5. */
