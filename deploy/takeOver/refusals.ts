@@ -1,7 +1,7 @@
 /** The checks that stop a take-over before it can do harm. */
 import { accessSync, constants, existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { connect } from "node:net";
-import { join } from "node:path";
+import { join, relative } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
 import type { Config } from "../../agent/config/settings/schema.ts";
 import { UNCONFIGURED_ENTRIES } from "../../agent/config/stored/unconfiguredEntries.ts";
@@ -20,9 +20,15 @@ const USE_BACKUP = "move the gateway with `edso backup --full` and `edso restore
  * Refuses to overwrite an existing gateway. A `configFile` that already has the new `text` is accepted, because a
  * take-over that a power cut interrupted may have written it.
  *
+ * @param start the command that starts the moved gateway
  * @throws DeployError `TAKE_OVER_TAKEN`
  */
-export function refuseTaken({ oldData, state }: Folders, configFile: string, text: string): void {
+export function refuseTaken(
+  { oldData, state }: Folders,
+  configFile: string,
+  text: string,
+  start: string,
+): void {
   const hasState =
     existsSync(state) && readdirSync(state).some((name) => !UNCONFIGURED_ENTRIES.includes(name));
   if (!hasState && (!existsSync(configFile) || readFileSync(configFile, "utf8") === text)) return;
@@ -31,7 +37,7 @@ export function refuseTaken({ oldData, state }: Folders, configFile: string, tex
     throw new DeployError("TAKE_OVER_TAKEN", {
       what,
       why: `${state} has the same keys, perhaps because an earlier take-over was interrupted`,
-      next: "start the service, or the old copy if it has run since then, and delete the other copy's keys once it is running",
+      next: `start the service with \`${start}\`, or the old copy if it has run since then, and delete the other copy's keys once it is running`,
     });
   }
   const why = hasState ? `${state} is not empty` : `${configFile} already exists`;
@@ -54,8 +60,10 @@ export function refuseUncopiedKeys({ oldData, state }: Folders): void {
 
 /** Returns true if `copy` has its own copy of every file of `folder`. */
 export function isCopy(folder: string, copy: string): boolean {
-  const files = readdirSync(folder, { withFileTypes: true }).filter((entry) => entry.isFile());
-  return files.length > 0 && files.every(({ name }) => isCopiedFile(join(folder, name), join(copy, name)));
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map(({ parentPath, name }) => join(parentPath, name));
+  return files.length > 0 && files.every((file) => isCopiedFile(file, join(copy, relative(folder, file))));
 }
 
 /** A link or a bind mount can give one file two paths, and deleting one of them would then lose it. */

@@ -3,7 +3,7 @@
  * sign contradictory messages, so the keys are removed from the old folder once the new copy is safely on
  * disk.
  */
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { chmod, chown, lchown, mkdir, readdir, rename, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { CODES } from "../../agent/codes/codes.ts";
@@ -16,7 +16,7 @@ import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
 import { copyState } from "./copyState.ts";
 import { movedConfig } from "./movedConfig.ts";
-import { refuseRenamedKeys, removeKeys } from "./oldKeys.ts";
+import { REMOVED_KEYS, refuseMissingKeys, removeKeys } from "./oldKeys.ts";
 import { realPlace } from "./paths.ts";
 import { refuseImmovable, refuseRunning, refuseTaken, refuseUncopiedKeys, refuseUnseen } from "./refusals.ts";
 import { withLock } from "./withLock.ts";
@@ -56,7 +56,8 @@ type TakenOver = {
  */
 export async function takeOver(folder: string, root: string): Promise<TakenOver> {
   const owner = ownerIn(root);
-  const config = gatewayIn(folder, root);
+  const config = configIn(folder);
+  refuseMissingKeys({ oldData: config.dataDirectory, state: join(root, STATE) }, startCommand(root));
   return withLock(root, () => withLock(config.dataDirectory, () => move(folder, config, root, owner)));
 }
 
@@ -65,13 +66,14 @@ async function move(folder: string, config: Config, root: string, owner: Owner):
   const moved = movedConfig(readFileSync(join(folder, CONFIG_FILE), "utf8"), config, STATE);
   const oldData = config.dataDirectory;
   const staged = `${state}.taking-over`;
-  refuseTaken({ oldData, state }, join(root, SETTINGS, CONFIG_FILE), moved.text);
+  const next = startCommand(root);
+  refuseTaken({ oldData, state }, join(root, SETTINGS, CONFIG_FILE), moved.text, next);
   refuseUnseen([state, realPlace(join(root, SETTINGS))], root);
   refuseImmovable({ oldData, state }, staged);
   await refuseRunning(config, folder);
   await explained(async () => {
     await copyState(
-      { dataDirectory: oldData, left: [CONFIG_FILE, SCHEMA_FILE], others: moved.others },
+      { dataDirectory: oldData, left: [CONFIG_FILE, SCHEMA_FILE, REMOVED_KEYS], others: moved.others },
       staged,
     );
     await giveTo(owner, staged);
@@ -85,10 +87,13 @@ async function move(folder: string, config: Config, root: string, owner: Owner):
   }, staged);
   await runTool("sync", []);
   refuseUncopiedKeys({ oldData, state });
-  const next = existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
   await removeKeys(oldData, next);
   const adminKeys = join(oldData, SITE_ADMIN_KEYS);
   return { name: config.name, oldData, adminKeys: existsSync(adminKeys) ? adminKeys : null, next };
+}
+
+function startCommand(root: string): string {
+  return existsSync(join(root, UNIT)) ? RESTART : "sudo -u edso edso start";
 }
 
 function ownerIn(root: string): Owner {
@@ -113,29 +118,20 @@ function ownerIn(root: string): Owner {
   });
 }
 
-function gatewayIn(folder: string, root: string): Config {
-  const refuse = (why: string, cause?: unknown) =>
-    new DeployError(
-      "TAKE_OVER_NO_GATEWAY",
-      {
-        what: `${folder} does not contain a gateway`,
-        why,
-        next: "specify the folder that was passed to `edso init` as --data",
-      },
-      cause,
-    );
+function configIn(folder: string): Config {
   try {
-    const config = loadConfig(join(folder, CONFIG_FILE), {});
-    const keys = join(config.dataDirectory, "keys");
-    if (existsSync(keys) && readdirSync(keys).length > 0) return config;
-    refuseRenamedKeys({ oldData: config.dataDirectory, state: join(root, STATE) });
-    throw refuse(`${config.dataDirectory} has no keys, perhaps because it has already been moved`);
+    return loadConfig(join(folder, CONFIG_FILE), {});
   } catch (error) {
     if (!(error instanceof ConfigError)) throw error;
     const [fault] = error.faults;
     const found =
       fault === undefined ? error.message : `${fault.line}:${fault.column}: ${fault.key} ${fault.message}`;
-    throw refuse(`${join(folder, CONFIG_FILE)}: ${found}`, error);
+    const explanation = {
+      what: `${folder} does not contain a gateway`,
+      why: `${join(folder, CONFIG_FILE)}: ${found}`,
+      next: "specify the folder that was passed to `edso init` as --data",
+    };
+    throw new DeployError("TAKE_OVER_NO_GATEWAY", explanation, error);
   }
 }
 

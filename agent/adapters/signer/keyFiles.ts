@@ -37,6 +37,9 @@ const FILE_NAMES = { transport: "transport.key", records: "records.key", ledger:
 type KeyName = keyof typeof FILE_NAMES;
 const KEY_NAMES: readonly KeyName[] = ["transport", "records", "ledger"];
 
+/** The files without which a gateway cannot start. */
+export const KEY_FILES: readonly string[] = Object.values(FILE_NAMES);
+
 /** The secret keys of one gateway. Each has 32 bytes, and all are different. */
 export type GatewayKeys = {
   /** The P-256 secret key, in [1, n). It signs readings, votes and transactions. */

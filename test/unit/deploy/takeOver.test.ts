@@ -45,7 +45,8 @@ async function withGateway(use: (places: Places) => Promise<void>): Promise<void
     const state = join(root, "var/lib/edso");
     for (const made of [join(folder, "keys"), join(root, "etc"), state]) mkdirSync(made, { recursive: true });
     writeFileSync(join(folder, "edso.yaml"), CONFIG);
-    writeFileSync(join(folder, "keys/ledger.pem"), "key", { mode: 0o600 });
+    for (const name of ["ledger.key", "records.key", "transport.key"])
+      writeFileSync(join(folder, "keys", name), "key", { mode: 0o600 });
     writeFileSync(join(root, "etc/passwd"), `root:x:0:0::/:/bin/sh\nedso:x:${UID}:${GID}::/:/bin/false\n`);
     await use({ folder, root, state });
   });
@@ -79,7 +80,7 @@ else {
   test("gives everything to the service, and leaves no second copy of the keys", () =>
     withGateway(async ({ folder, root, state }) => {
       assert.is((await takeOver(folder, root)).name, "dep1");
-      const key = join(state, "keys/ledger.pem");
+      const key = join(state, "keys/ledger.key");
       assert.is(readFileSync(key, "utf8"), "key");
       const { uid, gid, mode } = statSync(key);
       assert.equal([uid, gid, mode & 0o777], [UID, GID, 0o600]);
@@ -115,7 +116,7 @@ else {
       writeFileSync(join(folder, "edso.yaml"), CONFIG.replace("genesis.cbor", `${folder}-genesis`));
       symlinkSync(folder, `${folder}-link`);
       await takeOver(`${folder}-link`, root);
-      assert.is(readFileSync(join(state, "keys/ledger.pem"), "utf8"), "key");
+      assert.is(readFileSync(join(state, "keys/ledger.key"), "utf8"), "key");
       const copied = readdirSync(state, { withFileTypes: true });
       assert.equal(
         copied.map((entry) => entry.isSymbolicLink()),
@@ -124,14 +125,14 @@ else {
       assert.equal([statSync(folder).uid, readdirSync(folder)], [0, ["edso.yaml"]]);
     }));
 
-  for (const name of ["keys", "keys/ledger.pem"])
+  for (const name of ["keys", "keys/ledger.key"])
     test(`refuses ${name} as a link, because the key would stay behind`, () =>
       withGateway(async (places) => {
         const elsewhere = join(places.folder, "../elsewhere");
         renameSync(join(places.folder, name), elsewhere);
         symlinkSync(elsewhere, join(places.folder, name));
         assert.is(await refusalOf(places), "TAKE_OVER_FILE");
-        assert.ok(existsSync(join(places.folder, "keys/ledger.pem")));
+        assert.ok(existsSync(join(places.folder, "keys/ledger.key")));
       }));
 
   for (const [where, targetOf] of [
@@ -221,7 +222,7 @@ else {
       const folder = `${places.state}.taking-over`;
       renameSync(places.folder, folder);
       assert.is(await refusalOf({ ...places, folder }), "TAKE_OVER_FILE");
-      assert.is(readFileSync(join(folder, "keys/ledger.pem"), "utf8"), "key");
+      assert.is(readFileSync(join(folder, "keys/ledger.key"), "utf8"), "key");
     }));
 
   for (const shared of ["root", "folder"] as const)
@@ -231,7 +232,7 @@ else {
           const first = takeOver(places.folder, places.root);
           const second = refusalOf({ ...other, [shared]: relative(".", places[shared]) });
           assert.is((await Promise.all([second, first]))[0], "TAKE_OVER_RUNNING");
-          assert.is(readFileSync(join(places.state, "keys/ledger.pem"), "utf8"), "key");
+          assert.is(readFileSync(join(places.state, "keys/ledger.key"), "utf8"), "key");
         }),
       ));
 
@@ -239,9 +240,9 @@ else {
     withGateway(async ({ folder, root, state }) => {
       const code = takeOver(folder, root).then(String, (error) => error.code);
       await untilCreated(join(state, "keys"), code);
-      rmSync(join(state, "keys/ledger.pem"));
+      rmSync(join(state, "keys/ledger.key"));
       assert.is(await code, "TAKE_OVER_FILE");
-      assert.is(readFileSync(join(folder, "keys/ledger.pem"), "utf8"), "key");
+      assert.is(readFileSync(join(folder, "keys/ledger.key"), "utf8"), "key");
     }));
 
   test("deletes old keys that it cannot rename", () =>
@@ -257,13 +258,13 @@ else {
 
   test("says that the gateway has moved if an old key cannot be deleted", () =>
     withGateway(async ({ folder, root, state }) => {
-      const errors = errorsAfter('mount --bind "$1/keys/ledger.pem" "$1/keys/ledger.pem"', folder, root);
+      const errors = errorsAfter('mount --bind "$1/keys/ledger.key" "$1/keys/ledger.key"', folder, root);
       assert.match(
         errors,
         `TAKE_OVER_FILE: the gateway was moved, but old keys remain in ${folder}/removed-keys`,
       );
       assert.match(errors, /EBUSY.*sudo -u edso edso start/s);
-      assert.is(readFileSync(join(state, "keys/ledger.pem"), "utf8"), "key");
+      assert.is(readFileSync(join(state, "keys/ledger.key"), "utf8"), "key");
     }));
 
   test("says to delete the keys that an interruption has left only if the service has them", () =>
@@ -272,16 +273,27 @@ else {
       renameSync(join(folder, "keys"), join(folder, "removed-keys"));
       assert.match(await advice(), `keep ${folder}/removed-keys, because ${state} lacks these keys`);
       cpSync(join(folder, "removed-keys"), join(state, "keys"), { recursive: true });
-      assert.match(await advice(), `start the service, and delete ${folder}/removed-keys once it is running`);
-      rmSync(join(folder, "removed-keys/ledger.pem"));
-      assert.not.match(await advice(), "removed-keys");
+      assert.match(await advice(), `run \`sudo -u edso edso start\`, and delete ${folder}/removed-keys once`);
+      cpSync(join(state, "keys"), join(folder, "removed-keys/older"), { recursive: true });
+      assert.match(await advice(), `keep ${folder}/removed-keys`);
+      rmSync(join(folder, "removed-keys"), { recursive: true });
+      mkdirSync(join(folder, "removed-keys"));
+      assert.match(await advice(), "if so, run `sudo -u edso edso start`");
     }));
 
-  test("refuses a folder whose keys are gone", () =>
-    withGateway(async (places) => {
-      rmSync(join(places.folder, "keys/ledger.pem"));
-      assert.is(await refusalOf(places), "TAKE_OVER_NO_GATEWAY");
+  test("leaves no further keys behind if the user has copied those of an interruption back", () =>
+    withGateway(async ({ folder, root, state }) => {
+      cpSync(join(folder, "keys"), join(folder, "removed-keys"), { recursive: true });
+      await takeOver(folder, root);
+      assert.equal([readdirSync(folder), readdirSync(state)], [["edso.yaml"], ["keys"]]);
     }));
+
+  for (const name of ["keys", "keys/ledger.key", "keys/records.key", "keys/transport.key"])
+    test(`refuses a folder that lacks ${name}`, () =>
+      withGateway(async (places) => {
+        rmSync(join(places.folder, name), { recursive: true });
+        assert.is(await refusalOf(places), "TAKE_OVER_NO_GATEWAY");
+      }));
 
   test("refuses an agent that starts during the copy", () =>
     withGateway(async (places) => {
@@ -332,12 +344,12 @@ else {
       const adviceFor = (given: string) =>
         takeOver(given, root).then(String, (error) => error.explanation.next);
       cpSync(folder, state, { recursive: true });
-      assert.match(await adviceFor(folder), "delete the other copy's keys");
+      assert.match(await adviceFor(folder), /sudo -u edso edso start.*delete the other copy's keys/);
       assert.not.match(await adviceFor(state), "delete");
-      writeFileSync(join(state, "keys/ledger.pem"), "another key");
+      writeFileSync(join(state, "keys/ledger.key"), "another key");
       assert.not.match(await adviceFor(folder), "delete");
-      rmSync(join(state, "keys/ledger.pem"));
-      symlinkSync(join(folder, "keys/ledger.pem"), join(state, "keys/ledger.pem"));
+      rmSync(join(state, "keys/ledger.key"));
+      symlinkSync(join(folder, "keys/ledger.key"), join(state, "keys/ledger.key"));
       assert.not.match(await adviceFor(folder), "delete");
     }));
 
@@ -366,7 +378,7 @@ else {
     withGateway(async (places) => {
       writeFileSync(join(places.root, "etc/edso"), "a file where a folder belongs");
       assert.is(await refusalOf(places), "TAKE_OVER_FILE");
-      assert.ok(existsSync(join(places.folder, "keys/ledger.pem")));
+      assert.ok(existsSync(join(places.folder, "keys/ledger.key")));
       assert.not.ok(existsSync(`${places.state}.taking-over`));
     }));
 
