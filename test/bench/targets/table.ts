@@ -32,7 +32,7 @@ export function targetTable(figures: readonly Figure[]): string {
   return tableOf([[...names, "Details from the same run"], ...rows]);
 }
 
-/** Formats the table for BENCHMARKS.md. The details and the earlier release stay in `stored.json`. */
+/** Formats the table for BENCHMARKS.md. The details, and the figures of `--against`, stay in `stored.json`. */
 export function pageTable(figures: readonly Figure[]): string {
   const rows = inOrder(figures).map((figure) => [figure.what, targetText(figure), resultText(figure)]);
   return tableOf([["What is measured", "Target", "Result"], ...rows]);

@@ -3,7 +3,6 @@ import { execFile, spawn } from "node:child_process";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { freePorts } from "../../support/base/freePorts.ts";
-import { until } from "../../support/base/until.ts";
 import { ended, openTtyPair, said } from "../../support/devices/ttyPair.ts";
 import { isRunning } from "../../support/processes/isRunning.ts";
 
@@ -63,7 +62,7 @@ export async function startTcpPymodbus(): Promise<PymodbusMeter> {
     );
   };
   while (!isListening && isRunning(server)) await listens();
-  await until("pymodbus listens", () => isListening);
+  if (!isListening) throw new Error("pymodbus ended before it listened");
   return { port: `tcp://127.0.0.1:${port}`, mbpollAt: port, stop: () => ended(server) };
 }
 

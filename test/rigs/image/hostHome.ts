@@ -83,7 +83,7 @@ export class HostHome {
 
   #start(...words: readonly string[]): void {
     // A web UI that watches its parent waits for that parent to hand it a port.
-    const settings = { ...TRUSTED_CLOCK, [EXIT_WITH_PARENT]: "0" };
+    const settings = words[0] === "page" ? { ...TRUSTED_CLOCK, [EXIT_WITH_PARENT]: "0" } : TRUSTED_CLOCK;
     const launch = { settings, logFile: `${this.#data}.log` };
     this.#process = new EdsoProcess([...words, "--data", this.#data], launch);
     endsWithUs(this.#process.child);
