@@ -60,10 +60,16 @@ export function refuseUncopiedKeys({ oldData, state }: Folders): void {
 
 /** Returns true if `copy` has its own copy of every file of `folder`. */
 export function isCopy(folder: string, copy: string): boolean {
-  const files = readdirSync(folder, { recursive: true, withFileTypes: true })
+  const files = filesIn(folder);
+  return files.length > 0 && files.every((file) => isCopiedFile(file, join(copy, relative(folder, file))));
+}
+
+/** Returns the paths of all files below `folder`, and none if it is not a folder. */
+export function filesIn(folder: string): readonly string[] {
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return [];
+  return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => join(parentPath, name));
-  return files.length > 0 && files.every((file) => isCopiedFile(file, join(copy, relative(folder, file))));
 }
 
 /** A link or a bind mount can give one file two paths, and deleting one of them would then lose it. */

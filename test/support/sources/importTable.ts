@@ -240,7 +240,7 @@ export const ROWS: readonly Row[] = [
     may: [
       /^deploy\//,
       /^agent\/(codes|core|files|input|config)\//,
-      /^agent\/adapters\/(systemd\/updateReport|machine\/webUi)\.ts$/,
+      /^agent\/adapters\/(systemd\/updateReport|machine\/webUi|signer\/keyFiles)\.ts$/,
       /^agent\/ui\/manual\/searchIndex\.ts$/,
       /^agent\/cli\/shared\/terminal\/question\.ts$/,
       /^firmware-config\/boards\.ts$/,

@@ -271,21 +271,20 @@ else {
     withGateway(async ({ folder, root, state }) => {
       const advice = () => takeOver(folder, root).then(String, (error) => error.explanation.next);
       renameSync(join(folder, "keys"), join(folder, "removed-keys"));
-      assert.match(await advice(), `keep ${folder}/removed-keys, because ${state} lacks these keys`);
+      assert.match(await advice(), "keep them, and check --root");
       cpSync(join(folder, "removed-keys"), join(state, "keys"), { recursive: true });
       assert.match(await advice(), `run \`sudo -u edso edso start\`, and delete ${folder}/removed-keys once`);
       cpSync(join(state, "keys"), join(folder, "removed-keys/older"), { recursive: true });
-      assert.match(await advice(), `keep ${folder}/removed-keys`);
+      assert.match(await advice(), "keep them");
       rmSync(join(folder, "removed-keys"), { recursive: true });
-      mkdirSync(join(folder, "removed-keys"));
+      mkdirSync(join(folder, "removed-keys/older"), { recursive: true });
       assert.match(await advice(), "if so, run `sudo -u edso edso start`");
     }));
 
-  test("leaves no further keys behind if the user has copied those of an interruption back", () =>
-    withGateway(async ({ folder, root, state }) => {
-      cpSync(join(folder, "keys"), join(folder, "removed-keys"), { recursive: true });
-      await takeOver(folder, root);
-      assert.equal([readdirSync(folder), readdirSync(state)], [["edso.yaml"], ["keys"]]);
+  test("refuses a folder in which the keys of an interruption would stay behind", () =>
+    withGateway(async (places) => {
+      cpSync(join(places.folder, "keys"), join(places.folder, "removed-keys"), { recursive: true });
+      assert.is(await refusalOf(places), "TAKE_OVER_NO_GATEWAY");
     }));
 
   for (const name of ["keys", "keys/ledger.key", "keys/records.key", "keys/transport.key"])
