@@ -35,6 +35,7 @@ export type Setting = {
   readonly stops: (() => Promise<void>)[];
 };
 
+type Installed = { readonly name: string; readonly gateway: Container };
 type Home = { readonly gateway: Container; readonly phone: Tab; readonly code: string };
 
 export const AS_EDSO = "cd / && runuser -u edso -- edso";
@@ -49,8 +50,10 @@ let lastSerial = 21_050_000;
 /** A street of five gateways on one network. */
 export async function foundOakRoad(setting: Setting): Promise<Street> {
   const names = HOMES.filter((name) => name.startsWith("oak"));
+  // An installation blocks this process, and with it the simulated meters, so all end before the first scan.
+  const installed = await Promise.all(names.map((name) => install(setting, name)));
   const [founder, ...others] = await Promise.all(
-    names.map((name) => setUpHome(setting, name, [WATTS.solar, WATTS.oak])),
+    installed.map((one) => setUpHome(setting, one, [WATTS.solar, WATTS.oak])),
   );
   assert.ok(founder);
   for (const { phone } of others) {
@@ -71,7 +74,7 @@ export async function foundOakRoad(setting: Setting): Promise<Street> {
 
 /** A street of one gateway, which also reads the meters of six flats. */
 export async function foundElmClose(setting: Setting): Promise<Street> {
-  const home = await setUpHome(setting, "elm-1", [WATTS.elm]);
+  const home = await setUpHome(setting, await install(setting, "elm-1"), [WATTS.elm]);
   const { gateway, phone } = home;
   await does(
     phone,
@@ -96,11 +99,19 @@ export async function foundElmClose(setting: Setting): Promise<Street> {
   return street;
 }
 
-async function setUpHome(setting: Setting, name: string, watts: readonly number[]): Promise<Home> {
+async function install(setting: Setting, name: string): Promise<Installed> {
   const gateway = await setting.network.add(name, FILES.smallSystem, [FILES.gateway]);
   await gateway.sh(`dpkg --unpack /root/${FILES.gateway}`);
   shortenIntervals(gateway, setting.intervalSeconds);
   await gateway.sh("dpkg --configure edso");
+  return { name, gateway };
+}
+
+async function setUpHome(
+  setting: Setting,
+  { name, gateway }: Installed,
+  watts: readonly number[],
+): Promise<Home> {
   const { code } = JSON.parse(await gateway.sh(`${AS_EDSO} street code --json`));
   const phone = await setting.browser.open(`http://${name}.local/`, PHONE, { timezoneId: "Europe/Berlin" });
   phone.page.setDefaultTimeout(WAIT.limitMs / 2);
