@@ -219,12 +219,13 @@ async function scanUnit(
 }
 
 async function identify(probe: WireProbe, address: GarbledAddress, progress: Progress): Promise<void> {
+  const wordsOf = patientReader(probe, address.unitId, patientMs(progress.options));
   let lostReads = 0;
   const identification = await identifyMeter(KNOWN_METERS, async (read) => {
     // Further reads would take minutes, and could only suggest a wrong model.
     if (lostReads >= MAX_LOST_READS) return null;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
-      const words = await probe.words(address.unitId, read, patientMs(progress.options));
+      const words = await wordsOf(read);
       if (words !== "damaged") return words;
       noteGarbled(address, progress);
     }
@@ -237,6 +238,21 @@ async function identify(probe: WireProbe, address: GarbledAddress, progress: Pro
     progress.devices.push(found);
     progress.options.onFound(found);
   }
+}
+
+/**
+ * Repeats a read that gets no response, because one lost response can hide a meter's model. Some devices ignore reads of
+ * registers that they lack, so the repetitions end once one of them gets no response either.
+ */
+function patientReader(probe: WireProbe, unitId: number, timeoutMs: number) {
+  let ignoresReads = false;
+  return async (read: RegisterRead): Promise<readonly number[] | "damaged" | null> => {
+    let words = await probe.words(unitId, read, timeoutMs);
+    if (words === "silent" && !ignoresReads) words = await probe.words(unitId, read, timeoutMs);
+    if (words !== "silent") return words;
+    ignoresReads = true;
+    return null;
+  };
 }
 
 function noteGarbled(address: GarbledAddress, { garbled }: Progress): void {

@@ -41,12 +41,12 @@ export interface WireProbe {
    * @throws DriverError if the port fails
    */
   ask(unitId: number, read: RegisterRead, answerTimeoutMs: number): Promise<WireTry>;
-  /** Sends one read request and returns the register values, or null if the device gives none. */
+  /** Sends one read request and returns the register values, or null if the device refuses them. */
   words(
     unitId: number,
     read: RegisterRead,
     answerTimeoutMs: number,
-  ): Promise<readonly number[] | "damaged" | null>;
+  ): Promise<readonly number[] | "damaged" | "silent" | null>;
   /** Returns and clears the traffic recorded since the last call. */
   seen(): readonly WireBytes[];
   /** Returns the unit ids that responded after their request had timed out. */
@@ -98,8 +98,9 @@ export async function openProbe(line: BareLine, settings: CharacterSettings): Pr
     },
     words: (unitId, wanted, answerTimeoutMs) =>
       read(unitId, wanted, answerTimeoutMs).catch((error: unknown) => {
-        if (isAboutDevice(error)) return error.code === "DRIVER_CRC" ? "damaged" : null;
-        throw error;
+        if (!isAboutDevice(error)) throw error;
+        if (error.code === "DRIVER_TIMEOUT") return "silent";
+        return error.code === "DRIVER_CRC" ? "damaged" : null;
       }),
     seen: recorder.take,
     lateUnits: () => [...asked].filter((unitId) => bus.counters(unitId).late > 0),

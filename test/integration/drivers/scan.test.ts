@@ -13,6 +13,7 @@ import type {
 } from "../../../agent/ports/commissioning.ts";
 import { testLine } from "../../../drivers/commissioning/lineTest.ts";
 import { scanLine, scanSteps } from "../../../drivers/commissioning/scan.ts";
+import type { RegisterRead } from "../../../drivers/reading/plan.ts";
 import { meterDefinition } from "../../../drivers/registry.ts";
 import { constantCurve } from "../../../drivers/simulator/curve.ts";
 import { answerRead } from "../../../drivers/simulator/registerBank.ts";
@@ -140,6 +141,33 @@ for (const [name, isDamaged, expected] of [
       else assert.match(String(hint), "noise");
     }),
   );
+
+for (const lost of [1, 2, 3, 4, 5, 6])
+  scanning(`names a meter although its response to read ${lost} of the identification is lost`, () =>
+    withServer(
+      modbusServer((read, _, before) => (before === lost ? "silence" : sdm630Words(read))),
+      async (address) => {
+        const { devices } = await scan({ path: `tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
+        assert.equal(
+          devices.map(({ definitions, by, meterSerial }) => [definitions, by, meterSerial]),
+          [[["eastron-sdm630"], "model-register", "1"]],
+        );
+      },
+    ),
+  );
+
+scanning("repeats only one read for a device that ignores registers which it lacks", async () => {
+  const ignored: string[] = [];
+  const serve = modbusServer((read, _, before) => {
+    if (before === 0) return [0, 0];
+    ignored.push(JSON.stringify(read));
+    return "silence";
+  });
+  await withServer(serve, (address) =>
+    scan({ path: `tcp://${address}` }, { settings: [AT_9600], unitIds: [1] }),
+  );
+  assert.is(ignored.length, new Set(ignored).size + 1);
+});
 
 scanning("stops on request and reports how far it got", async ({ device }) => {
   const stop = new AbortController();
@@ -302,17 +330,19 @@ type MixedMeter = Pick<
 
 /** Serves an SDM630 in RTU frames, and changes one bit of some of them. */
 function noisyMeter(isDamaged: (count: number) => boolean) {
-  const state = { virtualMinute: 0, powerW: 500, importMilliWh: 1_000_000n, exportMilliWh: 0n };
-  const serve = modbusServer((read) => {
-    const answer = answerRead(meterDefinition("eastron-sdm630"), 1, state, read);
-    return answer.kind === "registers" ? answer.words : null;
-  }, "rtu+tcp");
+  const serve = modbusServer(sdm630Words, "rtu+tcp");
   return (socket: Socket) => {
     const write = socket.write.bind(socket);
     let count = 0;
     socket.write = (frame: Uint8Array) => write(isDamaged(++count) ? frame.with(3, frame[3]! ^ 16) : frame);
     serve(socket);
   };
+}
+
+function sdm630Words(read: RegisterRead) {
+  const state = { virtualMinute: 0, powerW: 500, importMilliWh: 1_000_000n, exportMilliWh: 0n };
+  const answer = answerRead(meterDefinition("eastron-sdm630"), 1, state, read);
+  return answer.kind === "registers" ? answer.words : null;
 }
 
 function startMixedLine(meters: readonly MixedMeter[]): Promise<SimulatedLine> {
