@@ -157,16 +157,16 @@ for (const lost of [1, 2, 3, 4, 5, 6])
   );
 
 scanning("repeats only one read for a device that ignores registers which it lacks", async () => {
-  const ignored: string[] = [];
+  const asked: string[] = [];
   const serve = modbusServer((read, _, before) => {
     if (before === 0) return [0, 0];
-    ignored.push(JSON.stringify(read));
-    return "silence";
+    asked.push(JSON.stringify(read));
+    return new Set(asked).size <= 3 ? "silence" : null;
   });
   await withServer(serve, (address) =>
     scan({ path: `tcp://${address}` }, { settings: [AT_9600], unitIds: [1] }),
   );
-  assert.is(ignored.length, new Set(ignored).size + 1);
+  assert.is(asked.length, new Set(asked).size + 1);
 });
 
 scanning("stops on request and reports how far it got", async ({ device }) => {
