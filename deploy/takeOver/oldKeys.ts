@@ -6,7 +6,7 @@ import { KEY_FILES } from "../../agent/adapters/signer/keyFiles.ts";
 import { DeployError } from "../deployError.ts";
 import { type Folders, filesIn, isCopy } from "./refusals.ts";
 
-const REMOVED_KEYS = "removed-keys";
+export const REMOVED_KEYS = "removed-keys";
 
 /**
  * Renames the keys first, so that an interruption cannot leave a gateway with only some of them. A full disk or an
@@ -46,6 +46,12 @@ export function refuseUnusableKeys({ oldData, state }: Folders, start: string): 
   if (missing.length === 0 && !remaining.includes(removed)) return;
   const refuse = (why: string, next: string) =>
     new DeployError("TAKE_OVER_NO_GATEWAY", { what: `${oldData} cannot be moved`, why, next });
+  if (missing.length === 0) {
+    throw refuse(
+      `an earlier take-over has left keys in ${removed}`,
+      `check --root, move that folder elsewhere without changing ${keys}, and run the command again`,
+    );
+  }
   if (remaining.length === 0) {
     throw refuse(
       "it has no keys, perhaps because it has already been moved",
@@ -61,8 +67,8 @@ export function refuseUnusableKeys({ oldData, state }: Folders, start: string): 
   const ifNowhere = "check --root; if no system has the gateway,";
   if (remaining.includes(removed)) {
     throw refuse(
-      `an earlier take-over has left keys in ${removed}, and ${state} lacks them`,
-      `keep them, and ${ifNowhere} copy its keys to ${keys}, move ${REMOVED_KEYS} elsewhere, and run the command again`,
+      `an earlier take-over has left keys in ${removed}, and ${state} does not have all of the old keys`,
+      `keep them, and ${ifNowhere} copy the missing keys from there to ${keys}, move ${REMOVED_KEYS} elsewhere, and run the command again`,
     );
   }
   throw refuse(

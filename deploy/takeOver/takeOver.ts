@@ -16,7 +16,7 @@ import { DeployError } from "../deployError.ts";
 import { runTool } from "../runTool.ts";
 import { copyState } from "./copyState.ts";
 import { movedConfig } from "./movedConfig.ts";
-import { refuseUnusableKeys, removeKeys } from "./oldKeys.ts";
+import { REMOVED_KEYS, refuseUnusableKeys, removeKeys } from "./oldKeys.ts";
 import { realPlace } from "./paths.ts";
 import { refuseImmovable, refuseRunning, refuseTaken, refuseUncopiedKeys, refuseUnseen } from "./refusals.ts";
 import { withLock } from "./withLock.ts";
@@ -73,7 +73,7 @@ async function move(folder: string, config: Config, root: string, owner: Owner):
   await refuseRunning(config, folder);
   await explained(async () => {
     await copyState(
-      { dataDirectory: oldData, left: [CONFIG_FILE, SCHEMA_FILE], others: moved.others },
+      { dataDirectory: oldData, left: [CONFIG_FILE, SCHEMA_FILE, REMOVED_KEYS], others: moved.others },
       staged,
     );
     await giveTo(owner, staged);

@@ -285,6 +285,11 @@ else {
     withGateway(async (places) => {
       cpSync(join(places.folder, "keys"), join(places.folder, "removed-keys"), { recursive: true });
       assert.is(await refusalOf(places), "TAKE_OVER_NO_GATEWAY");
+      const advice = await takeOver(places.folder, places.root).then(
+        String,
+        (error) => error.explanation.next,
+      );
+      assert.match(advice, `without changing ${places.folder}/keys`);
     }));
 
   for (const name of ["keys", "keys/ledger.key", "keys/records.key", "keys/transport.key"])
