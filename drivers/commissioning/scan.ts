@@ -247,11 +247,14 @@ async function identify(probe: WireProbe, address: GarbledAddress, progress: Pro
 function patientReader(probe: WireProbe, unitId: number, timeoutMs: number) {
   let ignoresReads = false;
   return async (read: RegisterRead): Promise<readonly number[] | "damaged" | null> => {
-    let words = await probe.words(unitId, read, timeoutMs);
-    if (words === "silent" && !ignoresReads) words = await probe.words(unitId, read, timeoutMs);
-    if (words !== "silent") return words;
-    ignoresReads = true;
-    return null;
+    const first = await probe.words(unitId, read, timeoutMs);
+    if (first !== "silent") return first;
+    if (ignoresReads) return null;
+    const second = await probe.words(unitId, read, timeoutMs);
+    ignoresReads = second === "silent";
+    // If the first response was only late, another one follows. On RTU it would pass for the response to the next read.
+    await new Promise((resolve) => setTimeout(resolve, timeoutMs));
+    return second === "silent" ? null : second;
   };
 }
 

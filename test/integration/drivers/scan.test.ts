@@ -145,7 +145,9 @@ for (const [name, isDamaged, expected] of [
 for (const lost of [1, 2, 3, 4, 5, 6])
   scanning(`names a meter although its response to read ${lost} of the identification is lost`, () =>
     withServer(
-      modbusServer((read, _, before) => (before === lost ? "silence" : sdm630Words(read))),
+      modbusServer((read, _, before) =>
+        before === lost ? "silence" : simulatedWords("eastron-sdm630", read),
+      ),
       async (address) => {
         const { devices } = await scan({ path: `tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
         assert.equal(
@@ -154,6 +156,27 @@ for (const lost of [1, 2, 3, 4, 5, 6])
         );
       },
     ),
+  );
+
+for (const [id, late, serial] of [
+  ["abb-b2x", 3, "1"],
+  ["carlo-gavazzi-em24", 2, null],
+] as const)
+  scanning(
+    `does not take a second response of ${id} to a repeated read for that to the next read`,
+    async () => {
+      let previous = Promise.resolve();
+      const serve = modbusServer(async (read, _, before) => {
+        previous = previous.then(() => elapse(before === late ? 1_200 : 30));
+        await previous;
+        return simulatedWords(id, read);
+      }, "rtu+tcp");
+      await withServer(serve, async (address) => {
+        const report = await scan({ path: `rtu+tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
+        const [{ definitions, meterSerial }] = report.devices as [FoundDevice];
+        assert.equal([definitions, meterSerial], [[id], serial]);
+      });
+    },
   );
 
 scanning("repeats only one read for a device that ignores registers which it lacks", async () => {
@@ -330,7 +353,7 @@ type MixedMeter = Pick<
 
 /** Serves an SDM630 in RTU frames, and changes one bit of some of them. */
 function noisyMeter(isDamaged: (count: number) => boolean) {
-  const serve = modbusServer(sdm630Words, "rtu+tcp");
+  const serve = modbusServer((read) => simulatedWords("eastron-sdm630", read), "rtu+tcp");
   return (socket: Socket) => {
     const write = socket.write.bind(socket);
     let count = 0;
@@ -339,9 +362,9 @@ function noisyMeter(isDamaged: (count: number) => boolean) {
   };
 }
 
-function sdm630Words(read: RegisterRead) {
+function simulatedWords(id: string, read: RegisterRead) {
   const state = { virtualMinute: 0, powerW: 500, importMilliWh: 1_000_000n, exportMilliWh: 0n };
-  const answer = answerRead(meterDefinition("eastron-sdm630"), 1, state, read);
+  const answer = answerRead(meterDefinition(id), 1, state, read);
   return answer.kind === "registers" ? answer.words : null;
 }
 
