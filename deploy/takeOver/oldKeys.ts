@@ -1,5 +1,5 @@
 /** Checks the old keys before a take-over, deletes them afterwards, and explains what to do with keys that remain. */
-import { existsSync } from "node:fs";
+import { lstatSync } from "node:fs";
 import { rename, rm } from "node:fs/promises";
 import { join } from "node:path";
 import { KEY_FILES } from "../../agent/adapters/signer/keyFiles.ts";
@@ -41,9 +41,8 @@ export async function removeKeys(oldData: string, start: string): Promise<void> 
 export function refuseUnusableKeys({ oldData, state }: Folders, start: string): void {
   const keys = join(oldData, "keys");
   const removed = join(oldData, REMOVED_KEYS);
-  const missing = KEY_FILES.filter((name) => !existsSync(join(keys, name)));
-  const remaining = [keys, removed].filter((folder) => filesIn(folder).length > 0);
-  if (missing.length === 0 && !remaining.includes(removed)) return;
+  const missing = KEY_FILES.filter((name) => !isPresent(join(keys, name)));
+  if (missing.length === 0 && filesIn(removed).length === 0) return;
   const refuse = (why: string, next: string) =>
     new DeployError("TAKE_OVER_NO_GATEWAY", { what: `${oldData} cannot be moved`, why, next });
   if (missing.length === 0) {
@@ -52,6 +51,7 @@ export function refuseUnusableKeys({ oldData, state }: Folders, start: string): 
       `check --root, move that folder elsewhere without changing ${keys}, and run the command again`,
     );
   }
+  const remaining = [keys, removed].filter((folder) => filesIn(folder).length > 0);
   if (remaining.length === 0) {
     throw refuse(
       "it has no keys, perhaps because it has already been moved",
@@ -75,4 +75,14 @@ export function refuseUnusableKeys({ oldData, state }: Folders, start: string): 
     `${keys} lacks ${missing.join(" and ")}`,
     `keep the folder, and ${ifNowhere} restore a backup with \`edso restore\`, or set up a new gateway`,
   );
+}
+
+/** A link to a disk that is not mounted counts as present, because the copy refuses it and names its target. */
+function isPresent(path: string): boolean {
+  try {
+    lstatSync(path);
+    return true;
+  } catch {
+    return false;
+  }
 }

@@ -8,6 +8,7 @@ import {
   readFileSync,
   readlinkSync,
   renameSync,
+  rmdirSync,
   rmSync,
   statSync,
   symlinkSync,
@@ -298,6 +299,21 @@ else {
         rmSync(join(places.folder, name), { recursive: true });
         assert.is(await refusalOf(places), "TAKE_OVER_NO_GATEWAY");
       }));
+
+  test("names the target of a key that links to a disk which is not mounted", () =>
+    withGateway(async ({ folder, root }) => {
+      rmSync(join(folder, "keys/ledger.key"));
+      symlinkSync("../../unmounted/ledger.key", join(folder, "keys/ledger.key"));
+      const why = await takeOver(folder, root).then(String, (error) => error.explanation.why);
+      assert.is(why, "it is a link to ../../unmounted/ledger.key");
+    }));
+
+  test("explains a folder among the keys whose name is not UTF-8", () =>
+    withGateway(async (places) => {
+      const name = Buffer.from(join(places.folder, "keys/Schlüssel"), "latin1");
+      mkdirSync(name);
+      assert.is(await refusalOf(places).finally(() => rmdirSync(name)), "TAKE_OVER_FILE");
+    }));
 
   test("refuses an agent that starts during the copy", () =>
     withGateway(async (places) => {
