@@ -13,6 +13,7 @@ import type { RegisterRead } from "../reading/plan.ts";
 import { KNOWN_METERS, meterDefinition } from "../registry.ts";
 import { type Identification, identifyMeter, type NamedMeter } from "./identify.ts";
 import { mbusSettings, scanMbus, withSearch } from "./mbusScan.ts";
+import { patientReader } from "./patientReader.ts";
 import { searchTelegrams } from "./telegramSearch.ts";
 import { openProbe, type WireProbe } from "./wireProbe.ts";
 
@@ -187,6 +188,7 @@ async function scanStep({ settings, unitIds }: Step, progress: Progress): Promis
       // A late response is noticed during a later request, so the last request waits for all of them.
       const timeoutMs = unitId === unitIds.at(-1) ? patientMs(options) : options.answerTimeoutMs;
       foreignUnits.add((await scanUnit(probe, unitId, timeoutMs, progress)).foreignUnitId);
+      if (options.signal.aborted) return;
       progress.asked++;
       const { asked, toAsk } = progress;
       options.onProgress({ settings, unitId, asked, toAsk, elapsedMs: elapsedMs(progress) });
@@ -219,9 +221,11 @@ async function scanUnit(
 }
 
 async function identify(probe: WireProbe, address: GarbledAddress, progress: Progress): Promise<void> {
-  const wordsOf = patientReader(probe, address.unitId, patientMs(progress.options));
+  const { signal } = progress.options;
+  const wordsOf = patientReader(probe, address.unitId, patientMs(progress.options), signal);
   let lostReads = 0;
   const identification = await identifyMeter(KNOWN_METERS, async (read) => {
+    if (signal.aborted) return null;
     // Further reads would take minutes, and could only suggest a wrong model.
     if (lostReads >= MAX_LOST_READS) return null;
     for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
@@ -232,30 +236,14 @@ async function identify(probe: WireProbe, address: GarbledAddress, progress: Pro
     lostReads++;
     return null;
   });
+  // An interrupted identification could name a wrong model.
+  if (signal.aborted) return;
   const isUncertain = lostReads > 0 && identification.kind !== "named";
   for (const names of namesOf(identification)) {
     const found = { ...address, ...names, ...(isUncertain && { hint: NOISE_HINT }) };
     progress.devices.push(found);
     progress.options.onFound(found);
   }
-}
-
-/**
- * Repeats a read that gets no response, because one lost response can hide a meter's model. Some devices ignore reads of
- * registers that they lack, so the repetitions end once one of them gets no response either.
- */
-function patientReader(probe: WireProbe, unitId: number, timeoutMs: number) {
-  let ignoresReads = false;
-  return async (read: RegisterRead): Promise<readonly number[] | "damaged" | null> => {
-    const first = await probe.words(unitId, read, timeoutMs);
-    if (first !== "silent") return first;
-    if (ignoresReads) return null;
-    const second = await probe.words(unitId, read, timeoutMs);
-    ignoresReads = second === "silent";
-    // If the first response was only late, another one follows. On RTU it would pass for the response to the next read.
-    await new Promise((resolve) => setTimeout(resolve, timeoutMs));
-    return second === "silent" ? null : second;
-  };
 }
 
 function noteGarbled(address: GarbledAddress, { garbled }: Progress): void {

@@ -8,7 +8,7 @@ import type {
   WireOutcome,
   WireTry,
 } from "../../agent/ports/commissioning.ts";
-import { DriverError } from "../driverError.ts";
+import { DriverError, isWorthRetrying } from "../driverError.ts";
 import { Bus, DEFAULT_BUS_TUNING } from "../modbus/bus.ts";
 import type { Traffic } from "../modbus/linePort.ts";
 import { rethrowWithPortUsers } from "../modbus/otherPortUsers.ts";
@@ -33,6 +33,12 @@ const TUNING = {
 const MAX_SEEN_BYTES = 4_096;
 const MOST_REGISTERS = 125;
 
+/**
+ * The values of the registers, or null if the device refuses them. A read is `lost` if the device is silent or busy, or
+ * if the response does not belong to the request.
+ */
+export type ProbedWords = readonly number[] | "damaged" | "lost" | null;
+
 /** An open bus for single requests. */
 export interface WireProbe {
   /**
@@ -41,12 +47,8 @@ export interface WireProbe {
    * @throws DriverError if the port fails
    */
   ask(unitId: number, read: RegisterRead, answerTimeoutMs: number): Promise<WireTry>;
-  /** Sends one read request and returns the register values, or null if the device refuses them. */
-  words(
-    unitId: number,
-    read: RegisterRead,
-    answerTimeoutMs: number,
-  ): Promise<readonly number[] | "damaged" | "silent" | null>;
+  /** Sends one read request. */
+  words(unitId: number, read: RegisterRead, answerTimeoutMs: number): Promise<ProbedWords>;
   /** Returns and clears the traffic recorded since the last call. */
   seen(): readonly WireBytes[];
   /** Returns the unit ids that responded after their request had timed out. */
@@ -99,8 +101,8 @@ export async function openProbe(line: BareLine, settings: CharacterSettings): Pr
     words: (unitId, wanted, answerTimeoutMs) =>
       read(unitId, wanted, answerTimeoutMs).catch((error: unknown) => {
         if (!isAboutDevice(error)) throw error;
-        if (error.code === "DRIVER_TIMEOUT") return "silent";
-        return error.code === "DRIVER_CRC" ? "damaged" : null;
+        if (error.code === "DRIVER_CRC") return "damaged";
+        return isWorthRetrying(error) ? "lost" : null;
       }),
     seen: recorder.take,
     lateUnits: () => [...asked].filter((unitId) => bus.counters(unitId).late > 0),

@@ -142,42 +142,59 @@ for (const [name, isDamaged, expected] of [
     }),
   );
 
-for (const lost of [1, 2, 3, 4, 5, 6])
-  scanning(`names a meter although its response to read ${lost} of the identification is lost`, () =>
-    withServer(
-      modbusServer((read, _, before) =>
-        before === lost ? "silence" : simulatedWords("eastron-sdm630", read),
-      ),
-      async (address) => {
-        const { devices } = await scan({ path: `tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
-        assert.equal(
-          devices.map(({ definitions, by, meterSerial }) => [definitions, by, meterSerial]),
-          [[["eastron-sdm630"], "model-register", "1"]],
-        );
-      },
-    ),
-  );
-
-for (const [id, late, serial] of [
-  ["abb-b2x", 3, "1"],
-  ["carlo-gavazzi-em24", 2, null],
+for (const [fault, served] of [
+  ["is lost", "silence"],
+  ["says that it is busy", 6],
 ] as const)
-  scanning(
-    `does not take a second response of ${id} to a repeated read for that to the next read`,
-    async () => {
-      let previous = Promise.resolve();
-      const serve = modbusServer(async (read, _, before) => {
-        previous = previous.then(() => elapse(before === late ? 1_200 : 30));
-        await previous;
-        return simulatedWords(id, read);
-      }, "rtu+tcp");
-      await withServer(serve, async (address) => {
-        const report = await scan({ path: `rtu+tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
-        const [{ definitions, meterSerial }] = report.devices as [FoundDevice];
-        assert.equal([definitions, meterSerial], [[id], serial]);
+  for (const lost of [1, 2, 3, 4, 5, 6])
+    scanning(`names a meter although its response to read ${lost} of the identification ${fault}`, () =>
+      expectSdm630((read, _, before) => (before === lost ? served : simulatedWords("eastron-sdm630", read))),
+    );
+
+scanning(
+  "names a meter that ignores registers which it lacks, and loses a response after its model code",
+  async () => {
+    for (const lost of [3, 4, 5]) {
+      let responses = 0;
+      await expectSdm630((read, _, before) => {
+        const words = simulatedWords("eastron-sdm630", read);
+        if (words === null && before > 0) return "silence";
+        return ++responses === lost ? "silence" : words;
       });
-    },
-  );
+    }
+  },
+);
+
+scanning("names a meter that takes 1.8 s to refuse a read, and drops requests meanwhile", () => {
+  let isWorking = false;
+  return expectSdm630(async (read, _, before) => {
+    if (isWorking) return "silence";
+    const words = simulatedWords("eastron-sdm630", read);
+    isWorking = true;
+    await elapse(words === null && before > 0 ? 1_800 : 30);
+    isWorking = false;
+    return words;
+  });
+});
+
+for (const [id, late, lateMs, serial] of [
+  ["abb-b2x", 3, 1_200, "1"],
+  ["abb-b2x", 3, 2_500, "1"],
+  ["carlo-gavazzi-em24", 2, 1_200, null],
+] as const)
+  scanning(`takes no response of ${id} for that to the next read after a delay of ${lateMs} ms`, async () => {
+    let previous = Promise.resolve();
+    const serve = modbusServer(async (read, _, before) => {
+      previous = previous.then(() => elapse(before === late ? lateMs : 30));
+      await previous;
+      return simulatedWords(id, read);
+    }, "rtu+tcp");
+    await withServer(serve, async (address) => {
+      const report = await scan({ path: `rtu+tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
+      const [{ definitions, meterSerial }] = report.devices as [FoundDevice];
+      assert.equal([definitions, meterSerial], [[id], serial]);
+    });
+  });
 
 scanning("repeats only one read for a device that ignores registers which it lacks", async () => {
   const asked: string[] = [];
@@ -204,6 +221,22 @@ scanning("stops on request and reports how far it got", async ({ device }) => {
   });
   assert.equal([report.asked, report.toAsk], [2, 4]);
 });
+
+for (const served of ["silence", null] as const)
+  scanning(`stops during an identification after ${served ?? "a refusal"}, and names no model`, async () => {
+    const stop = new AbortController();
+    let requests = 0;
+    const serve = modbusServer((read) => {
+      if (++requests < 4) return simulatedWords("eastron-sdm630", read);
+      stop.abort();
+      return served;
+    });
+    await withServer(serve, async (address) => {
+      const wanted = { settings: [AT_9600], unitIds: [1], signal: stop.signal };
+      const { devices, asked } = await scan({ path: `tcp://${address}` }, wanted);
+      assert.equal([devices, asked, requests], [[], 0, 4]);
+    });
+  });
 
 scanning("a missing port ends the scan", async () => {
   const wanted = { settings: [AT_9600], unitIds: [1] };
@@ -360,6 +393,16 @@ function noisyMeter(isDamaged: (count: number) => boolean) {
     socket.write = (frame: Uint8Array) => write(isDamaged(++count) ? frame.with(3, frame[3]! ^ 16) : frame);
     serve(socket);
   };
+}
+
+function expectSdm630(answer: Parameters<typeof modbusServer>[0]): Promise<void> {
+  return withServer(modbusServer(answer), async (address) => {
+    const { devices } = await scan({ path: `tcp://${address}` }, { settings: [AT_9600], unitIds: [1] });
+    assert.equal(
+      devices.map(({ definitions, by, meterSerial }) => [definitions, by, meterSerial]),
+      [[["eastron-sdm630"], "model-register", "1"]],
+    );
+  });
 }
 
 function simulatedWords(id: string, read: RegisterRead) {
