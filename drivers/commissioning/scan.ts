@@ -194,9 +194,14 @@ async function scanStep({ settings, unitIds }: Step, progress: Progress): Promis
       options.onProgress({ settings, unitId, asked, toAsk, elapsedMs: elapsedMs(progress) });
     }
     const lateUnits = probe.lateUnits();
-    for (const unitId of unitIds.filter((one) => lateUnits.includes(one) || foreignUnits.has(one)))
-      if (!isListed(progress.devices, { settings, unitId }))
-        await scanUnit(probe, unitId, patientMs(options), progress);
+    for (const unitId of unitIds.filter((one) => lateUnits.includes(one) || foreignUnits.has(one))) {
+      if (isListed(progress.devices, { settings, unitId })) continue;
+      // The unit counts again only once its meter is identified, so that a stopped scan is not complete.
+      progress.asked--;
+      await scanUnit(probe, unitId, patientMs(options), progress);
+      if (options.signal.aborted) return;
+      progress.asked++;
+    }
   } finally {
     await probe.close();
   }

@@ -238,6 +238,22 @@ for (const served of ["silence", null] as const)
     });
   });
 
+scanning("is not complete if it stops during the identification of a slow meter", async () => {
+  const stop = new AbortController();
+  let requests = 0;
+  const serve = modbusServer(async (read, unitId) => {
+    if (unitId !== 1) return "silence";
+    if (++requests === 4) stop.abort();
+    await elapse(250);
+    return simulatedWords("eastron-sdm630", read);
+  }, "rtu+tcp");
+  await withServer(serve, async (address) => {
+    const wanted = { settings: [AT_9600], unitIds: [1, 2, 3], answerTimeoutMs: 120, signal: stop.signal };
+    const { devices, asked, toAsk } = await scan({ path: `rtu+tcp://${address}` }, wanted);
+    assert.equal([devices, asked, toAsk, requests], [[], 2, 3, 4]);
+  });
+});
+
 scanning("a missing port ends the scan", async () => {
   const wanted = { settings: [AT_9600], unitIds: [1] };
   await failsWith(() => scan({ path: "/nonexistent/tty" }, wanted), "DRIVER_PORT_OPEN");
