@@ -35,8 +35,7 @@ export class Notes {
       return given;
     } catch (error) {
       this.#failed += 1;
-      const why = error instanceof Error ? error.message : String(error);
-      this.#print(`FAIL  ${this.#scenario}: ${name}\n${indented(why)}`);
+      this.#print(`FAIL  ${this.#scenario}: ${name}\n${indented(reasonOf(error))}`);
       return null;
     }
   }
@@ -65,6 +64,12 @@ export function figureTable(figures: readonly Figure[]): readonly string[] {
     ({ scenario, name, value }) =>
       `${scenario.padEnd(scenarios)}  ${name.padEnd(names)}  ${value.padStart(values)}`,
   );
+}
+
+/** A failed assertion of uvu has the values that differ in `details`, and not in its message. */
+function reasonOf(error: unknown): string {
+  if (!(error instanceof Error)) return String(error);
+  return "details" in error && error.details ? `${error.message}\n${error.details}` : error.message;
 }
 
 function indented(text: string): string {

@@ -83,8 +83,13 @@ export async function upgrades(scene: Scene): Promise<void> {
   await settles(scene);
 }
 
-/** Purges the package, and checks that nothing of it is left in /etc or running. */
+/** Purges the package while a one-shot unit runs, and checks that nothing of it is left in /etc or in systemd. */
 export async function purges({ home: { shell } }: Scene): Promise<void> {
+  await shell.run(`set -e
+printf '[Service]\\nExecStartPre=/bin/sleep infinity\\nTimeoutStartSec=infinity\\n' >slow.conf
+sudo install -D -m 644 slow.conf /run/systemd/system/edso-status.service.d/slow.conf
+sudo systemctl daemon-reload
+sudo systemctl restart --no-block edso-status.service`);
   await shell.run("sudo apt-get purge --yes edso", LIMIT_MS);
   assert.is(
     await shell.run(
