@@ -95,6 +95,12 @@ image("a test that throws counts as failed, and its reason is printed", async ()
   assert.match(printed.join("\n"), /FAIL {2}boot: it settles\n\s+no block/);
 });
 
+image("a failed assertion prints the value that it found", async () => {
+  const printed: string[] = [];
+  await new Notes((line) => printed.push(line)).test("nothing is left", () => assert.is("edso.service", ""));
+  assert.match(printed.join("\n"), "edso.service");
+});
+
 image("figures are aligned in a column", () => {
   const figures = [
     { scenario: "boot", name: "READY, s", value: "41.5" },
