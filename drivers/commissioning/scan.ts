@@ -76,7 +76,9 @@ export async function scanLine(options: ScanOptions): Promise<ScanReport> {
       const isGone = error instanceof DriverError && error.code === "DRIVER_PORT_GONE";
       if (!isGone || !(await detectOthers(progress))) throw error;
     });
-  const { devices, garbled, asked, hasEcho } = progress;
+  const { devices, garbled, hasEcho } = progress;
+  // Callers take `asked === toAsk` to mean complete, but a search can continue after its last unit was counted.
+  const asked = options.signal.aborted ? Math.min(progress.asked, toAsk - 1) : progress.asked;
   return { devices, garbled, asked, toAsk, hasEcho, elapsedMs: elapsedMs(progress) };
 }
 
@@ -194,14 +196,9 @@ async function scanStep({ settings, unitIds }: Step, progress: Progress): Promis
       options.onProgress({ settings, unitId, asked, toAsk, elapsedMs: elapsedMs(progress) });
     }
     const lateUnits = probe.lateUnits();
-    for (const unitId of unitIds.filter((one) => lateUnits.includes(one) || foreignUnits.has(one))) {
-      if (isListed(progress.devices, { settings, unitId })) continue;
-      // The unit counts again only once its meter is identified, so that a stopped scan is not complete.
-      progress.asked--;
-      await scanUnit(probe, unitId, patientMs(options), progress);
-      if (options.signal.aborted) return;
-      progress.asked++;
-    }
+    for (const unitId of unitIds.filter((one) => lateUnits.includes(one) || foreignUnits.has(one)))
+      if (!isListed(progress.devices, { settings, unitId }))
+        await scanUnit(probe, unitId, patientMs(options), progress);
   } finally {
     await probe.close();
   }

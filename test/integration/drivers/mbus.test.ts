@@ -179,6 +179,23 @@ test("an ordinary scan finds an M-Bus by itself, on a terminal device and over T
   await Promise.all(scans);
 });
 
+test("a scan that stops after the first of two meters is not complete", async () => {
+  const meters = ["19797979", "79797978"].map((number) => electricityMeter("abb", 0, number, VALUES));
+  const converter = await mbusOnTcp(meters, {});
+  const stop = new AbortController();
+  const { devices, asked, toAsk } = await scanLine({
+    ...LOOK,
+    port: converter.port,
+    settings: [SETTINGS],
+    unitIds: [1, 2, 3],
+    answerTimeoutMs: 500,
+    mbus: { baudRates: [2400], isOnly: false },
+    signal: stop.signal,
+    onFound: () => stop.abort(),
+  }).finally(converter.close);
+  assert.equal([devices.length, asked, toAsk], [1, 2, 3]);
+});
+
 test("a utility meter's telegram is not taken for the reply of an M-Bus device", async () => {
   const telegram = DLMS_METERS.aidon.telegram(VALUES());
   const isMbusRequest = (bytes: Uint8Array) => bytes[0] === 0x68;
