@@ -89,7 +89,8 @@ export async function purges({ home: { shell } }: Scene): Promise<void> {
 printf '[Service]\\nExecStartPre=/bin/sleep infinity\\nTimeoutStartSec=infinity\\n' >slow.conf
 sudo install -D -m 644 slow.conf /run/systemd/system/edso-status.service.d/slow.conf
 sudo systemctl daemon-reload
-sudo systemctl restart --no-block edso-status.service`);
+sudo systemctl restart --no-block edso-status.service
+until [ "$(systemctl show --value -p SubState edso-status.service)" = start-pre ]; do sleep 1; done`);
   await shell.run("sudo apt-get purge --yes edso", LIMIT_MS);
   assert.is(
     await shell.run(
