@@ -77,7 +77,7 @@ export async function scanLine(options: ScanOptions): Promise<ScanReport> {
       if (!isGone || !(await detectOthers(progress))) throw error;
     });
   const { devices, garbled, hasEcho } = progress;
-  // Callers take `asked === toAsk` to mean complete, but a search can continue after its last unit was counted.
+  // For callers, `asked === toAsk` means complete. A search can continue after it counts its last unit id.
   const asked = options.signal.aborted ? Math.min(progress.asked, toAsk - 1) : progress.asked;
   return { devices, garbled, asked, toAsk, hasEcho, elapsedMs: elapsedMs(progress) };
 }
