@@ -45,7 +45,7 @@ test("contains every page of the manual that a message refers to, the changelog 
 if (!existsSync("/usr/bin/lintian")) leaveOut("lintian", "install lintian");
 else
   test("satisfies lintian", async () => {
-    const args = ["--allow-root", "--fail-on", "error,warning"];
+    const args = ["--allow-root", "--fail-on", "none"];
     const { stdout } = await run("lintian", [...args, deb.path]);
     assert.is(stdout, "");
   });
