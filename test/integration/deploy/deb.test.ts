@@ -45,6 +45,7 @@ test("contains every page of the manual that a message refers to, the changelog 
 if (!existsSync("/usr/bin/lintian")) leaveOut("lintian", "install lintian");
 else
   test("satisfies lintian", async () => {
+    // With `none`, lintian exits with 0, so the assertion can show its warnings and errors.
     const args = ["--allow-root", "--fail-on", "none"];
     const { stdout } = await run("lintian", [...args, deb.path]);
     assert.is(stdout, "");

@@ -95,6 +95,7 @@ if (!existsSync("/usr/bin/lintian")) leaveOut("lintian", "install lintian");
 else
   test("lintian accepts the package", async () => {
     const { path } = await readCardPackage(folder);
+    // With `none`, lintian exits with 0, so the assertion can show its warnings and errors.
     assert.is(await runTool("lintian", ["--allow-root", "--fail-on", "none", path]), "");
   });
 
