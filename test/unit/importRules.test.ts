@@ -80,7 +80,7 @@ const ALLOWED: readonly (readonly [string, string])[] = [
   ["drivers/simulator/line.ts", 'import { spawn } from "@lydell/node-pty";\nimport "../reading/decode.ts";'],
   ["drivers/reading/decode.ts", 'import "../../agent/core/errors.ts";\nimport "../../agent/core/units.ts";'],
   ["test/unit/x.test.ts", 'import "../../agent/adapters/store/x.ts";\nimport "level";\nDate.now();'],
-  ["agent/cli/gateway/long.ts", `${"\n".repeat(299)}export {};\n`],
+  ["agent/cli/gateway/long.ts", `${"// A reason.\nvoid 0;\n\n".repeat(299)}export {};\n`],
   [".ci/run", ""],
   ["docs/contributing/decisions.md", ""],
 ];

@@ -46,8 +46,8 @@ const CORE = "agent/core/";
 const PRODUCT = /^(agent|drivers)\/.*\.tsx?$/;
 const SOURCE = /^(agent|drivers|deploy|firmware-config|test)\/.*\.tsx?$/;
 const MAX_LINES = 300;
-/** Comments do not count towards the length of a file, so that the limit never shortens an explanation. */
-const COMMENT_LINE = /^\s*(\/\/|\/?\*)/;
+/** Comments and blank lines do not count towards the length of a file, so that the limit never makes it denser. */
+const UNCOUNTED_LINE = /^\s*(\/\/|\/?\*|$)/;
 
 /** Returns every violation. `files` maps each path in the repository to its text, which is read only for TypeScript. */
 export function violations(files: ReadonlyMap<string, string>): readonly Violation[] {
@@ -147,10 +147,7 @@ function mainBreach(edge: Edge): Violation | undefined {
 
 function fileViolations(file: string, source: string, all: readonly Token[]): readonly Violation[] {
   if (!PRODUCT.test(file)) return [];
-  const lines = source
-    .replace(/\n$/, "")
-    .split("\n")
-    .filter((line) => !COMMENT_LINE.test(line)).length;
+  const lines = source.split("\n").filter((line) => !UNCOUNTED_LINE.test(line)).length;
   const imports = readImports(all);
   return [
     ...(lines > MAX_LINES ? [at("file-length", file, 0, `${lines} lines, more than ${MAX_LINES}`)] : []),
