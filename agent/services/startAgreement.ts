@@ -6,12 +6,15 @@ import type { Height } from "../core/units.ts";
 import type { GossipValidator } from "../ports/transport.ts";
 import type { Closers } from "./base/closers.ts";
 import { signal } from "./base/signal.ts";
+import type { Backlog } from "./consensus/backlog.ts";
 import { ConsensusService } from "./consensus/consensus.ts";
 import { rejoinInStreetOfTwo } from "./consensus/rejoinInStreetOfTwo.ts";
 import { type RoundTrips, roundTrips } from "./consensus/roundTrips.ts";
+import type { Standstill } from "./consensus/standstill.ts";
 import { steadyClock } from "./consensus/steadyClock.ts";
 import type { Duties } from "./duties/duties.ts";
 import { RosterLinks } from "./duties/rosterLinks.ts";
+import { BacklogFetch } from "./network/backlogFetch.ts";
 import { inbox } from "./network/inbox.ts";
 import { missedBlocks } from "./network/missedBlocks.ts";
 import { NeighbourSearch } from "./network/neighbourSearch.ts";
@@ -38,6 +41,7 @@ export type AgreementParts = {
 export type Agreement = {
   /** Returns the current height and round, and when each began. */
   readonly progress: () => ReturnType<ConsensusService["progress"]>;
+  readonly standstill: Pick<Standstill, "wait" | "waitedUntilMs">;
   /** Returns the number of votes that this gateway has cast since it started. */
   readonly votesCast: () => number;
   /** Returns what is known about this gateway's public reachability. */
@@ -51,6 +55,7 @@ type VotingModules = AgreementModules & {
   readonly roundTrips: RoundTrips;
   readonly onMissing: () => void;
   readonly onVoted: () => void;
+  readonly onBacklog: (backlog: Backlog) => void;
 };
 
 /**
@@ -68,6 +73,7 @@ export async function startAgreement(
   const { ledger, enrolled, voteJournal, votingRight, transport } = modules;
   // Consensus triggers sync, but sync is constructed later because it depends on consensus.
   const missing = signal<void>();
+  const backlog = signal<Backlog>();
   const voted = signal<void>();
   const votes = votesOf(modules);
   const trips = roundTrips(() => ledger.next.roster.members, enrolled.peerId);
@@ -76,6 +82,7 @@ export async function startAgreement(
     ownVotes: votes,
     roundTrips: trips,
     onMissing: missing.send,
+    onBacklog: backlog.send,
     onVoted: voted.send,
   };
   const consensus = consensusOf(voting);
@@ -84,23 +91,39 @@ export async function startAgreement(
   poolHeld(voteJournal.held(), modules, ledger.state);
   const sync = syncOf(voting, consensus, validate);
   missing.listen(() => sync.kick());
-  endOnFault(modules, sync, consensus);
+  const backlogFetch = new BacklogFetch({ ...modules, consensus, validate });
+  backlog.listen((lacked) => backlogFetch.fetch(lacked));
+  endOnFault(modules, [sync, backlogFetch, consensus]);
+
   const search = startLinks(modules, closers);
   await transport.start(validate);
   closers.push(async () => consensus.stop());
+  closers.push(async () => backlogFetch.stop());
   consensus.start();
   closers.push(async () => sync.stop());
   sync.start();
-  const republisher = new VoteRepublisher({ ...modules, open: () => votes.at(consensus.progress().height) });
-  closers.push(async () => republisher.stop());
+  const republisher = startRepublisher(voting, consensus, closers);
   voted.listen(() => republisher.watch());
-  republisher.watch();
+
   return {
     progress: () => consensus.progress(),
+    standstill: consensus.standstill,
     reachability: startReachability(modules, closers),
     votesCast: votes.cast,
     search,
   };
+}
+
+function startRepublisher(
+  modules: VotingModules,
+  consensus: ConsensusService,
+  closers: Closers,
+): VoteRepublisher {
+  const open = () => modules.ownVotes.at(consensus.progress().height);
+  const republisher = new VoteRepublisher({ ...modules, open });
+  closers.push(async () => republisher.stop());
+  republisher.watch();
+  return republisher;
 }
 
 function startLinks(modules: AgreementModules, closers: Closers): NeighbourSearch {
@@ -196,12 +219,10 @@ function gossipValidatorOf(modules: VotingModules, consensus: ConsensusService):
  */
 function endOnFault(
   { faults, votingRight, endAgent }: AgreementModules,
-  sync: SyncService,
-  consensus: ConsensusService,
+  services: readonly { readonly stop: () => void }[],
 ): void {
   faults.listen((error) => {
-    sync.stop();
-    consensus.stop();
+    for (const service of services) service.stop();
     if (!votingRight.noteDiskFailure(error)) endAgent(error);
   });
 }

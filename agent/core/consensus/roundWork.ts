@@ -13,7 +13,7 @@ const ENTRY_MS = 45;
 /** Validating one byte of a proposed block. Measured: 200 ms for 64 kB. */
 const BYTE_MS = 0.05;
 /** A DSO stops adding intervals at 160 KiB, and a reading takes about 320 bytes of a block. */
-const MAX_ENTRIES = 512;
+export const MAX_ENTRIES = 512;
 
 /** The work of one round, as one voter sees it. */
 export type RoundWork = {

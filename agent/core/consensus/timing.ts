@@ -38,6 +38,11 @@ const MAX_ROUND_PER_GATEWAY_MS = 1_000;
 
 const MIN_ANSWER_TIMEOUT_MS = 10_000;
 
+/** After a power cut, a router, a gateway and its clock need a few minutes, and longer in some homes than in others. */
+const MAX_STANDSTILL_WAIT_MS = 600_000;
+/** A street with short intervals waits for this many of them at most. */
+const STANDSTILL_WAIT_INTERVALS = 2;
+
 /** The inputs that determine the length of a round. */
 export type RoundTiming = {
   /** The interval length. Must be positive. */
@@ -79,6 +84,16 @@ export function graceExtensionMs(intervalMs: number, gateways: number): number {
  */
 export function answerTimeoutMs(gateways: number): number {
   return Math.max(MIN_ANSWER_TIMEOUT_MS, allToAllMs(gateways));
+}
+
+/**
+ * Returns how long a street waits for one gateway after a standstill, in all. That is ten minutes, or two intervals
+ * if those are shorter.
+ *
+ * @throws ConsensusError `CONSENSUS_OUT_OF_RANGE` unless `intervalMs` is positive
+ */
+export function standstillWaitMs(intervalMs: number): number {
+  return Math.min(MAX_STANDSTILL_WAIT_MS, STANDSTILL_WAIT_INTERVALS * checkedDuration(intervalMs));
 }
 
 /**

@@ -59,6 +59,9 @@ import type { RoundTrips } from "./roundTrips.ts";
  */
 const MAX_PROPOSED_BYTES = 163_840;
 
+/** How often a DSO checks whether the readings of a standstill have been fetched. */
+const BACKLOG_AGAIN_MS = 100;
+
 /** The dependencies of the proposer. */
 export type ProposerModules = {
   readonly context: LedgerContext;
@@ -68,6 +71,8 @@ export type ProposerModules = {
   readonly commits: Pick<ParentCommits, "choose">;
   readonly clock: Pick<Clock, "nowMs" | "monotonicMs" | "trust">;
   readonly roundTrips: Pick<RoundTrips, "estimateMs">;
+  /** Returns how many intervals have all the readings that the street waits for after a standstill. */
+  readonly standstill: { readonly closableIntervals: () => number };
 };
 
 /** The next step towards a proposal. */
@@ -107,6 +112,8 @@ export type ProposalInput = {
    * every contradiction counts.
    */
   readonly voidedByMs?: number;
+  /** The block closes at most this many intervals. By default it closes as many as are due and fit. */
+  readonly maxIntervals?: number;
   readonly round: Round;
   /** The mandate of the round, or null in round 0. */
   readonly justification: Justification | null;
@@ -124,18 +131,25 @@ export function nextProposalStep(
   const { context, ledger, clock } = modules;
   const nowMs = closingTimeMs(clock);
   if (nowMs === null) return { kind: "early", waitMs: NO_TIME_WAIT_MS };
+
   // A DSO votes for its own block without validating it, so it must wait until its own clock reaches the
   // cut-off time.
   const earlyMs = Math.min(cutOffMs(context, ledger.state) - nowMs, context.genesis.intervalMs);
   const waitMs = earlyMs > 0 ? earlyMs : arrivingReadingsWaitMs(modules, -earlyMs);
   if (waitMs > 0) return { kind: "early", waitMs };
+
+  // After a standstill, most readings are still in their authors' outboxes.
+  const maxIntervals = modules.standstill.closableIntervals();
+  if (maxIntervals === 0) return { kind: "early", waitMs: BACKLOG_AGAIN_MS };
+
   const { input, lacked } = withCertificate(modules, { round, justification, nowMs });
   const [first] = lacked;
   if (first !== undefined) {
     const description = describeItem(context, ledger.state, first);
     return { kind: "lacks", items: lacked, description, holders: holdersOf(input, lacked) };
   }
-  const { block, state: after } = buildProposal(input);
+
+  const { block, state: after } = buildProposal({ ...input, maxIntervals });
   return {
     kind: "built",
     blockHash: after.head,
@@ -160,6 +174,8 @@ export function buildProposal(input: ProposalInput): AssembledBlock {
   const batchBytes = bytesOf(transactions.filter(({ transaction }) => !isMemberSigner(transaction.signer)));
   const pooledLate = batchBytes > MAX_BATCH_BYTES / 2 ? [] : input.readingPool.late();
   const { late, after } = chooseLateBeside(context, begun, first, pooledLate);
+
+  const maxIntervals = Math.min(input.maxIntervals ?? MAX_INTERVALS_PER_BLOCK, MAX_INTERVALS_PER_BLOCK);
   const intervals: (readonly SignedReading[])[] = [];
   let before = after;
   let bytesAtMost = bytesOf(transactions) + late.length * LATE_ENTRY_BYTES;
@@ -172,7 +188,8 @@ export function buildProposal(input: ProposalInput): AssembledBlock {
     if (intervals.length > 0 && bytesAtMost > MAX_PROPOSED_BYTES) break;
     intervals.push(readings);
     before = step.state;
-  } while (intervals.length < MAX_INTERVALS_PER_BLOCK && isPastCutOff(input, before));
+  } while (intervals.length < maxIntervals && isPastCutOff(input, before));
+
   return assembleBlock(context, state, {
     parentCertificate: input.headCertificate,
     claim: mandateFor(seatingOf(context, state), round, justification?.roundChanges ?? null),

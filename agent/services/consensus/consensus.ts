@@ -37,6 +37,7 @@ import { Proposals } from "./proposals.ts";
 import { type RoundClock, roundClock } from "./roundClock.ts";
 import { type RoundTimer, roundTimer } from "./roundTimer.ts";
 import type { RoundTrips } from "./roundTrips.ts";
+import { Standstill, type StandstillModules } from "./standstill.ts";
 
 /** The settings of the consensus service. */
 export type ConsensusOptions = {
@@ -46,7 +47,7 @@ export type ConsensusOptions = {
 };
 
 /** The dependencies of the consensus service. */
-export type ConsensusModules = {
+export type ConsensusModules = Pick<StandstillModules, "peerPresence" | "onBacklog"> & {
   readonly context: LedgerContext;
   readonly ledger: LedgerService;
   readonly readingPool: ReadingPool;
@@ -91,11 +92,13 @@ type Output<Kind extends InstanceOutput["kind"]> = Extract<InstanceOutput, { kin
 
 /** Runs one consensus instance per height, one after another. */
 export class ConsensusService {
+  /** The wait for readings after a standstill. */
+  readonly standstill: Standstill;
   readonly #options: ConsensusOptions;
   readonly #modules: ConsensusModules;
   readonly #queue: WorkQueue<Work>;
   readonly #roundClock: RoundClock;
-  readonly #timers: TimerSlots<"begin" | "round" | "held">;
+  readonly #timers: TimerSlots<"begin" | "round" | "held" | "standstill">;
   readonly #roundTimer: RoundTimer;
   readonly #proposals: Proposals;
   #instance: InstanceState;
@@ -109,10 +112,11 @@ export class ConsensusService {
     this.#isVoter = options.isVoter;
     this.#roundClock = roundClock(modules.clock);
     this.#timers = timerSlots(modules.clock);
+    const base = { ...modules, timers: this.#timers, instance: () => this.#instance };
+    this.standstill = new Standstill(base);
     const shared = {
-      ...modules,
-      timers: this.#timers,
-      instance: () => this.#instance,
+      ...base,
+      standstill: this.standstill,
       answer: (height: Height, input: InstanceInput) => this.#enqueue(height, input),
     };
     this.#roundTimer = roundTimer({ ...shared, roundClock: this.#roundClock });
@@ -220,7 +224,11 @@ export class ConsensusService {
     const { state, outputs } = apply(this.#instance, input);
     this.#instance = state;
     if (state.round !== before) this.#roundClock.restart();
+    if (input.kind === "message" && input.message.kind === "round-change") this.standstill.wake();
     for (const output of outputs) await this.#perform(output);
+
+    // The service may have been stopped between two outputs, and a later one may have set a timer.
+    if (this.#isStopped) this.#timers.cancelAll();
   }
 
   async #adopt(adopt: () => Promise<boolean>): Promise<void> {
@@ -228,7 +236,7 @@ export class ConsensusService {
     const { state } = this.#modules.ledger;
     if (state.height < this.#instance.config.height) return;
     this.#forgetSettled();
-    this.#startHeight(isMoreToCome ? CATCH_UP_PAUSE_MS : 0);
+    this.#startHeight(isMoreToCome);
   }
 
   async #perform(output: InstanceOutput): Promise<void> {
@@ -252,7 +260,10 @@ export class ConsensusService {
   }
 
   #validate(output: Output<"judge">): void {
-    if (this.#instance.round === roundOf(0) && this.#instance.hasBegun) this.#roundClock.noteProposal();
+    // A wait for readings says nothing about the speed of the DSO.
+    const { round, hasBegun } = this.#instance;
+    if (round === roundOf(0) && hasBegun && this.standstill.waitedUntilMs === null)
+      this.#roundClock.noteProposal();
     this.#proposals.validate(output);
   }
 
@@ -278,7 +289,7 @@ export class ConsensusService {
     transactionPool.forgetSettled(ledger.state);
   }
 
-  #startHeight(pauseMs = 0): void {
+  #startHeight(isBehind = false): void {
     this.#timers.cancelAll();
     if (this.#isStopped) return;
     const { ownVotes } = this.#modules;
@@ -287,10 +298,12 @@ export class ConsensusService {
     const { height } = this.#instance.config;
     const waiting = this.#early.begin(height, this.#votersAbove(height));
     this.#roundClock.restartHeight();
+    this.standstill.startHeight(isBehind);
     for (const { message } of ownVotes.at(height)) this.#enqueue(height, { kind: "message", message });
     for (const message of waiting) this.#enqueue(height, { kind: "message", message });
-    awaitCutOff({ ...this.#modules, timers: this.#timers }, pauseMs, () => {
+    awaitCutOff({ ...this.#modules, timers: this.#timers }, isBehind ? CATCH_UP_PAUSE_MS : 0, () => {
       this.#roundClock.restart();
+      this.standstill.wake();
       this.#enqueue(height, { kind: "begin", named: itemsHeldAtCutOff(this.#modules) });
     });
   }

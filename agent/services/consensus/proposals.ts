@@ -13,10 +13,12 @@ import type { TimerSlots } from "../base/timerSlots.ts";
 import { type BlockValidator, type BlockValidatorModules, blockValidator } from "./blockValidator.ts";
 import { nextProposalStep, type ProposalStep } from "./buildProposal.ts";
 import { parentCommits } from "./parentCommits.ts";
+import type { Standstill } from "./standstill.ts";
 
 /** The dependencies of {@link Proposals}. */
 export type ProposalsModules = BlockValidatorModules & {
   readonly logger: Logger;
+  readonly standstill: Pick<Standstill, "closableIntervals">;
   /** The timer for postponed work. Setting it again replaces the work that was waiting. */
   readonly timers: TimerSlots<"held">;
   /** Returns the state of the current height. */

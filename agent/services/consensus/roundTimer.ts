@@ -1,6 +1,7 @@
 /**
  * The timer of a round. It first allows the DSO the time to propose. If a proposal has arrived when that time is over,
- * the timer is extended once, by the time to validate the block and to vote.
+ * the timer is extended once, by the time to validate the block and to vote. After a standstill, it does not run
+ * out while the street waits for readings.
  *
  * @source docs/reference/protocol/timers.md
  */
@@ -17,6 +18,7 @@ import type { TransactionPool } from "../pools/transactionPool.ts";
 import { cutOffMs } from "./buildProposal.ts";
 import { gatewayCount } from "./gatewayCount.ts";
 import type { RoundClock } from "./roundClock.ts";
+import type { Standstill } from "./standstill.ts";
 
 /** The dependencies of the round timer. */
 export type RoundTimerModules = {
@@ -26,6 +28,7 @@ export type RoundTimerModules = {
   readonly transactionPool: Pick<TransactionPool, "next">;
   readonly clock: Pick<Clock, "nowMs" | "monotonicMs">;
   readonly roundClock: Pick<RoundClock, "delaysMs" | "heightAgeMs">;
+  readonly standstill: Pick<Standstill, "postponeRound" | "waitedUntilMs">;
   /** Cancelling the slot cancels the timer. */
   readonly timers: TimerSlots<"round">;
   /** Returns the state of the current height. */
@@ -52,34 +55,59 @@ const ROUNDS_MEASURED = 8;
 
 /** Creates a round timer without any measurements. */
 export function roundTimer(modules: RoundTimerModules): RoundTimer {
-  const { context, clock, roundClock, timers, instance, answer, onTimer } = modules;
+  const { clock, standstill, instance } = modules;
   let recentRoundsMs: readonly number[] = [];
   let started: { readonly height: Height; readonly round: Round; readonly atMs: number } | null = null;
   return {
     start: (round) => {
-      const { height } = instance().config;
-      const atMs = clock.monotonicMs();
-      started = { height, round, atMs };
-      const { intervalMs } = context.genesis;
-      const timing = { intervalMs, round, recentProposalDelaysMs: roundClock.delaysMs(), recentRoundsMs };
-      const work = waitingWork(modules);
-      const expire = () => answer(height, { kind: "timeout", round });
-      const timeoutMs = roundTimeoutMs({ ...timing, work });
-      onTimer?.(timeoutMs);
-      timers.set("round", timeoutMs, () => {
-        const proposedBytes = proposedBytesOf(instance());
-        const extendedMs = roundTimeoutMs({ ...timing, work: { ...work, proposedBytes } });
-        if (extendedMs === timeoutMs) return expire();
-        onTimer?.(extendedMs);
-        timers.set("round", Math.max(0, atMs + extendedMs - clock.monotonicMs()), expire);
-      });
+      started = { height: instance().config.height, round, atMs: clock.monotonicMs() };
+      timeRound(modules, round, recentRoundsMs);
     },
     noteDecision: () => {
       const { config, round } = instance();
-      if (started?.height !== config.height || started.round !== round) return;
+      // A wait for readings says nothing about the speed of the gateways.
+      if (started?.height !== config.height || started.round !== round || standstill.waitedUntilMs !== null)
+        return;
       recentRoundsMs = [...recentRoundsMs, clock.monotonicMs() - started.atMs].slice(-ROUNDS_MEASURED);
     },
   };
+}
+
+function timeRound(modules: RoundTimerModules, round: Round, recentRoundsMs: readonly number[]): void {
+  const { context, clock, roundClock, standstill, timers, instance, answer, onTimer } = modules;
+  const { height } = instance().config;
+  const { intervalMs } = context.genesis;
+  const timing = { intervalMs, round, recentProposalDelaysMs: roundClock.delaysMs(), recentRoundsMs };
+  const work = waitingWork(modules);
+  const timeoutMs = roundTimeoutMs({ ...timing, work });
+  const startedMs = clock.monotonicMs();
+
+  const expire = () => answer(height, { kind: "timeout", round });
+  const runUntil = (endMs: number, then: () => void) =>
+    timers.set("round", Math.max(0, endMs - clock.monotonicMs()), then);
+
+  const awaitVotes = (proposedBytes: number) => {
+    const extendedMs = roundTimeoutMs({ ...timing, work: { ...work, proposedBytes } });
+    // After a wait, the proposal may have arrived only a moment ago.
+    const hasWaited = (standstill.waitedUntilMs ?? startedMs) > startedMs;
+    if (!hasWaited && extendedMs === timeoutMs) return expire();
+
+    onTimer?.(extendedMs);
+    runUntil((hasWaited ? clock.monotonicMs() : startedMs) + extendedMs, expire);
+  };
+
+  const awaitProposal = (fromMs: number) =>
+    runUntil(fromMs + timeoutMs, () => {
+      const proposedBytes = proposedBytesOf(instance());
+      if (proposedBytes !== null) return awaitVotes(proposedBytes);
+
+      // The DSO's time begins only when the street has stopped waiting for readings.
+      const resumedMs = standstill.postponeRound(fromMs, timeoutMs);
+      return resumedMs === null ? expire() : awaitProposal(resumedMs);
+    });
+
+  onTimer?.(timeoutMs);
+  awaitProposal(startedMs);
 }
 
 function waitingWork(modules: RoundTimerModules): RoundWork {

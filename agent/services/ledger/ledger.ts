@@ -3,7 +3,6 @@
  * commits.
  */
 
-import { decode } from "../../core/codec.ts";
 import { encodeCommitCertificate } from "../../core/consensus/certificateCodec.ts";
 import type { CommitCertificate } from "../../core/consensus/message.ts";
 import type { Hash } from "../../core/hash.ts";
@@ -26,12 +25,12 @@ import { encodeState, type LedgerState } from "../../core/ledger/state/state.ts"
 import type { MemberId } from "../../core/membership/address.ts";
 import type { Roster } from "../../core/membership/roster.ts";
 import { meteringPointsOf } from "../../core/membership/roster.ts";
-import { MAX_READING_BYTES, signedReading } from "../../core/metering/reading.ts";
 import { type Height, height as heightOf } from "../../core/units.ts";
 import type { LedgerStore, StoredBlock, StoredChange } from "../../ports/ledgerStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { Outbox } from "../../ports/outbox.ts";
 import type { StartProgress } from "../../ports/startProgress.ts";
+import { outboxReading } from "../base/outboxReading.ts";
 import { ServiceError } from "../base/serviceError.ts";
 import { skipForgotten } from "./forgottenReadings.ts";
 import { ledgerDamaged, openChain, type Unaudited } from "./ledgerOpening.ts";
@@ -247,10 +246,10 @@ export class LedgerService {
   async #releaseOver(): Promise<void> {
     const { context, outbox } = this.#modules;
     const { height, head: blockHash } = this.#state;
-    for (const { sequence, bytes } of outbox.pending()) {
-      const read = decode(bytes, signedReading, MAX_READING_BYTES);
-      const isDone = read.kind === "accept" && canNeverBeSettled(context, this.#state, read.value);
-      if (isDone) await outbox.release({ sequence, height, blockHash });
+    for (const entry of outbox.pending()) {
+      const signed = outboxReading(entry);
+      const isDone = signed !== null && canNeverBeSettled(context, this.#state, signed);
+      if (isDone) await outbox.release({ sequence: entry.sequence, height, blockHash });
     }
   }
 }

@@ -1,13 +1,8 @@
-/**
- * Determines where a restarted gateway may resume signing readings. Signing an interval twice would be
- * evidence against the member.
- */
-import { decode } from "../../core/codec.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
-import { MAX_READING_BYTES, signedReading } from "../../core/metering/reading.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import type { Outbox } from "../../ports/outbox.ts";
+import { outboxReading } from "../base/outboxReading.ts";
 
 /**
  * Returns the first interval after all those that this gateway has signed or that are closed, whatever its
@@ -24,10 +19,10 @@ export function firstUnsigned(
   heard: IntervalIndex | null,
 ): IntervalIndex {
   let first = heard === null ? nextInterval : intervalIndex(Math.max(nextInterval, heard + 1));
-  for (const { bytes } of outbox.pending()) {
-    const read = decode(bytes, signedReading, MAX_READING_BYTES);
-    if (read.kind === "accept" && read.value.reading.interval >= first)
-      first = laterInterval(read.value.reading.interval, 1);
+  for (const entry of outbox.pending()) {
+    const signed = outboxReading(entry);
+    if (signed !== null && signed.reading.interval >= first)
+      first = laterInterval(signed.reading.interval, 1);
   }
   return first;
 }

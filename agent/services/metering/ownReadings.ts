@@ -3,20 +3,18 @@
  * published.
  */
 import { Turns } from "../../base/turns.ts";
-import { decode } from "../../core/codec.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { FIRST_RELEASE } from "../../core/membership/contracts.ts";
 import {
   encodeReading,
-  MAX_READING_BYTES,
   type Reading,
   readingSignBytes,
   type SignedReading,
-  signedReading,
 } from "../../core/metering/reading.ts";
-import type { Outbox, OutboxEntry } from "../../ports/outbox.ts";
+import type { Outbox } from "../../ports/outbox.ts";
 import type { Signer } from "../../ports/signer.ts";
+import { outboxReading } from "../base/outboxReading.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { LostReadings } from "./lostReadings.ts";
 
@@ -121,28 +119,16 @@ export function readingsByMember({
 }
 
 /**
- * Caches the member of each outbox entry, because up to sixty metering points scan the outbox at every
- * boundary.
- */
-const authors = new WeakMap<Uint8Array, MemberId | undefined>();
-
-/**
  * Returns a view of the outbox with only the entries of `member`, which is this gateway or one of its
  * metering points.
  */
 export function outboxOf(outbox: Pick<Outbox, "pending">, member: MemberId): Pick<Outbox, "pending"> {
-  const authorOf = (entry: OutboxEntry) => {
-    if (!authors.has(entry.bytes))
-      authors.set(entry.bytes, pendingIn({ pending: () => [entry] })[0]?.reading.member);
-    return authors.get(entry.bytes);
+  return {
+    pending: () => outbox.pending().filter((entry) => outboxReading(entry)?.reading.member === member),
   };
-  return { pending: () => outbox.pending().filter((entry) => authorOf(entry) === member) };
 }
 
 /** Returns the readings in the outbox, in the order in which they were signed. */
 export function pendingIn(outbox: Pick<Outbox, "pending">): readonly SignedReading[] {
-  return outbox.pending().flatMap(({ bytes }) => {
-    const read = decode(bytes, signedReading, MAX_READING_BYTES);
-    return read.kind === "accept" ? [read.value] : [];
-  });
+  return outbox.pending().flatMap((entry) => outboxReading(entry) ?? []);
 }

@@ -201,8 +201,9 @@ function takeBodies(
   return null;
 }
 
-async function takeMessages(
-  { validate, clock }: IntakeModules,
+/** Passes fetched messages to the gossip validator, and stops at the first that no honest gateway would send. */
+export async function takeMessages(
+  { validate, clock }: Pick<IntakeModules, "validate" | "clock">,
   channel: Channel,
   messages: readonly Uint8Array[],
   peerId: string,

@@ -7,7 +7,7 @@ import { byMemberAndTime } from "../../core/ledger/settlement/lateSection.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import { isCatchUp } from "../../core/metering/validate.ts";
-import type { IntervalIndex } from "../../core/units.ts";
+import { type IntervalIndex, intervalIndex } from "../../core/units.ts";
 import { accept, ignore, type Verdict } from "../../core/verdict.ts";
 import type { LateHeld } from "../../core/wire/lateHeld.ts";
 import type { ReadingsHeld } from "../../core/wire/syncRequest.ts";
@@ -76,7 +76,7 @@ export function readingPool(
       const held = readings.get(member);
       const verdict = validatePooled(held, signed, monotonicMs());
       if (verdict.kind !== "accept") return verdict;
-      if (!intervals.has(interval) && intervals.size >= MAX_INTERVALS) return ignore("READING_TOO_FAR");
+      if (!makeRoom(intervals, interval)) return ignore("READING_TOO_FAR");
       intervals.set(interval, readings.set(member, verdict.value));
       if (held !== undefined) onContradiction(held.signed, signed);
       return accept(signed);
@@ -109,6 +109,20 @@ export function readingPool(
       late.retain(isOpen);
     },
   };
+}
+
+/**
+ * Returns false if an interval is too new to be kept. A full pool gives up its newest interval for an older one,
+ * because the next block closes the oldest. The dropped readings are still in their authors' outboxes.
+ */
+function makeRoom(intervals: Map<IntervalIndex, unknown>, interval: IntervalIndex): boolean {
+  if (intervals.has(interval) || intervals.size < MAX_INTERVALS) return true;
+
+  const newest = intervalIndex(Math.max(...intervals.keys()));
+  if (interval > newest) return false;
+
+  intervals.delete(newest);
+  return true;
 }
 
 function sorted(pooled: readonly Pooled[]): readonly Pooled[] {

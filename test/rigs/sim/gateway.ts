@@ -5,6 +5,7 @@ import { type LedgerContext, newestEpoch } from "../../../agent/core/ledger/stat
 import type { SignedTransaction, TransactionSigner } from "../../../agent/core/ledger/state/transaction.ts";
 import { validateTransaction } from "../../../agent/core/ledger/transactions/validateTransaction.ts";
 import { NEWEST_PROTOCOL_VERSION } from "../../../agent/core/membership/contracts.ts";
+import { gatewaysOf } from "../../../agent/core/membership/roster.ts";
 import { type UnixMs, unixMs } from "../../../agent/core/units.ts";
 import type { Verdict } from "../../../agent/core/verdict.ts";
 import { encodeReadingMessage, encodeTransactionMessage } from "../../../agent/core/wire/envelope.ts";
@@ -212,7 +213,18 @@ export class Gateway {
       onApplied: (input, outputs, instance) => this.#world.onApplied(this, input, outputs, instance),
       onTimer: (timeoutMs) => this.#world.onTimer(this, timeoutMs),
       onMissing: () => onMissing(this),
+      peerPresence: { peers: () => this.#peersOf(parts.ledger) },
+      onBacklog: (backlog) => this.#world.onBacklog(this, backlog),
     });
+  }
+
+  #peersOf(ledger: SimLedger) {
+    return gatewaysOf(ledger.next.roster)
+      .filter(({ id }) => id !== this.options.member.id)
+      .map(
+        (member) =>
+          ({ member, state: this.#world.isLinked(this, member.id) ? "connected" : "away" }) as const,
+      );
   }
 
   #newInbox({ ledger, consensus, ...parts }: InboxParts): Life["judge"] {

@@ -7,8 +7,10 @@ import type {
 import type { CommitCertificate, Message } from "../../../agent/core/consensus/message.ts";
 import type { ChainEntry } from "../../../agent/core/ledger/chain/chain.ts";
 import type { SignedTransaction } from "../../../agent/core/ledger/state/transaction.ts";
+import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
 import type { Height } from "../../../agent/core/units.ts";
+import type { Backlog } from "../../../agent/services/consensus/backlog.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Household } from "./household.ts";
 import type { SimMember, SimStreet } from "./street.ts";
@@ -45,6 +47,10 @@ export type GatewayWorld = {
   readonly isBehind: (at: Gateway) => boolean;
   /** Called when this gateway lacks an item that others claim to have. */
   readonly onMissing: (at: Gateway) => void;
+  /** Returns true if the link between a gateway and a member is open. */
+  readonly isLinked: (at: Gateway, member: MemberId) => boolean;
+  /** Called repeatedly while this gateway lacks readings after a standstill. */
+  readonly onBacklog: (at: Gateway, backlog: Backlog) => void;
   /** Called when this gateway has two different readings of one member for one interval. */
   readonly onContradiction: (at: Gateway, signed: SignedReading) => void;
   /** Called when a gateway that lost its votes decides to vote again above `height`. */

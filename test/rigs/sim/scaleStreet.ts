@@ -165,6 +165,8 @@ export class ScaleStreet {
       onTimer: () => {},
       isBehind: () => false,
       onMissing: () => {},
+      isLinked: () => true,
+      onBacklog: () => {},
       onContradiction: () => {},
       onRejoin: () => {},
       onBoot: () => {},

@@ -29,6 +29,7 @@ import { Proposals } from "../../../agent/services/consensus/proposals.ts";
 import { type RoundClock, roundClock } from "../../../agent/services/consensus/roundClock.ts";
 import { type RoundTimer, roundTimer } from "../../../agent/services/consensus/roundTimer.ts";
 import type { RoundTrips } from "../../../agent/services/consensus/roundTrips.ts";
+import { Standstill, type StandstillModules } from "../../../agent/services/consensus/standstill.ts";
 import type { LedgerService } from "../../../agent/services/ledger/ledger.ts";
 import type { Releases } from "../../../agent/services/ledger/releases.ts";
 import type { ReadingPool } from "../../../agent/services/pools/readingPool.ts";
@@ -39,7 +40,7 @@ import type { SimLedger } from "./simLedger.ts";
 import type { SimMember } from "./street.ts";
 
 /** The dependencies of the consensus loop. The clock's callbacks stop when the gateway does. */
-export type SimConsensusModules = {
+export type SimConsensusModules = Pick<StandstillModules, "peerPresence" | "onBacklog"> & {
   readonly context: LedgerContext;
   readonly member: SimMember;
   readonly isVoter: boolean;
@@ -90,7 +91,8 @@ export class SimConsensus {
   #before: InstanceState;
   #isWriting = false;
   #isRunning = false;
-  readonly #timers: TimerSlots<"held" | "round">;
+  readonly #timers: TimerSlots<"held" | "round" | "standstill">;
+  readonly standstill: Standstill;
   readonly #roundTimer: RoundTimer;
   readonly #proposals: Proposals;
   readonly #early: EarlyVotes;
@@ -105,6 +107,7 @@ export class SimConsensus {
     this.#isVoter = modules.isVoter;
     this.#roundClock = roundClock(modules.clock);
     this.#timers = timerSlots(modules.clock);
+    this.standstill = new Standstill({ ...this.#shared(), logger: SILENT });
     this.#roundTimer = roundTimer({ ...this.#shared(), roundClock: this.#roundClock });
     this.#proposals = this.#newProposals();
     this.instance = resumedInstance(modules, modules.kept);
@@ -180,6 +183,7 @@ export class SimConsensus {
       this.instance = state;
       this.#outputs = [...outputs];
       if (state.round !== this.#before.round) this.#roundClock.restart();
+      if (task.input.kind === "message" && task.input.message.kind === "round-change") this.standstill.wake();
       this.#modules.onApplied(task.input, outputs, state);
     }
   }
@@ -278,12 +282,14 @@ export class SimConsensus {
     const { height } = this.instance.config;
     const waiting = this.#early.begin(height, this.#votersAbove(height));
     this.#roundClock.restartHeight();
+    this.standstill.startHeight();
     const own = ownVotesAt(height, this.#kept).map(({ message }) => message);
     for (const message of [...own, ...waiting])
       this.#tasks.push({ height, input: { kind: "message", message } });
     const delayMs = Math.max(0, cutOffMs(context, ledger.state) - clock.nowMs());
     this.#cancelBegin = clock.after(delayMs, () => {
       this.#roundClock.restart();
+      this.standstill.wake();
       this.#tasks.push({ height, input: { kind: "begin", named: itemsHeldAtCutOff(this.#modules) } });
       this.#run();
     });
@@ -309,6 +315,7 @@ export class SimConsensus {
       ...this.#modules,
       ledger: this.#modules.ledger as unknown as LedgerService,
       timers: this.#timers,
+      standstill: this.standstill,
       instance: () => this.instance,
       answer: (height: Height, input: InstanceInput) => {
         this.#tasks.push({ height, input });
@@ -319,6 +326,7 @@ export class SimConsensus {
 
   /** Measures the delay of a proposal in round 0. */
   #noteDelay(): void {
-    if (this.instance.round === 0 && this.instance.hasBegun) this.#roundClock.noteProposal();
+    const { round, hasBegun } = this.instance;
+    if (round === 0 && hasBegun && this.standstill.waitedUntilMs === null) this.#roundClock.noteProposal();
   }
 }

@@ -9,12 +9,15 @@ import { readKnownBlock } from "../../../agent/core/ledger/blocks/blockProtocolV
 import type { ChainEntry } from "../../../agent/core/ledger/chain/chain.ts";
 import { isOpenLate } from "../../../agent/core/ledger/settlement/validateForSettlement.ts";
 import { transactionId } from "../../../agent/core/ledger/state/transaction.ts";
+import type { MemberId } from "../../../agent/core/membership/address.ts";
 import type { SignedReading } from "../../../agent/core/metering/reading.ts";
+import type { IntervalIndex } from "../../../agent/core/units.ts";
 import {
   encodeReadingMessage,
   encodeTransactionMessage,
   encodeVoteMessage,
 } from "../../../agent/core/wire/envelope.ts";
+import type { Backlog } from "../../../agent/services/consensus/backlog.ts";
 import type { Gateway } from "./gateway.ts";
 import type { Said } from "./gatewayWorld.ts";
 
@@ -37,6 +40,8 @@ const FETCH_MS = 50;
 /** Runs the exchanges of all gateways. */
 export class SimSync {
   readonly #modules: SimSyncModules;
+  /** The last interval for which each gateway wants readings after a standstill, until its next exchange. */
+  readonly #wantedThrough = new Map<Gateway, IntervalIndex>();
 
   constructor(modules: SimSyncModules) {
     this.#modules = modules;
@@ -45,6 +50,7 @@ export class SimSync {
   start(): void {
     const { gateways, after, everyMs } = this.#modules;
     for (const to of gateways) for (const from of gateways) this.#pull(to, from);
+    this.#wantedThrough.clear();
     after(everyMs, () => this.start());
   }
 
@@ -56,6 +62,19 @@ export class SimSync {
       if (body === undefined) this.fetchBody(at, blockHash);
       else at.life.consensus.give({ kind: "body", blockHash, body });
     });
+  }
+
+  /** Returns true if a gateway of the member is running, and no link with it is cut. */
+  isLinked(at: Gateway, member: MemberId): boolean {
+    const { gateways, isCut } = this.#modules;
+    return gateways.some(
+      (other) => other.options.member.id === member && other.isUp && !isCut(at, other) && !isCut(other, at),
+    );
+  }
+
+  /** Records what a gateway lacks after a standstill. The regular exchange fetches it. */
+  noteBacklog(at: Gateway, { last }: Backlog): void {
+    this.#wantedThrough.set(at, last);
   }
 
   /** Asks all other gateways at once. */
@@ -77,6 +96,7 @@ export class SimSync {
       );
     else if (from.options.isSound) {
       this.#pullVotes(to, from);
+      this.#noteDelivered(to, from);
       this.#pullReadings(to, from);
       this.#pullTransactions(to, from);
     }
@@ -93,6 +113,21 @@ export class SimSync {
       const wire = encodeVoteMessage(message, chainId, voters);
       this.#modules.carry(from, to, { channel: "votes", message }, wire);
     }
+  }
+
+  /** Ends the wait for a gateway at the same height that has no reading of its own left to send. */
+  #noteDelivered(to: Gateway, from: Gateway): void {
+    const through = this.#wantedThrough.get(to);
+    if (through === undefined || from.life.ledger.state.height !== to.life.ledger.state.height) return;
+
+    const { id } = from.options.member;
+    const hasMore = from.life.readingPool
+      .held()
+      .some(
+        ({ interval, members }) =>
+          interval <= through && members.has(id) && !to.life.readingPool.either(interval, id),
+      );
+    if (!hasMore) to.life.consensus.standstill.noteDelivered(id, through);
   }
 
   #pullReadings(to: Gateway, from: Gateway): void {

@@ -181,6 +181,8 @@ export class World {
       onTimer: (at, timeoutMs) => this.checkers.sawTimer(at, timeoutMs),
       isBehind: (at) => this.#isBehind(at),
       onMissing: (at) => this.#sync.pull(at),
+      isLinked: (at, id) => this.#sync.isLinked(at, id),
+      onBacklog: (at, backlog) => this.#sync.noteBacklog(at, backlog),
       onContradiction: (at, signed) => this.checkers.sawContradiction(at, signed),
       onRejoin: (at, height) => this.checkers.sawRejoin(at, height),
       onFault: (fault) => this.checkers.fault(fault),

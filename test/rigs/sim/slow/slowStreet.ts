@@ -185,6 +185,8 @@ class SlowStreet {
       onAdopted: ignore,
       onTimer: ignore,
       onMissing: ignore,
+      isLinked: () => true,
+      onBacklog: ignore,
       onContradiction: ignore,
       onRejoin: ignore,
       onBoot: ignore,

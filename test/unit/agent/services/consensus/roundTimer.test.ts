@@ -46,6 +46,7 @@ function gateway(overdueMs = 0) {
     readingPool: { late: () => [] },
     transactionPool: { next: () => [] },
     roundClock: { delaysMs: () => [], heightAgeMs: () => 900_000 },
+    standstill: { postponeRound: () => null, waitedUntilMs: null },
     instance: () => instance,
     answer: () => timeoutsMs.push(clock.monotonicMs() - startedMs),
   });
