@@ -137,6 +137,13 @@ export const RIGS: readonly RigRow[] = [
     short: run("--kind street --seeds 5 --days 2"),
   },
   {
+    name: "standstill",
+    description: "compares the money of simulated streets with and without a standstill",
+    module: "rigs/standstill/run.ts",
+    needs: [],
+    short: run("random --seeds 5"),
+  },
+  {
     name: "administration",
     description: "administers streets at random under faults, and checks that no accepted change is lost",
     module: "rigs/administration/run.ts",

@@ -1,0 +1,239 @@
+/** Runs a planned street with or without its standstill, and returns what its ledger holds in the end. */
+import { candidates } from "../../../agent/core/consensus/candidates.ts";
+import { readHeader } from "../../../agent/core/ledger/blocks/header.ts";
+import { seatingOf } from "../../../agent/core/ledger/state/context.ts";
+import type { Totals } from "../../../agent/core/ledger/state/memberState.ts";
+import { readWire } from "../../../agent/core/wire/envelope.ts";
+import { QUARTER_MS } from "../../support/base/quarterMs.ts";
+import type { Hop } from "../../support/fakes/memoryTransport.ts";
+import { conductOf, misbehavingTransport } from "./misbehaviour.ts";
+import { homeNames, type Plan, type Standstill, type StreetPlan } from "./plan.ts";
+import { TradingStreet } from "./tradingStreet.ts";
+
+/** A street that has not caught up after this time is stalled. */
+const STALLED_MS = 6 * 3_600_000;
+/** The intervals without power at the end of a run, in which late energy is still settled. */
+const INTERVALS_AFTER = 3;
+const RESTART_MS = 30_000;
+
+/** The money and the energy in a ledger. Homes are listed by name. */
+export type Books = {
+  readonly balances: ReadonlyMap<string, bigint>;
+  readonly totals: ReadonlyMap<string, Totals>;
+};
+
+/** A DSO that lost its round after the standstill. */
+export type Recall = {
+  readonly home: string;
+  /** The block's number, counted from the first one that was not decided before the standstill ended. */
+  readonly block: number;
+};
+
+/** What a run with a standstill shows. */
+export type Outcome = {
+  readonly books: Books;
+  /** The time from the return of a quorum until every honest gateway had caught up, or null if the street stalled. */
+  readonly delayMs: number | null;
+  readonly recalls: readonly Recall[];
+  /** The DSO that failed during the catch-up, if any. */
+  readonly failedDso: string | null;
+  /** Agents that ended with an error, and chains that differ. */
+  readonly faults: readonly string[];
+};
+
+/** Runs the street without any fault. */
+export async function runWithoutStandstill(plan: StreetPlan): Promise<Books> {
+  const trading = new TradingStreet(plan);
+  await trading.start();
+  await trading.skipTo((plan.intervals + INTERVALS_AFTER + 0.5) * QUARTER_MS);
+  await trading.street.stop();
+  return booksOf(trading);
+}
+
+/** Runs the street through its standstill and its catch-up. */
+export function runWithStandstill(plan: Plan): Promise<Outcome> {
+  return new StandstillRun(plan).run();
+}
+
+class StandstillRun {
+  readonly #plan: StreetPlan;
+  readonly #standstill: Standstill;
+  readonly #trading: TradingStreet;
+  readonly #honest: readonly string[];
+  readonly #returned = new Set<string>();
+  /** Homes that have returned, but whose links are down again for a short time. */
+  readonly #away = new Set<string>();
+  #hasBegun = false;
+  #failedDso: string | null = null;
+
+  constructor({ street, standstill }: Plan) {
+    const { misbehaving } = standstill;
+    this.#plan = street;
+    this.#standstill = standstill;
+    this.#honest = homeNames(street.homes).filter((name) => name !== misbehaving?.home);
+    this.#trading = new TradingStreet(street, {
+      wrapTransport: (name, transport, memoryStreet) =>
+        name === misbehaving?.home
+          ? misbehavingTransport(transport, memoryStreet, misbehaving.kind, () => this.#hasBegun)
+          : transport,
+    });
+  }
+
+  async run(): Promise<Outcome> {
+    const trading = this.#trading;
+    const { fromMs, untilMs, returns } = this.#standstill;
+    await trading.start();
+    await trading.skipTo(fromMs - QUARTER_MS);
+    await trading.runTo(fromMs);
+
+    await this.#standStill();
+
+    for (const { home, atMs } of returns) this.#at(atMs, () => this.#return(home));
+    await trading.runTo(untilMs);
+    const lastHeight = trading.height;
+    await trading.runTo(untilMs + STALLED_MS, () => trading.haveCaughtUp(this.#honest));
+    const delayMs = trading.haveCaughtUp(this.#honest) ? trading.nowMs - untilMs : null;
+    trading.onPublish = () => {};
+
+    // No time is skipped until the last home has returned, and has had a block in which to hand in its readings.
+    await trading.runTo(returns.at(-1)!.atMs + QUARTER_MS);
+    const endMs = Math.max(trading.nowMs, this.#plan.intervals * QUARTER_MS) + INTERVALS_AFTER * QUARTER_MS;
+    if (delayMs !== null) await trading.skipTo(endMs, [...this.#honest]);
+    await trading.street.stop();
+
+    const recalls = recallsAbove(trading, this.#honest[0]!, lastHeight);
+    const faults = faultsOf(trading);
+    return { books: booksOf(trading), delayMs, recalls, failedDso: this.#failedDso, faults };
+  }
+
+  /** Runs until the first home returns. The first and the last interval run without skipped time. */
+  async #standStill(): Promise<void> {
+    const trading = this.#trading;
+    const { fromMs, returns, restarts } = this.#standstill;
+    this.#hasBegun = true;
+    this.#connect();
+
+    const endMs = returns[0]!.atMs;
+    const passTo = async (toMs: number) => {
+      await trading.runTo(Math.min(toMs, fromMs + QUARTER_MS));
+      await trading.skipTo(Math.min(toMs, endMs - QUARTER_MS), []);
+      await trading.runTo(toMs);
+    };
+    for (const { home, atMs } of restarts.toSorted((one, other) => one.atMs - other.atMs)) {
+      if (atMs + RESTART_MS > endMs) break;
+      await passTo(atMs);
+      trading.street.cutPower(home);
+      await trading.runTo(trading.nowMs + RESTART_MS);
+      await trading.street.restart(home);
+    }
+    await passTo(endMs);
+  }
+
+  #return(home: string): void {
+    const { misbehaving, dsoOutage } = this.#standstill;
+    this.#returned.add(home);
+    this.#connect();
+
+    const reconnectsMs = home === misbehaving?.home ? conductOf(misbehaving.kind).reconnectsMs : undefined;
+    if (reconnectsMs !== undefined) this.#toggleLinks(home, reconnectsMs);
+    if (dsoOutage !== null && this.#returned.size === this.#plan.homes) this.#awaitProposal(dsoOutage);
+  }
+
+  #toggleLinks(home: string, everyMs: number): void {
+    this.#at(this.#trading.nowMs + everyMs, () => {
+      if (!this.#away.delete(home)) this.#away.add(home);
+      this.#connect();
+      this.#toggleLinks(home, everyMs);
+    });
+  }
+
+  /** Lets the DSO fail when it sends its proposal, which therefore reaches nobody. */
+  #awaitProposal({ kind, afterBlocks, forMs }: NonNullable<Standstill["dsoOutage"]>): void {
+    const trading = this.#trading;
+    const fromHeight = trading.height + afterBlocks;
+    trading.onPublish = (hop) => {
+      if (this.#failedDso !== null || trading.height < fromHeight || !this.#isProposal(hop)) return;
+
+      const home = hop.from;
+      this.#failedDso = home;
+      this.#away.add(home);
+      this.#connect();
+
+      // A home that is off at a boundary stops metering, and the property does not cover it.
+      const isOff = kind === "restart" && isWithinInterval(trading.nowMs, forMs);
+      if (isOff) trading.street.cutPower(home);
+      this.#at(trading.nowMs + forMs, () => {
+        if (isOff) void trading.street.restart(home);
+        this.#away.delete(home);
+        this.#connect();
+      });
+    };
+  }
+
+  #isProposal({ channel, bytes }: Hop): boolean {
+    if (channel !== "votes") return false;
+    const { roster, voters } = this.#trading.street.context;
+    const read = readWire(channel, bytes, roster.chainId, () => voters.voters);
+    return read.kind === "accept" && read.value.kind === "vote" && read.value.message.kind === "proposal";
+  }
+
+  /** Links the homes that have returned with each other, and the other homes within their groups. */
+  #connect(): void {
+    const { hub } = this.#trading.street;
+    const back = [...this.#returned].filter((home) => !this.#away.has(home));
+    const apart = this.#standstill.groups.map((group) => group.filter((home) => !this.#returned.has(home)));
+    hub.heal();
+    hub.partition(back, ...apart);
+  }
+
+  #at(atMs: number, act: () => void): void {
+    this.#trading.street.clock.after(Math.max(0, atMs - this.#trading.nowMs), act);
+  }
+}
+
+/** Returns true if a period lies inside one interval, with some seconds to spare for reading the meters. */
+function isWithinInterval(fromMs: number, forMs: number): boolean {
+  return Math.floor((fromMs - 5_000) / QUARTER_MS) === Math.floor((fromMs + forMs + 5_000) / QUARTER_MS);
+}
+
+function booksOf(trading: TradingStreet): Books {
+  const { money, members } = trading.stateAt(trading.height);
+  return {
+    balances: new Map([...money.accounts].map(([id, balance]) => [nameOf(trading, id), balance])),
+    totals: new Map([...members].map(([id, { totals }]) => [nameOf(trading, id), totals])),
+  };
+}
+
+/** A block with the mandate `recall` shows that every candidate before its DSO lost a round. */
+function recallsAbove(trading: TradingStreet, witness: string, lastHeight: number): readonly Recall[] {
+  const { street } = trading;
+  return street
+    .gateway(witness)
+    .storeDisk.blocks.slice(lastHeight)
+    .flatMap(({ block, height }) => {
+      const read = readHeader(block);
+      if (read.kind !== "accept" || read.value.header.mandate !== "recall") return [];
+
+      const order = candidates(seatingOf(street.context, trading.stateAt(height - 1)));
+      const place = order.indexOf(read.value.header.dso);
+      const recalled = place > 0 ? order.slice(0, place) : order;
+      return recalled.map((id) => ({ home: nameOf(trading, id), block: height - lastHeight }));
+    });
+}
+
+function faultsOf({ street }: TradingStreet): readonly string[] {
+  const hashes = new Map<number, string>();
+  const faults: string[] = [];
+  for (const gateway of street.gateways) {
+    for (const error of gateway.faults) faults.push(`${gateway.name} ended with ${error}`);
+    for (const { height, blockHash } of gateway.storeDisk.blocks) {
+      if ((hashes.get(height) ?? blockHash) !== blockHash) faults.push(`the chain forks at height ${height}`);
+      hashes.set(height, blockHash);
+    }
+  }
+  return faults;
+}
+
+function nameOf({ street }: TradingStreet, account: string): string {
+  return street.context.roster.members.find(({ id }) => id === account)?.name ?? account;
+}
