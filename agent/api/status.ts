@@ -64,6 +64,13 @@ export const settlementView = z.object({
   unsettledIntervals: z
     .int()
     .describe("The number of intervals that have ended but are not closed by a block yet."),
+  waitsFor: z
+    .object({
+      homes: z.array(z.string()).describe("The gateways whose readings are missing."),
+      until: z.string().describe("The time at which the street goes on without them."),
+    })
+    .optional()
+    .describe("Present while the street has its quorum back after a standstill, but waits for readings."),
 });
 export type SettlementView = InferReadonly<typeof settlementView>;
 

@@ -32,6 +32,7 @@ import {
   type LedgerContext,
   seatingOf,
 } from "../../core/ledger/state/context.ts";
+import { policyInForce } from "../../core/ledger/state/policyInForce.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import {
   encodeTransaction,
@@ -39,6 +40,9 @@ import {
   type SignedTransaction,
 } from "../../core/ledger/state/transaction.ts";
 import { MAX_BATCH_BYTES } from "../../core/ledger/transactions/batchLimit.ts";
+import { balanceOf, type Money } from "../../core/market/accounts.ts";
+import { mayBuy } from "../../core/market/policy.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import { intervalEndMs } from "../../core/metering/interval.ts";
 import type { SignedReading } from "../../core/metering/reading.ts";
 import type { Round, UnixMs } from "../../core/units.ts";
@@ -71,8 +75,8 @@ export type ProposerModules = {
   readonly commits: Pick<ParentCommits, "choose">;
   readonly clock: Pick<Clock, "nowMs" | "monotonicMs" | "trust">;
   readonly roundTrips: Pick<RoundTrips, "estimateMs">;
-  /** Returns how many intervals have all the readings that the street waits for after a standstill. */
-  readonly standstill: { readonly closableIntervals: () => number };
+  /** Limits the intervals that a block may close after a standstill. */
+  readonly standstill: { readonly closableIntervals: (hasTransactions: boolean) => number };
 };
 
 /** The next step towards a proposal. */
@@ -139,7 +143,9 @@ export function nextProposalStep(
   if (waitMs > 0) return { kind: "early", waitMs };
 
   // After a standstill, most readings are still in their authors' outboxes.
-  const maxIntervals = modules.standstill.closableIntervals();
+  const maxIntervals = modules.standstill.closableIntervals(
+    modules.transactionPool.next(ledger.state).length > 0,
+  );
   if (maxIntervals === 0) return { kind: "early", waitMs: BACKLOG_AGAIN_MS };
 
   const { input, lacked } = withCertificate(modules, { round, justification, nowMs });
@@ -162,8 +168,8 @@ export function nextProposalStep(
  * Builds the block that this gateway proposes as DSO, and returns it with the resulting state.
  *
  * The block contains as many pending transactions and late readings as fit, and every interval whose
- * cut-off time has passed (at least one). It includes every pooled reading that can be settled and every
- * required item that is available.
+ * cut-off time has passed (at least one), until a member crosses its credit limit. It includes every pooled
+ * reading that can be settled and every required item that is available.
  */
 export function buildProposal(input: ProposalInput): AssembledBlock {
   const { state, round, justification } = input;
@@ -188,7 +194,11 @@ export function buildProposal(input: ProposalInput): AssembledBlock {
     if (intervals.length > 0 && bytesAtMost > MAX_PROPOSED_BYTES) break;
     intervals.push(readings);
     before = step.state;
-  } while (intervals.length < maxIntervals && isPastCutOff(input, before));
+  } while (
+    intervals.length < maxIntervals &&
+    isPastCutOff(input, before) &&
+    hasSameEligibility(context, before, begun.money)
+  );
 
   return assembleBlock(context, state, {
     parentCertificate: input.headCertificate,
@@ -317,6 +327,17 @@ function bytesOf(transactions: readonly SignedTransaction[]): number {
 
 function keyOf({ kind, position, signer }: Item): string {
   return `${kind}/${position}/${signer}`;
+}
+
+/**
+ * Returns false if a member has crossed its credit limit since the start of the block. The balances at that start
+ * decide who may buy, so the next interval needs a new block to be settled as it would have been on time.
+ */
+function hasSameEligibility({ genesis, roster }: LedgerContext, state: LedgerState, atStart: Money): boolean {
+  const policy = policyInForce(genesis, state, state.nextInterval);
+  return gatewaysOf(roster).every(
+    ({ id }) => mayBuy(policy, id, balanceOf(state.money, id)) === mayBuy(policy, id, balanceOf(atStart, id)),
+  );
 }
 
 function isPastCutOff(input: ProposalInput, state: LedgerState): boolean {

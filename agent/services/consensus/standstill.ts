@@ -14,7 +14,7 @@ import { longestRoundMs, standstillWaitMs } from "../../core/consensus/timing.ts
 import { contextOfNext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
-import type { IntervalIndex } from "../../core/units.ts";
+import type { Height, IntervalIndex } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
 import type { TimerSlots } from "../base/timerSlots.ts";
@@ -63,6 +63,8 @@ export class Standstill {
   readonly #modules: StandstillModules;
   /** Null unless there is a standstill. */
   #accounts: Map<MemberId, Account> | null = null;
+  /** The height of the last block before the standstill. */
+  #headAtStart: Height | null = null;
   /** Null unless there is a standstill and a quorum is present. */
   #checked: Checked | null = null;
   #quorumAtMs = Number.NEGATIVE_INFINITY;
@@ -109,7 +111,7 @@ export class Standstill {
 
     // A quorum that was lost again during the catch-up has begun a new standstill, which gets its own wait.
     const atMs = clock.monotonicMs();
-    if (previous === null && atMs - this.#quorumAtMs > this.#longestRoundMs()) this.#accounts = new Map();
+    if (previous === null && atMs - this.#quorumAtMs > this.#longestRoundMs()) this.#begin();
     this.#quorumAtMs = atMs;
 
     const backlog = backlogOf(this.#modules, nowMs, (id) => this.#account(id).deliveredThrough);
@@ -123,15 +125,24 @@ export class Standstill {
     if (backlog.lacking.some(({ isUrgent }) => isUrgent)) onBacklog(backlog);
   }
 
-  /** Returns how many intervals a fresh block may close now, which is 0 while the DSO must wait. */
-  closableIntervals(): number {
+  /**
+   * Returns how many intervals a fresh block may close now, which is 0 while the DSO must wait.
+   *
+   * @param hasTransactions true if the block will contain transactions
+   */
+  closableIntervals(hasTransactions: boolean): number {
+    const { state } = this.#modules.ledger;
     this.check();
     if (this.#accounts === null) return Number.POSITIVE_INFINITY;
     if (this.#checked === null || this.#checked.awaited.length > 0) return 0;
 
+    // Transactions take effect after the intervals of their block. Those that have waited through the standstill,
+    // such as new prices, must not come too late for the rest of it.
+    if (hasTransactions && state.height === this.#headAtStart) return 1;
+
     // The block ends before the first reading that the next height will wait for.
     const later = this.#checked.backlog.lacking.filter(({ gateway }) => this.#leftMs(gateway.id) > 0);
-    return Math.min(...later.map(({ from }) => from)) - this.#modules.ledger.state.nextInterval;
+    return Math.min(...later.map(({ from }) => from)) - state.nextInterval;
   }
 
   /**
@@ -177,8 +188,13 @@ export class Standstill {
    */
   #follow(overdueMs: number): boolean {
     if (overdueMs < 0) this.#accounts = null;
-    else if (overdueMs > this.#longestRoundMs()) this.#accounts ??= new Map();
+    else if (overdueMs > this.#longestRoundMs() && this.#accounts === null) this.#begin();
     return this.#accounts !== null;
+  }
+
+  #begin(): void {
+    this.#accounts = new Map();
+    this.#headAtStart = this.#modules.ledger.state.height;
   }
 
   /** Returns true if enough voters are in this gateway's round to decide a block. */

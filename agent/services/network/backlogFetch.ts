@@ -93,7 +93,9 @@ export class BacklogFetch {
     if (this.#isStopped) return;
 
     const before = this.#pooledReadings();
-    const refusal = await takeMessages(this.#modules, "readings", answer?.readings ?? [], neighbour.peerId);
+    const refusal =
+      (await takeMessages(this.#modules, "transactions", answer?.transactions ?? [], neighbour.peerId)) ??
+      (await takeMessages(this.#modules, "readings", answer?.readings ?? [], neighbour.peerId));
     if (this.#isStopped) return;
 
     // Only a neighbour with the same head has the same intervals in its pool.

@@ -11,6 +11,7 @@ import { intervalAt } from "../../core/metering/interval.ts";
 import { type UnixMs, unixMs } from "../../core/units.ts";
 import { cutOffMs } from "../consensus/buildProposal.ts";
 import { gatewayCount } from "../consensus/gatewayCount.ts";
+import type { ReadingsWait } from "../consensus/standstill.ts";
 
 /**
  * How overdue a height may be, in multiples of the longest round: one for a failed DSO, one for its successor
@@ -22,10 +23,12 @@ const OVERDUE_ROUNDS = 3;
 export type SettlementFacts = {
   readonly context: LedgerContext;
   readonly state: LedgerState;
-  /** When the current height began on this gateway: at the last commit, or at start-up. */
+  /** When the current height began on this gateway, or when it last waited for readings with a quorum present. */
   readonly heightSinceMs: UnixMs;
   /** How many blocks ahead the peers claim to be. */
   readonly behindBy: number;
+  /** The readings that the street is waiting for after a standstill. */
+  readonly wait?: ReadingsWait | null;
   readonly nowMs: UnixMs;
 };
 
@@ -36,7 +39,7 @@ export type SettlementFacts = {
  * @source docs/reference/protocol/recovery.md, "Temporary loss of quorum"
  */
 export function settlementView(facts: SettlementFacts): SettlementView {
-  const { context, state, heightSinceMs, behindBy, nowMs } = facts;
+  const { context, state, heightSinceMs, behindBy, wait, nowMs } = facts;
   const { intervalMs } = context.genesis;
   const ended = intervalAt(nowMs, intervalMs) - state.nextInterval;
   const dueMs = cutOffMs(context, state);
@@ -46,5 +49,13 @@ export function settlementView(facts: SettlementFacts): SettlementView {
     state: isOverdue && behindBy === 0 ? "no-quorum" : "settling",
     since: isOverdue && behindBy === 0 ? new Date(unixMs(dueMs)).toISOString() : null,
     unsettledIntervals: Math.max(0, ended),
+    ...(wait && behindBy === 0 && { waitsFor: waitView(wait, nowMs) }),
   };
+}
+
+function waitView(
+  { gateways, leftMs }: ReadingsWait,
+  nowMs: UnixMs,
+): NonNullable<SettlementView["waitsFor"]> {
+  return { homes: gateways.map(({ name }) => name), until: new Date(nowMs + leftMs).toISOString() };
 }

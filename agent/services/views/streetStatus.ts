@@ -5,9 +5,10 @@ import { quorum } from "../../core/consensus/quorum.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
-import type { Height, Round, UnixMs } from "../../core/units.ts";
+import { type Height, type Round, type UnixMs, unixMs } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { Transport } from "../../ports/transport.ts";
+import type { Standstill } from "../consensus/standstill.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import type { AddressBook } from "../network/addressBook.ts";
 import type { CatchUpReport } from "../network/catchUpReport.ts";
@@ -35,6 +36,7 @@ export type StreetFacts = {
       readonly sinceMs: UnixMs;
       readonly heightSinceMs: UnixMs;
     };
+    readonly standstill: Pick<Standstill, "wait" | "waitedUntilMs">;
     /** Returns the number of votes cast since the agent started. */
     readonly votesCast: () => number;
     readonly search: Pick<NeighbourSearch, "seemsAlone" | "lacksKnownBlocks" | "continueAlone">;
@@ -55,7 +57,14 @@ export function streetStatus(facts: StreetFacts): StreetStatus {
   const others = peers.filter(({ member, state }) => member.isVoter && state !== "away").length;
   const connected = others + Number(ledger.next.roster.byId.get(enrolled.id)?.isVoter === true);
   const { behindBy, source, sinceMs } = facts.catchUp.progress();
-  const { heightSinceMs } = agreement.progress();
+
+  // A street that waits for readings has its quorum back, so that time is no sign of a lost one.
+  const { standstill } = agreement;
+  const waitedAgoMs = clock.monotonicMs() - (standstill.waitedUntilMs ?? Number.NEGATIVE_INFINITY);
+  const heightSinceMs = unixMs(
+    Math.max(agreement.progress().heightSinceMs, Math.round(clock.nowMs() - waitedAgoMs)),
+  );
+
   return {
     peers,
     voters: { total, quorum: quorum(total), connected },
@@ -65,6 +74,7 @@ export function streetStatus(facts: StreetFacts): StreetStatus {
       state: ledger.state,
       heightSinceMs,
       behindBy,
+      wait: standstill.wait(),
       nowMs: clock.nowMs(),
     }),
     sync: { behindBy, source, since: new Date(sinceMs).toISOString() },
