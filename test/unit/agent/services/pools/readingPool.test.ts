@@ -56,6 +56,15 @@ pools("offers neither of two statements of one member, and passes the second on 
   assert.is(codeOf(pool.add(reading("dep1", 1))), "accept", "another interval is another matter");
 });
 
+pools("gives up its newest interval for an older one when it is full", () => {
+  const pool = readingPool(() => 0);
+  for (let steps = 1; steps <= 98; steps += 1) pool.add(reading("dep1", steps));
+  assert.is(codeOf(pool.add(reading("dep2", 0))), "accept");
+  assert.equal(pool.of(at(0)), [reading("dep2", 0)]);
+  assert.equal(pool.of(at(97)), [reading("dep1", 97)]);
+  assert.equal(pool.of(at(98)), []);
+});
+
 pools("keeps 98 intervals, and takes more only after forgetting", () => {
   const pool = readingPool(() => 0);
   for (let steps = 0; steps < 98; steps += 1) assert.is(codeOf(pool.add(reading("dep1", steps))), "accept");
