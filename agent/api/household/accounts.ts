@@ -57,6 +57,37 @@ export const streetView = z.object({
 });
 export type StreetView = InferReadonly<typeof streetView>;
 
+const lateView = z.object({
+  from: z.int().describe("The first interval in which the energy may have flowed."),
+  to: z.int().describe("The interval after the last one."),
+  cause: z
+    .enum(["reported-late", "gap", "generator-unread", "closing"])
+    .describe(
+      "A reading arrived after its interval was settled, a catch-up reading covers a gap, a generation meter was not read, or the GridAdmin submitted closing readings.",
+    ),
+  rule: z
+    .enum(["least-favourable", "island", "house-price", "main-meter", "no-prices", "over-rating"])
+    .describe("The rule that set the prices. With the last two, the energy has none."),
+  mayLackPrices: z
+    .boolean()
+    .describe(
+      "True if the period began more than 35 days before its block. The ledger then counts the time of any prices that it has dropped at 0.",
+    ),
+  nettedWh: z.int().describe("The generation that the home used itself. It has no price."),
+  parts: z
+    .array(
+      z.object({
+        direction: z.enum(["consumed", "generated"]),
+        wh: z.int(),
+        price: microCoinsText.describe("Price per kWh."),
+        amount: microCoinsText,
+      }),
+    )
+    .describe("The priced energy. The amounts add up to the line's `direct`, or else to its `amount`."),
+  excludedWh: z.int().describe("Further energy that was implausible, and was neither charged nor paid."),
+});
+export type LateView = InferReadonly<typeof lateView>;
+
 const lineView = z.object({
   reference: z.string(),
   interval: z.int(),
@@ -87,6 +118,7 @@ const lineView = z.object({
   wouldSave: microCoinsText
     .optional()
     .describe("The saving that was missed, if the street was not registered."),
+  late: lateView.optional().describe("Present if the line settles this household's late energy."),
 });
 export type LineView = InferReadonly<typeof lineView>;
 

@@ -9,6 +9,7 @@ import { changeOf, type StatementLine, statementLines } from "../../core/ledger/
 import type { Correction } from "../../core/ledger/settlement/correction.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { Reading, SignedReading } from "../../core/metering/reading.ts";
+import { isPricedRight, type LateEntry, lateEntryAt } from "./lateFacts.ts";
 
 /** A statement line with the data it is based on. `signed` is null for a payment, which has no reading. */
 export type LineFacts = {
@@ -17,6 +18,9 @@ export type LineFacts = {
   readonly adjustment: Correction | undefined;
   /** The share of a site's metering difference, in Wh. */
   readonly meterDifferenceShare: bigint;
+  readonly late: LateEntry | null;
+  /** Whether the amount equals energy times price, or null if the line has no price. */
+  readonly isPricedRight: boolean | null;
 };
 
 /** Looks up a line in an inclusion proof. Returns null if the reference matches no line of the given keys. */
@@ -40,6 +44,8 @@ export function lineFacts(
         signed: readingOf(filtered, within) ?? null,
         adjustment,
         meterDifferenceShare,
+        late: lateEntryAt(filtered.block, within),
+        isPricedRight: isPricedRight(filtered.block, line),
       };
 }
 

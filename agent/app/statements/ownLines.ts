@@ -2,10 +2,16 @@
 import type { LinesView, LineView, ProofView } from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import { toHex } from "../../core/bytes.ts";
-import { filteredBlockLines } from "../../core/ledger/reports/filteredBlock.ts";
+import {
+  type FilteredBlock,
+  filteredBlockLines,
+  refWithin,
+} from "../../core/ledger/reports/filteredBlock.ts";
 import { encodeInclusionProof } from "../../core/ledger/reports/inclusionProof.ts";
 import type { LineRef } from "../../core/ledger/reports/lineRef.ts";
 import type { StatementLine } from "../../core/ledger/reports/statementLine.ts";
+import { isPointIn } from "../../core/ledger/reports/streetHistory.ts";
+import { lateEntryAt, lateView } from "./lateFacts.ts";
 import { lineFacts, lineFigures, metersOf } from "./lineFacts.ts";
 import type { LedgerApi, OwnLedger } from "./ownLedger.ts";
 
@@ -30,7 +36,7 @@ export async function ownLines(
     const found = filteredBlockLines(filtered, ledger.keys, ledger.streetHistory).filter(
       ({ booked }) => from <= booked && booked < to,
     );
-    lines.push(...found.reverse().map((line) => lineView(line, ledger)));
+    lines.push(...found.reverse().map((line) => lineView(line, filtered, ledger)));
     to = Math.min(to - 1, filtered.block.header.from);
   }
   return { schema: "edso.household-lines/1", lines, before: to > from ? to : null };
@@ -50,7 +56,7 @@ export async function ownProof(ledger: OwnLedger, agent: LedgerApi, ref: LineRef
   const keyOf = ({ publicKey }: { readonly publicKey: Uint8Array }) => toHex(publicKey);
   return {
     schema: "edso.household-proof/1",
-    line: lineView(facts.line, ledger),
+    line: lineView(facts.line, proven.filtered, ledger),
     excerpt: toHex(encodeInclusionProof(proven.filtered)),
     publicKeys: [...ledger.keys].flatMap((key) => households.get(key) ?? []).map(keyOf),
     meters: reading === undefined ? [] : metersOf(reading, households.get(reading.member)?.meters ?? []),
@@ -62,6 +68,14 @@ export async function ownProof(ledger: OwnLedger, agent: LedgerApi, ref: LineRef
   };
 }
 
-function lineView(line: StatementLine, ledger: OwnLedger): LineView {
-  return { ...lineFigures(line), counterparty: line.counterparty && ledger.nameOf(line.counterparty) };
+function lineView(line: StatementLine, filtered: FilteredBlock, ledger: OwnLedger): LineView {
+  const view = { ...lineFigures(line), counterparty: line.counterparty && ledger.nameOf(line.counterparty) };
+
+  const within = line.kind === "correction" ? refWithin(filtered, line.ref) : null;
+  const entry = within && lateEntryAt(filtered.block, within);
+  // A site's house also has lines for the late energy of its metering points.
+  if (entry === null || line.counterparty === entry.correction.member) return view;
+
+  const isPoint = isPointIn(ledger.streetHistory, entry.correction.member);
+  return { ...view, late: lateView(entry, filtered.block, ledger.context.genesis, isPoint) };
 }

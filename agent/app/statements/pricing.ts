@@ -1,27 +1,25 @@
 /** Explains the price of a statement line: the policy, the tariff time and the rule that applied. */
 
+import type { LateView } from "../../api/household/accounts.ts";
 import type { PricingView } from "../../api/printed/statement.ts";
 import { adoptedBylaws, bylawsAt } from "../../core/council/bylaws.ts";
-import { least } from "../../core/integers.ts";
 import type { Block } from "../../core/ledger/blocks/block.ts";
 import { type LineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
 import { afterEndText } from "../../core/ledger/reports/policyWarning.ts";
 import type { StreetHistory } from "../../core/ledger/reports/streetHistory.ts";
 import { isPointIn } from "../../core/ledger/reports/streetHistory.ts";
 import { bylawsText } from "../../core/ledger/reports/transactionText.ts";
-import type { Correction } from "../../core/ledger/settlement/correction.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
-import { type ClosingEntry, closingsIn } from "../../core/ledger/settlement/settledTransaction.ts";
+import { closingsIn } from "../../core/ledger/settlement/settledTransaction.ts";
 import { type Currency, coinsText, shortCoins, unitName } from "../../core/market/coins.ts";
 import { stepAt } from "../../core/market/policy.ts";
 import { policiesUnder } from "../../core/market/runOn.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
-import { MAIN_METERING_POINT } from "../../core/membership/meteringPoints.ts";
 import { isWeekly, type Policy } from "../../core/membership/policy.ts";
 import type { PriceName, Prices } from "../../core/membership/tariff.ts";
-import type { IntervalIndex } from "../../core/units.ts";
 import type { LocalTime } from "../../input/localTime.ts";
 import { correctionView, overRatingLines } from "../ledger/correctionView.ts";
+import { type LateEntry, lateEntryAt, lateView } from "./lateFacts.ts";
 
 /** The context that is needed to explain a price. */
 export type PricingTerms = {
@@ -32,28 +30,38 @@ export type PricingTerms = {
 };
 
 const NO_POLICY = "no policy was in force, so nothing was charged or paid";
+const NOT_TRADED =
+  "the energy could no longer be traded, and is priced so that reporting late gives no advantage";
+const DROPPED_PRICES =
+  "the period began more than 35 days before it was settled; the ledger drops replaced prices after that time and counts their intervals at 0, so if the prices had changed, ask the treasurer for an adjustment";
+
+const LATE_CAUSES: Readonly<Record<LateView["cause"], string>> = {
+  "reported-late": "reported late",
+  gap: "reported late, after a gap in the readings",
+  "generator-unread": "a generation meter was not read",
+  closing: "reported late",
+};
+
+const LATE_RULES = {
+  "over-rating":
+    "the energy exceeds the connection's rating, so it was excluded and nothing was charged or paid",
+  "no-prices": "the ledger had no prices for that period, so nothing was charged or paid",
+  "main-meter":
+    "the main meter was read late: this is what it measured, minus what the metering points settled with the supplier in the meantime",
+  "house-price":
+    "the meter was read late: the house account covered this energy in the meantime, so it is settled at the house's mean price for that period (before protocol version 5, at the best price for the metering point)",
+} as const;
 
 /**
  * Explains the price of a line. Returns null for lines without a price: issued units, payments, and charges
  * passed on to an account.
  */
-export function pricingOf({ body }: Block, ref: LineRef, terms: PricingTerms): PricingView | null {
-  const closing = closingsIn(body.transactions).find(({ place }) => place === ref.place);
-  if (ref.section === SECTIONS.transaction && closing !== undefined) return closingPricing(closing, terms);
+export function pricingOf(block: Block, ref: LineRef, terms: PricingTerms): PricingView | null {
+  const late = lateEntryAt(block, ref);
+  if (late !== null) return latePricing(late, block, ref, terms);
   if (ref.section === SECTIONS.transaction || ref.section === SECTIONS.charge) return null;
-  const late = ref.section === SECTIONS.correction ? body.late[ref.place] : undefined;
-  if (late !== undefined) {
-    const { content } = late.signed.reading;
-    return latePricing(
-      late.correction,
-      content.kind === "spanning" ? content.from : ref.interval,
-      ref.interval,
-      terms,
-    );
-  }
-  const settled = body.intervals.find(({ interval }) => interval === ref.interval);
-  const adjustment = ref.section === SECTIONS.adjustment ? settled?.adjustments?.[ref.place] : undefined;
-  if (adjustment !== undefined) return latePricing(adjustment, ref.interval, ref.interval, terms);
+
+  const settled = block.body.intervals.find(({ interval }) => interval === ref.interval);
   const policyVersion = settled?.settlement?.policyVersion ?? null;
   const why =
     settled === undefined || policyVersion === null
@@ -176,65 +184,62 @@ function gridWhy(
   ].filter((text) => typeof text === "string");
 }
 
-function closingPricing({ reading, correction }: ClosingEntry, terms: PricingTerms): PricingView {
-  const { from, meters } = reading.content;
-  const pricing = latePricing(correction, from, reading.interval, terms);
-  const registers = meters.map(({ start, end }) => `${start.join("/")} to ${end.join("/")} Wh`).join(", ");
-  return {
-    ...pricing,
-    why: [`the GridAdmin submitted closing meter readings: ${registers}`, ...pricing.why],
-  };
-}
+function latePricing(entry: LateEntry, block: Block, ref: LineRef, terms: PricingTerms): PricingView {
+  const { book, genesis } = terms;
+  const { member, generated, consumed, policyVersion } = entry.correction;
+  const correction = correctionView(entry.correction, (id) => book.households.get(id)?.name ?? id);
+  const late = lateView(entry, block, genesis, isPointIn(book, member));
 
-function latePricing(
-  entry: Correction,
-  from: IntervalIndex,
-  to: IntervalIndex,
-  terms: PricingTerms,
-): PricingView {
-  const correction = correctionView(entry, (member) => terms.book.households.get(member)?.name ?? member);
-  const why = [...lateWhy(entry, from, to, terms), ...overRatingLines(correction)];
-  return { policyVersion: entry.policyVersion, correction, why };
-}
-
-function lateWhy(
-  entry: Correction,
-  from: IntervalIndex,
-  to: IntervalIndex,
-  terms: PricingTerms,
-): readonly string[] {
-  const { against, generated, consumed, prices, policyVersion, basis } = entry;
-  if (against === "quarantined")
-    return ["the energy exceeds the connection's rating, so it was excluded and nothing was charged or paid"];
-  if (generated === 0n && consumed === 0n) return [];
-  if (policyVersion === null) return [NO_POLICY];
-  const met = basis?.met ?? (from === to ? least(generated, consumed) : 0n);
-  const since = basis?.since ?? from;
-  const isUnsold = basis !== undefined && terms.genesis.mode === "islanded";
-  const period = `policy ${policyVersion}, ${local(since, terms)} to ${local(to + 1, terms)} (${terms.time.zone})`;
-  const ofSite = siteWhy(entry, terms);
-  if (ofSite !== null)
-    return [
-      period,
-      ofSite,
-      `${consumed - met} Wh imported at ${perKwh(prices.consumed, terms)}, ${generated - met} Wh exported at ${perKwh(prices.generated, terms)}`,
-    ];
-  const lowest = isUnsold
-    ? "without a supplier, it might have remained unsold"
-    : "the least that the supplier or neighbours could have paid for it in that period";
-  return [
-    period,
-    `${since < from ? "a generation meter was not read" : "reported late"}: the energy could no longer be traded, and is priced so that reporting late gives no advantage`,
-    ...(met > 0n ? [`${met} Wh of generation and consumption offset each other and are not priced`] : []),
-    ...(consumed === met
-      ? []
-      : [
-          `${consumed - met} Wh consumed at ${perKwh(prices.consumed, terms)}: the most that the supplier or neighbours could have charged for it in that period, including fee and carbon`,
-        ]),
-    ...(generated === met
-      ? []
-      : [`${generated - met} Wh generated at ${perKwh(prices.generated, terms)}: ${lowest}`]),
+  // An adjustment may record nothing but energy beyond the rating.
+  const isEmpty = generated === 0n && consumed === 0n && late.rule !== "over-rating";
+  const why = [
+    ...(entry.source === "closing" ? closingWhy(block, ref) : []),
+    ...(isEmpty ? [] : lateWhy(late, policyVersion, terms)),
+    ...overRatingLines(correction),
   ];
+  return { policyVersion, correction, why };
+}
+
+function closingWhy({ body }: Block, ref: LineRef): readonly string[] {
+  const meters = closingsIn(body.transactions).find(({ place }) => place === ref.place)?.reading.content
+    .meters;
+  const registers = meters?.map(({ start, end }) => `${start.join("/")} to ${end.join("/")} Wh`).join(", ");
+  return [`the GridAdmin submitted closing meter readings: ${registers}`];
+}
+
+function lateWhy(late: LateView, policyVersion: number | null, terms: PricingTerms): readonly string[] {
+  const { rule, cause, nettedWh, parts, mayLackPrices } = late;
+  const period = `${local(late.from, terms)} to ${local(late.to, terms)} (${terms.time.zone})`;
+  if (rule === "over-rating") return [period, LATE_RULES[rule]];
+
+  const droppedPrices = mayLackPrices ? [DROPPED_PRICES] : [];
+  if (rule === "no-prices") return [period, LATE_RULES[rule], ...droppedPrices];
+
+  const isOfSite = rule === "main-meter" || rule === "house-price";
+  const priced = parts.map(({ direction, wh, price }) => {
+    const energy = `${wh} Wh ${direction} at ${perKwh(BigInt(price), terms)}`;
+    return isOfSite ? energy : `${energy}: ${priceWhy(late, direction)}`;
+  });
+  return [
+    `policy ${policyVersion}, ${period}`,
+    isOfSite ? LATE_RULES[rule] : `${LATE_CAUSES[cause]}: ${NOT_TRADED}`,
+    ...(nettedWh > 0
+      ? [`${nettedWh} Wh of generation and consumption offset each other and are not priced`]
+      : []),
+    ...priced,
+    ...droppedPrices,
+  ];
+}
+
+function priceWhy({ rule, mayLackPrices }: LateView, direction: "consumed" | "generated"): string {
+  if (direction === "consumed")
+    return mayLackPrices
+      ? "the highest prices that the ledger still had for that period, including fee and carbon"
+      : "the most that the supplier or neighbours could have charged for it in that period, including fee and carbon";
+  if (rule === "island") return "without a supplier, it might have remained unsold";
+  return mayLackPrices
+    ? "the lowest prices that the ledger still had for that period"
+    : "the least that it could have earned on time";
 }
 
 function local(interval: number, { time, genesis }: PricingTerms): string {
@@ -243,12 +248,4 @@ function local(interval: number, { time, genesis }: PricingTerms): string {
 
 function perKwh(price: bigint, { currency }: PricingTerms): string {
   return `${coinsText(price)} ${unitName(currency)}/kWh`;
-}
-
-function siteWhy({ member, against }: Correction, { book }: PricingTerms): string | null {
-  if (member === MAIN_METERING_POINT)
-    return "the main meter was read late: this is what it measured, minus what the metering points settled with the supplier in the meantime";
-  return against === "house" && isPointIn(book, member)
-    ? "the meter was read late: the house account covered this energy in the meantime, so it is settled at the house's mean price for that period (before protocol version 5, at the best price for the metering point)"
-    : null;
 }

@@ -3,7 +3,8 @@
  * is loaded on demand. Both the public keys and this code come from the gateway, so it detects damage and
  * mistakes, but not a gateway that was replaced.
  */
-import type { ProofView } from "../../api/household/accounts.ts";
+import type { LineView, ProofView } from "../../api/household/accounts.ts";
+import { lateFigures } from "../../app/statements/lateFacts.ts";
 import { type LineFacts, lineFacts, lineFigures, metersOf } from "../../app/statements/lineFacts.ts";
 import { fromHex } from "../../core/bytes.ts";
 import { verifyCommitCertificate } from "../../core/consensus/certificate.ts";
@@ -12,7 +13,6 @@ import { type BlockHeader, blockHash } from "../../core/ledger/blocks/block.ts";
 import { isInclusionProofValid, readInclusionProof } from "../../core/ledger/reports/inclusionProof.ts";
 import { parseLineRef, SECTIONS } from "../../core/ledger/reports/lineRef.ts";
 import { tradedEnergy } from "../../core/ledger/settlement/correction.ts";
-import { costOf, worthOf } from "../../core/market/settle.ts";
 import { memberIdOf } from "../../core/membership/address.ts";
 import { recomputedEnergy } from "../../core/metering/energy.ts";
 import { framesHashOf } from "../../core/metering/intervalContent.ts";
@@ -51,25 +51,28 @@ export function checkLine(proof: ProofView, isTampered = false): Checks {
     read.kind === "accept" && ref !== null ? lineFacts(read.value, new Set(keys.keys()), ref) : null;
   if (read.kind !== "accept" || facts === null) return UNREADABLE;
   const { header } = read.value.block;
-  const { line, signed } = facts;
+  const { signed } = facts;
   const reading = signed && (isTampered ? tampered(signed.reading) : signed.reading);
   const measured = reading?.content.kind === "measured" ? reading.content : null;
   const key = (reading && keys.get(reading.member)) ?? new Uint8Array();
   return {
-    sum:
-      line.price === null
-        ? null
-        : line.amount + (line.direct ?? 0n) ===
-          worthOf(line.given, line.price) - costOf(line.received, line.price),
+    sum: facts.isPricedRight,
     meter: reading && followsFromCounters(reading, facts, proof.meters),
     frames: measured && proof.frames && framesHashOf(proof.frames.map(fromHex)) === measured.framesHash,
     signature:
       signed &&
       reading &&
       verifySignature(key, readingSignBytes(reading, header.chainId, header.epoch), signed.signature),
-    entry: isInclusionProofValid(read.value) && isSame(proof.line, { ...proof.line, ...lineFigures(line) }),
+    entry: isInclusionProofValid(read.value) && isShownRight(proof.line, facts),
     votes: proof.votes && isCertified(header, proof.votes),
   };
+}
+
+/** Checks that the figures on the screen are those of the ledger's entry. */
+function isShownRight(shown: LineView, { line, late }: LineFacts): boolean {
+  if (!isSame(shown, { ...shown, ...lineFigures(line) })) return false;
+  if (shown.late === undefined) return true;
+  return late !== null && isSame(shown.late, { ...shown.late, ...lateFigures(late) });
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Verifies one row of a tenant's day in the browser, starting from the genesis. Loaded on demand. */
 
 import { type IntervalRow, intervalRowOf, lateRowOf } from "../../app/statements/intervalRow.ts";
+import { isPricedRight } from "../../app/statements/lateFacts.ts";
 import { fromHex, toHex } from "../../core/bytes.ts";
 import { decode } from "../../core/codec.ts";
 import type { Block, BlockHeader } from "../../core/ledger/blocks/block.ts";
@@ -13,7 +14,6 @@ import { isShareOf } from "../../core/ledger/settlement/meterDifference.ts";
 import type { SettledInterval } from "../../core/ledger/settlement/settledInterval.ts";
 import { streetLeaf, streetTotalsDecoder } from "../../core/ledger/settlement/streetTotals.ts";
 import { rootAlong } from "../../core/ledger/state/merkle.ts";
-import { costOf, worthOf } from "../../core/market/settle.ts";
 import { encodeReading } from "../../core/metering/reading.ts";
 import { latePeriodOf } from "../../core/site/tenancy.ts";
 import { wh } from "../../core/units.ts";
@@ -56,17 +56,16 @@ export function checkIntervalRow(
   const proven = late
     ? lateRowOf(latePeriodOf(late.signed.reading, late.correction), header.height, late.correction.member)
     : settled && intervalRowOf(settled, header.height, shown.point);
-  const lines = statementLines(block, new Set([shown.point]));
+  const priced = statementLines(block, new Set([shown.point])).flatMap(
+    (line) => isPricedRight(block, line) ?? [],
+  );
   return {
     checks: {
       signed: true,
       row:
         !!proven &&
         Object.entries(proven).every(([name, value]) => shown[name as keyof IntervalRow] === value),
-      price: lines.every(
-        ({ price, amount, given, received }) =>
-          price === null || amount === worthOf(given, price) - costOf(received, price),
-      ),
+      ...(priced.length > 0 && { price: !priced.includes(false) }),
       ...(settled?.main &&
         (shown.gapWh !== 0 || settled.main.rule === "consumption") && {
           gap: isShareOf(settled.main, consumedIn(settled), BigInt(shown.gapWh)),

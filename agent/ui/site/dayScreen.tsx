@@ -85,7 +85,7 @@ async function outcomeOf(
 function Checks({ outcome, w, onTamper }: ChecksProps): ComponentChildren {
   if (typeof outcome === "string") return outcome;
   const { checks, chainId, meters } = outcome;
-  const isProven = checks.signed === true && checks.row === true;
+  const isProven = checks.signed === true && checks.row === true && checks.price !== false;
   const kwh = (registers: readonly number[]) => registers.map((wh) => w.kwh(wh, 3)).join(" / ");
   return (
     <>

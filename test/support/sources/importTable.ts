@@ -184,7 +184,7 @@ export const ROWS: readonly Row[] = [
     from: /^agent\/ui\//,
     may: [
       /^agent\/(ui|core|input)\//,
-      /^agent\/app\/(statements\/(intervalRow|lineFacts)|accounts\/(accountingViews|bills\/bill(Messages|Parts)))\.ts$/,
+      /^agent\/app\/(statements\/(intervalRow|lateFacts|lineFacts)|accounts\/(accountingViews|bills\/bill(Messages|Parts)))\.ts$/,
       /^agent\/(api\/boundPassphrase|config\/stored\/passphraseWeakness)\.ts$/,
       BASE,
       NPM,

@@ -5,12 +5,10 @@ import { useState } from "preact/hooks";
 import type { LineView, ProofView } from "../../../api/household/accounts.ts";
 import { Button, FaultText } from "../../shared/form.tsx";
 import { amount, kwh, price, signedAmount } from "../../shared/format.ts";
-import { startOf } from "../calendar.ts";
 import type { Checked, Checks } from "../check.ts";
 import {
   Figure,
   Icon,
-  intervalText,
   type ScreenProps,
   Section,
   Title,
@@ -21,6 +19,7 @@ import {
 import { laterTexts } from "../laterTexts.ts";
 import { day, t } from "../messages.ts";
 import { useLedger } from "../queries.ts";
+import { LateReasons, lateRows, periodText } from "./lateEnergy.tsx";
 import { lineAmount, lineTitle } from "./money.tsx";
 
 export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNode {
@@ -38,13 +37,12 @@ export function LineDetails({ live, route: [reference = ""] }: ScreenProps): VNo
         {(proof) => (
           <>
             <Figure value={lineAmount(proof.line)} />
-            <p class="quiet">
-              {day(startOf(live.street, proof.line.interval))}, {intervalText(live, proof.line.interval)}
-            </p>
+            <p class="quiet">{periodText(live, proof.line, day)}</p>
             {proof.line.direct !== undefined && <p class="quiet">{laterTexts.money.estimateText}</p>}
             <div class="columns">
               <div class="stack">
                 <Calculation line={proof.line} />
+                {proof.line.late && <LateReasons late={proof.line.late} />}
                 {proof.meters.length > 0 && <Readings meters={proof.meters} />}
               </div>
               <div class="stack">
@@ -62,6 +60,9 @@ function Calculation({ line }: { readonly line: LineView }): VNode {
   const { why, money } = laterTexts;
   const what =
     line.price === null ? lineTitle(line) : why.times(kwh(line.receivedWh + line.givenWh), price(line.price));
+  const priced: readonly ValueRow[] = line.late?.parts.length
+    ? lateRows(line.late)
+    : [[what, signedAmount(line.direct ?? line.amount, 6)]];
   const charges = (["fee", "carbon"] as const)
     .filter((kind) => line[kind] !== "0")
     .map((kind): ValueRow => [money.kinds[kind] ?? kind, signedAmount(-Number(line[kind]), 6)]);
@@ -77,10 +78,7 @@ function Calculation({ line }: { readonly line: LineView }): VNode {
   ];
   return (
     <Section title={why.sum}>
-      <Values
-        rows={[[what, signedAmount(line.direct ?? line.amount, 6)], ...charges]}
-        sum={[sumName, signedAmount(line.direct ?? line.change, 6)]}
-      />
+      <Values rows={[...priced, ...charges]} sum={[sumName, signedAmount(line.direct ?? line.change, 6)]} />
       {isTrade && saving !== undefined && <Values rows={outside.filter((row) => row !== false)} />}
     </Section>
   );
@@ -151,11 +149,20 @@ function Results({ checks, isTampered }: Checked): VNode {
       </li>
     );
   });
-  const isRight = !Object.values(checks).includes(false);
   return (
     <>
       <ul class="checks">{items}</ul>
-      <p class="verdict">{isRight ? texts.right : isTampered ? texts.tampered : texts.wrong}</p>
+      <p class="verdict">{verdictText({ checks, isTampered })}</p>
     </>
   );
+}
+
+/** Calls an entry verified only if every check has run and passed. */
+function verdictText({ checks, isTampered }: Checked): string {
+  const texts = laterTexts.why;
+  const results = Object.values(checks);
+  if (results.includes(false)) return isTampered ? texts.tampered : texts.wrong;
+
+  const passed = results.filter((result) => result === true).length;
+  return passed === results.length ? texts.right : texts.partly(passed, results.length);
 }

@@ -42,6 +42,7 @@ import {
 } from "../sums.ts";
 import { AmountDue } from "./amountDue.tsx";
 import { Balance } from "./balance.tsx";
+import { periodText } from "./lateEnergy.tsx";
 import { MoneyNote } from "./moneyNote.tsx";
 import { noPricesText } from "./prices.tsx";
 
@@ -251,7 +252,7 @@ function Line({ live, line }: LiveProps & { readonly line: LineView }): VNode {
         <span>
           {lineTitle(line)}
           <small>
-            {intervalText(live, line.interval)}
+            {line.late ? periodText(live, line, shortDay) : intervalText(live, line.interval)}
             {isDirect && ` · ${laterTexts.money.direct}`}
           </small>
         </span>

@@ -11,6 +11,7 @@ import { energy } from "../../shared/format.ts";
 import { type Column, Table, type TableProps } from "../../shared/table.tsx";
 import { TradeDiagram } from "../charts/tradeDiagram.tsx";
 import { Head, intervalText, type ScreenProps, Section, WhenLoaded } from "../components.tsx";
+import { dsoOutlook } from "../dsoOutlook.ts";
 import { laterTexts } from "../laterTexts.ts";
 import { homeName, type LiveProps } from "../live.ts";
 import { t } from "../messages.ts";
@@ -45,7 +46,7 @@ function Trades({ live, period }: LiveProps & { readonly period: "last" | "today
   const query = useTrades(live, period);
   const texts = laterTexts.neighbours;
   const { name, dso } = live.home;
-  const dsoText = dso === null ? texts.noKeeper : texts.keeperText(dso === name ? t.title : homeName(dso));
+  const dsoText = texts.dso[dsoOutlook(live.home, live.health)](dso === name ? t.title : homeName(dso ?? ""));
   return (
     <WhenLoaded live={live} query={query}>
       {(street, settled) => {

@@ -1,6 +1,7 @@
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import type { ProofView } from "../../../../agent/api/household/accounts.ts";
+import { lateFigures } from "../../../../agent/app/statements/lateFacts.ts";
 import { lineFacts, lineFigures, metersOf } from "../../../../agent/app/statements/lineFacts.ts";
 import { toHex } from "../../../../agent/core/bytes.ts";
 import {
@@ -52,5 +53,36 @@ for (const [payer, policy] of Object.entries(POLICIES))
       ["correction", true, null, true],
     ]);
   });
+
+test("late energy of both directions has its amount checked, and a period or price that is shown wrongly fails", async () => {
+  const street = await new MeteredStreet({ a: ["generation", "consumption"] }).start();
+  await street.pass(1, { a: [0, 0] });
+  street.meter("a", 1).isSilent = true;
+  await street.pass(2, { a: [500, 100] });
+  street.meter("a", 1).isSilent = false;
+  await street.pass(3, { a: [0, 0] });
+
+  const { id, publicKey, meters } = street.home("a").member;
+  const keys = new Set([id]);
+  const block = street.blocks.find(({ body }) => body.late.length > 0);
+  const excerpt = inclusionProofOf(block, keys);
+  const facts = lineFacts(excerpt, keys, statementLines(block, keys)[0].ref);
+  const late = lateFigures(facts.late);
+  const checked = (changes) => {
+    const { sum, entry } = checkLine({
+      line: { ...lineFigures(facts.line), late: { ...late, ...changes } },
+      excerpt: toHex(encodeInclusionProof(excerpt)),
+      publicKeys: [toHex(publicKey)],
+      meters: metersOf(facts.signed.reading, meters),
+      frames: null,
+      votes: null,
+    });
+    return { sum, entry };
+  };
+
+  assert.equal([late.parts.length, checked({})], [2, { sum: true, entry: true }]);
+  assert.is(checked({ from: late.from + 1 }).entry, false);
+  assert.is(checked({ parts: late.parts.map((part) => ({ ...part, price: "1" })) }).entry, false);
+});
 
 test.run();
