@@ -275,11 +275,19 @@ export type CrossCheck = z.infer<typeof crossCheckView>;
 
 const standing = z.enum(["new", "issued", "outdated"]);
 
+const lateEnergy = z.array(z.object({ account: z.string(), consumedWh: z.int(), generatedWh: z.int() }));
+export type LateEnergy = z.infer<typeof lateEnergy>;
+
 export const billsView = z.object({
   schema: z.literal("edso.bills/1"),
   bills: z.array(z.object({ standing, bill: billView })),
   check: crossCheckView.nullable().describe("The reconciliation of all bills. Null without --all."),
   counterWarnings,
+  lateEnergy: lateEnergy
+    .optional()
+    .describe(
+      "The energy of each account that was settled late in the period, without what a home generated and used itself. Absent if there is none.",
+    ),
 });
 
 export const communityBillsView = z.object({
@@ -293,4 +301,5 @@ export type BillsView = {
   readonly bills: readonly { readonly standing: z.infer<typeof standing>; readonly bill: Bill }[];
   readonly check: CrossCheck | null;
   readonly counterWarnings?: readonly CounterWarning[];
+  readonly lateEnergy?: LateEnergy;
 };

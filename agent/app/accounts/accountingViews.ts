@@ -3,7 +3,7 @@
  * unit, and an amount that is owed is positive. Days have the form `2027-01-31`.
  */
 
-import type { CrossCheck } from "../../api/printed/bills.ts";
+import type { CrossCheck, LateEnergy } from "../../api/printed/bills.ts";
 import type { CounterWarning } from "../../api/printed/counterWarnings.ts";
 import type { SepaOrder, SepaPlanView } from "../../api/printed/sepa.ts";
 import type { Member } from "../../config/stored/communityFile.ts";
@@ -65,6 +65,8 @@ export type BillsPreview = {
   readonly otherCents: number;
   /** The numbers of the new bills for a time that was left out before, or that follows a corrected balance. */
   readonly otherPeriods: readonly number[];
+  /** The accounts that had late energy in the period. */
+  readonly lateEnergy: LateEnergy;
   /** What a bill charges for late energy beyond the mean price, unless it has been credited. */
   readonly lateCredits: readonly {
     readonly account: string;

@@ -67,7 +67,7 @@ async function bill(session: Session, named: readonly string[], flags: Flags): P
   });
   const bills = flags.draft ? asDrafts(plan) : plan.bills;
   printLines(session, billPlanLines(session, { ...plan, bills }, all));
-  const { counterWarnings = [] } = plan.preview;
+  const { counterWarnings = [], lateEnergy } = plan.preview;
   warn(session, [...sharingWarningTexts(plan.preview), ...counterWarningTexts(counterWarnings)]);
   if (accounting.kind === "community" && flags.json) warn(session, plan.preview.warnings);
   if (accounting.kind === "site" && !(flags.draft && flags.json))
@@ -86,6 +86,7 @@ async function bill(session: Session, named: readonly string[], flags: Flags): P
     bills,
     check: all ? (plan.onLedger?.check ?? null) : null,
     ...(counterWarnings.length > 0 && { counterWarnings }),
+    ...(lateEnergy.length > 0 && { lateEnergy }),
   };
   print(flags, dependencies, view, () => "");
 }

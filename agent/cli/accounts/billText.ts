@@ -160,6 +160,7 @@ function notes(
     otherCents,
     otherPeriods,
     warnings,
+    lateEnergy,
     lateCredits,
     isUnconfirmed,
   }: BillsPreview,
@@ -174,6 +175,7 @@ function notes(
     otherPeriods.length > 0 &&
       `the run includes bill ${otherPeriods.join(", ")} from outside this period, so that each bill opens with the previous balance`,
     ...warnings,
+    lateEnergy.length > 0 && lateEnergyNote(lateEnergy),
     ...lateCredits.map(
       ({ account, bill, cents }) =>
         `account ${account} pays ${centsText(accounting.settings, cents)} more for late energy than at the mean price; once the bill is issued, \`edso books adjust ${account} --bill ${bill} --late-energy\` credits that`,
@@ -186,4 +188,11 @@ function notes(
     bills.some(({ standing }) => standing === "outdated") &&
       `${accounting.kind === "street" ? "figures, recipients or the IBAN" : "figures or recipients"} have changed since the outdated bills were issued; use --correct to replace them; otherwise the next bill makes up only for changes ${accounting.kind === "community" ? "of the amounts" : "on the ledger"}`,
   ].filter((note) => note !== false);
+}
+
+function lateEnergyNote(late: BillsPreview["lateEnergy"]): string {
+  const total = (field: "consumedWh" | "generatedWh") =>
+    kwhText(late.reduce((sum, one) => sum + one[field], 0));
+  const accounts = late.map(({ account }) => account).join(", ");
+  return `${total("consumedWh")} kWh of consumption and ${total("generatedWh")} kWh of generation were settled late, and were not traded (account ${accounts})`;
 }

@@ -55,7 +55,7 @@ test("with outages, a swap and a move, bills show the meters' registers and add 
     await ok(`${move} ${(byEye / 1_000).toFixed(4)}`);
     await ok(`site invoice 12,34 ${DAY}`);
     assert.match(await ok(`site invoice 12.34 ${DAY}`), "no changes, so nothing was signed");
-    const { bills, check } = await billsOf(house, `--all ${DAY}`);
+    const { bills, check, lateEnergy } = await billsOf(house, `--all ${DAY}`);
     const figures = bills.map(({ bill }) => bill.figures);
     assert.equal(
       figures.slice(0, 3).map(({ meters }) => meters.map(({ startWh, endWh }) => [startWh, endWh])),
@@ -87,6 +87,10 @@ test("with outages, a swap and a move, bills show the meters' registers and add 
         lines.get("standing")?.cents,
       ],
       [fromNeighbours, fromSupplier, lateConsumed, 20],
+    );
+    assert.equal(
+      lateEnergy?.find(({ account }) => account === "0002"),
+      { account: "0002", consumedWh: lateConsumed, generatedWh: 0 },
     );
     const ofAccount = JSON.parse(await ok("statement --member 0002 --json"));
     assert.is(ofAccount.closingMicroCoins, `${balance(2)}`);

@@ -144,6 +144,10 @@ test("a fee, an adjustment and the excess of late energy are taxed lines, and re
       const excess = Math.round(100 * Number(/pays (\S+) more for late energy/.exec(said)?.[1]));
       // A third of the outage had the price of 0.62 instead of 0.32, so the mean is about 0.42.
       assert.ok(Math.abs(excess - 2_000) < 150, said);
+      assert.match(
+        said,
+        /100\.0+ kWh of consumption and 0\.0+ kWh of generation were settled late.*account 0002/,
+      );
       const credit = ["books", "adjust", "dep2", "--bill", "1", "--late-energy", "--yes"];
       assert.is((await edso(credit)).exit, 0);
       assert.match((await edso(credit)).error, /no\s+bill\s+1\s+with\s+an\s+excess/);

@@ -3,7 +3,6 @@
 import type { Block } from "../../../core/ledger/blocks/block.ts";
 import { householdBalance } from "../../../core/ledger/reports/archive.ts";
 import { addToDues, type Dues, openDues } from "../../../core/ledger/reports/dues.ts";
-import { type LineRef, SECTIONS } from "../../../core/ledger/reports/lineRef.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import {
   changeOf,
@@ -11,10 +10,10 @@ import {
   type StatementLine,
   statementLines,
 } from "../../../core/ledger/reports/statementLine.ts";
-import type { Correction } from "../../../core/ledger/settlement/correction.ts";
 import { periodsBy } from "../../../input/calendar.ts";
 import { msg } from "../../../input/message.ts";
 import { readBlocks } from "../../ledger/reader/blocks.ts";
+import { lateEntryAt } from "../../statements/lateFacts.ts";
 import { BillingError } from "../billingError.ts";
 import { byDirection, SALE_KINDS, type Supply } from "../bills/figures.ts";
 import { localText } from "../site/siteAccounts.ts";
@@ -37,6 +36,8 @@ export type PartSums = {
   readonly charges: Map<string, Charge>;
   /** The energy that was charged in each month of the part, by source. */
   readonly months: readonly MonthSums[];
+  /** The late energy in Wh that was not netted, including what the household settles with its own supplier. */
+  readonly late: Record<"consumed" | "generated", bigint>;
 };
 
 type MonthSums = Period & { readonly date: string } & Record<`${"local" | "supplier" | "late"}Wh`, number>;
@@ -76,7 +77,14 @@ export async function sumParts(
     const months = periodsBy("month", time, part, genesis.intervalMs).map((month) => {
       return { ...month, localWh: 0, supplierWh: 0, lateWh: 0 };
     });
-    return { part, opening: balance, closing: balance, charges: new Map(), months };
+    return {
+      part,
+      opening: balance,
+      closing: balance,
+      charges: new Map(),
+      months,
+      late: { consumed: 0n, generated: 0n },
+    };
   });
   for await (const { block } of readBlocks(ledger.source, first.height + 1, ledger.head.height)) {
     addToDues(dues, block);
@@ -98,23 +106,25 @@ function addLine(sums: PartSums, line: StatementLine, block: Block): void {
   sums.closing += changeOf(line);
   if (booked < sums.part.from) sums.opening += changeOf(line);
   const kind = CHARGE_OF_LINE[line.kind];
-  // The household settles a line that has `direct` with its own supplier.
-  if (booked < sums.part.from || kind === undefined || direct !== undefined) return;
+  if (booked < sums.part.from || kind === undefined) return;
+
   const charge: Charge = { kind, price, wh: line.received - line.given, amount };
-  const correction = kind === "late" && correctionAt(block, line.ref);
-  if (correction) for (const part of byDirection(charge, soldPartOf(correction))) addCharge(sums, part);
+  const late = kind === "late" ? lateEntryAt(block, line.ref) : null;
+  const sold = late && soldPartOf(late.correction);
+  if (sold) {
+    sums.late.generated -= sold.wh;
+    sums.late.consumed += charge.wh - sold.wh;
+  }
+
+  // The household settles a line that has `direct` with its own supplier.
+  if (direct !== undefined) return;
+  if (sold) for (const part of byDirection(charge, sold)) addCharge(sums, part);
   else addCharge(sums, SALE_KINDS.includes(kind) ? { ...charge, isSale: true } : charge);
   addCharge(sums, { kind: "fee", price: null, wh: 0n, amount: -fee });
   addCharge(sums, { kind: "carbon", price: null, wh: 0n, amount: -carbon });
   const month = sums.months.find(({ to }) => booked < to);
   if (month !== undefined && (kind === "local" || kind === "supplier" || kind === "late"))
     month[`${kind}Wh`] += Number(line.received);
-}
-
-function correctionAt({ body }: Block, { section, interval, place }: LineRef): Correction | undefined {
-  if (section === SECTIONS.correction) return body.late[place]?.correction;
-  if (section === SECTIONS.transaction) return body.transactions[place]?.closed?.correction;
-  return body.intervals.find((settled) => settled.interval === interval)?.adjustments?.[place];
 }
 
 function addCharge({ charges }: PartSums, charge: Charge): void {

@@ -42,6 +42,8 @@ export type StreetDrafts = Drafts & {
    * null if the period's blocks are pruned.
    */
   readonly ledgerCents: number | null;
+  /** Every household's sums for the whole period, or null if its blocks are pruned. */
+  readonly periodSums: readonly PartSums[] | null;
 };
 
 /**
@@ -158,7 +160,12 @@ async function drafts(
       : null;
   });
   const movementsOf = byAccount(posted.map((payment) => movementOf(street, payment)));
-  return { bills, movementsOf, ledgerCents: inside?.whole.ledgerCents ?? null };
+  return {
+    bills,
+    movementsOf,
+    ledgerCents: inside?.whole.ledgerCents ?? null,
+    periodSums: inside?.whole.sums ?? null,
+  };
 }
 
 /** Adds up the parts, and the whole period of every household, in one pass over the blocks. */

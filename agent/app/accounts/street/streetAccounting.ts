@@ -17,6 +17,7 @@ import { currenciesOf, tariffInForce } from "../bills/currencies.ts";
 import { documentOf } from "../bills/documentOf.ts";
 import { issueBills } from "../bills/issueBills.ts";
 import { type IssuedSeries, issuedSeries } from "../bills/issuedSeries.ts";
+import { lateEnergyByAccount } from "../bills/lateEnergy.ts";
 import { amountOf } from "../bills/ownLines.ts";
 import type { Run } from "../bills/planRun.ts";
 import { alignedPeriod } from "../bills/runParts.ts";
@@ -140,9 +141,20 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
       figures.fromMs === period.from * street.genesis.intervalMs &&
       !street.issued.some((bill) => bill.account === account && bill.to === period.from),
   );
+
+  // Unlike the bills, the blocks also show the late energy that a home settles with its own supplier.
+  const lateInBlocks = run.drafted.periodSums
+    ?.filter(({ part }) => accounts.includes(part.household.account))
+    .map(({ part, late }) => ({
+      account: part.household.account,
+      consumedWh: Number(late.consumed),
+      generatedWh: Number(late.generated),
+    }));
+
   return {
     preview: {
       ...summariseBills(run),
+      ...(lateInBlocks && { lateEnergy: lateEnergyByAccount(lateInBlocks) }),
       check: streetCheck(run, street.settings),
       unread: unreadIn(street, households, period),
       lacksEarlierBills,

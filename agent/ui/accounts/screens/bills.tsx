@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
+import type { LateEnergy } from "../../../api/printed/bills.ts";
 import type { Doubt } from "../../../api/printed/community.ts";
 import type { Days } from "../../../app/accounts/accounting.ts";
 import type { BillsPreview } from "../../../app/accounts/accountingViews.ts";
@@ -166,7 +167,7 @@ function Preview({ accounts, open }: AccountsProps & { readonly open: OpenReview
 
 function Notes(open: OpenReview<"bills">): VNode {
   const actions = useContext(Actions);
-  const { warnings, otherPeriods, lateCredits, bills } = open.preview;
+  const { warnings, otherPeriods, lateEnergy, lateCredits, bills } = open.preview;
   const success = { done: t.items.adjust.done, onDone: () => replan(actions, open, open.change) };
   const isIssued = (bill: number) =>
     bills.some(({ number, standing }) => number === bill && standing === "issued");
@@ -174,6 +175,7 @@ function Notes(open: OpenReview<"bills">): VNode {
     <>
       {otherPeriods.length > 0 && <p class="notice">{t.items.otherPeriods(otherPeriods.length)}</p>}
       <Warnings texts={warnings} />
+      {lateEnergy.length > 0 && <LateEnergyNote late={lateEnergy} />}
       {lateCredits.map(({ account, bill, cents }) => (
         <p class="notice">
           {t.items.excess(accountText(account), money(cents))}{" "}
@@ -189,6 +191,12 @@ function Notes(open: OpenReview<"bills">): VNode {
       ))}
     </>
   );
+}
+
+function LateEnergyNote({ late }: { readonly late: LateEnergy }): VNode {
+  const total = (field: "consumedWh" | "generatedWh") => kwh(late.reduce((sum, one) => sum + one[field], 0));
+  const accounts = late.map(({ account }) => accountText(account)).join(", ");
+  return <p class="notice">{t.bills.late(total("consumedWh"), total("generatedWh"), accounts)}</p>;
 }
 
 function BillTable({ preview, change: { days, corrects, replaces, accepted } }: OpenReview<"bills">): VNode {

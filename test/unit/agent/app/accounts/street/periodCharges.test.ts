@@ -87,6 +87,16 @@ test("late energy is divided into a purchase and a sale, wherever its block has 
   }
 });
 
+test("late energy is counted even if the home settles it with its own supplier", async () => {
+  const basis = { since: day(1), met: 10n, apart: { generated: 0n, consumed: 0n }, overRating: 0n };
+  const direct = { ...correction(OAK, 110n, 50n), basis, amount: 0n, isDirect: true };
+  const { rows, late } = await sumsOf(
+    { blocks: [[{}, { late: [lateReading(days(1, 2), direct)] }]] },
+    days(1, 3),
+  );
+  assert.equal([rows, late], [[], { consumed: 100n, generated: 40n }]);
+});
+
 test("energy counts for the month in which it was posted", async () => {
   const blocks = [[...Array(30).fill({}), buying(1n), buying(10n)]];
   const { months } = await sumsOf({ blocks }, days(31, 33));
