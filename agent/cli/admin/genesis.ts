@@ -44,6 +44,7 @@ import {
   withSharingOptions,
 } from "../shared/prices/priceOptions.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
+import { STREET_OF_TWO } from "../shared/terminal/streetOfTwo.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { firstTariff, NO_PRICES, signedBy } from "../tariff/firstTariff.ts";
 import { AT_NIGHT, askMode } from "./gridMode.ts";
@@ -285,6 +286,7 @@ function printGenesis(
   const summary = [
     `street     ${body.microgridId}, ${body.mode}, ${body.members.length} ${body.members.length === 1 ? "member" : "members"}, intervals of ${body.intervalMs / 1000} s from ${body.firstInterval}`,
     `${body.mode.padEnd(10)} ${AT_NIGHT[body.mode]}`,
+    ...(body.members.length === 2 ? [`note       ${STREET_OF_TWO}`] : []),
     ...recordsLines(body),
     `GridAdmin  ${gridAdmin}`,
     ...(body.constitution ? [`voting     ${constitutionText(body.constitution)}`] : []),

@@ -9,6 +9,7 @@ import { shownName } from "../../core/membership/displayName.ts";
 import type { BaseDependencies } from "../shared/dependencies.ts";
 import { type AgentFlags, withAgentOptions } from "../shared/options/gatewayFlags.ts";
 import { print } from "../shared/terminal/print.ts";
+import { STREET_OF_TWO } from "../shared/terminal/streetOfTwo.ts";
 import { paint } from "../shared/terminal/terminal.ts";
 import { textTable, wrapped } from "../shared/terminal/text.ts";
 import { dispatchableLine } from "./dispatchableLine.ts";
@@ -231,7 +232,10 @@ function syncLines({ sync }: StatusView, hasColour: boolean): readonly string[] 
 function bftLines({ bft, voters }: StatusView, hasColour: boolean): readonly string[] {
   if (bft) return [];
   const warning = `${voters.total === 1 ? "1 voter" : `${voters.total} voters`} cannot tolerate a faulty or malicious gateway; that needs 4 (bft: false)`;
-  return [`  ${paint("warning", "yellow", hasColour)}      ${warning}`];
+  return [
+    `  ${paint("warning", "yellow", hasColour)}      ${warning}`,
+    ...(voters.total === 2 ? [`               ${STREET_OF_TWO}`] : []),
+  ];
 }
 
 export function meterLines({ meters: own, points = [], notices }: StatusView): readonly string[] {

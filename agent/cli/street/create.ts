@@ -41,6 +41,7 @@ import {
 } from "../shared/prices/priceOptions.ts";
 import { writeNewFile } from "../shared/terminal/files.ts";
 import { print } from "../shared/terminal/print.ts";
+import { STREET_OF_TWO } from "../shared/terminal/streetOfTwo.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { firstTariff, NO_PRICES } from "../tariff/firstTariff.ts";
 import { type StreetFlags, withFounding, withStreetCommandOptions } from "./withFounding.ts";
@@ -193,6 +194,7 @@ function createdText(
   return [
     `created the street ${microgridId}: ${members.join(", ")}`,
     `wrote ${path}: the GridAdmin's encrypted key; this is the only copy`,
+    ...(members.length <= 2 ? [`note: ${STREET_OF_TWO}`] : []),
     "next:",
     `  1. move ${path} off this gateway, and keep it and its passphrase safe: without them nobody can change prices or add a home`,
     ...(waiting.length === 0

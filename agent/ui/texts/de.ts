@@ -88,8 +88,9 @@ export const de: Texts = {
     code: (name) => `Einrichtungscode von ${name}`,
     confirm: "Hinzufügen",
     confirmed: "Hinzugefügt",
-    few: (count) =>
-      `Mit ${homesDative(count)} stoppt die Abrechnung, wenn ein Gateway ausfällt oder manipuliert wird. Ab vier Haushalten läuft sie weiter.`,
+    two: "Bei zwei Haushalten stoppt die Abrechnung, sobald ein Gateway aus ist, und wird nach seiner Rückkehr nachgeholt. Ab drei Haushalten läuft sie weiter.",
+    three:
+      "Bei drei Haushalten läuft die Abrechnung weiter, wenn ein Gateway aus ist. Schutz vor einem manipulierten Gateway besteht erst ab vier.",
     enough: "Die Abrechnung läuft auch dann weiter, wenn ein Gateway ausfällt oder manipuliert wird.",
     done: (count) => `Weiter mit ${homesDative(count)}`,
     beginAlone: "Weiter und später einladen",

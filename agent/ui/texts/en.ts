@@ -85,8 +85,9 @@ export const en = {
     code: (name: string) => `Setup code of ${name}`,
     confirm: "Add",
     confirmed: "Added",
-    few: (count: number) =>
-      `With ${homes(count)}, settlement stops if one gateway fails or is tampered with. With four or more, it continues.`,
+    two: "A street of two homes stops settling whenever one gateway is off, and catches up when it is back. With three or more, settlement continues.",
+    three:
+      "With three homes, settlement continues if one gateway is off. Withstanding one that is tampered with takes four.",
     enough: "Settlement continues even if one gateway fails or is tampered with.",
     done: (count: number) => `Continue with ${homes(count)}`,
     beginAlone: "Continue and invite later",

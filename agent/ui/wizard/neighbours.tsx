@@ -48,8 +48,8 @@ export function Neighbours({ state: { neighbours, mayOpenPort } }: StepProps): V
             <Home key={row.member} {...row} />
           ))}
         </ul>
-        {homes > 1 && <p class="quiet">{homes < ENOUGH ? t.neighbours.few(homes) : t.neighbours.enough}</p>}
       </section>
+      <p class={homes === 2 ? "notice" : "quiet"}>{toleranceText(homes)}</p>
       <p class="buttons">
         <Button kind="main" onClick={() => action.run(finish)}>
           {homes > 1 ? t.neighbours.done(homes) : t.neighbours.beginAlone}
@@ -59,6 +59,12 @@ export function Neighbours({ state: { neighbours, mayOpenPort } }: StepProps): V
       <FormFault action={action} />
     </>
   );
+}
+
+/** A founder who invites later most often begins with one neighbour, and so also reads about a street of two. */
+function toleranceText(homes: number): string {
+  if (homes >= ENOUGH) return t.neighbours.enough;
+  return homes === 3 ? t.neighbours.three : t.neighbours.two;
 }
 
 type Row = Neighbour & { readonly code: Binding; readonly action: Action };

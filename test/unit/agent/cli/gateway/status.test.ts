@@ -176,6 +176,10 @@ test("says how far behind it is, and who blocks come from, only while it is behi
 test("warns when no malicious gateway can be tolerated, of a lost quorum, and of an unset clock", () => {
   assert.match(statusText(statusAt(7), false), "bft: false");
   assert.not.match(statusText({ ...statusAt(7), bft: true }, false), "bft");
+  const ofSize = (total: number) =>
+    statusText({ ...statusAt(7), voters: { total, quorum: 2, connected: total } }, false);
+  assert.match(ofSize(2), "a street of two stops");
+  assert.not.match(ofSize(3), "a street of two");
   const voters = { total: 4, quorum: 3, connected: 2 };
   assert.match(statusText({ ...statusAt(7), voters }, false), "2 of 4 gateways online (3 needed): no quorum");
   assert.match(statusText({ ...statusAt(7), clock: "unsynchronised" }, false), "clock        unsynchronised");

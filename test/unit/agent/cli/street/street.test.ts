@@ -71,6 +71,7 @@ test("leads from a code to a street, and asks for the mode", () =>
       "hidden confirm passphrase: ",
     ]);
     assert.match(begun.out, "created the street lindenweg: haus1, haus2");
+    assert.match(begun.out, "a street of two stops settling whenever one gateway is off");
     assert.match(begun.error, /warning: no prices were given/);
     assert.is((await stat(file)).mode & 0o777, 0o600);
     assert.is((await openAdminKey(await readFile(file), PASSPHRASE)).ledger.length, 32);
