@@ -6,6 +6,8 @@ const SET_CLOCK =
 const ASK_NEIGHBOUR = "ask that household to open Health, or run `edso doctor` there";
 const SET_PRICES =
   "ask the administrator to set prices with `edso tariff set` or in the web UI (see docs/guides/prices.md)";
+const RESUME_SETTLEMENT =
+  "connect this gateway to a quorum of its street; if too many gateways are lost for good, recover the street (docs/guides/recovery.md)";
 const OTHER_RELAY =
   "contact the relay's operator, or configure a different relay (see docs/guides/add-a-home.md#connect-homes-that-have-their-own-routers)";
 
@@ -50,8 +52,12 @@ export const HEALTH = {
   MQTT_UNREACHABLE: { what: "the gateway cannot connect to the MQTT broker", next: "check `mqtt.url` and the broker's certificate, and that the broker is running; the agent keeps retrying" },
   NOTIFY_FAILED: { what: "the gateway could not deliver a notification", next: "check `notify.url`, the token and the network; the agent keeps retrying (see docs/guides/maintenance.md#get-a-message-when-something-fails)" },
   NOT_A_VOTER: { what: "this gateway is not a voter: it is new, is a guest, is suspended or has not been admitted", next: "a new or suspended member automatically asks for its vote; otherwise contact the GridAdmin" },
+  OUTBOX_FILLING: { what: "The outbox is three quarters full of readings that are waiting for a block.", next: RESUME_SETTLEMENT },
+  OUTBOX_FULL: { what: "The outbox is full, so this gateway signs no more readings. The meters keep counting, but that energy will be settled late, and will not be traded.", next: RESUME_SETTLEMENT },
   PEERS_CONNECTING: { what: "This gateway or a neighbour has just started or stopped, and they are not connected yet.", next: "no action is needed; after 22 s the neighbour counts as offline" },
+  PEERS_NO_RESERVE: { what: "So many voters are offline that the street stops if one more goes offline.", next: "bring them back online, and leave the other gateways switched on" },
   PEERS_TOO_FEW: { what: "fewer voters are online than a quorum needs", next: "run `edso peers` to see which gateways are offline, and bring them back online" },
+  PEER_LONG_ABSENT: { what: "A neighbour is offline, and has been absent for three weeks or more.", next: "if that household has left for good, ask the GridAdmin to move it out while the street still has a quorum (see docs/guides/moves.md)" },
   PEER_NOT_LINKED: { what: "a neighbour's port is open, but no connection to its gateway is established", next: "wait a minute; then compare the chain id in `edso status --verbose` on both gateways, and check that the address still belongs to that gateway" },
   PEER_NO_ADDRESS: { what: "a neighbour has no known address, or its host name cannot be resolved", next: "run `edso doctor` on that gateway; it must connect to this one, either directly or through a publicly reachable gateway or a relay" },
   PEER_OFFLINE: { what: "A neighbour's gateway is offline.", next: "ask that household to check its gateway's power and network cable" },

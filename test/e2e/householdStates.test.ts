@@ -234,7 +234,7 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
     assert.equal(await all(".areas > a", "hash"), ["#/now", "#/settings"]);
     assert.equal([await english(), await all("a[href='#/accounts']", "hash")], [null, []]);
     await tab.page.route("**/page/v1/bills", (route) => route.fulfill({ json: BILLS }));
-    const recovery = { backup: null, gaps: [], lacksSpareKey: false, treasury: null };
+    const recovery = { backup: null, gaps: [], lacksSpareKey: true, treasury: null };
     await tab.page.route("**/page/v1/recovery", (route) => route.fulfill({ json: recovery }));
     await tab.press("Konto", ".tabs a");
     await shows(tab, "DE89 3704", "12,34");
@@ -250,6 +250,7 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
       "Nicht erreichbar: Oak 3 und Oak 1 Sonnenhaus.",
       "Betroffen: Verbrauchszähler.",
       "keine Sicherung bekannt",
+      "Die Gemeinschaft hat keinen Ersatzschlüssel",
     );
     assert.equal(await all(".parts .bad h2", "innerText"), [
       "Ein Zähler liefert keine Messwerte",

@@ -73,13 +73,21 @@ async function unplugMeter(tab: Tab): Promise<void> {
   await tab.sees("A meter is not providing readings");
   await tab.does("Plug the meter in", "Now");
   await tab.sees("Settled late");
+
+  await tab.press("Money");
+  await tab.press("Settled late", ".links a");
+  await tab.sees("Why this was settled late");
+  await tab.sees("× €0.08 per kWh");
+  await tab.press("Verify entry");
+  await tab.sees("4 of 6 checks passed");
+  assert.not.match(await tab.evaluate("document.querySelector('.verdict').innerText"), "verified");
 }
 
 async function stopDso(tab: Tab): Promise<void> {
   const named = tab.page.locator(".demo [role=status]", { hasText: "The DSO is" });
   const before = (await named.textContent())!;
   await tab.press("Stop the DSO");
-  await tab.sees("Not all neighbours are online");
+  await tab.sees("One more offline home would stop your street");
   await named.filter({ hasNotText: before }).waitFor();
   await tab.press("Start ");
   await tab.sees("4 of 4 gateways online");

@@ -6,6 +6,7 @@
  * The outbox takes no lock. The ledger store's lock protects the whole data directory, so open the store
  * first.
  */
+import { MAX_PENDING_BYTES, MAX_PENDING_READINGS } from "../../core/metering/outboxLimits.ts";
 import type { Outbox, OutboxEntry, Release } from "../../ports/outbox.ts";
 import { JournalError } from "./journalError.ts";
 import { damageError, type JournalFile, openJournal, readJournal, recordBytes } from "./journalFile.ts";
@@ -14,19 +15,16 @@ import { decodeOutboxRecord, encodeOutboxRecord, OUTBOX_JOURNAL, type OutboxReco
 import { type OutboxState, replayOutbox, summariseOutbox } from "./outboxState.ts";
 import { SerialQueue } from "./serialQueue.ts";
 
-/** Enough for the maximum number of pending readings at 700 bytes each, with a quarter to spare. */
-const CAPACITY_BYTES = 4_194_304;
 /** Enough for a month of readings and their releases. */
 const USUAL_BYTES = 1_048_576;
 /** Size of an outbox without entries. It grows to its usual size when it is first full. */
 const EMPTIED_BYTES = 65_536;
-/** Enough for 35 days of 900 s intervals, which produce 3,360 readings. */
-const MAX_PENDING = 4_096;
 /**
  * The fraction of the file that pending readings may fill, so that every rewrite frees at least the
  * remainder.
  */
 const MAX_KEPT_FRACTION = 0.75;
+const CAPACITY_BYTES = MAX_PENDING_BYTES / MAX_KEPT_FRACTION;
 /** Upper bound for the bytes that a reading's kind, sequence number and length take in its record. */
 const ENTRY_FIELDS_BYTES = 24;
 /** Maximum number of queued calls. The only callers are one metering service and one ledger. */
@@ -59,7 +57,11 @@ type Refusals = readonly (JournalError | null)[];
  * @throws JournalError `JOURNAL_DAMAGED` if acknowledged records are lost or altered, `JOURNAL_WRITE`
  */
 export async function openOutbox(path: string, options: OutboxOptions = {}): Promise<Outbox> {
-  const { capacityBytes = CAPACITY_BYTES, maxPending = MAX_PENDING, mayGroup = async () => false } = options;
+  const {
+    capacityBytes = CAPACITY_BYTES,
+    maxPending = MAX_PENDING_READINGS,
+    mayGroup = async () => false,
+  } = options;
   const { journal, records, damage } = await openJournal(path, {
     ...OUTBOX_JOURNAL,
     capacityBytes,

@@ -7,15 +7,19 @@
 import type { FaultView } from "../../api/health.ts";
 import type { NoticeView, StatusView } from "../../api/status.ts";
 import { isHomeFault } from "../../core/homeFaults.ts";
+import { lastReadingOf } from "../../core/ledger/reports/lastReading.ts";
 import { newestTariff } from "../../core/market/policy.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import { shownName } from "../../core/membership/displayName.ts";
+import type { Outbox } from "../../ports/outbox.ts";
 import type { LastUpdate, SystemUpdateFailure } from "../../ports/updateReport.ts";
 import type { LedgerKeeper } from "../duties/ledgerKeeper.ts";
+import { absenceFaults } from "../health/absenceFaults.ts";
 import { counterFaults, unchangedNote } from "../health/counterFaults.ts";
 import { type FoundFault, fault, partOf, sentence } from "../health/fault.ts";
 import { neighbourFaults } from "../health/homeFindings.ts";
 import { concernsSilentInverter, meterFaults } from "../health/meterFaults.ts";
+import { outboxFaults } from "../health/outboxFaults.ts";
 import { peerFaults } from "../health/peerFaults.ts";
 import { systemUpdateFaults } from "../health/systemUpdateFaults.ts";
 import type { CounterChecks } from "../metering/counterChecks.ts";
@@ -27,7 +31,7 @@ import { findingOf, type HomeFacts, judgeHomes } from "./homeViews.ts";
 import { type ShownMeterFacts, shownMeters } from "./meterViews.ts";
 import { type NoticeFacts, notices } from "./notices.ts";
 import { protocolVersionView } from "./streetInfoView.ts";
-import { hasTakenPart, type StreetFacts, streetStatus } from "./streetStatus.ts";
+import { hasTakenPart, type StreetFacts, type StreetStatus, streetStatus } from "./streetStatus.ts";
 
 /** The running services from which faults are read. */
 export type FaultFacts = NoticeFacts &
@@ -36,6 +40,7 @@ export type FaultFacts = NoticeFacts &
   HomeFacts & {
     /** When the agent started, on the monotonic clock. */
     readonly startedAtMs: number;
+    readonly outbox: Pick<Outbox, "pending">;
     readonly keeper: Pick<LedgerKeeper, "room">;
     readonly counterChecks: Pick<CounterChecks, "mismatches">;
     readonly meterRecords: Pick<MeterRecords, "unchanged">;
@@ -85,18 +90,14 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...meterFaults(shownMeters(facts), times),
     ...counterFaults(facts.counterChecks.mismatches(), times.nowMs),
     ...facts.meterRecords.unchanged().map((one) => unchangedNote(one, times.nowMs)),
-    ...peerFaults({
-      ...street,
-      hasTakenPart: (peer) => hasTakenPart(ledger.state, peer),
-      shown: (name) => shownName(name, facts.displayNames.all()),
-      hasNetwork: facts.hasNetwork?.() ?? true,
-    }),
+    ...streetFaults(facts, street),
     ...notices(facts).map((one) => ({
       ...noticeFault(one),
       ...(one.code === "NOT_ADMITTED" && acceptedNote(facts)),
     })),
     ...(clock.trust() === "peers" ? [fault("CLOCK_FROM_PEERS", "info")] : []),
     ...ledgerFaults(street, times.nowMs),
+    ...outboxFaults(facts.outbox.pending(), readingEveryMs(facts)),
     ...treasurerFaults(facts),
     ...softwareFaults(facts),
     ...systemUpdateFaults(facts.update.system),
@@ -109,6 +110,32 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
 export function mayLast(facts: FaultFacts, lost: Pick<FaultView, "code" | "subject">): boolean {
   if (isHomeFault(lost.code)) return findingOf(facts, lost.code, lost.subject) !== "absent";
   return concernsSilentInverter(shownMeters(facts), lost);
+}
+
+function streetFaults(facts: FaultFacts, street: StreetStatus): readonly FoundFault[] {
+  const { state, next } = facts.ledger;
+  const shown = (name: string) => shownName(name, facts.displayNames.all());
+  return [
+    ...peerFaults({
+      ...street,
+      shown,
+      hasTakenPart: (peer) => hasTakenPart(state, peer),
+      hasNetwork: facts.hasNetwork?.() ?? true,
+    }),
+    ...absenceFaults({
+      ...street,
+      shown,
+      unreadMs: ({ member }) => lastReadingOf(state, member.id).missed * next.genesis.intervalMs,
+    }),
+  ];
+}
+
+/** In each interval, a gateway signs a reading for its own meters and one for each of its metering points. */
+function readingEveryMs({ ledger: { next }, enrolled }: FaultFacts): number {
+  const metered = next.roster.members.filter(
+    ({ id, point, meters }) => (point?.gateway ?? id) === enrolled.id && meters.length > 0,
+  );
+  return next.genesis.intervalMs / Math.max(1, metered.length);
 }
 
 function otherHomesFaults(facts: FaultFacts): readonly FoundFault[] {

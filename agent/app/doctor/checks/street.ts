@@ -22,7 +22,7 @@ const CHECK_OF: readonly (readonly [RegExp, Finding["check"]])[] = [
   [/^KEY_/, "keys"],
   [/^SENDER_/, "region"],
   [/^(METER|DRIVER)_/, "meter"],
-  [/^(LEDGER|RULES|EPOCH|POLICY|PRICES)_/, "ledger"],
+  [/^(LEDGER|OUTBOX|RULES|EPOCH|POLICY|PRICES)_/, "ledger"],
 ];
 const PEERS = findingsOf("peers");
 

@@ -15,6 +15,8 @@ const REPORT = "Senden Sie Ihrem Installateur den Diagnosebericht aus den Einste
 const ASK = "Bitten Sie die betroffenen Haushalte, Strom und Netzwerkkabel ihres Gateways zu prüfen.";
 const WAIT =
   "Lassen Sie das Gateway eingeschaltet. Wenden Sie sich nur an Ihren Installateur, wenn das mehrere Stunden anhält.";
+const RESUME =
+  "Wenden Sie sich jetzt an die Verwaltung. Es müssen wieder genügend Gateways verbunden sein, oder die Gemeinschaft muss wiederhergestellt werden.";
 const RELAY =
   "Fragen Sie die Verwaltung nach einem Relay-Server, und tragen Sie ihn in den Einstellungen ein.";
 const PRICES = "Bitten Sie die Verwaltung Ihrer Gemeinschaft, Preise festzulegen.";
@@ -60,6 +62,10 @@ export const deProblems: ProblemTexts = {
   rejoining: { title: "Ihr Gateway bestätigt noch keine Abrechnungen", means: "Das ist nach einer Wiederherstellung oder einem Update üblich und endet normalerweise von selbst. Ihre Zähler werden weiter ausgelesen.", action: WAIT },
   catchingUp: { title: "Ihr Gateway holt Abrechnungen nach", means: "Es lädt die verpassten Abrechnungen, daher können die angezeigten Werte unvollständig sein.", action: WAIT },
   offline: { title: "Nicht alle Nachbarn sind online", means: "Ein Haushalt handelt nicht, solange er offline ist. Ihre eigene Energie wird weiter abgerechnet.", action: ASK },
+  noReserve: { title: "Ein weiterer Ausfall würde die Abrechnung stoppen", means: "Ihre Energie wird weiter abgerechnet, aber es sind nur noch gerade genug Gateways online. Ein Haushalt handelt nicht, solange er offline ist.", action: `${ASK} Lassen Sie Ihr eigenes Gateway eingeschaltet.` },
+  longAbsent: { title: "Ein Haushalt fehlt seit mindestens drei Wochen", means: "Er ist weiterhin Mitglied, und seine Energie wird erst abgerechnet, wenn er zurückkehrt.", action: "Wenn der Haushalt endgültig ausgezogen ist, bitten Sie die Verwaltung, den Auszug einzutragen. Das geht nur, solange genügend Gateways online sind." },
+  outboxFilling: { title: "Der Platz für wartende Messwerte wird knapp", means: "Drei Viertel davon sind belegt. Sobald er voll ist, kann weitere Energie nicht mehr mit Ihren Nachbarn gehandelt werden und wird nachträglich zu ungünstigeren Preisen abgerechnet.", action: RESUME },
+  outboxFull: { title: "Ihr Gateway hat keinen Platz mehr für wartende Messwerte", means: "Die bisherigen Messwerte sind gespeichert, und Ihre Zähler zählen weiter. Die Energie ab jetzt kann nicht mehr mit Ihren Nachbarn gehandelt werden und wird nachträglich zu ungünstigeren Preisen abgerechnet.", action: RESUME },
   neighbourAddress: { title: "Die Netzwerkadresse eines Nachbarn ist nicht verwendbar", means: "Ihr Gateway kann sich darüber nicht mit diesem Haushalt verbinden.", action: INSTALLER },
   neighbourCloned: { title: "Zwei Gateways verwenden den Schlüssel eines Nachbarn", means: "Vermutlich läuft dort eine Kopie des Gateways neben dem Original.", action: "Bitten Sie diesen Haushalt, eines davon auszuschalten." },
   relay: { title: "Der Relay-Server funktioniert nicht", means: "Ihr Gateway erreicht Nachbarn hinter anderen Routern möglicherweise nicht.", action: "Testen Sie den Relay-Server in den Einstellungen." },

@@ -12,6 +12,8 @@ const INSTALLER = "Contact your installer.";
 const REPORT = "Send your installer the support report from Settings.";
 const ASK = "Ask the homes that are offline to check their gateway’s power and network cable.";
 const WAIT = "Leave the gateway on. Contact your installer only if this lasts for several hours.";
+const RESUME =
+  "Contact your street’s administrator now. Enough gateways must be connected again, or the street must be recovered.";
 const RELAY = "Ask your street’s administrator for a relay server, and enter it in Settings.";
 const PRICES = "Ask your street’s administrator to set prices.";
 const INTERNET = "Check your internet connection.";
@@ -56,6 +58,10 @@ export const enProblems: ProblemTexts = {
   rejoining: { title: "Your gateway is not confirming settlements yet", means: "This is usual after a restore or an update, and normally ends by itself. Your meters are still read.", action: WAIT },
   catchingUp: { title: "Your gateway is catching up", means: "It is fetching the settlements that it has missed, so the figures here may be incomplete.", action: WAIT },
   offline: { title: "Not all neighbours are online", means: "A home does not trade while it is offline. Your own energy is still settled.", action: ASK },
+  noReserve: { title: "One more offline home would stop your street", means: "Your energy is still settled, but only just enough gateways are online. A home does not trade while it is offline.", action: `${ASK} Leave your own gateway on.` },
+  longAbsent: { title: "A home has been absent for three weeks or more", means: "It is still a member, and its energy is not settled until it returns.", action: "If that household has left for good, ask your street’s administrator to move it out. That is possible only while enough gateways are online." },
+  outboxFilling: { title: "Your gateway is running out of room for waiting readings", means: "Three quarters of that room are used. Once it is full, further energy can no longer be traded with your neighbours, and is settled late at less favourable prices.", action: RESUME },
+  outboxFull: { title: "Your gateway has no room for more waiting readings", means: "The earlier readings are saved, and your meters keep counting. The energy from now on can no longer be traded with your neighbours, and will be settled late at less favourable prices.", action: RESUME },
   neighbourAddress: { title: "A neighbour’s network address cannot be used", means: "Your gateway cannot connect to that home with it.", action: INSTALLER },
   neighbourCloned: { title: "Two gateways are using a neighbour’s key", means: "A copy of that home’s gateway is probably running beside the original.", action: "Ask that household to switch one of them off." },
   relay: { title: "The relay server is not working", means: "Your gateway may not reach neighbours who are behind other routers.", action: "Test the relay server in Settings." },

@@ -8,6 +8,7 @@ import { readJournal } from "../../../../agent/adapters/journal/journalFile.ts";
 import { OUTBOX_JOURNAL } from "../../../../agent/adapters/journal/outboxRecord.ts";
 import { encode } from "../../../../agent/core/codec.ts";
 import { hashOf } from "../../../../agent/core/hash.ts";
+import { freePlaces } from "../../../../agent/core/metering/outboxLimits.ts";
 import { height } from "../../../../agent/core/units.ts";
 import type { Outbox } from "../../../../agent/ports/outbox.ts";
 import { failsWith } from "../../../support/base/failure.ts";
@@ -236,5 +237,26 @@ test(
     assert.equal(sequences(restarted), range(101, 10));
   }),
 );
+
+for (const [limit, bytes] of [
+  ["number", 200],
+  ["size", 2_000],
+] as const)
+  test(
+    `the count of free places is exact if the ${limit} of the readings is the limit`,
+    withPath(async (path) => {
+      const outbox = await openOutbox(path, { mayGroup: async () => true });
+      await outbox.append(reading(1, bytes));
+      const last = 1 + freePlaces(outbox.pending());
+      for (let first = 2; first <= last; first += 25) {
+        const batch = Array.from({ length: Math.min(25, last - first + 1) }, (_, at) => first + at);
+        await Promise.all(batch.map((sequence) => outbox.append(reading(sequence, bytes))));
+      }
+
+      assert.is(freePlaces(outbox.pending()), 0);
+      await failsWith(() => outbox.append(reading(last + 1, bytes)), "JOURNAL_FULL");
+      await outbox.close();
+    }),
+  );
 
 test.run();

@@ -76,6 +76,16 @@ test("a lost network is one problem, and a silent meter beside it is another", (
   assert.equal(outline(...effects), ["bad tooFew standstill offline changeStuck"]);
 });
 
+test("a street at its quorum is a warning about the offline home, and a full outbox comes before the standstill", () => {
+  assert.equal(outline(["warning", "PEER_OFFLINE", "dep4"], ["info", "PEERS_NO_RESERVE"]), [
+    "unusual noReserve offline",
+  ]);
+  assert.equal(outline(["error", "PEERS_TOO_FEW"], ["error", "OUTBOX_FULL"]), [
+    "bad outboxFull",
+    "bad tooFew",
+  ]);
+});
+
 test("a failed update of the operating system does not lead to the page for edso's updates", () => {
   const [problem] = problemsWith(["warning", "UPDATE_SYSTEM_FAILED"]);
   assert.equal([problem?.kind, problem?.screen], ["systemUpdate", undefined]);
