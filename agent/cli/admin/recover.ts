@@ -6,10 +6,11 @@
 import { existsSync } from "node:fs";
 import { Command } from "commander";
 import { AppError, usageError } from "../../app/failures/appError.ts";
+import { unsettledWarnings } from "../../app/recovery/advice.ts";
+import { planNextEpoch, signNextEpoch, successionOf } from "../../app/recovery/signRecovery.ts";
 import { readGenesisLayers } from "../../config/stored/genesisFile.ts";
 import { quorum } from "../../core/consensus/quorum.ts";
-import { isProvenBy } from "../../core/consensus/recoveryCount.ts";
-import { planRecovery, type RecoveryPlan } from "../../core/ledger/chain/recover.ts";
+import type { RecoveryPlan } from "../../core/ledger/chain/recover.ts";
 import type { SignedReport } from "../../core/ledger/chain/recoveryReport.ts";
 import { MAX_REPORT_BYTES, readReport } from "../../core/ledger/chain/recoveryReport.ts";
 import {
@@ -19,24 +20,18 @@ import {
 } from "../../core/ledger/chain/validateReport.ts";
 import {
   chainContext,
-  contextOfNext,
   genesisState,
   type LedgerContext,
   rosterWithPendingChange,
 } from "../../core/ledger/state/context.ts";
-import { recoveryLine } from "../../core/ledger/state/successions.ts";
-import { type MemberId, shortName } from "../../core/membership/address.ts";
 import { enrolmentOnLedger } from "../../core/membership/aliases.ts";
 import { MAX_ENCLOSURE_BYTES, unpack } from "../../core/membership/enclosure.ts";
-import type { Enrolment } from "../../core/membership/enrolment.ts";
-import { baseOf, recoveryHash, recoverySignBytes } from "../../core/membership/epoch.ts";
-import { encodeGenesisFile, type GenesisFile, openGenesisFile } from "../../core/membership/genesisFile.ts";
+import { baseOf, recoveryHash } from "../../core/membership/epoch.ts";
 import { memberNames } from "../../core/membership/memberNames.ts";
 import { learnSealed } from "../../core/membership/sealedDirectory.ts";
 import type { Verdict } from "../../core/verdict.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import { wrongKindAdvice } from "../../input/fileKind.ts";
-import type { Identity } from "../../ports/signer.ts";
 import { exportedChain } from "../ledger/exportedChain.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { readEnrolmentFile } from "../shared/options/signedInputFiles.ts";
@@ -45,7 +40,6 @@ import { writeNewFile } from "../shared/terminal/files.ts";
 import type { Display } from "../shared/terminal/progress.ts";
 import { wrapped } from "../shared/terminal/text.ts";
 import { type AdminKeyFlags, loadAdminKey, withGivenAdminKey } from "./adminKey.ts";
-import { tooFewAdvice, unsettledWarnings } from "./recoveryAdvice.ts";
 
 type RecoverFlags = AdminKeyFlags & {
   readonly genesis: string;
@@ -155,7 +149,8 @@ async function recover(
   const reports = await Promise.all(paths.map(readReportFile));
   for (const { enclosure } of [...reports, file.genesis]) learnSealed(file.genesis.body, enclosure, admin);
   const chain = await verifyBlocks(chainContext(file, dependencies.verify), flags.blocks, reports, terminal);
-  const line = successionOf(chain, admin, place);
+  successionOf(chain, admin, place);
+
   const { body } = file.genesis;
   const successor =
     flags.successor === undefined
@@ -164,34 +159,21 @@ async function recover(
           body,
           await readEnrolmentFile(flags.successor, body.microgridId, dependencies.verify),
         );
-  const plan = planFor(chain, validateReports(reports, chain), flags.lost ?? [], successor);
-  if (!isProvenBy(plan.count) && flags.force !== true) throw tooFew(plan, reports.length, flags);
-  const { adopted } = plan;
-  const recovery = { ...plan.recovery, line };
-  const signed = { recovery, signature: await admin.sign(recoverySignBytes(recovery)) };
-  const next: GenesisFile = { genesis: file.genesis, recoveries: [...file.recoveries, signed], adopted };
-  const encoded = encodeGenesisFile(next);
-  const validated = openGenesisFile(encoded, dependencies.verify);
-  if (validated.kind !== "accept") throw refused(`${validated.code} ${validated.detail ?? ""}`);
+  const planned = planNextEpoch({
+    chain,
+    reports: validateReports(reports, chain),
+    lost: flags.lost ?? [],
+    successor,
+    isForced: flags.force === true,
+  });
+  const { plan, next, encoded } = await signNextEpoch(file, chain, planned, admin);
   await writeNewFile(flags.out, encoded);
+
+  const { recovery } = plan;
   const context = chainContext(next, dependencies.verify);
-  const result = { plan: { ...plan, recovery }, context, file: flags.out, nameOf: namesOf(chain, recovery) };
+  const result = { plan, context, file: flags.out, nameOf: namesOf(chain, recovery) };
   for (const text of unsettledWarnings(chain, recovery.lost)) terminal.error(`edso: warning: ${text}\n`);
   terminal.out(flags.json === true ? recoveryJson(result) : wrapped(recoveryText(result), terminal.columns));
-}
-
-/**
- * Returns the key succession that leads from the GridAdmin key of the genesis to the key of `admin`.
- *
- * @throws AppError `RECOVERY_NOT_ADMIN` if there is none
- */
-function successionOf({ context, state }: ReportedChain, admin: Identity, directory: string) {
-  const line = recoveryLine(context.genesis, state, admin.publicKey);
-  if (line !== null) return line;
-  throw new AppError("RECOVERY_NOT_ADMIN", {
-    directory,
-    why: "according to the given blocks, this key belongs neither to the GridAdmin nor to a named successor",
-  });
 }
 
 /** Verifies every exported block. Only the hashes of the heights that a report refers to are kept. */
@@ -244,36 +226,6 @@ function validateReports(files: readonly ReportFile[], chain: ReportedChain): re
     throw new AppError("RECOVERY_BLOCKS_SHORT", { height: chain.state.height, why });
   if (faults.length > 0) throw new AppError("RECOVERY_REPORT_REFUSED", { why });
   return validated.flatMap(({ verdict }) => (verdict.kind === "accept" ? [verdict.value] : []));
-}
-
-function planFor(
-  chain: ReportedChain,
-  reports: readonly ValidatedReport[],
-  lostNames: readonly string[],
-  successor: Enrolment | undefined,
-): RecoveryPlan {
-  const { roster } = contextOfNext(chain.context, chain.state);
-  const lost = lostNames.map((typed): MemberId => {
-    const name = shortName(typed, chain.context.genesis);
-    const member = roster.members.find((candidate) => candidate.name === name || candidate.id === name);
-    if (member === undefined) throw refused(`unknown member ${name}`);
-    return member.id;
-  });
-  const plan = planRecovery(chain, reports, lost, successor);
-  if (plan.kind === "accept") return plan.value;
-  const member = roster.members.find(({ id }) => id === plan.detail)?.name ?? plan.detail;
-  throw refused(`${plan.code} ${member ?? ""}`);
-}
-
-function tooFew({ count }: RecoveryPlan, reports: number, { lost = [] }: RecoverFlags): AppError {
-  const { voters, needed, sound, missing } = count;
-  const why = `${needed} valid reports from the ${voters} voters are needed to prove what was decided; found ${sound}, ${missing} too few`;
-  const fix = tooFewAdvice(count, reports, lost.length);
-  return new AppError("RECOVERY_TOO_FEW", { why, fix, needed, sound, missing });
-}
-
-function refused(why: string): AppError {
-  return new AppError("RECOVERY_REFUSED", { why: why.trim() });
 }
 
 /** The new roster no longer has the name of a lost voter that joined after the founding. */

@@ -1,7 +1,7 @@
 /** The advice of `edso admin recover` leads to a proven recovery and to a street that settles again. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { tooFewAdvice } from "../../../../../agent/cli/admin/recoveryAdvice.ts";
+import { tooFewAdvice } from "../../../../../agent/app/recovery/advice.ts";
 import { countReports } from "../../../../../agent/core/consensus/recoveryCount.ts";
 import { planRecovery } from "../../../../../agent/core/ledger/chain/recover.ts";
 import { readState } from "../../../../../agent/core/ledger/state/state.ts";
