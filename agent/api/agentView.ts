@@ -21,6 +21,7 @@ import type { IntervalView } from "./interval.ts";
 import type { AccountsView, PoliciesView } from "./money.ts";
 import type { PricesApi } from "./priceQueue.ts";
 import type { RecordsApi } from "./records.ts";
+import type { RecoveryApi } from "./recovery.ts";
 import type { UploadFilesApi } from "./region.ts";
 import type { StatusView } from "./status.ts";
 import type { StreetInfoView } from "./streetInfo.ts";
@@ -58,6 +59,8 @@ export interface AgentView {
   readonly treasurer: TreasurerApi;
   /** Lets a restored gateway that has found no neighbour vote again. */
   continueAlone(): Promise<Verdict<null>>;
+  /** Absent if the agent cannot take part in a requested recovery. */
+  readonly recovery?: RecoveryApi;
   readonly prices: PricesApi;
   readonly surplus: SurplusApi;
   readonly uploadConsent: UploadConsentApi;

@@ -41,6 +41,7 @@ import type { AccountsView, PoliciesView } from "./money.ts";
 import { QUEUE_PRICES } from "./priceQueue.ts";
 import { PROFILE, PROFILE_QUERY } from "./profile.ts";
 import { RECORD_ENDPOINTS } from "./recordEndpoints.ts";
+import { RECOVERY_ENDPOINTS } from "./recovery.ts";
 import { BUILD_UPLOAD, TAKE_ANSWER } from "./region.ts";
 import type { ProbeView } from "./selftest.ts";
 import type { StatusView } from "./status.ts";
@@ -270,6 +271,7 @@ const CONTINUE_ALONE: Endpoint<void, StatusView> = {
 export const SOCKET_ENDPOINTS = {
   ...CHANGE_SOCKET_ENDPOINTS,
   ...TREASURER_ENDPOINTS,
+  ...RECOVERY_ENDPOINTS,
   continueAlone: CONTINUE_ALONE,
   joining: JOINING,
   probeHardware: PROBE_HARDWARE,

@@ -1,4 +1,5 @@
 /** Finds the schemas of responses by their names. Only the OpenAPI document needs them, and they take much memory. */
+
 import * as z from "zod";
 import { bidsView } from "./bids.ts";
 import { changesView } from "./changes.ts";
@@ -14,6 +15,7 @@ import { joiningView } from "./joining.ts";
 import { accountsView, policiesView } from "./money.ts";
 import { queuedView } from "./priceQueue.ts";
 import { accessView, recordsOrderView, recordsView } from "./records.ts";
+import { recoveryProgress } from "./recovery.ts";
 import { builtUploadView, takenAnswerView } from "./region.ts";
 import { probeView } from "./selftest.ts";
 import { statusView } from "./status.ts";
@@ -47,6 +49,7 @@ const VIEWS = [
   ratesView,
   recordsOrderView,
   recordsView,
+  recoveryProgress,
   statusView,
   streetInfoView,
   streetView,

@@ -31,7 +31,7 @@ export const HEALTH = {
   DISK_SPACE_LOW: { what: "less than 64 MiB of disk space is free, so this gateway has stopped voting", next: "free up disk space; the agent resumes voting automatically when 80 MiB is free" },
   DISK_UNREADABLE: { what: "the status of the disk cannot be read", next: DISK_ERROR_ADVICE },
   DOCTOR_FOUND_FAULTS: { exit: 69, what: "one or more checks failed", next: "fix the first failed check, then run `edso doctor` again" },
-  EPOCH_RENOUNCED: { what: "`edso recover renounce` was run on this gateway", next: "replace the genesis file with the GridAdmin's genesis for the next epoch, then restart the agent" },
+  EPOCH_RENOUNCED: { what: "this gateway has renounced its epoch for a recovery", next: "follow the recovery under Health in the web UI; after `edso recover renounce`, replace the genesis file with the GridAdmin's genesis for the next epoch, then restart the agent" },
   KEY_CLONED: { what: "another device is signing with this gateway's keys", next: "find the other device that uses this gateway's keys and stop it; then give this gateway new keys" },
   LEDGER_BEHIND_VOTES: { what: "the ledger has lost blocks that this gateway voted on", next: "no action is needed: the gateway fetches the blocks and resumes voting automatically. If no gateway has these blocks, restore the ledger from a backup" },
   NEIGHBOUR_ADDRESS: { what: "A neighbour is offline, and the addresses that it enrolled cannot be connected to.", next: "if its gateway is running, add its address under `neighbours` in edso.yaml (see docs/guides/add-a-home.md#connect-homes-that-have-their-own-routers)" },

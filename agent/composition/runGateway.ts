@@ -19,6 +19,7 @@ import { createTransport } from "../adapters/transport/libp2pTransport.ts";
 import { GatewayVisitorAccess } from "../adapters/transport/visits/gatewayVisitorAccess.ts";
 import { adoptWaiting } from "../app/admin/adoptWaiting.ts";
 import { readInviter } from "../app/founding/invitations/invitationFiles.ts";
+import { RecoveryHosts } from "../app/recovery/recoveryHosts.ts";
 import type { AgentSettings } from "../app/settings/agentSettings.ts";
 import type { RenouncedEpoch, RunningAgent } from "../cli/shared/dependencies.ts";
 import type { Config } from "../config/settings/schema.ts";
@@ -66,9 +67,11 @@ type ReportedStart = RunStart & {
   readonly progress: StartProgress;
   readonly settings: AgentSettings;
   readonly simulation: Simulation | undefined;
+  readonly recoveries: RecoveryHosts;
 };
 
 const VERSION = manifest.version;
+const RANDOMNESS = { random: Math.random, drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)) };
 const verifier = { verify: batchVerify() };
 
 /**
@@ -113,15 +116,14 @@ async function superviseOwnRuns(
   await refuseNewerDisk(dataDirectory);
   const manager = systemd(process.env, process.pid);
   const heartbeat = new Heartbeat(manager, clock);
+  const recoveries = new RecoveryHosts(renounceEpoch);
   const open = (config: Config, start: RunStart) => {
     const own = config.log.level === log.level ? logger : openLogger({ level: config.log.level });
     return reportStart({ ...modules, manager }, (progress) =>
       openAll(async (closers) => {
-        closers.push(
-          heartbeat.follow(
-            await composeAgent(config, own, closers, { ...start, progress, settings, simulation }),
-          ),
-        );
+        await recoveries.renounceIfAsked(config, own);
+        const run = { ...start, progress, settings, simulation, recoveries };
+        closers.push(heartbeat.follow(await composeAgent(config, own, closers, run)));
       }),
     );
   };
@@ -163,8 +165,8 @@ async function composeAgent(config: Config, logger: Logger, closers: Closers, st
     ...(await contactsOf(config)),
     ...reportsOf(config),
     ...encryptedStoresOf(config, keys.records, { ...shared, visitorAccess }),
-    random: Math.random,
-    drawNonce: () => Uint8Array.from(randomBytes(NONCE_BYTES)),
+    recoveryHost: start.recoveries.hostFor(config, { ...start, context, clock }),
+    ...RANDOMNESS,
     ...shared,
   });
   closers.push(agent.stop, startTotals(config.dataDirectory, agent, { ...shared, ...disk }));

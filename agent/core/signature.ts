@@ -30,6 +30,8 @@ export type SignedType =
   | "genesis"
   | "recovery"
   | "recovery-report"
+  | "recovery-request"
+  | "recovery-answer"
   | "transaction"
   | "policy"
   | "delegation"

@@ -168,6 +168,8 @@ export interface Transport {
   readonly mismatchChannel?: RequestChannel;
   /** The protocol for notices of uploads to a region. Absent on transports that do not carry them. */
   readonly uploadNoticeChannel?: RequestChannel;
+  /** The protocol for the documents of a recovery. Absent on transports that do not carry them. */
+  readonly recoveryChannel?: RequestChannel;
   /** Absent on transports that do not carry notes. */
   readonly surplusTopic?: SurplusTopic;
   /** Returns the configured relays. Absent on transports that do not support relays. */

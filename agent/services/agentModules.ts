@@ -20,6 +20,7 @@ import type { NeighboursNote } from "../ports/neighboursNote.ts";
 import type { Outbox } from "../ports/outbox.ts";
 import type { PriceQueueStore, PriceSource } from "../ports/prices.ts";
 import type { Random } from "../ports/random.ts";
+import type { RecoveryHost } from "../ports/recovery.ts";
 import type { RegionAccess } from "../ports/region.ts";
 import type { Router } from "../ports/router.ts";
 import type { Signer } from "../ports/signer.ts";
@@ -117,6 +118,8 @@ export type AgentModules = OpenRecords &
     readonly unknownCallers?: UnknownCallers;
     /** Stores that the street has other gateways. Absent if nothing is persisted. */
     readonly neighboursNote?: NeighboursNote;
+    /** If absent, this gateway takes no part in a requested recovery. */
+    readonly recoveryHost?: RecoveryHost;
     /** Follows this gateway's admission. Absent for a founder. */
     readonly admission?: AdmissionFacts["admission"];
     /** The router on which to open a port. Absent unless the owner has agreed to that. */

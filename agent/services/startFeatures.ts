@@ -10,19 +10,21 @@ import { startDatedPrices } from "./prices/datedPrices.ts";
 import { RecordsOnDemand } from "./records/onDemand.ts";
 import { TreasuryService } from "./records/treasury.ts";
 import { keepWaitingHandover } from "./records/waitingHandover.ts";
+import { RequestedRecovery } from "./recovery/requestedRecovery.ts";
 import { startUploads } from "./region/onDemand.ts";
 import { startDisconnections } from "./site/startDisconnections.ts";
 import { startSurplus } from "./surplus/onDemand.ts";
 import { startControllers } from "./surplus/startControllers.ts";
 import type { AgentViewModules } from "./views/agentView.ts";
 import { shownMeters } from "./views/meterViews.ts";
+import { streetStatus } from "./views/streetStatus.ts";
 import { startUploadNotices } from "./views/streetUploads.ts";
 
 type Started = CoreServices & { readonly keeper: LedgerKeeper };
 type DeviceControl = Pick<AgentViewModules, "curtailment" | "dispatch" | "cuts">;
 type RegionUploads = Pick<AgentViewModules, "uploads" | "streetUploads">;
 type OptionalFeatures = RegionUploads &
-  Pick<AgentViewModules, "records" | "prices" | "surplus" | "controllers" | "treasurer">;
+  Pick<AgentViewModules, "records" | "prices" | "surplus" | "controllers" | "treasurer" | "recovery">;
 
 /** Starts curtailment, the dispatch of batteries and generators, and a site's disconnections. */
 export async function startDeviceControl(core: CoreServices, closers: Closers): Promise<DeviceControl> {
@@ -35,7 +37,7 @@ export async function startDeviceControl(core: CoreServices, closers: Closers): 
   return { curtailment, dispatch, cuts };
 }
 
-/** Starts the records, market prices, the surplus signal, the uploads to a region and the treasurer's service. */
+/** Starts the records, market prices, the surplus signal, the uploads to a region, the treasurer's service and recoveries. */
 export async function startOptionalFeatures(core: Started, closers: Closers): Promise<OptionalFeatures> {
   const records = new RecordsOnDemand(core);
   closers.push(() => records.stop());
@@ -48,7 +50,25 @@ export async function startOptionalFeatures(core: Started, closers: Closers): Pr
   const treasurer = new TreasuryService(core);
   closers.push(() => treasurer.stop());
   treasurer.start();
-  return { records, prices, surplus, controllers, treasurer, ...regionUploads };
+  const recovery = await startRecovery(core, closers);
+  return { records, prices, surplus, controllers, treasurer, recovery, ...regionUploads };
+}
+
+async function startRecovery(core: Started, closers: Closers): Promise<RequestedRecovery | null> {
+  const { recoveryHost } = core;
+  const channel = core.transport.recoveryChannel;
+  if (recoveryHost === undefined || channel === undefined) return null;
+
+  // The status says `no-quorum` only minutes after a start, so a waiting interval with too few voters counts too.
+  const standsStill = () => {
+    const { settlement, voters } = streetStatus(core);
+    const lacksVoters = settlement.unsettledIntervals > 0 && voters.connected < voters.quorum;
+    return settlement.state === "no-quorum" || lacksVoters;
+  };
+  const recovery = new RequestedRecovery({ ...core, recoveryHost, channel, standsStill });
+  closers.push(() => recovery.stop());
+  await recovery.start();
+  return recovery;
 }
 
 async function startRegionUploads(core: Started, closers: Closers): Promise<RegionUploads> {

@@ -8,11 +8,12 @@ import type { AgentView } from "../../api/agentView.ts";
 import { type CommitEvent, ENDPOINTS, HEIGHT, SOCKET_ENDPOINTS, STREAMS } from "../../api/endpoints.ts";
 import type { LedgerHistory } from "../../api/history.ts";
 import type { JoiningView } from "../../api/joining.ts";
+import type { RecoveryApi } from "../../api/recovery.ts";
 import type { ProbeView } from "../../api/selftest.ts";
 import type { VotesApi } from "../../api/votes.ts";
 import { CODES } from "../../codes/codes.ts";
 import { fromHex } from "../../core/bytes.ts";
-import { decode } from "../../core/codec.ts";
+import { decode, encode } from "../../core/codec.ts";
 import { isAgentError } from "../../core/errors.ts";
 import {
   MAX_TRANSACTION_BYTES,
@@ -68,6 +69,7 @@ export function createApi(modules: ApiModules): Hono {
   if (modules.probeHardware !== undefined) serveProbe(api, modules.probeHardware);
   for (const serve of [serveGrid, serveView, serveChanges, serveTreasurer, serveRestore]) serve(api, view);
   if (modules.joining !== undefined) serveCall(api, SOCKET_ENDPOINTS.joining, modules.joining);
+  if (view.recovery !== undefined) serveRecovery(api, view.recovery);
   serveHistory(api, view.history);
   serveCall(api, ENDPOINTS.queuePrices, async (request) =>
     accepted(await view.prices.queuePrices(request), "the prices were not queued"),
@@ -139,6 +141,19 @@ function serveRestore(api: Hono, view: AgentView): void {
   serveCall(api, SOCKET_ENDPOINTS.continueAlone, async () => {
     accepted(await view.continueAlone(), "nothing has changed");
     return view.status();
+  });
+}
+
+function serveRecovery(api: Hono, recovery: RecoveryApi): void {
+  serveCall(api, SOCKET_ENDPOINTS.recovery, () => recovery.progress());
+  serveCall(api, SOCKET_ENDPOINTS.recoveryReports, () => encode(recovery.reports()));
+  serveCall(api, SOCKET_ENDPOINTS.submitRecovery, async (document) => {
+    accepted(await recovery.submit(document), "the document was refused");
+    return recovery.progress();
+  });
+  serveCall(api, SOCKET_ENDPOINTS.confirmRecovery, async ({ id }) => {
+    accepted(await recovery.confirm(id), "nothing was confirmed");
+    return recovery.progress();
   });
 }
 

@@ -116,6 +116,7 @@ class GossipTransport implements Libp2pTransport {
   readonly streetNameChannel: Libp2pRequestChannel;
   readonly mismatchChannel: Libp2pRequestChannel;
   readonly uploadNoticeChannel: Libp2pRequestChannel;
+  readonly recoveryChannel: Libp2pRequestChannel;
   readonly surplusTopic: GossipSurplusTopic;
   readonly relays = (): readonly RelayStatus[] => this.#routes?.relayed.statuses() ?? [];
   readonly isResponding = (peerId: string): boolean => this.#links.connections(peerId).some(isResponding);
@@ -153,6 +154,7 @@ class GossipTransport implements Libp2pTransport {
     this.streetNameChannel = channelFor(SHARING_PROTOCOLS.streetName);
     this.mismatchChannel = channelFor(SHARING_PROTOCOLS.mismatches);
     this.uploadNoticeChannel = channelFor(SHARING_PROTOCOLS.uploadNotices);
+    this.recoveryChannel = channelFor(SHARING_PROTOCOLS.recovery);
     this.#clones = new CloneWatch({ clock, refusals: this.#refusals, onFault, links: this.#links });
     const listen = options.listen.map(parseAddress);
     this.publicPeerChannel = new Libp2pPublicPeerChannel({
@@ -329,7 +331,7 @@ class GossipTransport implements Libp2pTransport {
 
   #requestChannels(): readonly Pick<Libp2pRequestChannel, "streams" | "serve">[] {
     const records = [this.displayNameChannel, this.mismatchChannel, this.uploadNoticeChannel];
-    return [this.publicPeerChannel, this.streetNameChannel, ...records];
+    return [this.publicPeerChannel, this.streetNameChannel, this.recoveryChannel, ...records];
   }
 
   #topic(channel: Channel): string {

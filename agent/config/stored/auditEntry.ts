@@ -15,6 +15,7 @@ const ACTIONS = [
   "bank-details-changed", "issuer-bank-changed", "mail-server-changed", "accounts-taken-over",
   "settings-changed", "meters-changed", "update-requested",
   "backup-made", "restored", "continued-alone", "spare-key-named", "spare-key-used",
+  "recovery-requested", "recovery-withdrawn", "recovery-confirmed", "recovery-signed",
 ] as const;
 
 export const auditEntry = z.object({

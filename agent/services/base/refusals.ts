@@ -14,6 +14,7 @@ export type RefusalOrigin =
   | "names"
   | "mismatches"
   | "upload-notices"
+  | "recovery"
   | "surplus"
   | "records";
 

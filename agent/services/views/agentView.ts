@@ -84,6 +84,7 @@ export function agentView(modules: AgentViewModules): AgentView {
     money: moneyApi(() => ({ context, state: ledger.state })),
     treasurer: modules.treasurer,
     continueAlone: () => modules.agreement.search.continueAlone(),
+    ...(modules.recovery && { recovery: modules.recovery }),
     prices: modules.prices,
     surplus: modules.surplus,
     records: () => modules.records.opened(),

@@ -4,6 +4,7 @@
  *
  * @source docs/reference/health.md
  */
+
 import type { FaultView } from "../../api/health.ts";
 import type { NoticeView, StatusView } from "../../api/status.ts";
 import { isHomeFault } from "../../core/homeFaults.ts";
@@ -25,6 +26,7 @@ import { systemUpdateFaults } from "../health/systemUpdateFaults.ts";
 import type { CounterChecks } from "../metering/counterChecks.ts";
 import type { MeterRecords } from "../metering/meterRecords.ts";
 import type { DisplayNameSharing } from "../network/displayNameSharing.ts";
+import type { RequestedRecovery } from "../recovery/requestedRecovery.ts";
 import type { Uploads } from "../region/onDemand.ts";
 import { admissionOf, withoutEffectsOfWaiting } from "./admissionNotices.ts";
 import { findingOf, type HomeFacts, judgeHomes } from "./homeViews.ts";
@@ -48,6 +50,7 @@ export type FaultFacts = NoticeFacts &
     readonly hasNetwork?: () => boolean;
     readonly update: { readonly last: LastUpdate | null; readonly system: SystemUpdateFailure | null };
     readonly treasurer: { readonly unconfirmed: MemberId | null };
+    readonly recovery?: RequestedRecovery | null;
     readonly uploads: Pick<Uploads, "sender" | "note">;
   };
 
@@ -87,6 +90,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     })),
     ...(blockers.some(({ code }) => code === "AMNESIA") ? rejoinFaults(facts, street) : []),
     ...(blockers.some(({ code }) => code === "DISK_SPACE_LOW") ? [] : diskFaults(facts)),
+    ...(facts.recovery?.awaitsHousehold ? [fault("RECOVERY_WAITING", "error")] : []),
     ...meterFaults(shownMeters(facts), times),
     ...counterFaults(facts.counterChecks.mismatches(), times.nowMs),
     ...facts.meterRecords.unchanged().map((one) => unchangedNote(one, times.nowMs)),

@@ -3,7 +3,13 @@
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { ResetPreview } from "../../app/reset/planReset.ts";
-import type { GapsView, HomesView, MoveView, RegionPageView } from "../../web/admin/adminViews.ts";
+import type {
+  GapsView,
+  HomesView,
+  MoveView,
+  RecoveryPageView,
+  RegionPageView,
+} from "../../web/admin/adminViews.ts";
 import { askHousehold } from "../gateway.ts";
 import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { hash, routeParts } from "../shared/route.ts";
@@ -12,6 +18,7 @@ import { Homes } from "./homes.tsx";
 import { InviteScreen } from "./inviteScreen.tsx";
 import { texts } from "./messages.ts";
 import { Move } from "./move.tsx";
+import { Recovery } from "./recovery.tsx";
 import { Region } from "./region.tsx";
 import { Reset, ResetRequested } from "./reset.tsx";
 
@@ -31,7 +38,7 @@ export function AdminPage(): VNode {
   const page = <Value,>(title: string, route: string, content: (page: PageData<Value>) => VNode) => (
     <OwnerPage
       screen={hash.value}
-      texts={{ title, unavailable: texts.unavailable }}
+      texts={{ title, unavailable: (route === "recovery" ? texts.recovery : texts).unavailable }}
       needsPassword={route !== "homes"}
       read={() => askHousehold<Value>(`/page/v1/admin/${route}`)}
       pauseMs={POLL_MS}
@@ -47,6 +54,8 @@ export function AdminPage(): VNode {
     ));
   if (screen === "region")
     return page<RegionPageView>(texts.region.title, "region", (data) => <Region {...data} />);
+  if (screen === "recovery")
+    return page<RecoveryPageView>(texts.recovery.title, "recovery", (data) => <Recovery {...data} />);
   if (screen === "gaps")
     return page<GapsView>(texts.gaps.title, `gaps/${item}`, (data) => (
       <Gaps {...data} name={item} back={back} />

@@ -55,6 +55,7 @@ function OtherLinks({ isSite, keepsAccounts }: OwnerState): VNode {
       <a href="#/meters/approve">{texts.homes.approve}</a>
       {!isSite && !keepsAccounts && <a href="#/accounts">{texts.homes.accounts}</a>}
       <a href="#/admin/region">{texts.region.open}</a>
+      {!isSite && <a href="#/admin/recovery">{texts.recovery.title}</a>}
       {!isSite && <a href="#/admin/reset">{texts.reset.title}</a>}
     </p>
   );

@@ -12,7 +12,7 @@ import { explained } from "./messages.ts";
 
 /** Holds the open review. `form` wraps the review's content in the form that signs it. */
 export function useSigning<Change extends object, Review extends { readonly hash: string }>(
-  route: "admin" | "admin/region",
+  route: "admin" | "admin/region" | "admin/recovery",
   { send, value }: PageData<Pick<StreetFrame, "signer">>,
   onSigned?: () => void,
 ) {

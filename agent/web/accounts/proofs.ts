@@ -18,6 +18,7 @@ export type Proof =
   | { readonly kind: "none" | "password" }
   | { readonly kind: "key"; readonly admin: Identity };
 
+type OpenKeyFile = (sealed: Uint8Array, passphrase: string) => Promise<Identity>;
 type Signer = "password" | "key-file";
 
 /** The error codes of a stored admin key that is damaged or has been replaced. */
@@ -36,9 +37,12 @@ export async function signerOn({ accounts, dataDirectory }: PageModules): Promis
 
 export class Proofs {
   readonly #parts: PageParts;
+  readonly #openKeyFile: OpenKeyFile;
 
-  constructor(parts: PageParts) {
+  /** @param openKeyFile by default, it accepts only the GridAdmin's current key */
+  constructor(parts: PageParts, openKeyFile?: OpenKeyFile) {
     this.#parts = parts;
+    this.#openKeyFile = openKeyFile ?? ((sealed, typed) => parts.modules.prices.openAdmin(sealed, typed));
   }
 
   /** @throws AccountsError `PAGE_REVIEW_OUTDATED`, `PAGE_PASSWORD_WRONG`, `PAGE_DOOR_CLOSED` */
@@ -57,14 +61,14 @@ export class Proofs {
     { secret, sealedKey }: { readonly secret: string; readonly sealedKey: string | undefined },
     client: Client,
   ): Promise<Proof> {
-    const { installer, modules } = this.#parts;
+    const { installer } = this.#parts;
     return installer.withSecret(secret, async (bound): Promise<Proof> => {
       const typed = passphraseFor(subject, bound);
       if (typed === null) throw new AccountsError("PAGE_REVIEW_OUTDATED");
       if (sealedKey !== undefined)
         return {
           kind: "key",
-          admin: await modules.prices.openAdmin(Buffer.from(sealedKey, "base64"), typed),
+          admin: await this.#openKeyFile(Buffer.from(sealedKey, "base64"), typed),
         };
       await this.#assertPassword(typed, client);
       return { kind: "password" };

@@ -1,7 +1,9 @@
 /** Schemas of the requests of the administration area. */
 
 import * as z from "zod";
+import { hash } from "../../api/commonSchemas.ts";
 import { MAX_METERS, METER_SERIAL } from "../../core/membership/enrolment.ts";
+import { MAX_MEMBERS } from "../../core/membership/genesis.ts";
 import { detailsRequest, inviteRequest, signInRequest, signPricesRequest } from "../requestSchemas.ts";
 
 const { name } = inviteRequest.shape;
@@ -52,3 +54,14 @@ export const linkChange = z.discriminatedUnion("kind", [
 
 export const signLinkRequest = signHomeRequest.extend({ change: linkChange });
 export type SignLinkRequest = z.infer<typeof signLinkRequest>;
+
+/** The operation checks the names, which are aliases while a gateway lacks the street's directory. */
+export const recoveryStep = z.discriminatedUnion("kind", [
+  z.strictObject({ kind: z.literal("request"), gone: z.array(z.string().max(128)).max(MAX_MEMBERS) }),
+  z.strictObject({ kind: z.enum(["withdraw", "complete"]) }),
+]);
+
+export const signRecoveryRequest = signHomeRequest.extend({ change: recoveryStep });
+export type SignRecoveryRequest = z.infer<typeof signRecoveryRequest>;
+
+export const confirmRecoveryRequest = signInRequest.extend({ id: hash });

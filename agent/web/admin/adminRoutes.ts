@@ -11,16 +11,26 @@ import { clientOf } from "../clients.ts";
 import { refuse, rejectSignIn, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import {
+  confirmRecoveryRequest,
   homeChange,
   linkChange,
   namedInviteRequest,
+  recoveryStep,
   resetRequest,
   signHomeRequest,
   signLinkRequest,
+  signRecoveryRequest,
   withdrawRequest,
 } from "./adminRequests.ts";
 
+const RECOVERY_ACTIONS = {
+  request: "recovery-requested",
+  withdraw: "recovery-withdrawn",
+  complete: "recovery-signed",
+} as const;
+
 const homeActions = () => import("./homeActions.ts");
+const recoveryActions = () => import("./recoveryActions.ts");
 const regionActions = () => import("./regionActions.ts");
 const resetActions = () => import("./resetActions.ts");
 
@@ -55,6 +65,7 @@ export function adminRoutes(parts: PageParts): Hono {
     }),
   );
   serveRegion(app, parts);
+  serveRecovery(app, parts);
   serveReset(app, parts);
   return app;
 }
@@ -80,6 +91,39 @@ function serveRegion(app: Hono, parts: PageParts): void {
     withValidBody(signLinkRequest, async (context, asked) => {
       await auditOf(context, parts)(await (await regionActions()).signLink(parts, asked, clientOf(context)));
       return context.json({ hash: asked.hash });
+    }),
+  );
+}
+
+function serveRecovery(app: Hono, parts: PageParts): void {
+  const { owner, secrets, modules } = parts;
+  app.get("/recovery", async (context) =>
+    context.json(await (await recoveryActions()).recoveryPageView(modules)),
+  );
+  app.post(
+    "/recovery/review",
+    withValidBody(recoveryStep, async (context, step) =>
+      context.json((await (await recoveryActions()).planRecoveryStep(modules, step)).review),
+    ),
+  );
+  app.post(
+    "/recovery/sign",
+    withValidBody(signRecoveryRequest, async (context, asked) => {
+      await (await recoveryActions()).signRecoveryStep(parts, asked, clientOf(context));
+      await auditOf(context, parts)({ action: RECOVERY_ACTIONS[asked.change.kind] });
+      return context.json({ hash: asked.hash });
+    }),
+  );
+  app.post(
+    "/recovery/confirm",
+    withValidBody(confirmRecoveryRequest, async (context, { id }) => {
+      const verdict = await owner.checkPassword(await secrets.field(context, "password"), clientOf(context));
+      if (verdict.kind !== "open")
+        return rejectSignIn(context, verdict, "PAGE_PASSWORD_WRONG", modules.logger);
+
+      await modules.admin.agent().confirmRecovery({ id });
+      await auditOf(context, parts)({ action: "recovery-confirmed" });
+      return context.json({ id });
     }),
   );
 }

@@ -1,6 +1,7 @@
 /** The data that the administration area receives. Amounts are micro-units, written as decimal integers. */
 
 import type { RegionConnectionView } from "../../api/printed/regionConnection.ts";
+import type { RecoveryProgress } from "../../api/recovery.ts";
 import type { MoveProgress } from "../../app/accounts/moves/moveProgress.ts";
 import type { GapToClose } from "../../app/admin/closeGap.ts";
 import type { Home } from "../../app/admin/homes.ts";
@@ -39,3 +40,6 @@ export type HomeReview = { readonly hash: string } & (
   | { readonly kind: "move-out"; readonly lowerTolerance: LowerTolerance | null }
   | { readonly kind: "close-gap"; readonly chargeMicro: string }
 );
+
+export type RecoveryPageView = RecoveryProgress &
+  Pick<StreetFrame, "displayNames" | "signer"> & { readonly wasRecovered: boolean };

@@ -158,7 +158,7 @@ async function recoverQuorum(shell: GuideShell, street: OakRoad): Promise<void> 
   };
   await shell.run("edso admin seal grid-admin --out oak-road-key.edso", PASSPHRASE);
   await shell.follow(
-    "docs/guides/recovery.md#recover-from-a-lost-quorum",
+    "docs/guides/recovery.md#recover-with-commands",
     street.reader({ before, answers: () => PASSPHRASE }),
   );
   assert.match(shell.printed, /waiting +31\.2.* oak-2/);

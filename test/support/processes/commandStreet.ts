@@ -136,6 +136,11 @@ export class CommandStreet {
   /** Starts a gateway with `settings` as environment variables. The web UI runs only if a setting asks for it. */
   async start(name: string, settings: Readonly<Record<string, string>> = {}): Promise<void> {
     await copyFile(this.path("genesis.cbor"), this.path(name, "genesis.cbor"));
+    await this.restart(name, settings);
+  }
+
+  /** Like {@link start}, with the genesis that the gateway has. */
+  async restart(name: string, settings: Readonly<Record<string, string>> = {}): Promise<void> {
     const command = [process.execPath, this.program];
     const gateway = startGateway(this.path(name), { EDSO_PAGE_PORT: "0", ...settings }, { command });
     this.#started.set(name, gateway);

@@ -338,7 +338,7 @@ export const LAYER_ORDERS: readonly LayerOrder[] = [
       ["consensus"],
       ["network", "duties"],
       ["time"],
-      ["records", "region", "surplus"],
+      ["records", "recovery", "region", "surplus"],
       ["health", "notifications"],
       ["views"],
       [

@@ -104,6 +104,7 @@ export type StreetOptions = {
     | "uploadNoticeStore"
     | "changeStore"
     | "treasury"
+    | "recoveryHost"
     | "unknownCallers"
     | "neighboursNote"
   >;

@@ -8,4 +8,6 @@ export const SHARING_PROTOCOLS = {
   mismatches: "/edso/mismatches/1",
   /** @source docs/reference/protocol/upload-notices.md */
   uploadNotices: "/edso/upload-notices/1",
+  /** @source docs/reference/protocol/recovery-requests.md */
+  recovery: "/edso/recovery/1",
 } as const;

@@ -1,4 +1,5 @@
 /** The German texts of the administration area. */
+import { deRecovery, deRecoveryRefusals } from "./deRecovery.ts";
 import { deRegion, deRegionRefusals } from "./deRegion.ts";
 import type { en } from "./en.ts";
 
@@ -149,7 +150,9 @@ export const de: typeof en = {
     setUp: "Gateway jetzt einrichten",
   },
   region: deRegion,
+  recovery: deRecovery,
   refusals: {
+    ...deRecoveryRefusals,
     ...deRegionRefusals,
     RESET_UNCONFIRMED: "Es wurde nichts gelöscht. Geben Sie den Namen genau wie angezeigt ein, und setzen Sie alle Häkchen.",
     RESET_REFUSED: "Es wurde nichts gelöscht, weil sich der Zustand des Gateways geändert hat. Laden Sie die Seite neu.",

@@ -1,6 +1,7 @@
 /** The English texts of the administration area. */
 
 import type { MissingReason } from "../../../core/metering/reading.ts";
+import { enRecovery, enRecoveryRefusals } from "./enRecovery.ts";
 import { enRegion, enRegionRefusals } from "./enRegion.ts";
 
 type Time = string | null;
@@ -152,7 +153,9 @@ export const en = {
     setUp: "Set the gateway up now",
   },
   region: enRegion,
+  recovery: enRecovery,
   refusals: {
+    ...enRecoveryRefusals,
     ...enRegionRefusals,
     RESET_UNCONFIRMED: "Nothing was deleted. Type the name exactly as shown, and tick every confirmation.",
     RESET_REFUSED: "Nothing was deleted, because the gateway’s state has changed. Reload the page.",

@@ -111,7 +111,7 @@ function ProblemItem({ problem, status }: StatusProps & { readonly problem: Prob
           <b>{texts.todo}: </b>
           {action}
         </p>
-        {screen && <LinkButton href={`#/${screen}`} text={texts.screens[screen.split("/")[0] as Page]} />}
+        {screen && <LinkButton href={`#/${screen}`} text={screenText(screen)} />}
         <details>
           <summary>{texts.details}</summary>
           <Causes causes={causes} />
@@ -125,6 +125,11 @@ function ProblemItem({ problem, status }: StatusProps & { readonly problem: Prob
       </div>
     </li>
   );
+}
+
+/** A part of a page has the page's text, unless it has its own. */
+function screenText(screen: string): string {
+  return texts.screens[screen as Page] ?? texts.screens[screen.split("/")[0] as Page];
 }
 
 /** A subject of several words is English, so only a name or an address is quoted. */

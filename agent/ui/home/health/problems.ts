@@ -13,6 +13,7 @@ export type Page =
   | "backup"
   | "updates"
   | "admin"
+  | "admin/recovery"
   | "gateway"
   | "prices"
   | "changes"
@@ -51,12 +52,13 @@ const KINDS = {
   notAdmitted: { codes: "NOT_ADMITTED" },
   admission: { codes: "ADMISSION_FAILED ADMISSION_LATE INVITER_UNREACHABLE" },
   needsUpdate: { codes: "RULES_UNKNOWN", screen: "updates" },
-  recovery: { codes: "EPOCH_RENOUNCED" },
-  quorumLost: { codes: "QUORUM_LOST" },
+  recoveryWaiting: { codes: "RECOVERY_WAITING", screen: "admin/recovery" },
+  recovery: { codes: "EPOCH_RENOUNCED", screen: "admin/recovery" },
+  quorumLost: { codes: "QUORUM_LOST", screen: "admin/recovery" },
   notVoting: { codes: "VOTE_REFUSED", screen: "settings/report" },
   outboxFull: { codes: "OUTBOX_FULL" },
-  tooFew: { codes: "PEERS_TOO_FEW" },
-  standstill: { codes: "LEDGER_STANDS" },
+  tooFew: { codes: "PEERS_TOO_FEW", screen: "admin/recovery" },
+  standstill: { codes: "LEDGER_STANDS", screen: "admin/recovery" },
   outboxFilling: { codes: "OUTBOX_FILLING" },
   searching: { codes: "NEIGHBOURS_UNKNOWN", screen: "backup" },
   awaiting: { codes: "NEIGHBOURS_AWAITED" },

@@ -30,6 +30,7 @@ export const deHealth: HealthTexts = {
     backup: "Sicherung öffnen",
     updates: "Updates öffnen",
     admin: "Verwaltung öffnen",
+    "admin/recovery": "Gemeinschaft wiederherstellen",
     gateway: "Uhr stellen",
     prices: "Preise festlegen",
     changes: "Liste der Änderungen",

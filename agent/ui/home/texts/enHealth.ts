@@ -29,6 +29,7 @@ export const enHealth = {
     backup: "Open Backup",
     updates: "Open Updates",
     admin: "Open Administration",
+    "admin/recovery": "Recover the street",
     gateway: "Set the clock",
     prices: "Set prices",
     changes: "List of changes",

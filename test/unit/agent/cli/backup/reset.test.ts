@@ -24,6 +24,7 @@ const MADE = [
   "counter-checks.json",
   "meter-records.json",
   "mismatch-reports.cbor",
+  "recovery.cbor",
   "upload-choices.cbor",
   "upload-notices.cbor",
   "baselines.cbor",

@@ -1,0 +1,77 @@
+/** The German texts about the recovery from a lost quorum. */
+
+import type { enRecovery, enRecoveryRefusals } from "./enRecovery.ts";
+
+const STOPPED =
+  "Wenn die fehlenden Gateways nie zurückkommen, kann die Verwaltung die Abrechnung mit den verbliebenen Haushalten neu starten. Jeder verbliebene Haushalt bestätigt das dann auf dieser Seite seines eigenen Gateways.";
+
+// biome-ignore format: one text per line
+export const deRecovery: typeof enRecovery = {
+  title: "Gemeinschaft wiederherstellen",
+  unavailable: "Das Gateway antwortet nicht. Während einer Wiederherstellung startet es bis zu zweimal neu.",
+  notNeeded: "Ihre Gemeinschaft braucht keine Wiederherstellung. Diese Seite hilft, wenn die Abrechnung stillsteht, weil Gateways dauerhaft verloren sind.",
+  recovered: "Ihre Gemeinschaft wurde wiederhergestellt.",
+  afterwards: "Die gespeicherten Messwerte werden abgerechnet, sobald genügend Gateways online sind. Erstellen Sie eine neue Sicherung dieses Gateways. Die Verwaltung erfasst den Auszug weiterer Haushalte, die gegangen sind, und signiert noch wartende Änderungen erneut.",
+  health: "Status öffnen",
+  backup: "Sicherung öffnen",
+  stages: {
+    none: () => `Die Abrechnung steht still. ${STOPPED}`,
+    withdrawn: () => `Die Verwaltung hat die Anfrage zur Wiederherstellung zurückgezogen. ${STOPPED}`,
+    lapsed: () => `Die Anfrage zur Wiederherstellung ist beendet, weil die Gemeinschaft danach wieder abgerechnet hat. ${STOPPED}`,
+    paused: () => "Die Wiederherstellung ruht, weil ein fehlendes Gateway wieder online ist. Läuft die Abrechnung wieder an, endet die Anfrage. Andernfalls ersetzt die Verwaltung sie.",
+    confirming: () => "Die Verwaltung hat eine Wiederherstellung angefragt. Sie geht weiter, sobald genügend Haushalte bestätigt haben und deren Gateways online sind.",
+    renouncing: () => "Genügend Haushalte haben bestätigt. Ihre Gateways starten innerhalb einer Minute neu, und jedes meldet die letzte Abrechnung, die es kennt.",
+    signable: (coordinator) => `Die Gateways haben ihren Stand gemeldet. Die Verwaltung schließt die Wiederherstellung jetzt am Gateway von ${coordinator} ab.`,
+    offered: () => "Die Verwaltung hat die Gemeinschaft wiederhergestellt, und Ihr Gateway ist noch nicht beigetreten.",
+    entering: () => "Die Wiederherstellung ist signiert. Ihr Gateway startet neu und macht mit den verbliebenen Haushalten weiter.",
+  },
+  leftOut: "Ein Gateway, das seinen Stand schon gemeldet hat, bestätigt bis zum Abschluss einer Wiederherstellung keine Abrechnungen mehr. Seine Zähler werden weiter gelesen. Die Verwaltung kann eine Wiederherstellung anfragen, bei der kein Haushalt als verloren gilt.",
+  lost: (names) => `Für verloren erklärt: ${names}`,
+  lostText: "Ein solcher Haushalt verlässt die Gemeinschaft, und sein Gateway wird nie wieder angenommen. Seine Energie seit der letzten Abrechnung wird nicht abgerechnet. Die Kasse muss daher seine Zähler ablesen und diese Energie gesondert berechnen.",
+  nobodyLost: "Kein Haushalt wird für verloren erklärt",
+  keeps: "Alle bisherigen Abrechnungen und Kontostände bleiben erhalten. Die Messwerte, die die verbliebenen Gateways gespeichert haben, werden danach abgerechnet.",
+  kept: (names) => `Vorerst weiter Mitglied: ${names}. Die Wiederherstellung erklärt so wenige Haushalte wie möglich für verloren. Sobald die Gemeinschaft wieder abrechnet, tragen Sie unter „Verwaltung“ die Zählerstände ein und erfassen den Auszug.`,
+  refused: (names) => `Meldung nicht verwendet: ${names}. Sie passt nicht zu den Abrechnungen dieses Gateways, und die übrigen Meldungen genügen.`,
+  homes: {
+    online: "Online",
+    offline: "Offline",
+    lost: "Wird für verloren erklärt",
+    unanswered: "Hat nicht geantwortet. Bleibt das so, braucht das Gateway ein Update.",
+    unable: "Kann nicht teilnehmen",
+    ready: "Hat noch nicht bestätigt",
+    confirmed: "Hat bestätigt",
+    reported: "Hat seinen Stand gemeldet",
+    renounced: "Bestätigt bis zu einer Wiederherstellung keine Abrechnungen",
+    unsound: "Hat einen Teil seiner Daten verloren, daher zählt seine Meldung nicht",
+  },
+  unable: "Ihr Gateway kann nicht teilnehmen",
+  unableText: "Beheben Sie die anderen Probleme unter „Status“. Gibt es keine, informieren Sie die Verwaltung: Ihr Gateway hat seinen Stand vielleicht für eine Anfrage an einem anderen Gateway gemeldet, oder es braucht einen Installateur.",
+  confirmTitle: "Ihre Bestätigung",
+  confirmText: "Bestätigen Sie nur, wenn Sie mit den obigen Angaben einverstanden sind. Sobald genügend Haushalte bestätigt haben, startet Ihr Gateway neu und bestätigt bis zum Abschluss der Wiederherstellung keine Abrechnungen mehr. Sie können das nicht zurücknehmen.",
+  confirm: "Wiederherstellung bestätigen",
+  joinText: "Ihr Gateway startet neu und macht mit den anderen Haushalten weiter. Bis dahin wird Ihre Energie nicht abgerechnet. Sie können das nicht zurücknehmen.",
+  join: "Der Gemeinschaft wieder beitreten",
+  forAdmin: "Für die Verwaltung",
+  requestText: "Versuchen Sie zuerst, die fehlenden Gateways wieder in Betrieb zu nehmen oder ihre Sicherungen einzuspielen. Kreuzen Sie nur Haushalte an, deren Gateways nie wieder laufen werden. Sie brauchen den Admin-Schlüssel oder den Ersatzschlüssel.",
+  isGone: (name) => `${name} kommt nicht zurück`,
+  review: "Anfrage prüfen",
+  replace: "Anfrage ersetzen",
+  steps: { request: "Wiederherstellung anfragen", withdraw: "Anfrage zurückziehen", complete: "Wiederherstellung abschließen" },
+  reviews: {
+    request: "Jeder verbliebene Haushalt, auch Ihrer, wird um Bestätigung gebeten. Kein Gateway ändert etwas, bevor genügend Haushalte bestätigt haben. Danach schließen Sie die Wiederherstellung an diesem Gateway ab.",
+    withdraw: "Die Bestätigungen der Haushalte gelten nicht mehr, und die Gemeinschaft bleibt, wie sie ist.",
+    complete: "Die Meldungen beweisen, dass keine Abrechnung verloren geht. Die Gateways starten neu und machen gemeinsam weiter. Das lässt sich nicht rückgängig machen.",
+  },
+};
+
+// biome-ignore format: one text per line
+export const deRecoveryRefusals: typeof enRecoveryRefusals = {
+  RECOVERY_TOO_FEW: "Zu wenige Gateways können teilnehmen, um zu beweisen, dass keine Abrechnung verloren geht. Kreuzen Sie jeden Haushalt an, der nicht zurückkommt, und lassen Sie die anderen Gateways einschalten und aktualisieren. Bleiben zu wenige übrig, fragen Sie einen Installateur.",
+  RECOVERY_NOT_NEEDED: "Die Gemeinschaft rechnet ab und braucht daher keine Wiederherstellung.",
+  RECOVERY_OUTDATED: "Der Stand der Wiederherstellung hat sich inzwischen geändert. Gehen Sie zurück, und sehen Sie ihn sich an.",
+  RECOVERY_ELSEWHERE: "Die Gateways haben ihren Stand bereits an ein anderes Gateway gemeldet. Machen Sie an dem Gateway weiter, an dem die Wiederherstellung angefragt wurde.",
+  RECOVERY_NOT_ADMIN: "Das ist weder der Admin-Schlüssel noch der Ersatzschlüssel der Gemeinschaft.",
+  RECOVERY_REFUSED: "Diese Wiederherstellung ist im Browser nicht möglich, etwa weil ein verlorenes Gateway die Zähler anderer Haushalte ausliest. Fragen Sie einen Installateur.",
+  RECOVERY_RESTARTING: "Das Gateway startet neu. Versuchen Sie es in einer Minute erneut.",
+  RECOVERY_UNABLE: "Dieses Gateway kann nicht teilnehmen. Beheben Sie die Probleme unter „Status“, oder fragen Sie einen Installateur.",
+};

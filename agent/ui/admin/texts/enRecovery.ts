@@ -1,0 +1,79 @@
+/** The English texts about the recovery from a lost quorum. */
+
+import type { RecoveryProgress } from "../../../api/recovery.ts";
+
+type StageText = (coordinator: string) => string;
+
+const STOPPED =
+  "If the missing gateways will never come back, the street’s administrator can restart settlement with the remaining homes. Each remaining household then confirms that on this screen of its own gateway.";
+
+// biome-ignore format: one text per line
+export const enRecovery = {
+  title: "Recover the street",
+  unavailable: "The gateway is not responding. It restarts up to twice during a recovery.",
+  notNeeded: "Your street does not need a recovery. This screen helps when settlement has stopped because gateways are permanently lost.",
+  recovered: "Your street has been recovered.",
+  afterwards: "The saved readings are settled as soon as enough gateways are online. Make a new backup of this gateway. The administrator moves out any other home that has left, and signs again any change that was still waiting.",
+  health: "Open Health",
+  backup: "Open Backup",
+  stages: {
+    none: () => `Settlement has stopped. ${STOPPED}`,
+    withdrawn: () => `The administrator has withdrawn the request for a recovery. ${STOPPED}`,
+    lapsed: () => `The request for a recovery has ended, because the street settled again after it was made. ${STOPPED}`,
+    paused: () => "The recovery is paused, because a missing gateway is back online. If settlement resumes, the request ends. Otherwise the administrator replaces it.",
+    confirming: () => "The administrator has requested a recovery. It continues when enough households have confirmed it and their gateways are online.",
+    renouncing: () => "Enough households have confirmed. Their gateways restart within a minute, and each reports the last settlement that it knows.",
+    signable: (coordinator) => `The gateways have reported. The administrator now completes the recovery on the gateway of ${coordinator}.`,
+    offered: () => "The administrator has recovered the street, and your gateway has not joined yet.",
+    entering: () => "The recovery is signed. Your gateway restarts and continues with the remaining homes.",
+  } as Record<RecoveryProgress["stage"], StageText>,
+  leftOut: "A gateway that has already reported confirms no more settlements until a recovery is completed. Its meters are still read. The administrator can request a recovery in which no home is declared lost.",
+  lost: (names: string) => `Declared lost: ${names}`,
+  lostText: "A home that is declared lost leaves the street, and its gateway is never accepted again. Its energy since the last settlement is not settled, so the treasurer has to read its meters and bill that energy separately.",
+  nobodyLost: "No home is declared lost",
+  keeps: "All earlier settlements and balances are kept. The readings that the remaining gateways have saved are settled afterwards.",
+  kept: (names: string) => `Still a member for now: ${names}. The recovery declares as few homes lost as it can. When the street settles again, enter the closing readings under Administration, and move the home out.`,
+  refused: (names: string) => `Report not used: ${names}. It does not match this gateway’s ledger, and the other reports are enough.`,
+  homes: {
+    online: "Online",
+    offline: "Offline",
+    lost: "Will be declared lost",
+    unanswered: "Has not answered. If that lasts, its gateway needs an update.",
+    unable: "Cannot take part",
+    ready: "Has not confirmed yet",
+    confirmed: "Has confirmed",
+    reported: "Has reported",
+    renounced: "Confirms no settlements until a recovery",
+    unsound: "Has lost part of its data, so its report does not count",
+  },
+  unable: "Your gateway cannot take part",
+  unableText: "Fix the other problems that Health shows. If there are none, tell the administrator: your gateway may have reported for a request on another gateway, or may need an installer.",
+  confirmTitle: "Your confirmation",
+  confirmText: "Confirm only if you agree with what is stated above. When enough households have confirmed, your gateway restarts and confirms no more settlements until the recovery is complete. You cannot take this back.",
+  confirm: "Confirm the recovery",
+  joinText: "Your gateway restarts and continues with the other homes. Your energy is not settled until then. You cannot take this back.",
+  join: "Join the recovered street",
+  forAdmin: "For the administrator",
+  requestText: "First try to bring the missing gateways back, or to restore their backups. Tick only the homes whose gateways will never run again. You need the admin key or the spare key.",
+  isGone: (name: string) => `${name} is permanently gone`,
+  review: "Review the request",
+  replace: "Replace the request",
+  steps: { request: "Request a recovery", withdraw: "Withdraw the request", complete: "Complete the recovery" },
+  reviews: {
+    request: "Every remaining household, including yours, is asked to confirm. No gateway changes anything until enough of them have. You then complete the recovery on this gateway.",
+    withdraw: "The households’ confirmations no longer count, and the street stays as it is.",
+    complete: "The reports prove that no settlement is lost. The gateways restart and continue together. This cannot be undone.",
+  },
+};
+
+// biome-ignore format: one text per line
+export const enRecoveryRefusals = {
+  RECOVERY_TOO_FEW: "Too few gateways can take part to prove that no settlement is lost. Tick every home that is permanently gone, and have the other gateways switched on and updated. If too few remain, ask an installer.",
+  RECOVERY_NOT_NEEDED: "The street is settling, so it needs no recovery.",
+  RECOVERY_OUTDATED: "The recovery has moved on in the meantime. Go back, and look at its current state.",
+  RECOVERY_ELSEWHERE: "The gateways have already reported to another gateway. Continue on the gateway on which the recovery was requested.",
+  RECOVERY_NOT_ADMIN: "This is neither the street’s admin key nor its spare key.",
+  RECOVERY_REFUSED: "This recovery is not possible in the browser, for example because a lost gateway reads the meters of other homes. Ask an installer.",
+  RECOVERY_RESTARTING: "The gateway is restarting. Try again in a minute.",
+  RECOVERY_UNABLE: "This gateway cannot take part. Fix the problems that Health shows, or ask an installer.",
+};
