@@ -44,6 +44,7 @@ export const HEALTH = {
   NEIGHBOUR_UNKNOWN: { what: "The configuration has an address for a neighbour that is not a member.", next: "correct or remove the entry under `neighbours` in edso.yaml; `edso street-info` lists the members" },
   NETWORK_DOWN: { what: "This gateway has no network connection.", next: "check its network cable or its Wi-Fi, and the router" },
   NOT_ADMITTED: { what: "This gateway is waiting for the GridAdmin to admit it. Until then, its neighbours refuse its connections and it signs no readings.", next: "give this gateway's enrolment.cbor to the GridAdmin, who runs `edso admin admit`; if member voting is enabled, also ask the households to vote. Once admitted, the gateway joins automatically when it reaches a neighbour" },
+  LEDGER_AWAITS_HOMES: { what: "The street has its quorum back after a standstill, and waits up to ten minutes for the readings of other homes.", next: "bring those homes online now if you can; otherwise the street goes on without them, and their energy is settled late" },
   LEDGER_CATCHES_UP: { what: "this gateway's ledger is behind its neighbours", next: "no action is needed while it is catching up; if it stays behind, check `edso logs sync`" },
   LEDGER_STANDS: { what: "intervals have ended but are not being settled", next: "settlement needs a quorum, so run `edso doctor` on the other voters too; the meters are still being read" },
   LISTEN_LOOPBACK: { what: "the agent listens only on the loopback interface, so other computers cannot connect to it", next: "set `listen` to /ip4/0.0.0.0/tcp/4001" },

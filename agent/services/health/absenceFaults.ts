@@ -26,7 +26,9 @@ export function absenceFaults(facts: AbsenceFacts): readonly FoundFault[] {
   const { voters, settlement, sync, peers } = facts;
 
   // A street that has stopped cannot move a home out, and an outdated ledger lacks everybody's readings.
-  if (voters.connected < voters.quorum || settlement.since !== null || sync.behindBy > 0) return [];
+  const isStopped =
+    voters.connected < voters.quorum || settlement.since !== null || settlement.waitsFor !== undefined;
+  if (isStopped || sync.behindBy > 0) return [];
 
   const offline = peers.filter(({ offlineMs }) => offlineMs !== null);
   return [...reserveFaults(facts, offline), ...offline.flatMap((peer) => longAbsenceFaults(facts, peer))];

@@ -64,6 +64,8 @@ const NOTICE_SEVERITIES: readonly (readonly [RegExp, FaultView["severity"]])[] =
 ];
 /** Every gateway learns of a block a moment before it has it. */
 const BEHIND_MS = 20_000;
+/** After a standstill, fetching the readings of the homes that are online takes about this long. */
+const FETCH_MS = 10_000;
 /** A restored gateway knows only the founders until it has reached a neighbour. */
 const FIRST_CONTACT_MS = 60_000;
 /** A gateway's three requests for the treasurer's confirmation take less than this. */
@@ -188,6 +190,8 @@ function ledgerFaults(
   nowMs: number,
 ): readonly FoundFault[] {
   if (sync.behindBy > 0) return [fault("LEDGER_CATCHES_UP", "warning", { afterMs: BEHIND_MS })];
+  if (settlement.waitsFor !== undefined)
+    return [fault("LEDGER_AWAITS_HOMES", "warning", { afterMs: FETCH_MS })];
   if (settlement.since === null) return [];
   return [fault("LEDGER_STANDS", "error", { lastedMs: nowMs - Date.parse(settlement.since) })];
 }

@@ -113,10 +113,14 @@ test("waits for a home that returns later, names it, and recalls no DSO for wait
     link(street, [dso, second, third]);
     await street.clock.advance(WAIT_MS - 10_000);
 
-    const { settlement } = await street.gateway(second).agent.status();
+    const { settlement, health } = await street.gateway(second).agent.status();
     assert.is(heightOf(street, dso), 3);
     assert.is(settlement.state, "settling");
     assert.equal(settlement.waitsFor?.homes, [absent]);
+    assert.equal(
+      health.faults.filter(({ code }) => code.startsWith("LEDGER_")).map(({ code }) => code),
+      ["LEDGER_AWAITS_HOMES"],
+    );
 
     street.hub.heal();
     await msUntilBlock(street, dso);

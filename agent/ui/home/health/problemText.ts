@@ -17,7 +17,7 @@ export function problemText(
   home: Home | null,
   texts: HealthTexts,
 ): ProblemText & { readonly about: string } {
-  const isOffline = ["tooFew", "noReserve", "offline"].includes(problem.kind);
+  const isOffline = ["tooFew", "awaitsHomes", "noReserve", "offline"].includes(problem.kind);
   // The agent names the offline homes in faults of their own, which are the effects of the missing quorum.
   const named = [problem, ...problem.effects.filter(({ kind }) => isOffline && kind === "offline")];
   const subjects = named.flatMap(({ causes }) =>

@@ -161,6 +161,15 @@ test("says since when there is no quorum and who is missing, but only while that
   assert.match(text, "4 intervals unsettled, metering continues");
 });
 
+test("names the homes that the street waits for after a standstill, and the end of the wait", () => {
+  const waitsFor = { homes: ["oak-3", "oak-4"], until: "2026-01-01T00:10:00.000Z" };
+  const settlement = { state: "settling", since: null, unsettledIntervals: 4, waitsFor } as const;
+  assert.match(
+    statusText({ ...statusAt(7), settlement }, false),
+    "settlement   waiting until 2026-01-01 01:10:00 for the readings of oak-3, oak-4",
+  );
+});
+
 test("says how far behind it is, and who blocks come from, only while it is behind", () => {
   assert.not.match(statusText(statusAt(7), false), "behind");
   const since = "2026-01-01T00:00:00.000Z";
