@@ -66,7 +66,7 @@ export const settlementView = z.object({
     .describe("The number of intervals that have ended but are not closed by a block yet."),
   waitsFor: z
     .object({
-      homes: z.array(z.string()).describe("The gateways whose readings are missing."),
+      homes: z.array(z.string()).describe("The gateways whose readings are missing, or else the DSO."),
       until: z.string().describe("The time at which the street goes on without them."),
     })
     .optional()

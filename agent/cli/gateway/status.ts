@@ -213,7 +213,7 @@ function reachLines({ reach = [] }: StatusView): readonly string[] {
 function settlementLines({ settlement, voters }: StatusView, hasColour: boolean): readonly string[] {
   const { state, since, unsettledIntervals, waitsFor } = settlement;
   if (waitsFor !== undefined) {
-    const waiting = `waiting until ${localTime(waitsFor.until)} for the readings of ${waitsFor.homes.join(", ")}`;
+    const waiting = `waiting until ${localTime(waitsFor.until)} for ${waitsFor.homes.join(", ")}`;
     return [
       `  settlement   ${paint(`${waiting}; ${unsettledIntervals} intervals unsettled`, "yellow", hasColour)}`,
     ];

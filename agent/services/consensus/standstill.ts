@@ -9,7 +9,6 @@
  */
 import { dsoOf } from "../../core/consensus/candidates.ts";
 import type { InstanceState } from "../../core/consensus/instanceState.ts";
-import { quorum } from "../../core/consensus/quorum.ts";
 import { longestRoundMs, standstillWaitMs } from "../../core/consensus/timing.ts";
 import { contextOfNext } from "../../core/ledger/state/context.ts";
 import type { MemberId } from "../../core/membership/address.ts";
@@ -22,6 +21,7 @@ import { type Backlog, type BacklogModules, backlogOf, type Lacking } from "./ba
 import { cutOffMs } from "./buildProposal.ts";
 import { closingTimeMs } from "./closingTime.ts";
 import { gatewayCount } from "./gatewayCount.ts";
+import { QuorumWatch } from "./quorumWatch.ts";
 
 /** The dependencies of {@link Standstill}. */
 export type StandstillModules = BacklogModules & {
@@ -34,7 +34,7 @@ export type StandstillModules = BacklogModules & {
   readonly onBacklog: (backlog: Backlog) => void;
 };
 
-/** The gateways whose readings the street is waiting for. */
+/** The gateways that the street is waiting for. */
 export type ReadingsWait = {
   readonly gateways: readonly RosterMember[];
   /** The time after which the street goes on without them. */
@@ -44,8 +44,9 @@ export type ReadingsWait = {
 /** What one standstill has cost and yielded for one gateway. */
 type Account = {
   waitedMs: number;
-  /** The part of `waitedMs` for which the gateway has been online behind a neighbour without delivering. */
-  unreachedMs: number;
+  /** How long the gateway has been online behind a neighbour without a further reading arriving. */
+  quietMs: number;
+  hasVoted: boolean;
   /** The gateway has no further readings up to this interval. */
   deliveredThrough: number;
 };
@@ -53,6 +54,8 @@ type Account = {
 /** The result of one check, which holds until the next. */
 type Checked = { readonly atMs: number; readonly backlog: Backlog; readonly awaited: readonly Lacking[] };
 
+/** A slow DSO can use up one longest round. That must end with its recall, and not count as a standstill. */
+const OVERDUE_ROUNDS = 1.5;
 /** How often the links and the pool are checked while nothing else prompts it. */
 const CHECK_EVERY_MS = 1_000;
 /** The time that a slow board needs to validate one reading. It is no neighbour's fault, so it is not counted. */
@@ -61,17 +64,20 @@ const READING_MS = 15;
 /** Follows one gateway's view of a standstill, from its beginning until the street has caught up. */
 export class Standstill {
   readonly #modules: StandstillModules;
+  readonly #quorum: QuorumWatch;
   /** Null unless there is a standstill. */
   #accounts: Map<MemberId, Account> | null = null;
   /** The height of the last block before the standstill. */
   #headAtStart: Height | null = null;
   /** Null unless there is a standstill and a quorum is present. */
   #checked: Checked | null = null;
-  #quorumAtMs = Number.NEGATIVE_INFINITY;
+  /** The DSO that has been given more time for its proposal. */
+  #awaitedDso: RosterMember | null = null;
   #waitedUntilMs: number | null = null;
 
   constructor(modules: StandstillModules) {
     this.#modules = modules;
+    this.#quorum = new QuorumWatch(modules);
   }
 
   /** When the street last waited at this height, on the monotonic clock. Null if it has not waited. */
@@ -86,6 +92,7 @@ export class Standstill {
    */
   startHeight(isBehind = false): void {
     this.#checked = null;
+    this.#awaitedDso = null;
     this.#waitedUntilMs = null;
     if (isBehind) this.#accounts = null;
     else this.check();
@@ -105,14 +112,14 @@ export class Standstill {
     if (nowMs === null || !this.#follow(nowMs - cutOffMs(context, ledger.state))) return;
 
     // In a later round, a quorum returns with its ROUND_CHANGEs, and each of those prompts a check.
-    const hasQuorum = this.#hasQuorum();
-    if (hasQuorum || instance().round === 0) timers.set("standstill", CHECK_EVERY_MS, () => this.check());
-    if (!hasQuorum) return;
+    const atMs = clock.monotonicMs();
+    const quorum = this.#quorum.check(atMs, this.#longestRoundMs());
+    if (quorum.hasAssembled || instance().round === 0)
+      timers.set("standstill", CHECK_EVERY_MS, () => this.check());
 
     // A quorum that was lost again during the catch-up has begun a new standstill, which gets its own wait.
-    const atMs = clock.monotonicMs();
-    if (previous === null && atMs - this.#quorumAtMs > this.#longestRoundMs()) this.#begin();
-    this.#quorumAtMs = atMs;
+    if (quorum.isBack && previous === null) this.#begin();
+    if (!quorum.isPresent) return;
 
     const backlog = backlogOf(this.#modules, nowMs, (id) => this.#account(id).deliveredThrough);
     if (previous !== null) this.#count(previous, atMs, backlog);
@@ -159,12 +166,16 @@ export class Standstill {
     // The DSO may still be waiting for a member that has responded to this gateway only. It gets more time, but
     // that time counts as a wait for the DSO itself.
     const { config, round, roundOfVoter } = instance();
-    const dso = dsoOf(config.candidates, round) as MemberId;
-    const isOnline = peerPresence.peers().some(({ member, state }) => member.id === dso && state !== "away");
-    const isInRound = (roundOfVoter.get(dso) ?? 0) === round;
-    if (this.#checked === null || !isOnline || !isInRound || this.#leftMs(dso) <= 0) return null;
+    const id = dsoOf(config.candidates, round);
+    const dso = peerPresence
+      .peers()
+      .find(({ member, state }) => member.id === id && state !== "away")?.member;
+    const isInRound = (roundOfVoter.get(id) ?? 0) === round;
+    this.#awaitedDso = null;
+    if (this.#checked === null || dso === undefined || !isInRound || this.#leftMs(dso.id) <= 0) return null;
 
-    this.#account(dso).waitedMs += timeoutMs;
+    this.#charge(dso, timeoutMs);
+    this.#awaitedDso = dso;
     this.#waitedUntilMs = clock.monotonicMs();
     return this.#waitedUntilMs;
   }
@@ -177,7 +188,10 @@ export class Standstill {
 
   /** Returns what the street was waiting for at the last check, or null. */
   wait(): ReadingsWait | null {
-    const gateways = (this.#checked?.awaited ?? []).map(({ gateway }) => gateway);
+    if (this.#checked === null) return null;
+
+    const gateways = this.#checked.awaited.map(({ gateway }) => gateway);
+    if (gateways.length === 0 && this.#awaitedDso !== null) gateways.push(this.#awaitedDso);
     if (gateways.length === 0) return null;
     return { gateways, leftMs: Math.max(...gateways.map(({ id }) => this.#leftMs(id))) };
   }
@@ -188,7 +202,7 @@ export class Standstill {
    */
   #follow(overdueMs: number): boolean {
     if (overdueMs < 0) this.#accounts = null;
-    else if (overdueMs > this.#longestRoundMs() && this.#accounts === null) this.#begin();
+    else if (overdueMs > OVERDUE_ROUNDS * this.#longestRoundMs() && this.#accounts === null) this.#begin();
     return this.#accounts !== null;
   }
 
@@ -197,47 +211,46 @@ export class Standstill {
     this.#headAtStart = this.#modules.ledger.state.height;
   }
 
-  /** Returns true if enough voters are in this gateway's round to decide a block. */
-  #hasQuorum(): boolean {
-    const { config, round, roundOfVoter } = this.#modules.instance();
-    const needed = quorum(config.voters.length);
-    if (round > 0) return [...roundOfVoter.values()].filter((theirs) => theirs >= round).length >= needed;
-
-    // Nobody announces round 0, so a voter is assumed to be in it while it is online and has not left it.
-    const online = this.#modules.peerPresence.peers().filter(({ state }) => state !== "away");
-    const present = new Set([config.self, ...online.map(({ member }) => member.id)]);
-    return config.voters.filter((id) => present.has(id) && !roundOfVoter.has(id)).length >= needed;
-  }
-
   /** Adds the time since the previous check to the account of each gateway that was awaited then. */
   #count(previous: Checked, atMs: number, backlog: Backlog): void {
     const workMs = Math.max(0, backlog.readings - previous.backlog.readings) * READING_MS;
     const passedMs = Math.max(0, atMs - previous.atMs - workMs);
+    const { keeper } = this.#modules.instance();
 
-    for (const { gateway, link } of previous.awaited) {
-      const account = this.#account(gateway.id);
-      account.waitedMs += passedMs;
+    for (const { gateway, link, from } of previous.awaited) {
+      this.#charge(gateway, passedMs);
       this.#waitedUntilMs = atMs;
 
-      // A gateway behind a neighbour cannot be asked whether it has more. If its readings have not come within
-      // the longest round, it was not metering then.
-      const isLacking = backlog.lacking.some((one) => one.gateway.id === gateway.id && one.isUrgent);
-      account.unreachedMs = isLacking && link === "heard" ? account.unreachedMs + passedMs : 0;
-      if (account.unreachedMs > this.#longestRoundMs()) {
-        account.unreachedMs = 0;
+      // A gateway behind a neighbour cannot be asked whether it has more. If a vote shows that it has all blocks,
+      // and no further reading comes within the longest round, it was not metering then.
+      const account = this.#account(gateway.id);
+      account.hasVoted ||= (keeper.voters.get(gateway.id)?.rounds.size ?? 0) > 0;
+      const isUnchanged = backlog.lacking.some((one) => one.gateway.id === gateway.id && one.from === from);
+      account.quietMs = isUnchanged && link === "heard" && account.hasVoted ? account.quietMs + passedMs : 0;
+      if (account.quietMs > this.#longestRoundMs()) {
+        account.quietMs = 0;
         this.noteDelivered(gateway.id, backlog.last);
       }
-
-      if (isLacking && this.#leftMs(gateway.id) <= 0)
-        this.#modules.logger.warn("standstill.wait-over", {
-          member: gateway.name,
-          waitedMs: Math.round(account.waitedMs),
-        });
     }
   }
 
+  #charge({ id, name }: RosterMember, forMs: number): void {
+    const account = this.#account(id);
+    account.waitedMs += forMs;
+    if (this.#leftMs(id) <= 0)
+      this.#modules.logger.warn("standstill.wait-over", {
+        member: name,
+        waitedMs: Math.round(account.waitedMs),
+      });
+  }
+
   #account(gateway: MemberId): Account {
-    const account = this.#accounts?.get(gateway) ?? { waitedMs: 0, unreachedMs: 0, deliveredThrough: -1 };
+    const account = this.#accounts?.get(gateway) ?? {
+      waitedMs: 0,
+      quietMs: 0,
+      hasVoted: false,
+      deliveredThrough: -1,
+    };
     this.#accounts?.set(gateway, account);
     return account;
   }

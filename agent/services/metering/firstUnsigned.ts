@@ -1,3 +1,7 @@
+/**
+ * Determines where a restarted gateway may resume signing readings. Signing an interval twice would be
+ * evidence against the member.
+ */
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { laterInterval } from "../../core/metering/interval.ts";
 import { type IntervalIndex, intervalIndex } from "../../core/units.ts";

@@ -14,7 +14,7 @@ import { LONGEST_ANSWER_BYTES, readSyncAnswer, type SyncAnswer } from "../../cor
 import { encodeSyncRequest, MAX_INTERVALS_REPORTED, type SyncSummary } from "../../core/wire/syncRequest.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { GossipValidator, Transport } from "../../ports/transport.ts";
-import type { Backlog } from "../consensus/backlog.ts";
+import type { Backlog, Lacking } from "../consensus/backlog.ts";
 import { gatewayCount } from "../consensus/gatewayCount.ts";
 import { ownSummary, type SummarySources } from "./ownSummary.ts";
 import { takeMessages } from "./syncIntake.ts";
@@ -72,21 +72,15 @@ export class BacklogFetch {
       if (this.#isStopped || held.length === 0 || isAhead || this.#busy.has(neighbour.id)) continue;
 
       this.#busy.set(neighbour.id, () => {});
-      this.#fetchFrom(neighbour, new Set(held.flatMap(({ members }) => members)), last).catch(
-        (error: unknown) => {
-          if (!this.#isStopped) onFault(error);
-        },
-      );
+      this.#fetchFrom(neighbour, held, last).catch((error: unknown) => {
+        if (!this.#isStopped) onFault(error);
+      });
     }
   }
 
-  async #fetchFrom(
-    neighbour: RosterMember,
-    wanted: ReadonlySet<MemberId>,
-    last: IntervalIndex,
-  ): Promise<void> {
+  async #fetchFrom(neighbour: RosterMember, wanted: readonly Lacking[], last: IntervalIndex): Promise<void> {
     const { ledger, consensus, clock } = this.#modules;
-    const summary = this.#summaryWanting(wanted);
+    const summary = this.#summaryWanting(new Set(wanted.flatMap(({ members }) => members)));
     const attempts = this.#attemptsAt(neighbour.id, summary.head);
 
     const answer = await this.#ask(neighbour.peerId, summary);
@@ -100,11 +94,14 @@ export class BacklogFetch {
 
     // Only a neighbour with the same head has the same intervals in its pool.
     const isLevel = answer?.head === summary.head && ledger.state.height === summary.head && refusal === null;
+    const isAskedForOwn = wanted.some(({ gateway }) => gateway.id === neighbour.id);
     const hasBrought = this.#pooledReadings() > before;
     attempts.count = hasBrought ? 0 : attempts.count + 1;
-    attempts.emptySinceMs = isLevel && !hasBrought ? (attempts.emptySinceMs ?? clock.monotonicMs()) : null;
-    if (attempts.emptySinceMs !== null && clock.monotonicMs() - attempts.emptySinceMs >= this.#refillMs())
-      consensus.standstill.noteDelivered(neighbour.id, last);
+    attempts.emptySinceMs =
+      isLevel && isAskedForOwn && !hasBrought ? (attempts.emptySinceMs ?? clock.monotonicMs()) : null;
+
+    const emptyMs = clock.monotonicMs() - (attempts.emptySinceMs ?? Number.POSITIVE_INFINITY);
+    if (emptyMs >= this.#refillMs()) consensus.standstill.noteDelivered(neighbour.id, last);
 
     // The second check sends the next request, if readings are still missing.
     const pauseMs = Math.min(FIRST_PAUSE_MS * 2 ** attempts.count, LONGEST_PAUSE_MS);

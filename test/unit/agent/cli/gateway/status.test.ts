@@ -166,7 +166,7 @@ test("names the homes that the street waits for after a standstill, and the end 
   const settlement = { state: "settling", since: null, unsettledIntervals: 4, waitsFor } as const;
   assert.match(
     statusText({ ...statusAt(7), settlement }, false),
-    "settlement   waiting until 2026-01-01 01:10:00 for the readings of oak-3, oak-4",
+    "settlement   waiting until 2026-01-01 01:10:00 for oak-3, oak-4",
   );
 });
 

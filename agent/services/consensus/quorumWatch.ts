@@ -1,0 +1,62 @@
+/**
+ * Decides whether a quorum is present during a standstill, because the wait for readings runs only while one is.
+ *
+ * @source docs/reference/protocol/standstill.md, "The wait"
+ */
+import type { InstanceState } from "../../core/consensus/instanceState.ts";
+import { quorum } from "../../core/consensus/quorum.ts";
+import type { BacklogModules } from "./backlog.ts";
+
+/** The dependencies of {@link QuorumWatch}. */
+export type QuorumWatchModules = Pick<BacklogModules, "peerPresence"> & {
+  /** Returns the state of the current height. */
+  readonly instance: () => InstanceState;
+};
+
+/** What a gateway knows about the quorum. */
+export type QuorumState = {
+  /** True if enough voters have entered this gateway's round, even if they have gone offline since. */
+  readonly hasAssembled: boolean;
+  /** True if they have assembled for the first time after more than the longest round. */
+  readonly isBack: boolean;
+  /** True if they have assembled and can be expected to vote. */
+  readonly isPresent: boolean;
+};
+
+/** Remembers when a quorum last assembled. */
+export class QuorumWatch {
+  readonly #modules: QuorumWatchModules;
+  /** The newest round with a quorum, and the first and the last time at which it was seen to have one. */
+  #assembled: { readonly place: string; readonly sinceMs: number; readonly untilMs: number } | null = null;
+
+  constructor(modules: QuorumWatchModules) {
+    this.#modules = modules;
+  }
+
+  /** @param atMs the time on the monotonic clock */
+  check(atMs: number, longestRoundMs: number): QuorumState {
+    const { config, round, roundOfVoter } = this.#modules.instance();
+    const needed = quorum(config.voters.length);
+    const others = this.#modules.peerPresence.peers().filter(({ state }) => state !== "away");
+    const online = new Set([config.self, ...others.map(({ member }) => member.id)]);
+
+    // Nobody announces round 0, so a voter is assumed to be in it while it is online and has not left it.
+    const inRound = config.voters.filter((id) =>
+      round === 0 ? online.has(id) && !roundOfVoter.has(id) : (roundOfVoter.get(id) ?? 0) >= round,
+    );
+    if (inRound.length < needed) return { hasAssembled: false, isBack: false, isPresent: false };
+
+    const before = this.#assembled;
+    const place = `${config.height}/${round}`;
+    const sinceMs = before?.place === place ? before.sinceMs : atMs;
+    this.#assembled = { place, sinceMs, untilMs: atMs };
+
+    // A voter that is several links away can seem offline, so fresh ROUND_CHANGEs count as a sign of life too.
+    const areOnline = inRound.filter((id) => online.has(id)).length >= needed;
+    return {
+      hasAssembled: true,
+      isBack: before === null || atMs - before.untilMs > longestRoundMs,
+      isPresent: areOnline || atMs - sinceMs <= longestRoundMs,
+    };
+  }
+}
