@@ -256,7 +256,7 @@ test("a German owner sees the neighbours in the picture, whole names, bills, and
       "Ein Zähler liefert keine Messwerte",
       "Zu wenige Nachbarn sind online",
     ]);
-    assert.equal(await all(".parts a:not([target])", "hash"), ["#/meters", "#/updates"]);
+    assert.equal(await all(".parts a:not([target])", "hash"), ["#/meters", "#/admin/recovery", "#/updates"]);
     assert.is(((await all(".parts a[target]", "hash")) as string[])[0], "#METER_UNREADABLE");
     await tab.press("Technische Details", ".bad + .bad summary");
     await shows(tab, "Als Folge: Die Abrechnung ist unterbrochen", "LEDGER_STANDS");
