@@ -5,6 +5,10 @@ import type { InferReadonly } from "./commonSchemas.ts";
 /** One meter, with its latest sample and the age of that sample. */
 export const meterView = z.object({
   role: z.string(),
+  fuel: z
+    .string()
+    .optional()
+    .describe("What a generator is enrolled as, such as `solar` or `battery`. Absent for other meters."),
   definition: z.string(),
   unitId: z.int(),
   serial: z
@@ -20,7 +24,9 @@ export const meterView = z.object({
   resets: z
     .int()
     .optional()
-    .describe("How often the meter with this serial number has started from a new baseline."),
+    .describe(
+      "How often the meter with this serial number has started from a new baseline, since the gateway was set up or restored.",
+    ),
   state: z.enum(["measured", "missing", "never-read"]),
   reason: z.string().nullable(),
   answeredBy: z

@@ -30,6 +30,7 @@ import { changeFile } from "../config/stored/changeFile.ts";
 import { mismatchReportsFile } from "../config/stored/mismatchReportsFile.ts";
 import { neighboursNoteFile } from "../config/stored/neighboursNoteFile.ts";
 import { OwnerFiles } from "../config/stored/ownerFiles.ts";
+import { METER_SERIES_FILE } from "../config/stored/seriesFiles.ts";
 import { isAgentError } from "../core/errors.ts";
 import { replaceDurably } from "../files/durableFile.ts";
 import { blockRun } from "../history/storedBlocks.ts";
@@ -99,7 +100,7 @@ export async function openDisk(
     disk: dataDisk(dataDirectory),
     clockNotes: clockNoteFiles(dataDirectory),
     statements: statementsIn(dataDirectory),
-    counterSeriesStore: addressFile(join(dataDirectory, "meter-series.json")),
+    counterSeriesStore: addressFile(join(dataDirectory, METER_SERIES_FILE)),
     meterRecordStore: durableFile(join(dataDirectory, "meter-records.json"), MAX_METER_RECORDS_BYTES),
     counterCheckStore: durableFile(join(dataDirectory, "counter-checks.json")),
     mismatchReportStore: mismatchReportsFile(dataDirectory),
@@ -160,7 +161,7 @@ function openRings(dataDirectory: string, settings: Config["profile"], closers: 
   };
 }
 
-function durableFile(path: string, maxBytes?: number) {
+export function durableFile(path: string, maxBytes?: number) {
   return { ...addressFile(path, maxBytes), keep: (bytes: Uint8Array) => replaceDurably(path, bytes) };
 }
 

@@ -3,14 +3,18 @@ import { resolve } from "node:path";
 import type { GatewayMetrics } from "../adapters/metrics/gatewayMetrics.ts";
 import { keepHealthFile } from "../adapters/systemd/healthFile.ts";
 import type { Config } from "../config/settings/schema.ts";
+import { MQTT_SENSORS_FILE } from "../config/stored/seriesFiles.ts";
 import { intervalStartMs } from "../core/metering/interval.ts";
 import type { Expose } from "../ports/metrics.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import type { Closers } from "../services/base/closers.ts";
 import type { StartedAgent } from "../services/startAgent.ts";
+import { durableFile } from "./disk.ts";
 
 /** Number of meter polls that may fail before the last value is too old to publish. */
 const MISSED_SAMPLES = 3;
+/** A generator that charges a battery can exceed the connection's rating, so a register may count this much faster. */
+const RATING_MARGIN = 4;
 
 export type Watched = Pick<AgentModules, "clock" | "logger" | "self"> & {
   readonly agent: StartedAgent;
@@ -60,13 +64,20 @@ async function startHomeAssistant(
   if (mqtt === undefined) return;
   const { HomeAssistant } = await import("../adapters/homeAssistant/homeAssistant.ts");
   const { MoneyCounter } = await import("../adapters/homeAssistant/moneyCounter.ts");
-  const { microgridId, intervalMs } = agent.ledger.next.genesis;
+  const { EnergySensors } = await import("../adapters/homeAssistant/energySensors.ts");
+  const { microgridId, intervalMs, timeLapse } = agent.ledger.next.genesis;
   const inData = (path: string | undefined) => path && resolve(dataDirectory, path);
   const files = { passwordFile: inData(mqtt.passwordFile), caFile: inData(mqtt.caFile) };
   const maxAgeSeconds = MISSED_SAMPLES * (profile.everySeconds || intervalMs / 1000);
   const options = { ...mqtt, ...files, id: `${microgridId}_${name}`, maxAgeSeconds };
   const counter = new MoneyCounter(resolve(dataDirectory, "mqtt-totals.json"), self.id, agent.view);
-  const homeAssistant = new HomeAssistant(options, { view: agent.view, counter, logger });
+  const ratingW = Math.max(
+    ...agent.ledger.next.roster.members.map(({ connectionRatingW }) => connectionRatingW),
+  );
+  const sensorFile = durableFile(resolve(dataDirectory, MQTT_SENSORS_FILE));
+  const sensors = new EnergySensors(sensorFile, RATING_MARGIN * ratingW * timeLapse);
+  await sensors.start();
+  const homeAssistant = new HomeAssistant(options, { view: agent.view, counter, sensors, logger });
   closers.push(
     () => counter.stop(),
     async () => homeAssistant.stop(),

@@ -131,7 +131,7 @@ async function meterRecordsOf(
 ): Promise<Pick<SharedServices, "profile" | "counterSeries" | "meterRecords" | "baselineOf">> {
   const counterSeries = new CounterSeries(modules.counterSeriesStore, modules.logger);
   closers.push(() => counterSeries.stop());
-  await counterSeries.start();
+  await counterSeries.start(modules.clock);
   const meterRecords = new MeterRecords(modules);
   closers.push(() => meterRecords.stop());
   await meterRecords.start();

@@ -6,6 +6,7 @@ import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { EnergySensors } from "../../agent/adapters/homeAssistant/energySensors.ts";
 import { HomeAssistant } from "../../agent/adapters/homeAssistant/homeAssistant.ts";
 import { openLogger } from "../../agent/adapters/log/pinoLogger.ts";
 import { freePorts } from "../support/base/freePorts.ts";
@@ -103,7 +104,11 @@ async function isRetained(broker: Mosquitto, heard: readonly Heard[]): Promise<v
   const late = broker.subscribe();
   await next(late, ENERGY);
   const kept = new Map(late.flatMap(({ retain, topic, payload }) => (retain ? [[topic, payload]] : [])));
-  assert.equal([...kept.keys()].sort(), [AVAILABILITY, DISCOVERY]);
+  assert.equal([...kept.keys()].sort(), [
+    AVAILABILITY,
+    "edso/lab_solo/sensors/consumption_20239801",
+    DISCOVERY,
+  ]);
   const { components, availability_topic } = JSON.parse(kept.get(DISCOVERY) ?? "");
   assert.is(kept.get(availability_topic), "online");
   assert.equal(components.consumption_20239801_import, {
@@ -183,6 +188,7 @@ async function firstLine(
   const homeAssistant = new HomeAssistant(options, {
     view: new FakeAgentView(0),
     counter: { update: async () => null },
+    sensors: new EnergySensors({ load: async () => null, keep: async () => {} }, 44_000),
     logger,
   });
   await homeAssistant.start();

@@ -1,6 +1,7 @@
 /** The MQTT topics and the Home Assistant entities, as a broker receives them from a gateway. */
 import { once } from "node:events";
 import { type AddressInfo, createServer, type Socket } from "node:net";
+import { EnergySensors } from "../../agent/adapters/homeAssistant/energySensors.ts";
 import { HomeAssistant } from "../../agent/adapters/homeAssistant/homeAssistant.ts";
 import type { IntervalView } from "../../agent/api/interval.ts";
 import type { MeterView } from "../../agent/api/status.ts";
@@ -9,11 +10,12 @@ import type { Phrase, Surface } from "./surface.ts";
 
 /**
  * The packet types that the minimal broker handles.
- * @source MQTT 5.0, sections 2.1.2, 3.2, 3.3 and 3.8
+ * @source MQTT 5.0, sections 2.1.2, 3.2, 3.3 and 3.8 to 3.11
  */
-const PACKET = { connect: 1, publish: 3, subscribe: 8 } as const;
+const PACKET = { connect: 1, publish: 3, subscribe: 8, unsubscribe: 10 } as const;
 const CONNECTION_ACCEPTED = Uint8Array.of(0x20, 3, 0, 0, 0);
 const RETAIN_FLAG = 1;
+const QOS_FLAGS = 6;
 /** These fields of the discovery message contain display text or the version, and may change. */
 const NOT_PROMISED = ["name", "sw_version"];
 
@@ -47,7 +49,8 @@ function adapterFor(url: string): HomeAssistant {
   };
   const logger = { debug: () => {}, info: () => {}, warn: () => {}, error: console.error };
   const options = { url, discoveryPrefix: "PREFIX", id: "ID", everySeconds: 0.25, maxAgeSeconds: 60 };
-  return new HomeAssistant(options, { view, counter: { update: async () => null }, logger });
+  const sensors = new EnergySensors({ load: async () => null, keep: async () => {} }, 44_000);
+  return new HomeAssistant(options, { view, counter: { update: async () => null }, sensors, logger });
 }
 
 /** The round is over when a topic comes for the second time. */
@@ -58,14 +61,17 @@ async function firstRound(socket: Socket): Promise<readonly Phrase[]> {
     if (type === PACKET.connect) socket.write(CONNECTION_ACCEPTED);
     // The packet identifier and the empty properties take three bytes.
     if (type === PACKET.subscribe) phrases.push([`mqtt subscription ${textAt(body, 3)}`, ""]);
+    // The acknowledgement has the next type, the packet identifier, no properties and the code for success.
+    if (type === PACKET.subscribe || type === PACKET.unsubscribe)
+      socket.write(Uint8Array.of((type + 1) << 4, 4, ...body.subarray(0, 2), 0, 0));
     if (type !== PACKET.publish) continue;
     const topic = textAt(body, 0);
     if (topics.has(topic)) break;
     topics.add(topic);
     phrases.push([`mqtt topic ${topic}`, flags & RETAIN_FLAG ? "retained" : "not retained"]);
-    // The length of the topic and the empty properties take three bytes.
-    const payload = body.subarray(topic.length + 3).toString();
-    if (payload.startsWith("{")) phrases.push(...discoveryPhrases(JSON.parse(payload), []));
+    // The length of the topic and the empty properties take three bytes, and a packet identifier two more.
+    const payload = body.subarray(topic.length + (flags & QOS_FLAGS ? 5 : 3)).toString();
+    if (topic.endsWith("/config")) phrases.push(...discoveryPhrases(JSON.parse(payload), []));
   }
   return phrases;
 }

@@ -15,7 +15,7 @@ const VERSION_REFUSED_CODES: readonly unknown[] = [1, 132];
  * @source MQTT 3.1.1, 3.2.2.3; MQTT 5.0, 3.2.2.2
  */
 const LOGIN_REFUSED_CODES: readonly unknown[] = [4, 5, 134, 135];
-/** Size limit for packets from the broker. The only expected message is `online`. */
+/** Size limit for packets from the broker. The expected messages are `online` and a sensor's record. */
 const MAX_PACKET_BYTES = 1_024;
 /** MQTT 3.1.1 cannot announce that limit, so a packet is cut off here. One read returns at most half of this. */
 const MAX_UNPARSED_BYTES = 131_072;

@@ -7,6 +7,7 @@ import type { IntervalView } from "../../api/interval.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
 import type { TariffView } from "../../api/tariff.ts";
 import { MAIN_NAME } from "../../core/membership/meteringPoints.ts";
+import type { SensorValues } from "./energySensors.ts";
 import type { MoneyTotals } from "./moneyCounter.ts";
 
 /** One sensor. */
@@ -22,6 +23,21 @@ export type Entity = {
 
 /** The street's prices and the household's totals. The totals are null while they are unknown. */
 export type Money = { readonly tariff: TariffView; readonly totals: MoneyTotals | null };
+
+/** A meter, whether its sample is recent enough to publish, and its energy sensors if it has any yet. */
+export type ShownMeter = {
+  readonly meter: MeterView;
+  readonly isFresh: boolean;
+  readonly energy: SensorValues | null;
+};
+
+/** The registers that each kind of device shows, with the verb in their names. */
+const DIRECTIONS: Readonly<Record<string, { readonly import?: string; readonly export?: string }>> = {
+  grid: { import: "imported", export: "exported" },
+  consumption: { import: "imported" },
+  battery: { import: "charged", export: "discharged" },
+};
+const GENERATOR = { export: "produced" };
 
 /**
  * The state class is not `total_increasing`. Home Assistant would treat a dip of the counter as a reset, and
@@ -50,19 +66,16 @@ const MAX_STATE_CHARACTERS = 255;
 export function entitiesOf(
   status: StatusView,
   newest: IntervalView | null,
-  maxAgeSeconds: number,
+  shown: readonly ShownMeter[],
   money: Money,
 ): readonly Entity[] {
-  const { meters, points = [], settlement, voters, ledger } = status;
+  const { meters, settlement, voters, ledger } = status;
   const isSettling = settlement.state === "settling";
   const current = isSettling && status.sync.behindBy === 0 ? newest : null;
   const own = current?.members.find(({ name, missing }) => name === status.name && !missing);
   const price = current?.settlement?.price;
-  // A site's tenants are not part of the owner's household, so their meters are left out.
-  const ofSite = points.filter(({ point, role }) => point === MAIN_NAME || role === "generation");
-  const shown = [...meters, ...ofSite];
   return [
-    ...shown.flatMap((meter) => ofMeter(meter, shown, maxAgeSeconds)),
+    ...shown.flatMap((meter) => ofMeter(meter, shown)),
     entity("sold", "Sold in the last interval", { unit_of_measurement: "Wh" }, own?.soldWh),
     entity("bought", "Bought in the last interval", { unit_of_measurement: "Wh" }, own?.boughtWh),
     entity(
@@ -147,27 +160,49 @@ function ofMoney({ tariff, totals }: Money, nowMs: number): readonly Entity[] {
   ];
 }
 
-/**
- * Returns the entities of one meter. Their ids contain the serial number, and those of its registers also the
- * number of resets, so that the step to a replacement or to a new baseline is not counted as energy.
- */
-function ofMeter(meter: MeterView, all: readonly MeterView[], maxAgeSeconds: number): readonly Entity[] {
-  const { role, serial = "", resets = 0, sampleAgeSeconds } = meter;
-  const fresh = sampleAgeSeconds !== null && sampleAgeSeconds <= maxAgeSeconds ? meter : null;
-  const id = `${role}_${serial.replace(/[^A-Za-z0-9]/g, (other) => `-${other.charCodeAt(0).toString(16)}`)}`;
-  const counter = resets === 0 ? id : `${id}_${resets}`;
-  const kind = role.replace(/^./, (first) => first.toUpperCase());
-  const name = all.some((other) => other !== meter && other.role === role) ? `${kind} ${serial}` : kind;
-  const powerW = fresh?.activePowerW;
-  return [
-    ...(role === "generation"
-      ? []
-      : [entity(`${counter}_import`, `${name} energy imported`, ENERGY, fresh?.importWh)]),
-    ...(role === "consumption"
-      ? []
-      : [entity(`${counter}_export`, `${name} energy exported`, ENERGY, fresh?.exportWh)]),
-    entity(`${id}_power`, `${name} power`, POWER, role === "generation" ? powerW && -powerW : powerW),
-  ];
+/** Returns the meters that get sensors. A site's tenants are not part of the owner's household. */
+export function shownMeters({ meters, points = [] }: StatusView): readonly MeterView[] {
+  return [...meters, ...points.filter((meter) => meter.point === MAIN_NAME || isGenerator(meter))];
+}
+
+/** Returns the start of the ids of a meter's sensors. It has the serial number, so a replacement gets new sensors. */
+export function meterIdOf({ role, serial = "" }: MeterView): string {
+  return `${role}_${serial.replace(/[^A-Za-z0-9]/g, (other) => `-${other.charCodeAt(0).toString(16)}`)}`;
+}
+
+/** Returns the entities of one meter. They are named after the kind of device, which the Energy dashboard asks for. */
+function ofMeter({ meter, isFresh, energy }: ShownMeter, all: readonly ShownMeter[]): readonly Entity[] {
+  const id = meterIdOf(meter);
+  const kind = kindOf(meter);
+  const isOneOfSeveral = all.some((other) => other.meter !== meter && kindOf(other.meter) === kind);
+  const title = kind.replace(/^./, (first) => first.toUpperCase());
+  const name = isOneOfSeveral ? `${title} ${meter.serial ?? ""}` : title;
+
+  const powerW = isFresh ? meter.activePowerW : null;
+  const power = entity(
+    `${id}_power`,
+    `${name} power`,
+    POWER,
+    isGenerator(meter) ? powerW && -powerW : powerW,
+  );
+  if (energy === null) return [power];
+
+  const counter = energy.number === 0 ? id : `${id}_${energy.number}`;
+  const registers = Object.entries(DIRECTIONS[kind] ?? GENERATOR).map(([direction, verb]) => {
+    const wh = direction === "import" ? energy.importWh : energy.exportWh;
+    return entity(`${counter}_${direction}`, `${name} energy ${verb}`, ENERGY, wh);
+  });
+  return [...registers, power];
+}
+
+/** The fuel `grid-mix` says nothing about the device. */
+function kindOf({ role, fuel = role }: MeterView): string {
+  return fuel === "grid-mix" ? "generation" : fuel;
+}
+
+/** A site's plant may have a `grid` meter with a fuel. */
+function isGenerator({ role, fuel }: MeterView): boolean {
+  return role === "generation" || fuel !== undefined;
 }
 
 function entity(id: string, name: string, kind: Entity["described"], state: Entity["state"] = null): Entity {

@@ -14,7 +14,8 @@ import { sensorEntityId } from "../../core/surplus/deviceNames.ts";
 import { height } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
 import { connectToBroker } from "./brokerConnection.ts";
-import { type Entity, entitiesOf, type Money } from "./entities.ts";
+import type { EnergySensors } from "./energySensors.ts";
+import { type Entity, entitiesOf, type Money, meterIdOf, type ShownMeter, shownMeters } from "./entities.ts";
 import type { MoneyCounter } from "./moneyCounter.ts";
 import { SurplusSensors } from "./surplusSensors.ts";
 
@@ -45,6 +46,7 @@ export type HomeAssistantOptions = {
 export type HomeAssistantModules = {
   readonly view: Pick<AgentView, "status" | "intervals" | "money">;
   readonly counter: Pick<MoneyCounter, "update">;
+  readonly sensors: EnergySensors;
   readonly logger: Logger;
 };
 
@@ -64,6 +66,9 @@ export class HomeAssistant {
   #isPublishing = false;
   #isOutdated = false;
   #isCounterFailing = false;
+  #areSensorsFailing = false;
+  /** False until this connection has delivered the retained records of the energy sensors. */
+  #hasRecalled = false;
   /** The prices as of a block height. */
   #prices: { readonly at: number; readonly tariff: TariffView } | null = null;
   #newest: IntervalView | null = null;
@@ -135,17 +140,39 @@ export class HomeAssistant {
       this.#loggedFailure = null;
       this.#announced = null;
       client.subscribe(`${discoveryPrefix}/status`);
-      this.#send(client);
+      void this.#recall(client);
     });
     // The announcement is repeated with the next regular update, so a flood of birth messages causes no extra
     // work.
-    client.on("message", (_topic, payload) => {
-      if (payload.toString() === "online") this.#announced = null;
+    client.on("message", (topic, payload) => {
+      const records = this.#topic("sensors/");
+      if (topic.startsWith(records)) this.#modules.sensors.recall(topic.slice(records.length), `${payload}`);
+      else if (payload.toString() === "online") this.#announced = null;
+    });
+    client.on("close", () => {
+      this.#hasRecalled = false;
     });
   }
 
+  /** Reads the retained records of the energy sensors, and then publishes. */
+  async #recall(client: MqttClient): Promise<void> {
+    const { stream } = client;
+    const records = this.#topic("sensors/+");
+
+    // MQTT does not mark the last retained message, but a broker sends them before it answers the next request.
+    // If it refuses the subscription, the gateway's own file decides.
+    await client
+      .subscribeAsync(records)
+      .then(() => client.unsubscribeAsync(records))
+      .catch(() => {});
+
+    if (client.stream !== stream || !client.connected) return;
+    this.#hasRecalled = true;
+    this.#send(client);
+  }
+
   #send(client: MqttClient): void {
-    if (!client.connected || this.#isPublishing) return;
+    if (!client.connected || !this.#hasRecalled || this.#isPublishing) return;
     this.#isPublishing = true;
     this.#publish(client)
       .catch((error) => this.#modules.logger.error("mqtt.not-sent", error))
@@ -166,10 +193,11 @@ export class HomeAssistant {
     const at = height(status.ledger.height);
     if (at > 0 && this.#newest?.height !== at) this.#newest = (await view.intervals(at))?.at(-1) ?? null;
     const money = await this.#money(status);
+    const meters = await this.#meters(status);
     if (this.#client === null) return;
     const isSite = status.points !== undefined;
     const entities = [
-      ...entitiesOf(status, this.#newest, this.#options.maxAgeSeconds, money),
+      ...entitiesOf(status, this.#newest, meters, money),
       ...(status.surplus ? this.#surplus.entities(status.surplus, isSite) : []),
     ];
     this.#known = { ids: new Set(entities.map((one) => one.id)), isSite };
@@ -179,12 +207,37 @@ export class HomeAssistant {
       client.publish(this.#topic("availability"), "online", { retain: true });
       this.#announced = discovery;
     }
+    for (const [meterId, record] of this.#modules.sensors.retained())
+      client.publish(this.#topic(`sensors/${meterId}`), record, { retain: true });
     this.#publishStates(client, entities);
   }
 
   #publishStates(client: MqttClient, entities: readonly Entity[]): void {
     for (const one of entities)
       if (one.state !== null) client.publish(this.#topic(one.id), String(one.state));
+  }
+
+  /** Returns the meters with their sensors. A sensor that a restart would forget gets no value. */
+  async #meters(status: StatusView): Promise<readonly ShownMeter[]> {
+    const { sensors, logger } = this.#modules;
+    const shown = shownMeters(status).map((meter) => {
+      const isFresh =
+        meter.sampleAgeSeconds !== null && meter.sampleAgeSeconds <= this.#options.maxAgeSeconds;
+      return { meter, isFresh, energy: sensors.follow(meterIdOf(meter), meter, isFresh, status) };
+    });
+
+    try {
+      await sensors.keep();
+      this.#areSensorsFailing = false;
+      return shown;
+    } catch (error) {
+      if (!this.#areSensorsFailing) logger.error("mqtt.not-sent", error);
+      this.#areSensorsFailing = true;
+      return shown.map((one) => ({
+        ...one,
+        energy: one.energy && { ...one.energy, importWh: null, exportWh: null },
+      }));
+    }
   }
 
   /** Returns the prices and the totals. If the totals cannot be stored, only their sensors become unavailable. */

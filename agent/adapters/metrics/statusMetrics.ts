@@ -27,6 +27,11 @@ export const STATUS_METRICS: Readonly<Record<string, StatusMetric>> = {
     "The meter's exported energy register.",
     (meter) => meter.exportWh,
   ),
+  edso_meter_info: {
+    help: "Always 1. The label kind is a generator's fuel, and otherwise the role.",
+    labels: ["meter", "role", "kind"],
+    samples: ({ meters }) => meters.map(({ role, fuel }, at): Sample => [1, `${at + 1}`, role, fuel ?? role]),
+  },
   edso_meter_power_watts: ofMeters(
     "Active power. Positive values are import.",
     (meter) => meter.activePowerW,

@@ -10,6 +10,7 @@ import { RESTORED_FILE } from "../../config/stored/accountsFiles.ts";
 import { keepBackupRecord } from "../../config/stored/backupRecordFile.ts";
 import { COMMUNITY_DIRECTORY, isCommunity } from "../../config/stored/communityFile.ts";
 import { neighboursNoteFile } from "../../config/stored/neighboursNoteFile.ts";
+import { LOST_SERIES, METER_SERIES_FILE, MQTT_SENSORS_FILE } from "../../config/stored/seriesFiles.ts";
 import type { Identity } from "../../ports/signer.ts";
 import { countBatches } from "../accounts/sepa/batchFiles.ts";
 import { configTextOf, KEYS_DIRECTORY, type StoredFile } from "./contents.ts";
@@ -63,6 +64,7 @@ export async function restoreGateway(
     for (const folder of [".", COMMUNITY_DIRECTORY])
       if (folder === "." || isCommunity(join(directory, folder)))
         await writeText(join(folder, RESTORED_FILE), `${await countBatches(join(directory, folder))}`);
+    for (const name of [METER_SERIES_FILE, MQTT_SENSORS_FILE]) await writeText(name, LOST_SERIES);
     await write(keys, SECRET_MODE);
     await write(others.filter(([name]) => name !== GENESIS_FILE_NAME));
     await tools.loadIdentity(join(directory, KEYS_DIRECTORY));

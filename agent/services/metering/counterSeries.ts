@@ -5,6 +5,7 @@
  * @source docs/reference/meter-faults.md, "Published registers"
  */
 import { isSameSerial } from "../../core/metering/sameSerial.ts";
+import type { Clock } from "../../ports/clock.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 import type { Logger } from "../../ports/logger.ts";
 
@@ -17,7 +18,7 @@ export type PublishedRegisters = { readonly importWh: number | null; readonly ex
 /** The series to which a meter's registers currently belong. */
 export type Series = {
   readonly serial: string;
-  /** How many swaps and resets there have been at this position. */
+  /** It increases with each swap and reset at this position. */
   readonly series: number;
   /** How many resets the meter with this serial number has had. */
   readonly resets: number;
@@ -32,6 +33,7 @@ export class CounterSeries {
   readonly #highest = new Map<string, PublishedRegisters>();
   #written: Promise<void> = Promise.resolve();
   #isWriteQueued = false;
+  #firstSeries = 0;
 
   /** Without a store, the series last only as long as this run. */
   constructor(store: CounterSeriesStore | undefined, logger: Logger) {
@@ -39,10 +41,13 @@ export class CounterSeries {
     this.#logger = logger;
   }
 
-  /** Reads the stored series. If the file is missing or damaged, they are counted from 0 again. */
-  async start(): Promise<void> {
+  /** Reads the stored series. A new gateway has no file. */
+  async start(clock: Pick<Clock, "nowMs">): Promise<void> {
     const bytes = (await this.#store?.load()) ?? null;
     for (const [key, series] of bytes === null ? [] : storedSeries(bytes)) this.#series.set(key, series);
+
+    // After a restore or damage, any small number may have been used already.
+    if (bytes !== null && this.#series.size === 0) this.#firstSeries = Math.floor(clock.nowMs() / 1_000);
   }
 
   /** Waits until the last change is stored. */
@@ -54,7 +59,8 @@ export class CounterSeries {
   of(position: MeterPosition, serial: string): Series {
     const known = this.#series.get(keyOf(position));
     if (known !== undefined && isSameSerial(known.serial, serial)) return known;
-    return this.#begin(position, { serial, series: (known?.series ?? -1) + 1, resets: 0 });
+    const series = known === undefined ? this.#firstSeries : known.series + 1;
+    return this.#begin(position, { serial, series, resets: 0 });
   }
 
   /** Starts a new series, because the meter counts from a new baseline. */

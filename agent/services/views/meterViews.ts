@@ -1,6 +1,7 @@
 /** Describes the meters of a gateway and of its metering points, each with its newest result. */
 import type { MeterView, StatusView } from "../../api/status.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { Fuel } from "../../core/membership/meterRoles.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { ShownMeter } from "../health/meterFaults.ts";
@@ -20,7 +21,8 @@ export type ShownMeterFacts = {
 };
 
 /** A meter, with the service that reads it and its index there. */
-type PlacedMeter = ShownMeter & Pick<ShownMeterFacts, "metering"> & { readonly place: number };
+type PlacedMeter = ShownMeter &
+  Pick<ShownMeterFacts, "metering"> & { readonly place: number; readonly fuel: Fuel | null };
 
 /** Returns the gateway's own meters, followed by those of its metering points. */
 export function shownMeters(facts: ShownMeterFacts): readonly PlacedMeter[] {
@@ -31,7 +33,8 @@ export function shownMeters(facts: ShownMeterFacts): readonly PlacedMeter[] {
     return meters.map((meter, place) => {
       const settledWh = (meter.role === "generation" ? totals?.generated : totals?.consumed) ?? 0n;
       const hasWorked = settledWh > 0n || meter.responses?.().sample != null;
-      return { meter, live: liveSample(meter, last[place]), hasWorked, metering, place };
+      const fuel = member.meters[place]?.fuel ?? null;
+      return { meter, live: liveSample(meter, last[place]), hasWorked, metering, place, fuel };
     });
   });
 }
@@ -42,10 +45,14 @@ export function meterViews(
   series: CounterSeries,
   nowMs: UnixMs,
 ): Pick<StatusView, "meters" | "points"> {
-  const meters = shown.flatMap((one) => (one.meter.point === undefined ? meterView(one, series, nowMs) : []));
+  const viewOf = (one: PlacedMeter) => ({
+    ...meterView(one, series, nowMs),
+    ...(one.fuel && { fuel: one.fuel }),
+  });
+  const meters = shown.flatMap((one) => (one.meter.point === undefined ? viewOf(one) : []));
   const points = shown.flatMap((one) => {
     const { point } = one.meter;
-    return point === undefined ? [] : { point, ...meterView(one, series, nowMs) };
+    return point === undefined ? [] : { point, ...viewOf(one) };
   });
   const keyOf = (name: string) => name.replace(/\d+/g, (digits) => digits.padStart(8, "0"));
   points.sort((one, other) => (keyOf(one.point) < keyOf(other.point) ? -1 : 1));

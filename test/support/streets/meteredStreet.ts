@@ -189,7 +189,7 @@ export class MeteredStreet {
     }));
     const keep = async (bytes: Uint8Array) => void Object.assign(home, { seriesFile: bytes });
     const counterSeries = new CounterSeries({ load: async () => home.seriesFile ?? null, keep }, home.log);
-    void counterSeries.start();
+    void counterSeries.start(clock);
     const around = {
       counterSeries,
       ...(home.meterRecords && { meterRecords: home.meterRecords }),
@@ -208,11 +208,11 @@ export class MeteredStreet {
   }
 
   /** Installs a new meter and reports the change, as an installer does. */
-  async swap(name: string, place: number): Promise<void> {
+  async swap(name: string, place: number, newSerial?: string): Promise<void> {
     const hand = this.meter(name, place);
     const oldEnd = hand.registers;
     hand.registers = [12, 12];
-    assert.is(await this.tellSwap(name, place, oldEnd, hand.registers), "accept");
+    assert.is(await this.tellSwap(name, place, oldEnd, hand.registers, newSerial), "accept");
   }
 
   /** Only reports a meter change, with the import and export of both meters. Returns `accept` or the refusal's code. */
@@ -221,6 +221,7 @@ export class MeteredStreet {
     place: number,
     oldEnd: readonly number[],
     newStart: readonly number[],
+    newSerial = `new-${name}`,
   ): Promise<string> {
     const { member, run } = this.home(name);
     const { role } = this.meter(name, place);
@@ -234,7 +235,7 @@ export class MeteredStreet {
       metering: run!.metering,
       submit,
     };
-    const serials = { oldSerial: member.meters[place]!.serial, newSerial: `new-${name}` };
+    const serials = { oldSerial: this.next.roster.byId.get(member.id)!.meters[place]!.serial, newSerial };
     const told = await swapMeter(modules, {
       role,
       ...serials,
@@ -271,7 +272,8 @@ export class MeteredStreet {
     const meter = meters[place]!;
     const nowMs = this.gatewayClock().nowMs();
     const live = { kind: "measured", sample: await meter.meter.sample() } as const;
-    return meterViews([{ meter, live, hasWorked: true, metering, place }], counterSeries, nowMs).meters[0]!;
+    return meterViews([{ meter, live, hasWorked: true, metering, place, fuel: null }], counterSeries, nowMs)
+      .meters[0]!;
   }
 
   /** Lets intervals pass, each with its block. */

@@ -2,15 +2,21 @@
 
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { entitiesOf } from "../../../../../agent/adapters/homeAssistant/entities.ts";
+import { entitiesOf, shownMeters } from "../../../../../agent/adapters/homeAssistant/entities.ts";
 import type { StatusView } from "../../../../../agent/api/status.ts";
 import { healthWith, intervalAtHeight, statusAt, TARIFF } from "../../../../support/fakes/fakeAgentView.ts";
 
 const entities = suite("entities");
 const meters = statusAt(3).meters.map((meter, at) => ({ ...meter, serial: at === 0 ? "a/#" : "7" }));
-const statesOf = (status = statusAt(3), maxAgeSeconds = 30) =>
+const shown = (status: StatusView, isFresh = true, number = 0) =>
+  shownMeters(status).map((meter) => ({
+    meter,
+    isFresh,
+    energy: { number, importWh: meter.importWh ?? null, exportWh: meter.exportWh ?? null },
+  }));
+const statesOf = (status = statusAt(3), isFresh = true) =>
   Object.fromEntries(
-    entitiesOf({ ...status, meters }, intervalAtHeight(3), maxAgeSeconds, {
+    entitiesOf({ ...status, meters }, intervalAtHeight(3), shown({ ...status, meters }, isFresh), {
       tariff: TARIFF,
       totals: null,
     }).map(({ id, state }) => [id, state]),
@@ -36,9 +42,33 @@ entities(
 );
 
 entities("after a reset, a register is a new sensor, and the power is not", () => {
-  const status = { ...statusAt(3), meters: [{ ...meters[1]!, resets: 2 }] };
-  const ids = entitiesOf(status, null, 30, { tariff: TARIFF, totals: null }).map(({ id }) => id);
+  const status = { ...statusAt(3), meters: [meters[1]!] };
+  const ids = entitiesOf(status, null, shown(status, true, 2), { tariff: TARIFF, totals: null }).map(
+    ({ id }) => id,
+  );
   assert.equal(ids.slice(0, 2), ["consumption_7_2_import", "consumption_7_power"]);
+});
+
+entities("each meter is named after its kind of device, and a battery has both directions", () => {
+  const generator = (serial: string, fuel: string) => ({
+    ...meters[0]!,
+    serial,
+    fuel,
+    importWh: 5,
+    exportWh: 7,
+  });
+  const status = { ...statusAt(3), meters: [generator("1", "solar"), generator("2", "battery")] };
+  const found = entitiesOf(status, null, shown(status), { tariff: TARIFF, totals: null });
+  assert.equal(
+    found.slice(0, 5).map(({ id, described, state }) => [id, described.name, state]),
+    [
+      ["generation_1_export", "Solar energy produced", 7],
+      ["generation_1_power", "Solar power", 1200],
+      ["generation_2_import", "Battery energy charged", 5],
+      ["generation_2_export", "Battery energy discharged", 7],
+      ["generation_2_power", "Battery power", 1200],
+    ],
+  );
 });
 
 entities("a warning is a problem and is named, and a note is not a problem", () => {
@@ -62,7 +92,7 @@ entities("a site's main meter and plant are sensors, and its flats are not", () 
 entities("an old sample and the trades of a stalled street have no state", () => {
   const states = statesOf(
     { ...statusAt(3), settlement: { state: "no-quorum", since: "", unsettledIntervals: 5 } },
-    1,
+    false,
   );
   assert.equal([states["generation_a-2f-23_power"], states.sold], [null, null]);
 });
@@ -98,7 +128,7 @@ entities(
       exportedWh: 0n,
     };
     const found = (changes = {}) =>
-      entitiesOf(status, null, 30, { tariff: { ...tariff, ...changes }, totals })
+      entitiesOf(status, null, [], { tariff: { ...tariff, ...changes }, totals })
         .filter(({ described }) => String(described.unit_of_measurement).startsWith("CHF"))
         .map(({ id, described: one, state }) => [
           id,
@@ -122,7 +152,7 @@ entities(
       entitiesOf(
         { ...status, meters: roles.map((role) => ({ role }) as StatusView["meters"][number]) },
         null,
-        30,
+        [],
         { tariff, totals },
       ).flatMap(({ id, state }) => (id.startsWith("settled") ? [state] : []));
     assert.equal(

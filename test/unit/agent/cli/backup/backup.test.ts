@@ -134,6 +134,8 @@ backup("a file of format 1 opens, whichever way the passphrase's accents are wri
       "genesis.cbor",
       "keys",
       "last-backup.json",
+      "meter-series.json",
+      "mqtt-sensors.json",
       "restored",
       "votes.journal",
     ]);

@@ -19,6 +19,7 @@ const MADE = [
   "votes.journal.damaged",
   "outbox.journal",
   "actuators.json",
+  "mqtt-sensors.json",
   "mqtt-totals.json",
   "meter-series.json",
   "counter-checks.json",

@@ -1,6 +1,7 @@
 /** Counters that dip, leap or sleep, from the meter to the account. The supplier takes 320 µcoin a Wh, and gives 80. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { LOST_SERIES } from "../../../../../agent/config/stored/seriesFiles.ts";
 import { contractsOf } from "../../../../../agent/core/membership/contracts.ts";
 import type { GenesisBody } from "../../../../../agent/core/membership/genesis.ts";
 import type { MeterRole } from "../../../../../agent/core/membership/meterRoles.ts";
@@ -201,6 +202,16 @@ test("a swap and a reset each start a series, which outlasts a restart", async (
   street.switchOn("a");
   await street.pass(1);
   assert.equal(await published(street), ["new-a", 2, 1, 30, 12]);
+});
+
+test("after a restore, the series has a number that no earlier one can have had", async () => {
+  const street = await home(["grid"]);
+  street.switchOff("a");
+  street.home("a").seriesFile = new TextEncoder().encode(LOST_SERIES);
+  const nowSeconds = Math.floor(street.gatewayClock().nowMs() / 1_000);
+  street.switchOn("a");
+  await street.pass(1);
+  assert.is((await street.shown("a")).series, nowSeconds);
 });
 
 test("a generator's reset starts a series for it alone, and an export register that appears starts none", async () => {
