@@ -21,6 +21,8 @@ export const ratesView = z.object({
           ),
       }),
     )
-    .describe("The quarter hours of the next two days that have prices, starting with the current one."),
+    .describe(
+      "The quarter hours of the next two days that have prices, starting with the current one. With dated prices, they end where the published prices end.",
+    ),
 });
 export type RatesView = InferReadonly<typeof ratesView>;

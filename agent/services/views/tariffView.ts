@@ -50,9 +50,15 @@ export function tariffView({ genesis }: LedgerContext, state: LedgerState): Tari
   };
 }
 
-function publishedUntil({ series = [], nextInterval }: LedgerState, { publisher }: DatedTerms): number {
+function publishedUntil(
+  { series = [], nextInterval, policies }: LedgerState,
+  { publisher }: DatedTerms,
+): number {
   const own = series.filter((one) => one.publisher === publisher);
-  return Math.max(nextInterval, ...own.map(seriesEnd));
+
+  // Until dated prices begin, the weekly ones are final.
+  const datedFrom = Math.min(...policies.flatMap(({ policy }) => (policy.tariff?.dated ? policy.from : [])));
+  return Math.max(nextInterval, datedFrom, ...own.map(seriesEnd));
 }
 
 function stepsAround(genesis: GenesisBody, state: LedgerState): readonly TariffStepView[] {

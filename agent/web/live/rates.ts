@@ -15,10 +15,10 @@ const SLOTS = 2 * 96;
 const USABLE_SURPLUS_W = 1_380;
 const MICRO = 1e6;
 
-/** Returns the rates from now on. A quarter hour has the prices of its first interval. */
+/** Returns the rates from now until the published prices end. A quarter hour has the prices of its first interval. */
 export function ratesOf(
   { nowMs, street }: Pick<NowView, "nowMs" | "street">,
-  { currency, credit, steps }: Omit<DayPricesView, "schema">,
+  { currency, credit, steps, publishedUntil = Number.POSITIVE_INFINITY }: Omit<DayPricesView, "schema">,
   hours: ForecastView["hours"],
 ): RatesView {
   const starts = Array.from({ length: SLOTS }, (_, slot) => nowMs - (nowMs % SLOT_MS) + slot * SLOT_MS);
@@ -26,6 +26,10 @@ export function ratesOf(
     // The current quarter hour may have begun before the street had prices.
     const atMs = Math.max(startMs, nowMs);
     const interval = street && Math.floor(atMs / street.intervalMs);
+
+    // The weekly prices only stand in for dated ones that may still come. It is too late for those of the present.
+    if (startMs > nowMs && interval !== null && interval >= publishedUntil) return [];
+
     const step = steps.find(({ from, to }) => interval !== null && from <= interval && interval < to);
     const spareW = hours.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)?.spareW ?? 0;
     const prices = step && pricesOf(step, street?.mode === "islanded", spareW >= USABLE_SURPLUS_W);

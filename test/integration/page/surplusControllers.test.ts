@@ -197,7 +197,7 @@ test("sensors appear with the signal, expire after 30 s, and fall to zero with a
   );
 });
 
-test("rates are quarter hours, and expect the neighbours' price only with a forecast surplus", () => {
+test("rates are quarter hours, end with the published prices, and expect the neighbours' price only with a forecast surplus", () => {
   const noonMs = Date.UTC(2027, 5, 1, 12);
   const from = noonMs / 300_000;
   const intervalMs = 300_000;
@@ -213,11 +213,13 @@ test("rates are quarter hours, and expect the neighbours' price only with a fore
     { ...step, from: from + 6, to: from + 9, trade: null },
   ];
   const hours = [{ fromMs: noonMs + 900_000, toMs: noonMs + 3_600_000, spareW: 1_380 }];
-  const rates = (mode: "grid-tied" | "islanded") => {
+  const rates = (mode: "grid-tied" | "islanded", published = {}) => {
     const street = { id: "street", mode, intervalMs, firstInterval: 0, timeLapse: 1 };
-    return ratesOf({ nowMs: noonMs + 60_000, street }, { currency: "EUR", steps }, hours).rates.map(
-      Object.values,
-    );
+    return ratesOf(
+      { nowMs: noonMs + 60_000, street },
+      { currency: "EUR", steps, ...published },
+      hours,
+    ).rates.map(Object.values);
   };
   const at = (minute: string) => `2027-06-01T12:${minute}:00.000Z`;
   assert.equal(rates("grid-tied"), [
@@ -225,6 +227,8 @@ test("rates are quarter hours, and expect the neighbours' price only with a fore
     [at("15"), at("30"), 0.3, -0.02, 0.183],
     [at("30"), at("45"), 0.3, -0.02, 0.3],
   ]);
+  assert.equal(rates("grid-tied", { publishedUntil: from + 6 }), rates("grid-tied").slice(0, 2));
+  assert.equal(rates("grid-tied", { publishedUntil: from }), rates("grid-tied").slice(0, 1));
   assert.equal(
     rates("islanded").map((rate) => rate.slice(2)),
     Array(2).fill([0.183, 0.18, 0.183]),

@@ -26,6 +26,13 @@ test("is the end of the current publisher's series, and is absent without dated 
     changes.map((changed) => tariffView(context, { ...state, ...changed }).publishedUntil),
     [undefined, FIRST_INTERVAL, FIRST_INTERVAL + 8],
   );
+
+  const from = laterInterval(FIRST_INTERVAL, 500);
+  const later = [
+    signPolicy(weekly),
+    signPolicy({ ...policies[0]!.policy, version: weekly.version + 1, from }),
+  ];
+  assert.is(tariffView(context, { ...state, policies: later }).publishedUntil, from);
 });
 
 test.run();
