@@ -54,6 +54,7 @@ export function openApi(version: string) {
   return {
     openapi: "3.1.0",
     info: { title: "edso gateway", version },
+    servers: [{ url: "/", description: "The gateway that serves this document." }],
     security: [{ key: ["look"] }],
     paths,
     components: {

@@ -210,6 +210,12 @@ export const statusView = z.object({
     .optional()
     .describe("Who gets the street's totals. Absent if nothing is known of uploads."),
   boostRelay: boostRelayView.optional().describe("Absent if no boost relay is configured."),
+  evcc: z
+    .object({
+      isFetching: z.boolean().describe("Whether evcc has fetched its grant in the last five minutes."),
+    })
+    .optional()
+    .describe("Absent if no evcc is configured."),
   dispatchables: z
     .array(dispatchableView)
     .optional()

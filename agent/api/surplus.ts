@@ -124,14 +124,26 @@ export const claimRequest = z
   .refine(({ minW, maxW }) => minW <= maxW);
 export type ClaimRequest = InferReadonly<typeof claimRequest>;
 
+/** What the gateway's own controllers know in addition to a claim. */
+export type ControllerClaim = ClaimRequest & {
+  /** Set while the controller counts down to a start. It is the whole delay. */
+  readonly startDelaySeconds?: number;
+  /** The devices that share the claim, if there can be several. */
+  readonly parts?: readonly number[];
+};
+
 /** The end of a device's claim. */
 export const withdrawRequest = z.strictObject({ device: deviceName });
 export type WithdrawRequest = InferReadonly<typeof withdrawRequest>;
 
 /** The agent's operations for the surplus signal. They exist while the signal is off, too. */
 export interface SurplusApi {
-  /** Returns the current advice. */
-  advice(): SurplusView;
+  /**
+   * Returns the current advice.
+   *
+   * @param reader the device whose key asks for it
+   */
+  advice(reader?: string): SurplusView;
   /**
    * Stores the household's choices, and starts or stops the signal.
    *
@@ -145,7 +157,7 @@ export interface SurplusApi {
    * @param request must already satisfy {@link claimRequest}
    * @returns the new advice, or `SURPLUS_CLAIMS_OFF`, `SURPLUS_TOO_MANY_DEVICES` or `SURPLUS_UNKNOWN_POINT`
    */
-  claim(request: ClaimRequest): Verdict<SurplusView>;
+  claim(request: ControllerClaim): Verdict<SurplusView>;
   /** Ends a device's claim, if it has one. */
   withdraw(device: string): SurplusView;
   /**

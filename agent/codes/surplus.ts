@@ -6,6 +6,7 @@ export const SURPLUS = {
   API_BAD_CONSENT: { exit: 65, what: "the request names neither choice of the surplus signal", next: "set `claims`, `sharesPower` or both to true or false" },
   BOOST_RELAY_FAILED: { what: "the relay of the water heater or heat pump does not answer or does not switch as commanded", next: "check the board's power supply and connection, and its `board`, `unitId` and `coil` in edso.yaml" },
   EVCC_BAD_ANSWER: { what: "evcc's state cannot be used, so evcc gets no power from the street", next: "check that `surplus.evcc.url` is the address of evcc; if evcc was updated, update edso too" },
+  EVCC_NOT_FETCHING: { what: "evcc does not fetch its grant from this gateway, so it uses no power from the street", next: "create evcc's settings again with `edso surplus evcc` or under Settings, with this gateway's IP address; put them into evcc, and restart it" },
   EVCC_UNREACHABLE: { what: "evcc does not answer, so it gets no power from the street", next: "check that evcc is running, and `surplus.evcc.url` in edso.yaml" },
   NOTE_ABSURD: { what: "a note of the surplus signal gives an impossible power or claim, and was dropped", next: "if this repeats, ask the member that the log names to check its gateway" },
   NOTE_FORGED: { what: "a note of the surplus signal is not signed by the member that it names, and was dropped", next: "no action is needed; the gateway that delivered it loses gossip score" },

@@ -58,6 +58,12 @@ export function isOverTls(context: Context): boolean {
   return context.env.incoming.socket?.encrypted === true;
 }
 
+/** Returns the IPv4 address at which the client has reached this gateway, or null if it used IPv6. */
+export function ownAddressOf(context: Context): string | null {
+  const address = String(context.env.incoming.socket?.localAddress).replace(/^::ffff:/, "");
+  return isIP(address) === 4 ? address : null;
+}
+
 export function isEncrypted(context: Context): boolean {
   return isOverTls(context) || remoteClient(context) !== null;
 }

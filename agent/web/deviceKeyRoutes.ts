@@ -36,8 +36,12 @@ export async function answerDevice(
   const asked = req.method === "GET" ? undefined : await req.json().catch(() => null);
   // The agent refuses a body that names no device, and says what is missing.
   if ((asked?.device ?? device) !== device) return refuse(context, 403, "PAGE_DEVICE_KEY", { device });
+
+  // The agent reports a controller that never fetches its advice.
+  const url = new URL(req.url);
+  url.searchParams.set("reader", device);
   const response = await household.api(
-    new Request(req.url, { method: req.method, body: JSON.stringify(asked) ?? null }),
+    new Request(url, { method: req.method, body: JSON.stringify(asked) ?? null }),
   );
   if (!response.ok || req.path === HOUSEHOLD_ENDPOINTS.rates.path) return response;
   const advice = adviceFor((await response.json()) as SurplusView, device);

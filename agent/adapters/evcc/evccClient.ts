@@ -1,5 +1,5 @@
 /**
- * Requests the loadpoints from evcc's `/api/state`.
+ * Requests the loadpoints and two of the site's settings from evcc's `/api/state`.
  *
  * @source evcc, server/http_site_handler.go, `stateHandler`
  */
@@ -11,6 +11,7 @@ import { badAnswer, readEvccState } from "./evccState.ts";
 /** A loadpoint takes about 4 KB. The limit leaves enough for a server that ignores the filter. */
 const MAX_RESPONSE_BYTES = 1_048_576;
 const TIMEOUT_MS = 5_000;
+const FILTER = encodeURIComponent("{loadpoints,residualPower,gridConfigured}");
 
 /** Where and how the requests are sent. */
 export type EvccOptions = {
@@ -44,7 +45,7 @@ async function send(url: string, signal: AbortSignal): Promise<IncomingMessage> 
   const { get } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
   const options = { headers: { accept: "application/json", "user-agent": "edso" }, signal, agent: false };
   return new Promise((resolve, reject) => {
-    get(`${url.replace(/\/+$/, "")}/api/state?jq=.loadpoints`, options, resolve).on("error", reject);
+    get(`${url.replace(/\/+$/, "")}/api/state?jq=${FILTER}`, options, resolve).on("error", reject);
   });
 }
 

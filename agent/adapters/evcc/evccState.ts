@@ -15,19 +15,40 @@ const OTHER_MODES: readonly unknown[] = ["off", "now"];
 /** While one of these flags is set, the loadpoint charges or pauses whatever the surplus is. */
 const OVERRIDES = ["planActive", "minSocNotReached", "smartCostActive", "smartFeedInPriorityActive"];
 const MAX_AMPERES = 1_000;
+/** Neighbours wait while a grant is held for a countdown, so a longer delay counts as this one. */
+const MAX_DELAY_SECONDS = 3_600;
 
-type Loadpoint = Readonly<Record<string, unknown>>;
+type Fields = Readonly<Record<string, unknown>>;
+type Loadpoint = Fields;
+type Powers = Pick<EvccDemand, "minW" | "maxW" | "powerW">;
 
-/** Reads the response to `/api/state`, with or without the filter for the loadpoints. */
+/** Reads the response to `/api/state`, with or without a filter. */
 export function readEvccState(text: string): EvccAnswer {
-  const loadpoints = loadpointsIn(text);
-  if (loadpoints === null) return badAnswer("something other than a list of loadpoints");
+  const state = stateIn(text);
+  if (state === null) return badAnswer("something other than a list of loadpoints");
+  const { site, loadpoints } = state;
+  if (loadpoints.length === 0) return { kind: "read", demand: null, lacks: "loadpoint" };
+
   const connected = loadpoints.filter((loadpoint) => loadpoint.connected === true);
   if (connected.some(({ mode }) => !SURPLUS_MODES.includes(mode) && !OTHER_MODES.includes(mode)))
     return badAnswer("a charge mode that edso does not know");
   const following = connected.filter(followsSurplus);
   if (!following.every(hasLimits)) return badAnswer("a loadpoint without valid currents, phases or power");
-  return { kind: "read", demand: merged(following.map(demandOf).filter(({ minW, maxW }) => minW <= maxW)) };
+
+  // A hot tank is enabled and draws nothing. Its power would be withheld from the neighbours while a car charges.
+  const usable = following.filter((loadpoint) => powersOf(loadpoint).minW <= powersOf(loadpoint).maxW);
+  const wanting = usable.every(isIdle) ? usable : usable.filter((loadpoint) => !isIdle(loadpoint));
+  const powers = merged(wanting.map((loadpoint) => powersToStart(loadpoint, site)));
+
+  const delays = usable.map((loadpoint) =>
+    loadpoint.pvAction === "enable" ? numberIn(loadpoint, "enableDelay") : 0,
+  );
+  const demand = powers && {
+    ...powers,
+    parts: usable.map((loadpoint) => loadpoints.indexOf(loadpoint)),
+    startDelaySeconds: Math.min(MAX_DELAY_SECONDS, Math.max(0, ...delays)),
+  };
+  return { kind: "read", demand, ...(site.gridConfigured === false && { lacks: "grid meter" }) };
 }
 
 /** Returns the failure for a response that edso cannot use. */
@@ -35,13 +56,14 @@ export function badAnswer(what: string): EvccAnswer {
   return { kind: "failed", code: "EVCC_BAD_ANSWER", why: `answered with ${what}` };
 }
 
-function loadpointsIn(text: string): readonly Loadpoint[] | null {
+function stateIn(text: string): { readonly site: Fields; readonly loadpoints: readonly Loadpoint[] } | null {
   try {
     const json = JSON.parse(text);
     // Older releases wrap every response in `result`.
-    const state = json.result ?? json;
-    const list: unknown = state.loadpoints ?? state;
-    return Array.isArray(list) && list.every((one) => typeof one === "object" && one !== null) ? list : null;
+    const site = json.result ?? json;
+    const list: unknown = site.loadpoints ?? site;
+    const isList = Array.isArray(list) && list.every((one) => typeof one === "object" && one !== null);
+    return isList ? { site, loadpoints: list } : null;
   } catch {
     return null;
   }
@@ -68,7 +90,29 @@ function hasLimits(loadpoint: Loadpoint): boolean {
   );
 }
 
-function demandOf(loadpoint: Loadpoint): EvccDemand {
+function isIdle(loadpoint: Loadpoint): boolean {
+  return (
+    loadpoint.enabled === true &&
+    loadpoint.charging !== true &&
+    numberIn(loadpoint, "chargePower") < MIN_DEVICE_W
+  );
+}
+
+/**
+ * Raises the minimum of a waiting loadpoint to the surplus at which evcc starts it.
+ *
+ * @source evcc, `pvMaxCurrent` in core/loadpoint.go, and `sitePower` in core/site.go
+ */
+function powersToStart(loadpoint: Loadpoint, site: Fields): Powers {
+  const powers = powersOf(loadpoint);
+  if (loadpoint.enabled !== false) return powers;
+
+  const keptBackW = Math.max(0, numberIn(site, "residualPower"));
+  const minW = Math.max(powers.minW, -numberIn(loadpoint, "enableThreshold")) + keptBackW;
+  return { ...powers, minW, maxW: Math.max(powers.maxW, minW) };
+}
+
+function powersOf(loadpoint: Loadpoint): Powers {
   const active = numberIn(loadpoint, "phasesActive");
   const switchesPhases = loadpoint.chargerPhases1p3p === true && loadpoint.phasesConfigured === 0;
   const minW = VOLTAGE * numberIn(loadpoint, "effectiveMinCurrent") * (switchesPhases ? 1 : active);
@@ -80,7 +124,7 @@ function demandOf(loadpoint: Loadpoint): EvccDemand {
   return { minW: VOLTAGE * active, maxW: maxW - minW, powerW: Math.max(0, powerW - minW) };
 }
 
-function merged(demands: readonly EvccDemand[]): EvccDemand | null {
+function merged(demands: readonly Powers[]): Powers | null {
   if (demands.length === 0) return null;
   const bounded = (watts: number, least: number) =>
     Math.min(MAX_DEVICE_W, Math.max(least, Math.round(watts)));
@@ -92,7 +136,7 @@ function merged(demands: readonly EvccDemand[]): EvccDemand | null {
   return { minW: bounded(minW, MIN_DEVICE_W), maxW: bounded(maxW, MIN_DEVICE_W), powerW: bounded(powerW, 0) };
 }
 
-function numberIn(loadpoint: Loadpoint, field: string): number {
-  const value = loadpoint[field];
+function numberIn(fields: Fields, field: string): number {
+  const value = fields[field];
   return typeof value === "number" ? value : 0;
 }

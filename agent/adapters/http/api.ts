@@ -188,7 +188,8 @@ function serveUploads(api: Hono, view: AgentView): void {
 }
 
 function serveSurplus(api: Hono, { surplus }: AgentView): void {
-  serveCall(api, ENDPOINTS.surplus, () => surplus.advice());
+  // The web UI names the device whose key it has checked.
+  api.get(ENDPOINTS.surplus.path, (context) => context.json(surplus.advice(context.req.query("reader"))));
   serveCall(api, ENDPOINTS.surplusConsent, async (asked) =>
     accepted(await surplus.consent(asked), "the choice was not changed"),
   );

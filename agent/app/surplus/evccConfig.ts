@@ -2,7 +2,8 @@
  * The part of evcc's configuration that connects it to a gateway.
  *
  * @source evcc: `sitePower` in core/site.go subtracts an `aux` meter's power, so a positive value adds to the
- *   surplus; `collectMeters` there counts a failed read as zero; tariff/tariff.go reads `forecast` as JSON text
+ *   surplus; `collectMeters` there counts a failed read as zero; tariff/tariff.go reads `forecast` as JSON text;
+ *   core/metrics/collector.go records the energy of meters
  */
 
 /** What the configuration depends on. */
@@ -26,10 +27,14 @@ export type EvccDevices = { readonly meter: string } & Partial<
  * @source https://docs.evcc.io/en/user-defined-devices
  */
 export function evccDevices(connection: EvccConnection): EvccDevices {
-  const meter = `power:\n${httpSource(connection, "surplus", ".importW")}`;
+  // evcc adds up the power of a meter without a total, and would record the grant as consumption. It ignores a total of 0.
+  const meter = `power:\n${httpSource(connection, "surplus", ".importW")}\nenergy:\n  source: const\n  value: 1`;
+
+  // The three tariffs read one address at the same moment, for which evcc logs a warning unless they share a cache.
   const tariff = (price: string) => `interval: 15m
 forecast:
-${httpSource(connection, "household/rates", `[.rates[] | {start, "end": .end, value: .${price}}] | tostring`)}`;
+${httpSource(connection, "household/rates", `[.rates[] | {start, "end": .end, value: .${price}}] | tostring`)}
+  cache: 1m`;
   if (connection.currency === null) return { meter };
   return {
     meter,
@@ -44,6 +49,7 @@ export function evccConfig(connection: EvccConnection): string {
   const { meter, grid, feedin, planner } = evccDevices(connection);
   const tariffs = `
 tariffs:
+  # Replace only these entries. Keep your others, such as solar and co2.
   currency: ${connection.currency}
   grid:
 ${custom(grid)}
@@ -71,7 +77,7 @@ function custom(device = ""): string {
   return `type: custom\n${device}`.replace(/^/gm, "    ");
 }
 
-/** A cache would keep a grant alive after the gateway has failed, so there is none. */
+/** It has no cache, which would keep a grant alive after the gateway has failed. */
 function httpSource({ gatewayUrl, key }: EvccConnection, path: string, jq: string): string {
   return `  source: http
   uri: ${gatewayUrl}/api/v1/${path}

@@ -18,10 +18,7 @@ import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { ownerAccessOf } from "../shared/options/ownerFilesOption.ts";
 import { wholeNumber } from "../shared/options/values.ts";
 
-const URL_OPTION = [
-  "--gateway-url <url>",
-  "where the controller reaches this gateway (default: its .local name)",
-] as const;
+const URL_OPTION = "--gateway-url <url>";
 
 type UrlFlags = GatewayFlags & { readonly gatewayUrl?: string };
 type SwitchFlags = UrlFlags & Readonly<Record<"device" | "watts" | "switch" | "powerSensor", string>>;
@@ -29,7 +26,7 @@ type SwitchFlags = UrlFlags & Readonly<Record<"device" | "watts" | "switch" | "p
 export function evccCommand(dependencies: BaseDependencies): Command {
   return withGateway(new Command("evcc"))
     .description("print the settings for evcc, with a new API key")
-    .option(...URL_OPTION)
+    .option(URL_OPTION, "where evcc reaches this gateway (default: its IP address)")
     .action((flags: UrlFlags) => printForEvcc(flags, dependencies));
 }
 
@@ -43,14 +40,23 @@ export function homeAssistantCommand(dependencies: BaseDependencies): Command {
     )
     .requiredOption("--watts <W>", "the power that the device draws while it runs")
     .option("--device <device>", "the name under which the device claims power", "heater")
-    .option(...URL_OPTION)
+    .option(URL_OPTION, "where the controller reaches this gateway (default: its .local name)")
     .action((flags: SwitchFlags) => printForHomeAssistant(flags, dependencies));
 }
 
 async function printForEvcc(flags: UrlFlags, dependencies: BaseDependencies): Promise<void> {
   const gateway = await gatewayOf(flags, dependencies);
-  const settings = await evccSettings(gatewayUrlOf(flags, gateway.config), gateway);
+
+  // evcc's releases resolve names without Avahi, so they usually cannot find a .local name.
+  const [named, numeric] = gatewayUrls(flags, gateway.config);
+  const url = numeric ?? named ?? "";
+  const settings = await evccSettings(url, gateway);
+
   printFile(settings, dependencies);
+  if (flags.gatewayUrl === undefined)
+    dependencies.terminal.error(
+      `evcc will ask ${url}. Reserve this gateway's IP address in your router, or choose another with --gateway-url.\n`,
+    );
   if (settings.devices.grid === undefined)
     dependencies.terminal.error("The street has no currency, so the tariffs are left out.\n");
 }
@@ -58,7 +64,7 @@ async function printForEvcc(flags: UrlFlags, dependencies: BaseDependencies): Pr
 async function printForHomeAssistant(flags: SwitchFlags, dependencies: BaseDependencies): Promise<void> {
   const gateway = await gatewayOf(flags, dependencies);
   const wanted = {
-    gatewayUrl: gatewayUrlOf(flags, gateway.config),
+    gatewayUrl: gatewayUrls(flags, gateway.config)[0] ?? "",
     device: flags.device,
     ratedW: wholeNumber("--watts", flags.watts, WATTS.least, WATTS.most),
     switchEntity: flags.switch,
@@ -79,12 +85,13 @@ function printFile({ keyName, text }: ControllerFile, { terminal }: BaseDependen
   terminal.out(text);
 }
 
-function gatewayUrlOf({ gatewayUrl }: UrlFlags, { dataDirectory, page }: Config): string {
+/** Returns the given URL, or else the .local name and then the IP addresses. */
+function gatewayUrls({ gatewayUrl }: UrlFlags, { dataDirectory, page }: Config): readonly string[] {
   const port = dataDirectory === SERVICE_PAGE.dataDirectory ? SERVICE_PAGE.port : page.port;
   if (gatewayUrl === undefined && port === 0)
     throw usageError(
       "the web UI is turned off, so no controller can reach it",
       "set page.port, or give --gateway-url",
     );
-  return gatewayUrl ?? pageUrls(port, null)[0] ?? "";
+  return gatewayUrl === undefined ? pageUrls(port, null) : [gatewayUrl];
 }

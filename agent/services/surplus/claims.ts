@@ -4,7 +4,7 @@
  *
  * @source docs/reference/protocol/surplus.md, "Claims"
  */
-import type { ClaimRequest } from "../../api/surplus.ts";
+import type { ControllerClaim } from "../../api/surplus.ts";
 import { MAX_METERING_POINTS } from "../../core/membership/meteringPoints.ts";
 import { MARGIN_W } from "../../core/surplus/grants.ts";
 import type { SurplusTiming } from "../../core/surplus/timing.ts";
@@ -14,14 +14,18 @@ export const MAX_DEVICES = MAX_METERING_POINTS;
 const DEFAULT_VALID_SECONDS = 120;
 /** A device counts as running from this fraction of its minimum, so that standby power does not count. */
 const RUNNING_SHARE = 1 / 2;
+/** A kettle can restart a countdown. A grant waits for this many, so that one that never ends cannot hold it. */
+const MAX_COUNTDOWNS = 3;
 
 /** One device's claim. Times are on the monotonic clock. */
 export type DeviceClaim = {
-  request: ClaimRequest;
+  request: ControllerClaim;
   isRunning: boolean;
   expiresAtMs: number;
   /** When the device last ran or had no grant. */
   usedAtMs: number;
+  /** When its controller last counted down to a start, or `usedAtMs` if that is later. */
+  awaitedAtMs: number;
   /** When the device last drew no more than it may. */
   obeyedAtMs: number;
 };
@@ -38,17 +42,20 @@ export class Claims {
   }
 
   /** Places or renews a claim. Returns false if too many devices have one. */
-  place(request: ClaimRequest, nowMs: number): boolean {
+  place(request: ControllerClaim, nowMs: number): boolean {
     const expiresAtMs = nowMs + (request.validSeconds ?? DEFAULT_VALID_SECONDS) * 1_000;
     const isRunning = request.powerW >= request.minW * RUNNING_SHARE;
     const standing = this.standing(nowMs);
     const known = standing.find((claim) => claim.request.device === request.device);
-    if (known !== undefined)
-      [known.request, known.isRunning, known.expiresAtMs] = [request, isRunning, expiresAtMs];
-    else if (standing.length >= MAX_DEVICES) return false;
-    else
-      this.#standing = [...standing, { request, isRunning, expiresAtMs, usedAtMs: nowMs, obeyedAtMs: nowMs }];
-    if (isRunning) this.#restsUntilMs.delete(request.device);
+    if (known === undefined && standing.length >= MAX_DEVICES) return false;
+
+    // A car that has just been connected is not the device that left the last grant unused.
+    const hasNewPart = request.parts?.some((part) => !known?.request.parts?.includes(part)) === true;
+    const used = { usedAtMs: nowMs, awaitedAtMs: nowMs };
+    const renewed = { request, isRunning, expiresAtMs };
+    if (known === undefined) this.#standing = [...standing, { ...renewed, ...used, obeyedAtMs: nowMs }];
+    else Object.assign(known, renewed, hasNewPart ? used : {});
+    if (isRunning || hasNewPart) this.#restsUntilMs.delete(request.device);
     return true;
   }
 
@@ -77,10 +84,12 @@ export class Claims {
 
   /** Compares what a device draws with its grant and with the home's own surplus. */
   observe(claim: DeviceClaim, grantW: number, ownSpareW: number, nowMs: number): void {
-    const { device, powerW } = claim.request;
+    const { device, powerW, startDelaySeconds = 0 } = claim.request;
     if (powerW <= Math.max(grantW, ownSpareW, 0) + MARGIN_W) claim.obeyedAtMs = nowMs;
     if (grantW === 0 || claim.isRunning) claim.usedAtMs = nowMs;
-    if (nowMs - claim.usedAtMs < this.#timing.unusedMs) return;
+    if (nowMs - claim.usedAtMs <= MAX_COUNTDOWNS * startDelaySeconds * 1_000) claim.awaitedAtMs = nowMs;
+    if (nowMs - claim.awaitedAtMs < this.#timing.unusedMs) return;
+
     for (const [name, untilMs] of this.#restsUntilMs) if (untilMs <= nowMs) this.#restsUntilMs.delete(name);
     this.#restsUntilMs.set(device, nowMs + this.#timing.unusedRestMs);
   }

@@ -4,6 +4,7 @@
  */
 import type { ClaimRequest, ConsentRequest, SurplusApi, SurplusView } from "../../api/surplus.ts";
 import { Turns } from "../../base/turns.ts";
+import { EVCC_DEVICE } from "../../core/surplus/deviceNames.ts";
 import { accept, reject, type Verdict } from "../../core/verdict.ts";
 import type { SurplusChoices, SurplusConsentStore } from "../../ports/surplusConsent.ts";
 import type { Closers } from "../base/closers.ts";
@@ -13,6 +14,12 @@ import type { SignalModules, SignalView, SurplusSignal } from "./signal.ts";
 /** The dependencies of {@link startSurplus}. Without a store, the signal stays off. */
 export type SurplusModules = SignalModules &
   NoteGateModules & { readonly surplusConsent?: SurplusConsentStore };
+
+/** The running service. */
+export type Surplus = SurplusApi & {
+  /** Returns the monotonic time at which evcc last fetched its advice, or null if it has not since the start. */
+  evccFetchedAtMs(): number | null;
+};
 
 const CHOICES = ["claims", "sharesPower"] as const;
 const NO_CONSENT = { claims: false, sharesPower: false };
@@ -28,7 +35,7 @@ const OFF: SignalView = {
 };
 
 /** Starts forwarding notes, and starts the signal if the household has turned it on. */
-export async function startSurplus(modules: SurplusModules, closers: Closers): Promise<SurplusApi> {
+export async function startSurplus(modules: SurplusModules, closers: Closers): Promise<Surplus> {
   const surplus = new SurplusOnDemand(modules);
   closers.push(() => surplus.stop());
   await surplus.start();
@@ -36,7 +43,7 @@ export async function startSurplus(modules: SurplusModules, closers: Closers): P
 }
 
 /** The surplus signal of one gateway, whether it is on or off. */
-class SurplusOnDemand implements SurplusApi {
+class SurplusOnDemand implements Surplus {
   readonly #modules: SurplusModules;
   readonly #store: SurplusConsentStore;
   readonly #listeners = new Set<(advice: SurplusView) => void>();
@@ -44,6 +51,7 @@ class SurplusOnDemand implements SurplusApi {
   #stored: SurplusChoices;
   #gate: Promise<NoteGate> | null = null;
   #signal: SurplusSignal | null = null;
+  #evccFetchedAtMs: number | null = null;
   #isStopped = false;
 
   constructor(modules: SurplusModules) {
@@ -63,7 +71,12 @@ class SurplusOnDemand implements SurplusApi {
     return this.#changes.take(() => this.#follow());
   }
 
-  advice(): SurplusView {
+  evccFetchedAtMs(): number | null {
+    return this.#evccFetchedAtMs;
+  }
+
+  advice(reader?: string): SurplusView {
+    if (reader === EVCC_DEVICE) this.#evccFetchedAtMs = this.#modules.clock.monotonicMs();
     const fixed = CHOICES.filter((name) => this.#store.fixed[name] !== undefined);
     return { schema: "edso.surplus/1", consent: this.#consent(), fixed, ...(this.#signal?.view() ?? OFF) };
   }

@@ -5,6 +5,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import type { Evcc } from "../../ports/evcc.ts";
 import type { Closers } from "../base/closers.ts";
 import type { BoostRelay, BoostRelayDevice, BoostRelayModules } from "./boostRelay.ts";
+import type { EvccClaimsModules } from "./evccClaims.ts";
 import type { SampledMeter } from "./homeLoad.ts";
 
 /** The configured controllers. */
@@ -12,11 +13,12 @@ export type ConfiguredControllers = { readonly boostRelay?: BoostRelayDevice; re
 
 /** What the running controllers add to the status. */
 export type Controllers = {
-  views(): { readonly boostRelay?: BoostRelayView };
+  views(): { readonly boostRelay?: BoostRelayView; readonly evcc?: { readonly isFetching: boolean } };
   notices(): readonly { readonly code: Code; readonly says: string }[];
 };
 
 type Modules = ConfiguredControllers &
+  Pick<EvccClaimsModules, "surplus"> &
   Omit<BoostRelayModules, "load" | "timeLapse"> & {
     readonly context: Pick<LedgerContext, "genesis">;
     readonly sampled: () => readonly SampledMeter[];
@@ -32,7 +34,10 @@ export async function startControllers(modules: Modules, closers: Closers): Prom
     controller?.start();
   }
   return {
-    views: () => (relay === undefined ? {} : { boostRelay: relay.view() }),
+    views: () => ({
+      ...(relay && { boostRelay: relay.view() }),
+      ...(claims && { evcc: { isFetching: claims.isFetching() } }),
+    }),
     notices: () => [...relayNotices(relay?.view().failure ?? null), ...(claims?.notices() ?? [])],
   };
 }

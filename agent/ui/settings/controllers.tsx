@@ -25,7 +25,10 @@ const MAX_ADDRESS = 300;
 
 export function Evcc(props: ScreenProps): VNode {
   const { evcc } = props.connections;
-  const { values, bind, reset } = useFields({ url: evcc?.url ?? "", gatewayUrl: location.origin });
+  // evcc usually cannot find a .local name.
+  const ownAddress = location.hostname.endsWith(".local") ? props.page.value.ownAddress : null;
+  const gatewayUrl = location.origin.replace(location.hostname, ownAddress ?? location.hostname);
+  const { values, bind, reset } = useFields({ url: evcc?.url ?? "", gatewayUrl });
   const [made, create] = useController<EvccSettings>();
   const fields = () => ({ url: withScheme("http", values.url) });
   return (

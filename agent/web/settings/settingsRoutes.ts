@@ -9,6 +9,7 @@ import { testRelayBoard } from "../../app/settings/testRelayBoard.ts";
 import { deviceKey, evccSettings, homeAssistantSettings } from "../../app/surplus/controllers.ts";
 import { type ConnectionForm, connectionForm, SECRET_FIELDS } from "../../config/settings/connectionForm.ts";
 import { actsForHousehold, auditOf, isOwner, ownerOrInstaller } from "../access/visitors.ts";
+import { ownAddressOf } from "../clients.ts";
 import { refuse, withValidBody } from "../guards.ts";
 import type { PageParts } from "../pageParts.ts";
 import { settingsView } from "./settingsView.ts";
@@ -37,7 +38,10 @@ export function settingsRoutes(parts: PageParts): Hono {
   const { modules } = parts;
   const app = new Hono().use(ownerOrInstaller(parts));
   const alone = oneAtATime(parts.work);
-  app.get("/", async (context) => context.json(await settingsView(modules, await isOwner(context, parts))));
+  app.get("/", async (context) => {
+    const view = await settingsView(modules, await isOwner(context, parts));
+    return context.json({ ...view, ownAddress: ownAddressOf(context) });
+  });
   app.post(
     "/save",
     withValidBody(saveRequest, async (context, sealed) => {

@@ -14,6 +14,8 @@ export type SettingsView = {
   readonly agent: { readonly mayClaim: boolean; readonly boostRelay: BoostRelayView | null } | null;
   /** A street that is not registered gives its devices no surplus. */
   readonly isUnregistered?: boolean;
+  /** The gateway's IPv4 address, if the browser has used it. */
+  readonly ownAddress?: string | null;
   /** Null for an installer, because only the owner manages API keys. */
   readonly deviceKeys: readonly { readonly name: string; readonly device: string }[] | null;
 };

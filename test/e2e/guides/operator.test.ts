@@ -61,7 +61,7 @@ class OakRoad {
     const adapt = (text: string) =>
       text
         .replace(/\/tmp\/|\/mnt\/usb\//g, "./")
-        .replace("http://oak-1.local", "http://127.0.0.1:8080")
+        .replace(/http:\/\/(oak-1\.local|192\.168\.1\.21)/, "http://127.0.0.1:8080")
         .replace("/dev/ttyUSB0", this.#port(3))
         .replace("--address /ip4/192.168.1.23/tcp/4001", networkFlags(3));
     return { ...reader, adapt };

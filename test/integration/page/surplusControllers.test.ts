@@ -41,7 +41,7 @@ function withGateway(act: (gateway: Gateway) => Promise<void>): Promise<void> {
       view.money.tariff = async () => ({ ...TARIFF, currency: "EUR" });
       view.surplus = {
         ...view.surplus,
-        advice: () => ADVICE,
+        advice: (reader) => (reader === "evcc" ? noted("fetched") : ADVICE) as never,
         claim: ({ device }) => accept(noted(device) as never),
         withdraw: (device) => noted(device) as never,
       };
@@ -137,12 +137,15 @@ test("a site has a key for each flat besides the household's twenty", () =>
   }));
 
 test("evcc's printed meter reads evcc's own import, until the command is run again", () =>
-  withGateway(async ({ run, ask, url }) => {
+  withGateway(async ({ run, ask, url, claimed }) => {
     const { out } = await run(`surplus evcc --gateway-url ${url}/`);
     const { meters, site, tariffs } = parse(out);
     const { uri, auth, jq } = meters[0].power;
     assert.equal(site, { meters: { aux: [meters[0].name] } });
     assert.is((await ask(auth.token, uri)).body[jq.slice(1)], 3_780);
+    assert.equal(claimed, ["fetched"]);
+    assert.equal([meters[0].power.cache, tariffs.grid.forecast.cache], [undefined, "1m"]);
+    assert.equal(meters[0].energy, { source: "const", value: 1 });
     assert.is(tariffs.currency, "EUR");
     assert.is.not((await ask(auth.token, tariffs.grid.forecast.uri)).status, 403);
     await run("surplus evcc");

@@ -92,6 +92,7 @@ const KINDS = {
   offers: { codes: "OFFER_NOT_KEPT" },
   boostRelay: { codes: "BOOST_RELAY_FAILED", screen: "settings/heater" },
   evcc: { codes: "EVCC_UNREACHABLE EVCC_BAD_ANSWER", screen: "settings/evcc" },
+  evccNotFetching: { codes: "EVCC_NOT_FETCHING", screen: "settings/evcc" },
   records: { codes: "RECORDS_DISK RECORDS_STORE" },
   update: { codes: "UPDATE_", screen: "updates" },
   systemUpdate: { codes: "UPDATE_SYSTEM_FAILED" },

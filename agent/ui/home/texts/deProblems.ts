@@ -91,6 +91,7 @@ export const deProblems: ProblemTexts = {
   device: { title: "Ein Speicher oder Generator ist nicht bereit", means: "Ihr Gateway kann ihn zurzeit nicht steuern.", action: DEVICE },
   offers: { title: "Die Angebote Ihres Speichers oder Generators sind ausgesetzt", means: "Er hat dreimal in Folge zu wenig geliefert. Die Sperre endet von selbst.", action: DEVICE },
   boostRelay: { title: "Der Schalter für Warmwasser oder Wärmepumpe reagiert nicht", means: "Das Gerät kann keinen Überschuss nutzen.", action: "Prüfen Sie die Stromversorgung und das Kabel seiner Relaisplatine." },
+  evccNotFetching: { title: "evcc fragt den Überschuss nicht bei Ihrem Gateway ab", means: "Ihr Auto lädt nicht mit dem Überschuss Ihrer Nachbarn.", action: "Erstellen Sie die Einstellungen für evcc mit der IP-Adresse des Gateways neu, tragen Sie sie in evcc ein und starten Sie es neu." },
   evcc: { title: "Ihr Gateway erhält keine brauchbare Antwort von evcc", means: "Ihr Auto lädt nicht mit dem Überschuss Ihrer Nachbarn.", action: "Testen Sie die Verbindung zu evcc in den Einstellungen." },
   records: { title: "Ihre detaillierten Verbrauchsdaten können nicht gespeichert oder kopiert werden", means: "Ihre Messwerte werden weiter abgerechnet.", action: INSTALLER },
   update: { title: "Das letzte Update wurde nicht installiert", means: "Der Versuch wurde abgelehnt oder ist fehlgeschlagen.", action: "Öffnen Sie „Updates“, um den Grund zu sehen und es erneut zu versuchen." },

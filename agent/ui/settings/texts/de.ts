@@ -35,7 +35,7 @@ export const de: typeof en = {
   deviceName: "Name des Geräts",
   gatewayUrl: {
     label: "Adresse dieses Gateways",
-    hint: "Verwenden Sie seine IP-Adresse, wenn das andere Programm keine .local-Namen findet.",
+    hint: "evcc und manche anderen Programme finden keine .local-Namen. Verwenden Sie die IP-Adresse, und reservieren Sie sie in Ihrem Router.",
   },
   invalid: {
     title: "Die Konfigurationsdatei ist nicht verwendbar",
@@ -149,7 +149,8 @@ export const de: typeof en = {
         "Legen Sie für Ladepläne einen benutzerdefinierten Planer-Tarif an. Lassen Sie ihn weg, wenn Sie in evcc eine Preisgrenze verwenden.",
     },
     restart: "Starten Sie evcc danach neu und wählen Sie seinen Solarmodus.",
-    orFile: "Wenn Sie evcc mit evcc.yaml konfigurieren, übernehmen Sie stattdessen diese Datei dorthin.",
+    orFile:
+      "Wenn Sie evcc mit evcc.yaml konfigurieren, übernehmen Sie stattdessen diese Datei dorthin. Behalten Sie dabei Ihre anderen Zähler und Tarife.",
   },
   heater: {
     lead: "Eine Elektrofachkraft schließt das Gerät an eine Modbus-Relaiskarte an. Das Gateway fügt nur Laufzeit hinzu. Behalten Sie deshalb die Zeitschaltung des Geräts.",

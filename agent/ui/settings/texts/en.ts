@@ -36,7 +36,7 @@ export const en = {
   deviceName: "Name of the device",
   gatewayUrl: {
     label: "Address of this gateway",
-    hint: "Use its IP address if the other program cannot find .local names.",
+    hint: "evcc and some other programs cannot find .local names. Use the IP address, and reserve it in your router.",
   },
   invalid: {
     title: "The configuration file cannot be used",
@@ -146,7 +146,8 @@ export const en = {
         "For charging plans, add a user-defined planner tariff. Leave it out if you use a price limit in evcc.",
     } as ByName,
     restart: "Then restart evcc, and choose its solar mode.",
-    orFile: "If you keep evcc’s settings in evcc.yaml, merge this file into it instead.",
+    orFile:
+      "If you keep evcc’s settings in evcc.yaml, merge this file into it instead, and keep your other meters and tariffs.",
   },
   heater: {
     lead: "An electrician connects the device to a Modbus relay board. The gateway only adds running time, so keep the device’s own time switch.",

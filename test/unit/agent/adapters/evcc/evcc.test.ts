@@ -29,6 +29,9 @@ const LOADPOINTS: readonly (readonly [string, readonly object[], readonly number
   ["a minimum that is also the maximum", [{ mode: "minpv", effectiveMaxCurrent: 6 }], null],
   ["two cars", [{ chargePower: 1_400 }, THREE_PHASES, { mode: "now" }], [1_380, 14_720, 1_400]],
   ["more than one claim can hold", Array(5).fill(THREE_PHASES), [4_140, 44_000, 0]],
+  ["an enable threshold", [{ enabled: false, enableThreshold: -4_000 }], [4_000, 4_000, 0]],
+  ["a threshold that has been passed", [{ enabled: true, enableThreshold: -4_000 }], [1_380, 3_680, 0]],
+  ["a hot tank beside a car", [{ enabled: true }, { ...THREE_PHASES, enabled: false }], [4_140, 11_040, 0]],
   ["no car", [{ connected: false }], null],
   ["fast charging", [{ mode: "now" }], null],
   ["a deadline", [{ planActive: true }], null],
@@ -43,7 +46,7 @@ const LOADPOINTS: readonly (readonly [string, readonly object[], readonly number
 ];
 
 function outcome(answer: EvccAnswer): readonly number[] | string | null {
-  return answer.kind === "failed" ? answer.code : answer.demand && Object.values(answer.demand);
+  return answer.kind === "failed" ? answer.code : answer.demand && Object.values(answer.demand).slice(0, 3);
 }
 
 const test = suite("evcc");
@@ -60,6 +63,19 @@ test("reads the whole state and the format of older releases, and refuses other 
     assert.equal(outcome(readEvccState(JSON.stringify(json))), [1_380, 3_680, 0]);
   for (const text of ["", "null", "{}", "[null]", "<html>"])
     assert.is(outcome(readEvccState(text)), BAD, text);
+});
+
+test("reads the countdown, the loadpoints that follow the surplus, and the power that evcc keeps back", () => {
+  const waiting = { ...WAITING_CAR, enabled: false, enableDelay: 900 };
+  const loadpoints = [
+    { ...waiting, connected: false },
+    waiting,
+    { ...waiting, pvAction: "enable", enableDelay: 600 },
+  ];
+  assert.equal(readEvccState(JSON.stringify({ loadpoints, residualPower: 300 })), {
+    kind: "read",
+    demand: { minW: 1_680, maxW: 7_360, powerW: 0, parts: [1, 2], startDelaySeconds: 600 },
+  });
 });
 
 const response = (status: string, body: string, header = "x-none: 1") =>
@@ -84,13 +100,16 @@ for (const [what, sent, expected] of [
         assert.equal(outcome(await evccClient({ url: `http://${address}/`, timeoutMs }).read()), expected);
       },
     );
-    if (expected !== "EVCC_UNREACHABLE") assert.equal(requests, ["GET /api/state?jq=.loadpoints HTTP/1.1"]);
+    if (expected !== "EVCC_UNREACHABLE")
+      assert.equal(requests, [
+        "GET /api/state?jq=%7Bloadpoints%2CresidualPower%2CgridConfigured%7D HTTP/1.1",
+      ]);
   });
 
 test("polls only with consent, renews no claim for a silent evcc, and reports it after a minute", async () => {
   const clock = new FakeClock();
   const calls: unknown[] = [];
-  const demand = { minW: 1_380, maxW: 3_680, powerW: 0 };
+  const demand = { minW: 1_380, maxW: 3_680, powerW: 0, parts: [0], startDelaySeconds: 0 };
   let claims: boolean = false;
   let answer: EvccAnswer = { kind: "read", demand };
   const advice = () => surplusAdvice({ consent: { claims, sharesPower: false } });
@@ -99,6 +118,7 @@ test("polls only with consent, renews no claim for a silent evcc, and reports it
     evcc: { read: async () => answer },
     surplus: {
       advice,
+      evccFetchedAtMs: () => null,
       claim: (claim) => accept(noted(claim) as never),
       withdraw: (name) => noted(name) as never,
     },
@@ -119,6 +139,24 @@ test("polls only with consent, renews no claim for a silent evcc, and reports it
   assert.equal(calls, [{ device: "evcc", ...demand, validSeconds: 45 }, "evcc"]);
   service.stop();
   assert.is(clock.pendingCount(), 0);
+});
+
+test("reports an evcc that answers for five minutes without fetching its grant", async () => {
+  const clock = new FakeClock();
+  const advice = () => surplusAdvice({ consent: { claims: true, sharesPower: false } });
+  let fetchedAtMs: number | null = null;
+  const service = new EvccClaims({
+    evcc: { read: async () => ({ kind: "read", demand: null }) },
+    surplus: { advice, claim: () => accept(advice()), withdraw: advice, evccFetchedAtMs: () => fetchedAtMs },
+    clock,
+    onFault: (error) => assert.unreachable(String(error)),
+  });
+  const codesAfter = (ms: number) => clock.advance(ms).then(() => service.notices().map(({ code }) => code));
+  service.start();
+  assert.equal([await codesAfter(280_000), await codesAfter(40_000)], [[], ["EVCC_NOT_FETCHING"]]);
+  fetchedAtMs = clock.monotonicMs();
+  assert.equal([await codesAfter(280_000), await codesAfter(40_000)], [[], ["EVCC_NOT_FETCHING"]]);
+  service.stop();
 });
 
 test.run();

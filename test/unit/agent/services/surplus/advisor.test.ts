@@ -1,7 +1,7 @@
 /** The rule of the surplus signal, its notes and its own meters, at the durations of a real street. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import type { ClaimRequest } from "../../../../../agent/api/surplus.ts";
+import type { ControllerClaim } from "../../../../../agent/api/surplus.ts";
 import { toHex } from "../../../../../agent/core/bytes.ts";
 import { memberIdFromBytes } from "../../../../../agent/core/membership/address.ts";
 import { deviceGrants, streetGrants } from "../../../../../agent/core/surplus/grants.ts";
@@ -39,7 +39,7 @@ class Home {
   }
 
   /** Runs in steps of 10 s at this import, with the claims renewed, and returns the last advice. */
-  run(seconds: number, gridW: number | null, ...claims: readonly ClaimRequest[]): Advice {
+  run(seconds: number, gridW: number | null, ...claims: readonly ControllerClaim[]): Advice {
     const { advisor } = this;
     for (let left = seconds; ; left -= 10) {
       this.atMs += 10_000;
@@ -340,6 +340,20 @@ test("a device that is named after a flat can draw only what that flat's meter h
   );
   await after(61);
   assert.is(power.mostW("flat-1"), 0);
+});
+
+test("a grant lasts while the controller counts down, but not for more than three countdowns", () => {
+  const home = new Home();
+  const counting = { ...HEATER, startDelaySeconds: 600 };
+  assert.equal([home.run(1_800, 400, counting).reason, home.run(300, 400, counting).reason], [null, null]);
+  assert.is(home.run(90, 400, counting).reason, "unused");
+});
+
+test("a device that joins a suspended claim gets a grant at once", () => {
+  const home = new Home();
+  assert.is(home.run(400, 400, { ...HEATER, parts: [0] }).reason, "unused");
+  assert.is(home.run(300, 400, { ...HEATER, parts: [0, 1] }).reason, null);
+  assert.is(home.run(100, 400, { ...HEATER, parts: [0, 1] }).reason, "unused");
 });
 
 test.run();
