@@ -48,6 +48,7 @@ export const HEALTH = {
   LEDGER_CATCHES_UP: { what: "this gateway's ledger is behind its neighbours", next: "no action is needed while it is catching up; if it stays behind, check `edso logs sync`" },
   LEDGER_STANDS: { what: "intervals have ended but are not being settled", next: "settlement needs a quorum, so run `edso doctor` on the other voters too; the meters are still being read" },
   LISTEN_LOOPBACK: { what: "the agent listens only on the loopback interface, so other computers cannot connect to it", next: "set `listen` to /ip4/0.0.0.0/tcp/4001" },
+  MQTT_DISCARDED: { what: "the MQTT broker accepts this gateway's login, but discards its messages", next: "allow this user the topics that docs/reference/home-assistant.md lists in the broker's access list" },
   MQTT_FILE: { what: "the password file or CA certificate for the MQTT broker cannot be read", next: "enter the password again under Settings in the web UI, or fix `mqtt.passwordFile` or `mqtt.caFile` and restart the agent" },
   MQTT_REFUSED: { what: "the MQTT broker rejected this gateway's login", next: "correct the user name and the password under Settings in the web UI, or fix them in edso.yaml and restart the agent" },
   MQTT_UNREACHABLE: { what: "the gateway cannot connect to the MQTT broker", next: "check `mqtt.url` and the broker's certificate, and that the broker is running; the agent keeps retrying" },

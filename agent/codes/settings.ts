@@ -3,11 +3,15 @@
 // biome-ignore format: a row a code
 export const SETTINGS = {
   CONNECTION_ANSWER: { what: "the server at that address did not answer as this kind of server does", next: "check the whole address, including its beginning and its port" },
-  CONNECTION_BOARD: { what: "the relay board did not report the state of its relay", next: "check its power supply, its connection, its Modbus settings and the number of the relay" },
+  CONNECTION_BOARD: { what: "the relay board did not report the state of its relay, or refused a command", next: "check its power supply, its connection, its Modbus settings and the number of the relay" },
+  CONNECTION_EVCC_INCOMPLETE: { what: "evcc has no loadpoint or no grid meter, so it cannot use the street's surplus", next: "add it in evcc's configuration, and restart evcc" },
+  CONNECTION_EVCC_ONE_WAY: { what: "evcc answers, but has not fetched its grant from this gateway in the last five minutes", next: "put the settings of `edso surplus evcc` into evcc, restart it, and test again after a minute" },
   CONNECTION_LOGIN: { what: "the server refused the user name, the password or the token", next: "type them again, and check that they have the necessary rights on the server" },
+  CONNECTION_OTHER_STREET: { what: "the relay has the right key, but does not serve this street", next: "give the street's genesis to whoever runs the relay" },
   CONNECTION_REFUSED: { what: "the computer at that address accepts no connection on that port", next: "check the port, and that the server is running" },
   CONNECTION_TIMEOUT: { what: "the server cannot be reached, or did not answer in time", next: "check the address, and that the server is switched on and no firewall blocks it" },
   CONNECTION_TLS: { what: "no encrypted connection to the server could be made", next: "check that the server uses TLS on that port, and that its certificate is valid for that name" },
+  CONNECTION_TOPIC: { what: "the broker accepts the login, but discards the gateway's messages", next: "allow this user the topics that docs/reference/home-assistant.md lists in the broker's access list" },
   CONNECTION_UNKNOWN_HOST: { what: "the server's name is unknown", next: "check its spelling, or use the server's IP address" },
   SETTINGS_BUSY: { exit: 75, what: "another change of the settings is being saved", next: "try again in a moment" },
   SETTINGS_FIELD: { what: "a field of the form has a value that cannot be used", next: "correct the field that the detail names" },

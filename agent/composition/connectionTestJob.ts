@@ -1,7 +1,10 @@
 /** Tests a connection that the settings name. */
 
-import { testConnection } from "../app/settings/testConnection.ts";
+import { nodeVerifier } from "../adapters/signer/nodeVerifier.ts";
+import { type ConnectionTester, testConnection } from "../app/settings/testConnection.ts";
 import { connectionForm } from "../config/settings/connectionForm.ts";
+import { readGenesisFile } from "../config/stored/genesisFile.ts";
+import { chainIdOf } from "../core/membership/genesis.ts";
 import type { ConnectionProbes } from "../ports/connectionProbes.ts";
 import type { OutboundJob } from "../ports/outbound.ts";
 import { configFileOf, SETTINGS_ACCESS } from "./settingsAccess.ts";
@@ -15,5 +18,15 @@ const probes: ConnectionProbes = {
   relay: async (...given) => (await import("../adapters/transport/relay/probeRelay.ts")).probeRelay(...given),
 };
 
+const streetOf: ConnectionTester["streetOf"] = ({ genesisFile }) =>
+  readGenesisFile(genesisFile, nodeVerifier().verify).then(
+    ({ genesis }) => ({ name: genesis.microgridId, chainId: chainIdOf(genesis) }),
+    () => null,
+  );
+
 export const runJob: OutboundJob = (request, place) =>
-  testConnection(connectionForm.parse(request), configFileOf(place), { ...SETTINGS_ACCESS, probes });
+  testConnection(connectionForm.parse(request), configFileOf(place), {
+    ...SETTINGS_ACCESS,
+    probes,
+    streetOf,
+  });

@@ -210,8 +210,11 @@ export async function readRelay(config: LineConfig): Promise<void> {
   try {
     const { boostContact } = await import("../../drivers/actuator/boostContact.ts");
     if (!isModbus(line)) throw new DriverError("DRIVER_OPTION", { option: "port", value: config.port });
-    for (const relay of config.boostRelays ?? [])
-      await boostContact(relay, line.access(relay.unitId)).isClosed();
+    for (const relay of config.boostRelays ?? []) {
+      // Opening a relay that is open changes nothing, and proves that the board takes commands.
+      const contact = boostContact(relay, line.access(relay.unitId));
+      if (!(await contact.isClosed())) await contact.open();
+    }
   } finally {
     await line.close();
   }

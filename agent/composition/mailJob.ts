@@ -16,5 +16,5 @@ export const runJob: OutboundJob = async (request, { dataDirectory, report }) =>
   const directory = isNested ? join(dataDirectory, COMMUNITY_DIRECTORY) : dataDirectory;
   return "mails" in asked
     ? sendMails(directory, asked.mails, systemNowMs, report)
-    : sendTestMail(directory, asked.testIn);
+    : sendTestMail(directory, asked.testIn, asked.to);
 };

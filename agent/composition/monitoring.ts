@@ -83,6 +83,8 @@ async function startHomeAssistant(
     async () => homeAssistant.stop(),
   );
   await homeAssistant.start();
+  agent.integrations.add(homeAssistant);
+  closers.push(async () => void agent.integrations.delete(homeAssistant));
   // The status must not be requested while the health check is still reporting its changes.
   const stopRefreshing = agent.view.onHealthChange(() => queueMicrotask(() => homeAssistant.refresh()));
   const stopAdvising = agent.view.surplus.onAdvice((advice) => homeAssistant.noteAdvice(advice));

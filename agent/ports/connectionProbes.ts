@@ -1,5 +1,13 @@
 /** Tries each kind of connection that the settings can name. */
 
+import type { Hash } from "../core/hash.ts";
+import type { EvccAnswer } from "./evcc.ts";
+
+/** What a broker did with the gateway's login and messages. */
+export type BrokerOutcome =
+  | { readonly kind: "published" | "login-refused" }
+  | { readonly kind: "topic-refused"; readonly topic: string };
+
 /** Each probe resolves if the other side works, and ends when its signal is aborted. */
 export type ConnectionProbes = {
   /** Sends a test message, and returns the HTTP status. */
@@ -12,13 +20,17 @@ export type ConnectionProbes = {
     },
     signal: AbortSignal,
   ): Promise<number>;
-  /** Returns whether the broker accepts the login. It publishes nothing. */
+  /** Signs in, and publishes two messages that are not retained. `id` is the gateway's part of its topics. */
   mqtt(
-    target: { readonly url: string } & Readonly<Record<"username" | "password" | "ca", string | undefined>>,
+    target: Readonly<Record<"url" | "id" | "discoveryPrefix", string>> &
+      Readonly<Record<"username" | "password" | "ca", string | undefined>>,
     signal: AbortSignal,
-  ): Promise<boolean>;
-  /** Returns why the answer is not that of evcc, or null if it is. */
-  evcc(url: string, signal: AbortSignal): Promise<string | null>;
-  /** Checks that the server at a multiaddress has the key that the address names. */
-  relay(address: string, signal: AbortSignal): Promise<void>;
+  ): Promise<BrokerOutcome>;
+  /** Reads evcc's state. */
+  evcc(url: string, signal: AbortSignal): Promise<EvccAnswer>;
+  /**
+   * Checks that the server at a multiaddress has the key that the address names. Returns false if it does not serve the
+   * street with this chain id, which is null before the gateway is in one.
+   */
+  relay(address: string, chainId: Hash | null, signal: AbortSignal): Promise<boolean>;
 };

@@ -23,6 +23,7 @@ import { startAgreement } from "./startAgreement.ts";
 import { startDeviceControl, startOptionalFeatures } from "./startFeatures.ts";
 import { startLinePolls, startMetering, withWatchedMeters } from "./startMetering.ts";
 import { startStatus } from "./startStatus.ts";
+import type { Integration } from "./views/notices.ts";
 import { VotingRight } from "./voting/votingRight.ts";
 
 /** A running agent. */
@@ -31,6 +32,8 @@ export type StartedAgent = Pick<NotifierModules, "mayLast"> & {
   readonly view: AgentView;
   readonly ledger: Pick<LedgerService, "next" | "state">;
   readonly changes: ChangeQueue;
+  /** The integrations that start after the agent add themselves here, so that Health shows their failures. */
+  readonly integrations: Set<Integration>;
   /** Reports a failure that makes further voting unsafe, such as ledger damage. */
   readonly onFault: (error: unknown) => void;
   /** Stops metering, voting and gossip, and marks the ledger as verified if all of it has been. */
@@ -50,9 +53,10 @@ export async function startAgent(modules: AgentModules): Promise<StartedAgent> {
     const control = await startDeviceControl(core, closers);
     const keeper = await finishStart(core, closers);
     const features = await startOptionalFeatures({ ...core, keeper }, closers);
-    const status = await startStatus({ ...core, ...control, ...features, keeper }, closers);
+    const integrations = new Set<Integration>();
+    const status = await startStatus({ ...core, ...control, ...features, keeper, integrations }, closers);
     const { ledger, changes, onFault } = core;
-    return { ...status, ledger, changes, onFault, stop: () => closeAll(closers) };
+    return { ...status, ledger, changes, integrations, onFault, stop: () => closeAll(closers) };
   } catch (error) {
     await closeAll(closers);
     await restoreLimits(modules);

@@ -1,13 +1,14 @@
 /** A gateway and Debian's mosquitto, with a subscriber in the place of Home Assistant. */
 
 import { once } from "node:events";
-import { appendFile, writeFile } from "node:fs/promises";
+import { appendFile, readFile, writeFile } from "node:fs/promises";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { EnergySensors } from "../../agent/adapters/homeAssistant/energySensors.ts";
 import { HomeAssistant } from "../../agent/adapters/homeAssistant/homeAssistant.ts";
+import { probeBroker } from "../../agent/adapters/homeAssistant/probeBroker.ts";
 import { openLogger } from "../../agent/adapters/log/pinoLogger.ts";
 import { freePorts } from "../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../support/base/temporaryDirectory.ts";
@@ -96,6 +97,51 @@ if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
       ),
     );
 
+  mqtt(
+    "an access list that forbids a topic fails the test in both versions, and is a fault of the agent",
+    async () => {
+      const lists = {
+        "topic readwrite edso/#": "ha/device/edso_one/test",
+        "topic readwrite ha/#": "edso/one/test",
+        "topic readwrite #": undefined,
+      };
+      for (const [accessList, topic] of Object.entries(lists))
+        await withTemporaryDirectory((directory) =>
+          withBroker(
+            directory,
+            async (_, url) => {
+              const older = await onlyOlderVersion(
+                join(directory, "plain.sock"),
+                Uint8Array.from([0x20, 2, 0, 1]),
+              );
+              const caFile = join(directory, "ca.pem");
+              const login = {
+                username: LOGIN.user,
+                password: LOGIN.password,
+                ca: await readFile(caFile, "utf8"),
+              };
+              for (const one of [url, older.url]) {
+                const outcome = await probeBroker(
+                  { ...login, url: one, id: "one", discoveryPrefix: "ha" },
+                  new AbortController().signal,
+                );
+                assert.equal(outcome, topic ? { kind: "topic-refused", topic } : { kind: "published" });
+              }
+              older.close();
+
+              const passwordFile = join(directory, "password");
+              await writeFile(passwordFile, LOGIN.password);
+              if (topic)
+                await firstLine({ url, username: LOGIN.user, passwordFile, caFile }, (client) =>
+                  until("the fault is reported", () => client.fault() === "MQTT_DISCARDED"),
+                );
+            },
+            accessList,
+          ),
+        );
+    },
+  );
+
   mqtt.run();
 }
 
@@ -146,9 +192,10 @@ async function next(heard: readonly Heard[], wanted: string): Promise<Heard> {
 async function withBroker(
   directory: string,
   use: (broker: Mosquitto, url: string) => Promise<void>,
+  accessList?: string,
 ): Promise<void> {
   const [port = 0] = await freePorts(1);
-  const broker = new Mosquitto(directory, port);
+  const broker = new Mosquitto(directory, port, accessList);
   await broker.start();
   await use(broker, `mqtts://127.0.0.1:${port}`).finally(() => broker.stop());
 }
@@ -173,7 +220,7 @@ async function onlyOlderVersion(plainSocket: string, refusal: Uint8Array) {
 
 async function firstLine(
   login: { url: string; username?: string; caFile?: string; passwordFile?: string },
-  meanwhile: () => Promise<unknown> = async () => {},
+  meanwhile: (client: HomeAssistant) => Promise<unknown> = async () => {},
 ): Promise<string> {
   const lines: string[] = [];
   const logger = openLogger({ level: "info", format: { kind: "json" }, write: (line) => lines.push(line) });
@@ -193,7 +240,7 @@ async function firstLine(
   });
   await homeAssistant.start();
   await until("something is logged", () => lines.length > 0);
-  await meanwhile();
+  await meanwhile(homeAssistant);
   homeAssistant.stop();
   return lines[0] ?? "";
 }

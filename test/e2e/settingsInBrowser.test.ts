@@ -23,9 +23,9 @@ const does = guideReader(
     (name) => `guides/${name}.md`,
   ),
 );
-/** It stands for ntfy, and for an evcc without loadpoints. */
+/** It stands for ntfy, and for an evcc without a car. */
 const accepting = (socket: Socket) =>
-  socket.once("data", () => socket.end("HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n[]"));
+  socket.once("data", () => socket.end("HTTP/1.1 200 OK\r\nconnection: close\r\n\r\n[{}]"));
 
 async function save(tab: Tab): Promise<void> {
   await does(tab, "Save");

@@ -36,10 +36,7 @@ export function evccClient({ url, timeoutMs = TIMEOUT_MS }: EvccOptions): Evcc {
   };
 }
 
-export const probeEvcc: ConnectionProbes["evcc"] = async (url, signal) => {
-  const answer = await answerOf(await send(url, signal));
-  return answer.kind === "failed" ? answer.why : null;
-};
+export const probeEvcc: ConnectionProbes["evcc"] = async (url, signal) => answerOf(await send(url, signal));
 
 async function send(url: string, signal: AbortSignal): Promise<IncomingMessage> {
   const { get } = url.startsWith("https:") ? await import("node:https") : await import("node:http");

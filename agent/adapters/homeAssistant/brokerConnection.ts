@@ -15,6 +15,8 @@ const VERSION_REFUSED_CODES: readonly unknown[] = [1, 132];
  * @source MQTT 3.1.1, 3.2.2.3; MQTT 5.0, 3.2.2.2
  */
 const LOGIN_REFUSED_CODES: readonly unknown[] = [4, 5, 134, 135];
+/** In MQTT 5, this reason code and all higher ones are failures. */
+const FIRST_FAILURE_CODE = 128;
 /** Size limit for packets from the broker. The expected messages are `online` and a sensor's record. */
 const MAX_PACKET_BYTES = 1_024;
 /** MQTT 3.1.1 cannot announce that limit, so a packet is cut off here. One read returns at most half of this. */
@@ -59,6 +61,20 @@ export function connectToBroker(
     if (!isFallingBack) onFailure(LOGIN_REFUSED_CODES.includes(code), error);
   });
   return client;
+}
+
+/**
+ * Returns true if the broker has acknowledged a message with a failure, such as "not authorized".
+ *
+ * @source MQTT 5.0, 3.4.2.1
+ */
+export function isPublishRefused(error: unknown): boolean {
+  return (
+    error instanceof Error &&
+    "code" in error &&
+    typeof error.code === "number" &&
+    error.code >= FIRST_FAILURE_CODE
+  );
 }
 
 /** Splits the URL. The library would use `url.parse`, for which Node writes a deprecation warning to the log. */

@@ -13,7 +13,7 @@ import { AgentError } from "../../core/errors.ts";
 import { sensorEntityId } from "../../core/surplus/deviceNames.ts";
 import { height } from "../../core/units.ts";
 import type { Logger } from "../../ports/logger.ts";
-import { connectToBroker } from "./brokerConnection.ts";
+import { connectToBroker, isPublishRefused } from "./brokerConnection.ts";
 import type { EnergySensors } from "./energySensors.ts";
 import { type Entity, entitiesOf, type Money, meterIdOf, type ShownMeter, shownMeters } from "./entities.ts";
 import type { MoneyCounter } from "./moneyCounter.ts";
@@ -23,6 +23,8 @@ import { SurplusSensors } from "./surplusSensors.ts";
 const MISSED_STATES = 3;
 /** A long time between updates does not delay the next attempt to connect. */
 const MAX_RECONNECT_SECONDS = 10;
+/** A restart of the broker takes less time than this many attempts, and is not reported. */
+const REPORTED_FAILURES = 12;
 /** The longest password that MQTT allows. It is also enough for a few dozen certificates. */
 const MAX_FILE_BYTES = 65_535;
 
@@ -50,7 +52,7 @@ export type HomeAssistantModules = {
   readonly logger: Logger;
 };
 
-class MqttError extends AgentError<"MQTT_UNREACHABLE" | "MQTT_REFUSED" | "MQTT_FILE"> {}
+class MqttError extends AgentError<"MQTT_UNREACHABLE" | "MQTT_REFUSED" | "MQTT_FILE" | "MQTT_DISCARDED"> {}
 
 /** Owns the MQTT connection and the publishing timer. */
 export class HomeAssistant {
@@ -73,7 +75,8 @@ export class HomeAssistant {
   #prices: { readonly at: number; readonly tariff: TariffView } | null = null;
   #newest: IntervalView | null = null;
   /** The code of the last logged failure, so that a lasting failure is logged only once. */
-  #loggedFailure: string | null = null;
+  #loggedFailure: MqttError["code"] | null = null;
+  #failures = 0;
 
   constructor(options: HomeAssistantOptions, modules: HomeAssistantModules) {
     this.#options = options;
@@ -115,6 +118,12 @@ export class HomeAssistant {
     client?.end(true);
   }
 
+  /** Returns the code of a lasting failure, or null. */
+  fault(): MqttError["code"] | null {
+    const mayPass = this.#loggedFailure === "MQTT_UNREACHABLE" && this.#failures < REPORTED_FAILURES;
+    return mayPass ? null : this.#loggedFailure;
+  }
+
   /** Publishes the states without waiting for the timer. Calls during a publication result in one more. */
   refresh(): void {
     this.#isOutdated = this.#isPublishing;
@@ -138,6 +147,7 @@ export class HomeAssistant {
       const protocol = client.options.protocolVersion === 5 ? "5" : "3.1.1";
       this.#modules.logger.info("mqtt.connected", { url, protocol });
       this.#loggedFailure = null;
+      this.#failures = 0;
       this.#announced = null;
       client.subscribe(`${discoveryPrefix}/status`);
       void this.#recall(client);
@@ -151,6 +161,8 @@ export class HomeAssistant {
     });
     client.on("close", () => {
       this.#hasRecalled = false;
+      // The next connection announces the device anew, so nothing has to be sent again.
+      for (const messageId of Object.keys(client.outgoing)) client.removeOutgoingMessage(Number(messageId));
     });
   }
 
@@ -188,7 +200,6 @@ export class HomeAssistant {
    */
   async #publish(client: MqttClient): Promise<void> {
     const { view } = this.#modules;
-    const { discoveryPrefix, id } = this.#options;
     const status = await view.status();
     const at = height(status.ledger.height);
     if (at > 0 && this.#newest?.height !== at) this.#newest = (await view.intervals(at))?.at(-1) ?? null;
@@ -202,14 +213,28 @@ export class HomeAssistant {
     ];
     this.#known = { ids: new Set(entities.map((one) => one.id)), isSite };
     const discovery = this.#discovery(status, entities);
-    if (this.#announced !== discovery) {
-      client.publish(`${discoveryPrefix}/device/edso_${id}/config`, discovery, { retain: true });
-      client.publish(this.#topic("availability"), "online", { retain: true });
-      this.#announced = discovery;
-    }
+    if (this.#announced !== discovery) void this.#announce(client, discovery);
     for (const [meterId, record] of this.#modules.sensors.retained())
       client.publish(this.#topic(`sensors/${meterId}`), record, { retain: true });
     this.#publishStates(client, entities);
+  }
+
+  /** Announces the device with QoS 1, because only the acknowledgement shows that an access list forbids a topic. */
+  async #announce(client: MqttClient, discovery: string): Promise<void> {
+    const { url, discoveryPrefix, id } = this.#options;
+    const confirmed = { retain: true, qos: 1 } as const;
+    this.#announced = discovery;
+
+    try {
+      await Promise.all([
+        client.publishAsync(`${discoveryPrefix}/device/edso_${id}/config`, discovery, confirmed),
+        client.publishAsync(this.#topic("availability"), "online", confirmed),
+      ]);
+      this.#loggedFailure = null;
+    } catch (error) {
+      this.#announced = null;
+      if (isPublishRefused(error)) this.#logFailure(new MqttError("MQTT_DISCARDED", { url }, error));
+    }
   }
 
   #publishStates(client: MqttClient, entities: readonly Entity[]): void {
@@ -285,6 +310,7 @@ export class HomeAssistant {
   #logFailure(error: MqttError): undefined {
     if (this.#loggedFailure !== error.code) this.#modules.logger.error("mqtt.failed", error);
     this.#loggedFailure = error.code;
+    this.#failures += 1;
   }
 }
 

@@ -4,6 +4,7 @@
  * @source https://docs.ntfy.sh/publish/
  */
 import { createHash } from "node:crypto";
+import type { IncomingMessage } from "node:http";
 import { readSmallFile } from "../../files/smallFile.ts";
 import type { ConnectionProbes } from "../../ports/connectionProbes.ts";
 import type { Notification, NotificationChannel } from "../../ports/notifications.ts";
@@ -40,7 +41,7 @@ export function httpChannel(options: HttpChannelOptions): NotificationChannel {
     const late = new AbortController();
     const timer = setTimeout(() => late.abort(), timeoutMs);
     try {
-      const status = await post(
+      const { statusCode: status = 0 } = await post(
         { url, format, token },
         notification,
         AbortSignal.any([stopped, late.signal]),
@@ -58,9 +59,15 @@ export function httpChannel(options: HttpChannelOptions): NotificationChannel {
   return { id: createHash("sha256").update(`${format} ${url}`).digest("hex"), send };
 }
 
-export const probeChannel: ConnectionProbes["notify"] = ({ gateway, ...target }, signal) => {
+export const probeChannel: ConnectionProbes["notify"] = async ({ gateway, ...target }, signal) => {
   const text = "This is a test. Messages from this gateway arrive here once you have saved its settings.";
-  return post(target, { street: "", gateway, title: `${gateway}: test message`, text, events: [] }, signal);
+  const message = { street: "", gateway, title: `${gateway}: test message`, text, events: [] };
+  const { statusCode = 0, headers } = await post(target, message, signal);
+
+  // ntfy confirms a message in JSON. A router or a proxy that answers with a page of its own has delivered nothing.
+  if (target.format === "ntfy" && statusCode < 300 && headers["content-type"]?.startsWith("text/html"))
+    throw new TypeError("the answer is a web page");
+  return statusCode;
 };
 
 /** A title has only the names of the gateway and the street, which are ASCII, so it needs no encoding. */
@@ -82,7 +89,7 @@ async function post(
   { url, format, token }: Pick<HttpChannelOptions, "url" | "format"> & { readonly token: string | undefined },
   notification: Notification,
   signal: AbortSignal,
-): Promise<number> {
+): Promise<Pick<IncomingMessage, "statusCode" | "headers">> {
   const { body, ...own } = format === "ntfy" ? ntfyRequest(notification) : webhookRequest(notification);
   const headers = {
     ...own.headers,
@@ -92,7 +99,7 @@ async function post(
   const { request } = url.startsWith("https:") ? await import("node:https") : await import("node:http");
   return new Promise((resolve, reject) => {
     request(url, { method: "POST", headers, signal, agent: false }, (response) => {
-      resolve(response.statusCode ?? 0);
+      resolve(response);
       response.destroy();
     })
       .on("error", reject)

@@ -1,6 +1,8 @@
 /** Tests the connection of a form before it is saved, and names the cause of a failure. */
 import { resolve } from "node:path";
 import type { ConnectionForm } from "../../config/settings/connectionForm.ts";
+import type { Config } from "../../config/settings/schema.ts";
+import type { Hash } from "../../core/hash.ts";
 import { readSmallFile } from "../../files/smallFile.ts";
 import type { ConnectionProbes } from "../../ports/connectionProbes.ts";
 import { previewConnection } from "./connections.ts";
@@ -10,6 +12,8 @@ import { SettingsError } from "./settingsError.ts";
 
 export type ConnectionTester = ConfigAccess & {
   readonly probes: ConnectionProbes;
+  /** Returns the gateway's street, or null if it is not in one yet. */
+  streetOf(config: Config): Promise<{ readonly name: string; readonly chainId: Hash } | null>;
   /** The time limit for one server. */
   readonly timeoutMs?: number;
 };
@@ -43,22 +47,35 @@ export async function testConnection(
     const code = status === 401 || status === 403 ? "CONNECTION_LOGIN" : "CONNECTION_ANSWER";
     if (status < 200 || status >= 300) throw new SettingsError(code, { why: `HTTP status ${status}` });
   } else if (form.kind === "mqtt" && mqtt !== undefined) {
-    const password = fileText(edited, mqtt.passwordFile, "password")?.split(/\r?\n/)[0];
-    const target = {
-      url: mqtt.url,
-      username: mqtt.username,
-      password,
-      ca: fileText(edited, mqtt.caFile, "certificate"),
-    };
-    if (!(await explained((signal) => probes.mqtt(target, signal), timeoutMs)))
-      throw new SettingsError("CONNECTION_LOGIN");
+    await testBroker(mqtt, edited, tester);
   } else if (form.kind === "evcc" && surplus?.evcc !== undefined) {
-    const why = await explained((signal) => probes.evcc(form.url, signal), timeoutMs);
-    if (why !== null) throw new SettingsError("CONNECTION_ANSWER", { why });
+    const answer = await explained((signal) => probes.evcc(form.url, signal), timeoutMs);
+    if (answer.kind === "failed") throw new SettingsError("CONNECTION_ANSWER", { why: answer.why });
+    if (answer.lacks !== undefined)
+      throw new SettingsError("CONNECTION_EVCC_INCOMPLETE", { why: `no ${answer.lacks}` });
   } else if (form.kind === "relays" && relays.length > 0) {
-    for (const [index, relay] of relays.entries())
-      await explained((signal) => probes.relay(relay, signal), timeoutMs, `relays${index}`);
+    const chainId = (await tester.streetOf(edited.config))?.chainId ?? null;
+    for (const [index, relay] of relays.entries()) {
+      const field = `relays${index}`;
+      const isServed = await explained((signal) => probes.relay(relay, chainId, signal), timeoutMs, field);
+      if (!isServed) throw new SettingsError("CONNECTION_OTHER_STREET", { field });
+    }
   } else throw new SettingsError("SETTINGS_FIELD", { field: form.kind === "relays" ? "relays0" : "kind" });
+}
+
+async function testBroker(
+  { url, username, passwordFile, caFile, discoveryPrefix }: NonNullable<Config["mqtt"]>,
+  edited: EditedSettings,
+  { probes, streetOf, timeoutMs = TIMEOUT_MS }: ConnectionTester,
+): Promise<void> {
+  const password = fileText(edited, passwordFile, "password")?.split(/\r?\n/)[0];
+  const ca = fileText(edited, caFile, "certificate");
+  const id = `${(await streetOf(edited.config))?.name ?? "street"}_${edited.config.name}`;
+  const target = { url, username, password, ca, id, discoveryPrefix };
+
+  const outcome = await explained((signal) => probes.mqtt(target, signal), timeoutMs);
+  if (outcome.kind === "login-refused") throw new SettingsError("CONNECTION_LOGIN");
+  if (outcome.kind === "topic-refused") throw new SettingsError("CONNECTION_TOPIC", { why: outcome.topic });
 }
 
 /** The detail has only an error code, because an error's message may contain the secret address. */

@@ -1,4 +1,4 @@
-/** Tests the relay board of a form before it is saved. The test reads the relay's state, and never switches it. */
+/** Tests the relay board of a form before it is saved. The test never switches the relay. */
 import type { ConnectionForm } from "../../config/settings/connectionForm.ts";
 import type { LineConfig } from "../../config/settings/schema.ts";
 import { isAgentError } from "../../core/errors.ts";
@@ -9,7 +9,7 @@ import { SettingsError } from "./settingsError.ts";
 
 export type RelayBoardAccess = MeterAccess & {
   /**
-   * Opens a bus, and reads the relay that is configured on it.
+   * Opens a bus, and reads the relay that is configured on it. An open relay is also commanded to open.
    *
    * @throws DriverError
    */

@@ -29,11 +29,12 @@ export function mailCommand(dependencies: CliDependencies): Command {
   );
   const test = withGateway(new Command("test"))
     .description("send a test message to the sender's own address")
-    .action((flags: AccountsFlags) =>
+    .option("--to <address>", "another recipient, which shows whether the server delivers to other providers")
+    .action((flags: AccountsFlags & { readonly to?: string }) =>
       withSession(flags, dependencies, async (session) => {
         const { dataDirectory, settings } = session.accounting;
         printLines(session, [
-          `sent a test message to ${await sendTestMail(dataDirectory, settings.language)}`,
+          `sent a test message to ${await sendTestMail(dataDirectory, settings.language, flags.to)}`,
         ]);
       }),
     );

@@ -67,7 +67,12 @@ export type MailAttempt = Pick<OutgoingMail, "key" | "attempt">;
 /** What the web UI asks of the process that may reach the mail server. */
 export const mailJobRequest = z
   .object({ isCommunity: z.boolean() })
-  .and(z.union([z.object({ mails: z.array(outgoingMail) }), z.object({ testIn: z.enum(["en", "de"]) })]));
+  .and(
+    z.union([
+      z.object({ mails: z.array(outgoingMail) }),
+      z.object({ testIn: z.enum(["en", "de"]), to: z.string().optional() }),
+    ]),
+  );
 export type MailJobRequest = z.infer<typeof mailJobRequest>;
 
 /** @throws FileError `CLI_FILE_UNREADABLE` */

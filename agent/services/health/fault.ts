@@ -29,6 +29,7 @@ const PARTS: Readonly<Record<string, HealthPart>> = {
   PEERS: "neighbours",
   REACH: "neighbours",
   RULES: "software",
+  MQTT: "software",
   UPDATE: "software",
   POLICY: "prices",
   PRICES: "prices",

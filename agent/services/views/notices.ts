@@ -21,6 +21,7 @@ import { HOUR_MS } from "../../core/units.ts";
 import type { Clock } from "../../ports/clock.ts";
 import type { NamedAddress } from "../../ports/transport.ts";
 import type { DispatchService } from "../grid/dispatch.ts";
+import { sentence } from "../health/fault.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 import { APART_MS } from "../network/neighbourClocks.ts";
 import type { DatedPrices } from "../prices/datedPrices.ts";
@@ -35,6 +36,9 @@ import { type MeteringPointFacts, meteringPointNotices } from "./meteringPointVi
 import { type MeterFacts, meterNotices } from "./meterNotices.ts";
 import { type NeighbourFacts, neighbourViews } from "./neighbourViews.ts";
 
+/** A connection to another program. It returns the code of a lasting failure, or null. */
+export type Integration = { fault(): Code | null };
+
 /** The inputs of the notices. */
 export type NoticeFacts = MeteringPointFacts &
   ChangeFacts &
@@ -47,6 +51,7 @@ export type NoticeFacts = MeteringPointFacts &
     readonly records?: Pick<RecordsOnDemand, "notices">;
     readonly prices?: Pick<DatedPrices, "notices">;
     readonly controllers?: Pick<Controllers, "notices">;
+    readonly integrations?: ReadonlySet<Integration>;
     readonly dispatch?: Pick<DispatchService, "views"> | null;
     readonly neighbours?: readonly NamedAddress[];
   };
@@ -72,6 +77,9 @@ export function notices(facts: NoticeFacts): readonly NoticeView[] {
       notice(code, `${points.join(", ")}: ${CODES[code].what}.`),
     ),
     ...(facts.records?.notices() ?? []).map(({ code, says }) => notice(code, says)),
+    ...[...(facts.integrations ?? [])]
+      .flatMap((one) => one.fault() ?? [])
+      .map((code) => notice(code, sentence(CODES[code].what))),
     ...upgradeNotices(facts.ledger),
   ]);
 }

@@ -94,7 +94,9 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
   serve("/sepa-cancel", batchRequest, ({ id }, report) =>
     host.take(report, async (open) => void (await cancelSepaFile(open, id))),
   );
-  serve("/mail-test", z.object({}), (_, report) => testMail(host, report));
+  serve("/mail-test", z.object({ to: z.string().max(254).optional() }), ({ to }, report) =>
+    testMail(host, report, to),
+  );
   serveCommit(app, jobs, changes);
 }
 

@@ -1,6 +1,7 @@
 /** The web UI's side of e-mail. It may not reach a mail server itself, so an outbound job does that. */
 
 import type { Accounting } from "../../app/accounts/accounting.ts";
+import { checkTestRecipient } from "../../app/accounts/mail/mailServer.ts";
 import { planMail } from "../../app/accounts/mail/planMail.ts";
 import type { MailOutcome } from "../../app/accounts/mail/sendMails.ts";
 import type { MailJobRequest } from "../../config/stored/mailFiles.ts";
@@ -33,12 +34,14 @@ export async function mailPlan(
 }
 
 /** Sends the test message. The accounts stay free for other requests while the server is awaited. */
-export async function testMail(host: AccountsHost, report: Report): Promise<void> {
+export async function testMail(host: AccountsHost, report: Report, to = ""): Promise<void> {
+  checkTestRecipient(to);
   const request = await host.take(
     report,
     async ({ kind, settings }): Promise<MailJobRequest> => ({
       isCommunity: kind === "community",
       testIn: settings.language,
+      to,
     }),
   );
   report({ stage: "sending", percent: null });

@@ -5,6 +5,7 @@ import * as z from "zod";
 import { AppError } from "../../app/failures/appError.ts";
 import { type ConnectionChange, changeConnection } from "../../app/settings/connections.ts";
 import { readSettings } from "../../app/settings/readSettings.ts";
+import { testEvccFetches } from "../../app/settings/testEvccFetches.ts";
 import { testRelayBoard } from "../../app/settings/testRelayBoard.ts";
 import { deviceKey, evccSettings, homeAssistantSettings } from "../../app/surplus/controllers.ts";
 import { type ConnectionForm, connectionForm, SECRET_FIELDS } from "../../config/settings/connectionForm.ts";
@@ -82,10 +83,13 @@ async function mayConnect(context: Context, parts: PageParts, { kind }: Connecti
 }
 
 /** A relay board is on a bus, which the web UI may use. A server may be on the internet, which it may not. */
-async function test({ modules }: PageParts, form: ConnectionForm): Promise<unknown> {
+async function test({ modules }: PageParts, form: ConnectionForm): Promise<void> {
   const { settings, bench, outbound } = modules;
-  if (form.kind !== "boostRelay") return outbound("test-connection", form);
-  return testRelayBoard(form, { file: settings.file(), ports: await bench.ports() }, settings);
+  if (form.kind === "boostRelay")
+    return testRelayBoard(form, { file: settings.file(), ports: await bench.ports() }, settings);
+
+  await outbound("test-connection", form);
+  if (form.kind === "evcc") await testEvccFetches(form.url, settings.file(), settings);
 }
 
 async function save(context: Context, parts: PageParts, change: ConnectionChange): Promise<Response> {

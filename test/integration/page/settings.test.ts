@@ -8,17 +8,21 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { systemClock } from "../../../agent/adapters/clock/systemClock.ts";
 import { probeEvcc } from "../../../agent/adapters/evcc/evccClient.ts";
+import { probeRelay } from "../../../agent/adapters/transport/relay/probeRelay.ts";
 import { startRelay } from "../../../agent/adapters/transport/relay/relayServer.ts";
 import { changeConnection, readConnections } from "../../../agent/app/settings/connections.ts";
 import { testConnection } from "../../../agent/app/settings/testConnection.ts";
+import { testEvccFetches } from "../../../agent/app/settings/testEvccFetches.ts";
 import { OwnerFiles } from "../../../agent/config/stored/ownerFiles.ts";
+import { ZERO_HASH } from "../../../agent/core/hash.ts";
 import { unixMs } from "../../../agent/core/units.ts";
 import { WritableSpace } from "../../../drivers/simulator/writableSpace.ts";
 import { failsWith } from "../../support/base/failure.ts";
 import { freePorts } from "../../support/base/freePorts.ts";
 import { withServer } from "../../support/base/loopbackServer.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
-import { definitionsWithSml, writeConfig } from "../../support/commands/cliWorld.ts";
+import { definitionsWithSml, SOUND_CONFIG, writeConfig } from "../../support/commands/cliWorld.ts";
+import { WAITING_CAR } from "../../support/fakes/evccLoadpoint.ts";
 import { eventLog } from "../../support/fakes/eventLog.ts";
 import { LOGIN, MOSQUITTO, Mosquitto } from "../../support/network/mosquitto.ts";
 import { withoutPasses } from "../../support/network/withoutPasses.ts";
@@ -234,7 +238,9 @@ test(
       await relay.stop();
     }
     for (const [body, outcome] of [
-      ["[]", "ok"],
+      [JSON.stringify([WAITING_CAR]), "ok"],
+      ["[]", "CONNECTION_EVCC_INCOMPLETE"],
+      [JSON.stringify({ loadpoints: [WAITING_CAR], gridConfigured: false }), "CONNECTION_EVCC_INCOMPLETE"],
       ["<html>", "CONNECTION_ANSWER"],
     ])
       await withServer(httpServer([], body), async (host) =>
@@ -242,6 +248,86 @@ test(
       );
   }),
 );
+
+test("a relay that serves only another street fails its test", () =>
+  withTemporaryDirectory(async (directory) => {
+    const [port] = await freePorts(1);
+    const relay = await startRelay({
+      ...withoutPasses([{ name: "oak-road", members: [OTHER_KEY] }]),
+      bytesADay: 1e6,
+      listen: [`/ip4/127.0.0.1/tcp/${port}`],
+      secretKey: randomBytes(32),
+      clock: systemClock({ trust: "assume" }),
+      logger: eventLog(),
+    });
+    const file = await writeConfig(directory);
+    const testIn = (chainId: string) => {
+      const streetOf = async () => ({ name: "oak-road", chainId });
+      const access = {
+        env: {},
+        meterDefinitions: definitionsWithSml,
+        probes: { relay: probeRelay },
+        streetOf,
+      };
+      return testConnection(
+        { kind: "relays", relays: [...relay.addresses()], openPort: false },
+        file,
+        access as never,
+      );
+    };
+    try {
+      await testIn(ZERO_HASH);
+      await failsWith(() => testIn("1".repeat(64)), "CONNECTION_OTHER_STREET");
+    } finally {
+      await relay.stop();
+    }
+  }));
+
+test("the test of a saved evcc fails until it fetches its grant", () =>
+  withTemporaryDirectory(async (directory) => {
+    const file = await writeConfig(directory, `${SOUND_CONFIG}surplus: { evcc: { url: "http://a" } }\n`);
+    const testOf = (url: string, isFetching: boolean) => {
+      const agentClient = () => ({ status: async () => ({ evcc: { isFetching } }) });
+      return testEvccFetches(url, file, {
+        env: {},
+        meterDefinitions: definitionsWithSml,
+        agentClient,
+      } as never);
+    };
+    await failsWith(() => testOf("http://a", false), "CONNECTION_EVCC_ONE_WAY");
+    await testOf("http://a", true);
+    await testOf("http://b", false);
+  }));
+
+test(
+  "a web page is no answer from ntfy",
+  withSettings(({ tested }) =>
+    withServer(
+      (socket) => socket.once("data", () => socket.end("HTTP/1.1 200 OK\r\ncontent-type: text/html\r\n\r\n")),
+      async (host) =>
+        assert.is(await tested(NOTIFY, { address: `http://${host}/topic` }), "CONNECTION_ANSWER"),
+    ),
+  ),
+);
+
+if (hasPrograms("the test of an access list", MOSQUITTO, "openssl"))
+  test(
+    "a broker that discards the messages fails its test",
+    withSettings(async ({ directory, tested }) => {
+      const [port = 0] = await freePorts(1);
+      const broker = new Mosquitto(directory, port, "topic read #");
+      await broker.start();
+      const form = {
+        ...MQTT,
+        url: `mqtts://127.0.0.1:${port}`,
+        certificate: readFileSync(join(directory, "ca.pem"), "utf8"),
+      };
+      assert.is(
+        await tested(form, { password: LOGIN.password }).finally(() => broker.stop()),
+        "CONNECTION_TOPIC",
+      );
+    }),
+  );
 
 test("a silent server times out, and a variable keeps the browser from changing its section", () =>
   withTemporaryDirectory(async (directory) => {
@@ -276,7 +362,7 @@ test(
 );
 
 test(
-  "the test of a relay board reads its relay, and neither switches it nor saves anything",
+  "the test of a relay board opens its open relay, and neither switches it nor saves anything",
   withSettings(async ({ directory, tested, text }) => {
     const space = new WritableSpace({ coils: new Map([[0, false]]) });
     const board = await startModbusTcpDevice(space, () => unixMs(0));
@@ -287,7 +373,8 @@ test(
       assert.is(await tested({ ...HEATER, port }), "ok");
       assert.is(await tested({ ...HEATER, port, coil: 1 }), "CONNECTION_BOARD");
       assert.is(await tested({ ...HEATER, port: "tcp://127.0.0.1:1" }), "SETTINGS_FIELD port");
-      assert.equal([text(), space.writes], [before, []]);
+      assert.equal([text(), space.writes.length], [before, 1]);
+      assert.match(JSON.stringify(space.writes), "false");
     } finally {
       await board.stop();
     }

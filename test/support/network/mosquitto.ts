@@ -21,7 +21,7 @@ export class Mosquitto {
   readonly #client: readonly string[];
   readonly #children: ChildProcess[] = [];
 
-  constructor(directory: string, port: number) {
+  constructor(directory: string, port: number, accessList?: string) {
     this.#directory = directory;
     this.#client = [
       "-h",
@@ -48,7 +48,9 @@ export class Mosquitto {
       "certfile ca.pem",
       "keyfile key.pem",
       "listener 0 plain.sock",
+      ...(accessList === undefined ? [] : ["acl_file rights"]),
     ];
+    writeFileSync(join(directory, "rights"), `user ${LOGIN.user}\n${accessList}\n`, { mode: 0o600 });
     writeFileSync(join(directory, "mosquitto.conf"), `${settings.join("\n")}\n`);
   }
 

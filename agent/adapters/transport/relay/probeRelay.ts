@@ -1,26 +1,32 @@
 /** Connects to a relay once, to test its address. */
 import { randomBytes } from "node:crypto";
 import { lookup } from "node:dns/promises";
+import { RELAY_V2_HOP_CODEC } from "@libp2p/circuit-relay-v2";
 import { multiaddr } from "@multiformats/multiaddr";
 import type { ConnectionProbes } from "../../../ports/connectionProbes.ts";
+import { readersKey } from "../records/readersKey.ts";
 import { visitorNode } from "../visits/dialInviter.ts";
 
 /**
- * The probe has a key of its own, so that it cannot disturb the agent's connection. A relay may turn that key away, but
- * it has proved its own key by then.
+ * The probe does not use the gateway's key, so that it cannot disturb the agent's connection. It uses that of the street's
+ * readers, which a relay admits only if it serves the street. A relay that turns it away has proved its own key by then.
  */
-export const probeRelay: ConnectionProbes["relay"] = async (address, signal) => {
+export const probeRelay: ConnectionProbes["relay"] = async (address, chainId, signal) => {
   const [, kind, host = ""] = address.split("/");
   // libp2p does not say why a name could not be resolved.
   if (kind?.startsWith("dns")) await lookup(host);
   let hasMet = false;
-  const node = await visitorNode(Uint8Array.from(randomBytes(32)), () => {
+  const secretKey = chainId === null ? Uint8Array.from(randomBytes(32)) : readersKey(chainId);
+  const node = await visitorNode(secretKey, () => {
     hasMet = true;
   });
   try {
-    await node.dial(multiaddr(address), { signal });
+    const connection = await node.dial(multiaddr(address), { signal });
+    await connection.newStream(RELAY_V2_HOP_CODEC, { signal });
+    return true;
   } catch (error) {
-    if (!hasMet) throw error;
+    if (!hasMet || signal.aborted) throw error;
+    return chainId === null;
   } finally {
     await node.stop();
   }

@@ -4,6 +4,7 @@
  * @source docs/reference/mail.md, "The server"
  */
 
+import { isEmailAddress } from "../../../config/stored/bankDetailsFile.ts";
 import {
   type MailServer,
   mailServer,
@@ -70,6 +71,15 @@ export async function changeMailServer(
   const kept = server && (await passwordFor(dataDirectory, server, password));
   await guard(() => writeMailServer(dataDirectory, server, kept));
   return server;
+}
+
+/** @throws EntryError `ENTRY_INVALID` unless the recipient of a test message is empty or an e-mail address */
+export function checkTestRecipient(recipient: string): void {
+  if (recipient !== "" && !isEmailAddress(recipient))
+    throw new EntryError("ENTRY_INVALID", {
+      field: "to",
+      why: msg`the recipient's e-mail address is not valid`,
+    });
 }
 
 async function passwordFor(dataDirectory: string, server: MailServer, typed: string): Promise<string | null> {

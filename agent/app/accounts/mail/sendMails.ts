@@ -12,7 +12,7 @@ import {
   type OutgoingMail,
 } from "../../../config/stored/mailFiles.ts";
 import { MailError, mailRefusal, obstacleOf } from "./mailError.ts";
-import { mailLogin } from "./mailServer.ts";
+import { checkTestRecipient, mailLogin } from "./mailServer.ts";
 import { MAIL_TEXTS } from "./mailTexts.ts";
 import { openSmtp, type SmtpSession } from "./smtpSession.ts";
 
@@ -50,24 +50,29 @@ export async function sendMails(
 }
 
 /**
- * Sends a message to the sender's own address, and records nothing.
+ * Sends a message, and records nothing. A server may deliver to its own mailboxes and refuse all others, so only a
+ * recipient at another provider proves that bills can be sent.
  *
- * @throws MailError
+ * @param recipient if empty, the sender's own address
+ * @throws EntryError `ENTRY_INVALID`; MailError
  */
 export async function sendTestMail(
   dataDirectory: string,
   language: keyof typeof MAIL_TEXTS,
+  recipient = "",
 ): Promise<string> {
+  checkTestRecipient(recipient);
   const { server, password } = await mailLogin(dataDirectory);
+  const address = recipient || server.from;
   const session = await openSmtp(server, password);
   const mail = {
     ...MAIL_TEXTS[language].test,
     sender: "",
-    to: { name: "", address: server.from },
+    to: { name: "", address },
     pdf: null,
   };
   const { state, reply } = await session.send(mail).finally(session.close);
-  if (state === "sent") return server.from;
+  if (state === "sent") return address;
   throw mailRefusal(state === "refused" ? "MAIL_REFUSED" : "MAIL_UNREACHABLE", reply, obstacleOf(reply));
 }
 

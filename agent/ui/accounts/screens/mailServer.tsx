@@ -5,7 +5,7 @@ import { useContext } from "preact/hooks";
 import type { JobView } from "../../../web/accounts/accountsViews.ts";
 import { owner } from "../../frame/session.ts";
 import { act, Secret } from "../../gateway.ts";
-import { Field, Select } from "../../shared/fields.tsx";
+import { Field, Select, useFields } from "../../shared/fields.tsx";
 import { Button, LinkButton } from "../../shared/form.tsx";
 import { Actions } from "../actions.ts";
 import { type AccountsProps, Head } from "../components.tsx";
@@ -45,11 +45,7 @@ export function MailServer({ accounts: { mailServer: stored } }: AccountsProps):
       </Head>
       <p class="quiet">{texts.text}</p>
       {stored?.needsPassword && <p class="notice bad">{t.refusals.MAIL_PASSWORD_NEEDED}</p>}
-      {stored !== null && isSaved && (
-        <p class="buttons">
-          <Button onClick={() => actions.save("mail-test", {}, texts.tested(from))}>{texts.test}</Button>
-        </p>
-      )}
+      {stored !== null && isSaved && <TestMail from={from} />}
       <ChangeForm submitText={t.save} onSubmit={save}>
         <div class="fields">
           <Field {...entry("from")} type="email" />
@@ -77,6 +73,23 @@ export function MailServer({ accounts: { mailServer: stored } }: AccountsProps):
           )}
         </div>
       </ChangeForm>
+    </>
+  );
+}
+
+function TestMail({ from }: { readonly from: string }): VNode {
+  const actions = useContext(Actions);
+  const texts = t.mail.server;
+  const { values, bind } = useFields({ to: "" });
+  const to = values.to.trim();
+  return (
+    <>
+      <Field {...bind("to")} label={texts.testTo} hint={texts.testHint} type="email" maxlength={254} />
+      <p class="buttons">
+        <Button onClick={() => actions.save("mail-test", { to }, texts.tested(to || from))}>
+          {texts.test}
+        </Button>
+      </p>
     </>
   );
 }

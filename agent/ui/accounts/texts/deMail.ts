@@ -50,6 +50,9 @@ export const deMail: typeof enMail = {
       "Lassen Sie das Feld leer, um es zu behalten. Geben Sie es erneut ein, wenn Sie Server, Port, Verschlüsselung oder Benutzernamen ändern.",
     ownerHint: "Ihr Passwort für dieses Gateway bestätigt die Änderung.",
     unencrypted: "Ohne Verschlüsselung kann unterwegs jeder die Rechnungen und das Passwort lesen.",
+    testTo: "Empfänger des Tests",
+    testHint:
+      "Eine Adresse bei einem anderen Anbieter zeigt, dass Rechnungen zugestellt werden können. Bleibt das Feld leer, erhält der Absender den Test.",
     test: "Test-E-Mail senden",
     tested: (address) => `Der Mailserver hat eine Test-E-Mail an ${address} angenommen.`,
   },

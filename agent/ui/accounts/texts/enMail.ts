@@ -48,6 +48,9 @@ export const enMail = {
       "Leave it empty to keep it. Enter it again if you change the server, port, encryption or user name.",
     ownerHint: "The owner’s password confirms the change.",
     unencrypted: "Without encryption, anybody on the way can read the bills and the password.",
+    testTo: "Recipient of the test",
+    testHint:
+      "An address at another provider shows that bills can be delivered. If it is empty, the sender gets the test.",
     test: "Send a test e-mail",
     tested: (address: string) => `The mail server has accepted a test e-mail to ${address}.`,
   },

@@ -93,6 +93,7 @@ const KINDS = {
   boostRelay: { codes: "BOOST_RELAY_FAILED", screen: "settings/heater" },
   evcc: { codes: "EVCC_UNREACHABLE EVCC_BAD_ANSWER", screen: "settings/evcc" },
   evccNotFetching: { codes: "EVCC_NOT_FETCHING", screen: "settings/evcc" },
+  broker: { codes: "MQTT_", screen: "settings/home-assistant" },
   records: { codes: "RECORDS_DISK RECORDS_STORE" },
   update: { codes: "UPDATE_", screen: "updates" },
   systemUpdate: { codes: "UPDATE_SYSTEM_FAILED" },

@@ -114,7 +114,7 @@ export const de: typeof en = {
     },
     noCertificate: "Gespeichertes Zertifikat entfernen",
     discoveryPrefix: "Präfix für die automatische Erkennung",
-    tested: "Der Broker hat das Gateway angenommen.",
+    tested: "Der Broker hat das Gateway und seine Nachrichten angenommen.",
   },
   relay: {
     lead: "Wenn kein Haushalt der Gemeinschaft aus dem Internet erreichbar ist, leitet ein Relay-Server die verschlüsselten Nachrichten weiter. Jeder Haushalt trägt dieselbe Adresse ein.",
@@ -123,7 +123,7 @@ export const de: typeof en = {
     openPort: "Dieses Gateway darf im Router einen Port öffnen",
     openPortHint: "Nachbarn erreichen es dann ohne Relay.",
     tested:
-      "Das Relay antwortet und hat den richtigen Schlüssel. Ob es Ihre Gemeinschaft bedient, sehen Sie nach dem Speichern unter „Status“.",
+      "Das Relay antwortet und hat den richtigen Schlüssel. Ob es dieses Gateway annimmt, sehen Sie nach dem Speichern unter „Status“.",
   },
   consent: {
     title: "Ihre Geräte dürfen noch keinen Bedarf anmelden",
@@ -215,6 +215,14 @@ export const de: typeof en = {
       "Unter dieser Adresse antwortet etwas, aber nicht wie erwartet. Prüfen Sie die ganze Adresse samt Anfang und Port.",
     CONNECTION_BOARD:
       "Die Karte antwortet nicht wie erwartet. Prüfen Sie ihre Stromversorgung, ihre Verbindung und ihre Modbus-Adresse.",
+    CONNECTION_EVCC_INCOMPLETE:
+      "evcc hat keinen Ladepunkt oder keinen Netzzähler. Legen Sie ihn in evcc an, und starten Sie evcc neu.",
+    CONNECTION_EVCC_ONE_WAY:
+      "evcc antwortet, fragt den Überschuss aber nicht bei diesem Gateway ab. Erstellen Sie unten die Einstellungen für evcc, tragen Sie sie dort ein, starten Sie evcc neu und testen Sie nach einer Minute noch einmal.",
+    CONNECTION_OTHER_STREET:
+      "Dieses Relay bedient Ihre Gemeinschaft nicht. Bitten Sie seinen Betreiber, sie aufzunehmen.",
+    CONNECTION_TOPIC:
+      "Der Broker nimmt die Anmeldung an, verwirft aber die Nachrichten des Gateways. Erlauben Sie diesem Benutzer in der Zugriffsliste, edso/# und homeassistant/# oder Ihr eigenes Discovery-Präfix zu lesen und zu schreiben.",
     CONNECTION_LOGIN:
       "Der Server hat die Anmeldung abgelehnt. Prüfen Sie den Benutzernamen und das Passwort oder Token.",
     CONNECTION_REFUSED:

@@ -113,7 +113,7 @@ export const en = {
     },
     noCertificate: "Remove the stored certificate",
     discoveryPrefix: "Discovery prefix",
-    tested: "The broker accepted the gateway.",
+    tested: "The broker accepted the gateway and its messages.",
   },
   relay: {
     lead: "If no home of the street can be reached from the internet, a relay server passes the encrypted messages on. Each home enters the same address.",
@@ -122,7 +122,7 @@ export const en = {
     openPort: "Allow this gateway to open a port on the router",
     openPortHint: "Neighbours can then reach it without a relay.",
     tested:
-      "The relay answers, and has the right key. After you save, Health shows whether it serves your street.",
+      "The relay answers, and has the right key. After you save, Health shows whether it accepts this gateway.",
   },
   consent: {
     title: "Your devices may not claim power yet",
@@ -204,6 +204,13 @@ export const en = {
       "Something answers at this address, but not as expected. Check the whole address, including its beginning and its port.",
     CONNECTION_BOARD:
       "The board does not respond as expected. Check its power supply, its connection and its unit id.",
+    CONNECTION_EVCC_INCOMPLETE:
+      "evcc has no charging point or no grid meter. Add it in evcc, and restart evcc.",
+    CONNECTION_EVCC_ONE_WAY:
+      "evcc answers, but does not ask this gateway for the surplus. Create evcc’s settings below, put them into evcc, restart it, and test again after a minute.",
+    CONNECTION_OTHER_STREET: "This relay does not serve your street. Ask whoever runs it to add the street.",
+    CONNECTION_TOPIC:
+      "The broker accepts the login, but discards the gateway’s messages. In its access list, allow this user to read and write edso/# and homeassistant/#, or your own discovery prefix.",
     CONNECTION_LOGIN: "The server refused the login. Check the user name and the password or token.",
     CONNECTION_REFUSED:
       "The computer at this address refuses the connection. Check the port, and that the server is running.",

@@ -57,6 +57,7 @@ export const deAccounts = {
   "{0}.pdf shows a box for {1}{2}, which its font lacks; print {3}.html from a browser instead": "die Datei {0}.pdf zeigt Kästchen für {1}{2}, weil diese Zeichen in ihrer Schrift fehlen; drucken Sie stattdessen {3}.html aus einem Browser",
   "a QR-IBAN does not accept edso's payment references; set `iban` in {0} to the account's ordinary IBAN": "eine QR-IBAN lässt die Zahlungsreferenzen von edso nicht zu; tragen Sie unter „Angaben“ die gewöhnliche IBAN des Kontos ein",
   "a QR-bill must state the issuer's address; set `address` in {0}": "eine QR-Rechnung muss Ihre Anschrift nennen; tragen Sie sie unter „Angaben“ ein",
+  "the recipient's e-mail address is not valid": "die E-Mail-Adresse des Empfängers ist ungültig",
   "a password needs a user name": "ein Passwort braucht einen Benutzernamen",
   "there is no such message for {0}": "für {0} gibt es keine solche Nachricht",
   "{0} of {1} messages; {2}: {3}": "{0} von {1} Nachrichten; {2}: „{3}“",

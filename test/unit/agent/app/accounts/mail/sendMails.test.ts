@@ -208,6 +208,12 @@ test("a test message goes to the sender, and tells a refusal from an unclear ans
   await withServer({}, async ({ dataDirectory, messages }) => {
     assert.is(await sendTestMail(dataDirectory, "de"), SERVER.from);
     assert.match(messages[0], /To: oak@example.org.*Subject: Testnachricht/s);
+    assert.is(await sendTestMail(dataDirectory, "en", "elm@example.net"), "elm@example.net");
+    assert.match(messages[1], "To: elm@example.net");
+    await failsWith(
+      () => sendTestMail(dataDirectory, "en", "a@b.example\r\nBcc: c@d.example"),
+      "ENTRY_INVALID",
+    );
   });
   for (const [replies, code] of [
     [{ ".": "400 try later" }, "MAIL_REFUSED"],
