@@ -1,8 +1,9 @@
-/** Assembles the queue file and the price service for dated prices. */
+/** Assembles the queue file and the price services for dated prices. */
 import { join } from "node:path";
 import { energyCharts } from "../adapters/prices/energyCharts.ts";
 import { priceQueueFile } from "../adapters/prices/queueFile.ts";
-import { priceServiceUrl } from "../config/settings/priceServiceSchema.ts";
+import { smard } from "../adapters/prices/smard.ts";
+import { priceServiceUrl, secondPriceServiceUrl } from "../config/settings/priceServiceSchema.ts";
 import type { Config } from "../config/settings/schema.ts";
 import type { AgentModules } from "../services/agentModules.ts";
 import type { Closers } from "../services/base/closers.ts";
@@ -12,11 +13,17 @@ export function priceModulesOf(
   config: Config,
   intervalMs: number,
   closers: Closers,
-): Pick<AgentModules, "priceQueue" | "priceSource"> {
+): Pick<AgentModules, "priceQueue" | "priceSource" | "secondPriceSource"> {
   const priceQueue = priceQueueFile(join(config.dataDirectory, "prices.queue"));
   const url = priceServiceUrl(config, intervalMs);
   if (url === null) return { priceQueue };
   const stopping = new AbortController();
   closers.push(async () => stopping.abort());
-  return { priceQueue, priceSource: energyCharts({ url, stopped: stopping.signal }) };
+  const stopped = stopping.signal;
+  const secondUrl = secondPriceServiceUrl(config, intervalMs);
+  return {
+    priceQueue,
+    priceSource: energyCharts({ url, stopped }),
+    ...(secondUrl !== null && { secondPriceSource: smard({ url: secondUrl, stopped }) }),
+  };
 }

@@ -12,7 +12,7 @@ export interface PriceQueueStore {
 /** The day-ahead prices of a bidding zone for the days `first` to `last`, such as `2027-01-31`. */
 export type PriceQuery = { readonly zone: string; readonly first: string; readonly last: string };
 
-/** The answer to a {@link PriceQuery}. Days whose auction has not taken place yet are left out. */
+/** The answer to a {@link PriceQuery}. Days that the service lacks are left out. */
 export type PriceAnswer =
   | { readonly kind: "prices"; readonly prices: readonly TimedPrice[] }
   | {
@@ -26,6 +26,6 @@ export type PriceAnswer =
 
 /** A service that offers day-ahead prices. */
 export interface PriceSource {
-  /** Sends one request. It resolves within a time limit, and never rejects. */
+  /** Asks the service once. It resolves within a time limit, and never rejects. */
   dayAhead(query: PriceQuery): Promise<PriceAnswer>;
 }

@@ -98,6 +98,8 @@ export type AgentModules = OpenRecords &
     readonly priceQueue?: PriceQueueStore;
     /** The service for day-ahead prices. If absent, none are fetched. */
     readonly priceSource?: PriceSource;
+    /** It is asked for the prices that the first source lacks. */
+    readonly secondPriceSource?: PriceSource;
     /** The ways to a regional service. If absent, no upload is built. */
     readonly region?: RegionAccess;
     /** The directory of plaintext names. If absent, no names are fetched. */

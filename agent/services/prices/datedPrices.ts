@@ -50,7 +50,7 @@ export async function startDatedPrices(modules: DatedPricesModules, closers: Clo
     notices: () => {
       if (!publisher.isCurrent()) return [];
       const refused = publisher.refusal && { code: publisher.refusal };
-      const missing = missingHere(modules, publisher) ?? missingFromPublisher(modules);
+      const missing = missingHere(modules, publisher, fetcher.lacking()) ?? missingFromPublisher(modules);
       return [fetcher.fault(), refused, missing].filter((one) => one !== null);
     },
   };
@@ -74,13 +74,18 @@ async function queuePrices(
 }
 
 /** Reports the first day for which this gateway should publish prices soon and has none. */
-function missingHere({ clock, ledger }: DatedPricesModules, publisher: PricePublisher): PriceNotice | null {
+function missingHere(
+  { clock, ledger }: DatedPricesModules,
+  publisher: PricePublisher,
+  lacking: readonly string[],
+): PriceNotice | null {
   const [gap] = publisher.unpriced(publisher.ownPeriods(clock.nowMs() + WARN_AHEAD_MS));
   if (gap === undefined) return null;
   const day = localDay(gap.tariff, gap.from, ledger);
+  const cause = lacking.length === 0 ? "" : `, because they are not available from ${lacking.join(" or ")}`;
   return {
     code: "PRICES_MISSING",
-    says: `Dated prices are missing for ${day}. The weekly tariff applies instead.`,
+    says: `Dated prices are missing for ${day}${cause}. The weekly tariff applies instead.`,
   };
 }
 

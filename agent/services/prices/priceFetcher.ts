@@ -19,6 +19,8 @@ export type PriceFetcherModules = {
   readonly random: Random;
   /** Absent if this gateway must not contact a price service. */
   readonly priceSource?: PriceSource | undefined;
+  /** It is asked if prices are still missing after the first source. */
+  readonly secondPriceSource?: PriceSource | undefined;
   readonly logger: Logger;
 };
 
@@ -36,6 +38,17 @@ type Wanted = {
   readonly obstacle: string | null;
 };
 
+/** A source, and the outcome of its last request. */
+type Service = {
+  readonly name: string;
+  readonly source: PriceSource;
+  /** The monotonic time until which it has asked to be left alone. */
+  notBeforeMs: number;
+  hasAnswered: boolean;
+  failure: FetchFault | null;
+};
+
+const NOT_ASKED = { hasAnswered: false, failure: null };
 /** The auction's results appear at about 13:00 Central European Time. This time of the UTC day is after that. */
 const RESULTS_AT_MS = 12.5 * HOUR_MS;
 /** The auction's day ends at 22:00 UTC in summer, and an hour later in winter. */
@@ -49,14 +62,14 @@ const PAUSE_MS = { first: 5 * MINUTE_MS, longest: HOUR_MS } as const;
 /** A longer `Retry-After` is shortened, so that one response cannot stop the prices for days. */
 const MAX_RETRY_AFTER_MS = 6 * HOUR_MS;
 
-/** Fills the publisher's queue from a price service. */
+/** Fills the publisher's queue from the price services. */
 export class PriceFetcher {
   readonly #modules: PriceFetcherModules;
   readonly #publisher: PricePublisher;
   /** The monotonic time before which no request is sent. */
   #notBeforeMs: number;
   #attempts = 0;
-  #failure: FetchFault | null = null;
+  readonly #services: readonly Service[];
   /** Set from the moment a request is scheduled until its answer is handled. */
   #cancel: Cancel | null = null;
   #isStopped = false;
@@ -65,6 +78,13 @@ export class PriceFetcher {
     this.#modules = modules;
     this.#publisher = publisher;
     this.#notBeforeMs = modules.clock.monotonicMs() + FIRST_DELAY_MS;
+    const sources = Object.entries({
+      "Energy-Charts": modules.priceSource,
+      SMARD: modules.secondPriceSource,
+    });
+    this.#services = sources.flatMap(([name, source]) =>
+      source ? { name, source, notBeforeMs: 0, ...NOT_ASKED } : [],
+    );
   }
 
   stop(): void {
@@ -76,8 +96,19 @@ export class PriceFetcher {
   fault(): FetchFault | null {
     const wanted = this.#wanted(this.#dueUntilMs());
     if (wanted === null) return null;
-    if (wanted.obstacle === null) return this.#failure;
-    return { code: "PRICES_NOT_FETCHED", says: `Prices are not fetched, because ${wanted.obstacle}.` };
+    if (wanted.obstacle !== null)
+      return { code: "PRICES_NOT_FETCHED", says: `Prices are not fetched, because ${wanted.obstacle}.` };
+
+    // If one service answers, the other's silence is no fault of this gateway's connection.
+    const isConnected = this.lacking().length > 0;
+    const failures = this.#services.flatMap(({ failure }) => failure ?? []);
+    return failures.find(({ code }) => !isConnected || code !== "PRICES_SERVICE_DOWN") ?? null;
+  }
+
+  /** Returns the names of the services that have answered without the prices that are due. */
+  lacking(): readonly string[] {
+    if (this.#wanted(this.#dueUntilMs()) === null) return [];
+    return this.#services.filter(({ hasAnswered }) => hasAnswered).map(({ name }) => name);
   }
 
   /** Schedules a request if prices are missing. */
@@ -85,7 +116,8 @@ export class PriceFetcher {
     if (this.#isStopped || this.#cancel !== null) return;
     const { clock, random, logger } = this.#modules;
     if (this.#wanted(this.#dueUntilMs())?.obstacle !== null) {
-      [this.#attempts, this.#failure] = [0, null];
+      this.#attempts = 0;
+      for (const service of this.#services) Object.assign(service, NOT_ASKED);
       return;
     }
     const delayMs = Math.max(0, this.#notBeforeMs - clock.monotonicMs()) + Math.floor(random() * SPREAD_MS);
@@ -98,33 +130,56 @@ export class PriceFetcher {
 
   /** Returns false if no request was needed after all, or the clock or the ledger is not ready. */
   async #fetch(): Promise<boolean> {
-    const { clock, priceSource, logger } = this.#modules;
+    const { clock } = this.#modules;
     const wanted = this.#publisher.isCurrent() ? this.#wanted(this.#dueUntilMs()) : null;
-    if (wanted?.obstacle !== null || priceSource === undefined) return false;
-    const { zone } = wanted;
-    const answer = await priceSource.dayAhead({
-      zone,
-      first: dayOf(clock.nowMs()),
-      last: dayOf(clock.nowMs() + DAY_MS),
-    });
-    if (this.#isStopped) return true;
-    const failed = answer.kind === "failed" ? answer : null;
-    const backoffMs = Math.min(PAUSE_MS.longest, PAUSE_MS.first * 2 ** this.#attempts++);
-    const pauseMs = Math.max(backoffMs, Math.min(MAX_RETRY_AFTER_MS, failed?.retryAfterMs ?? 0));
-    this.#notBeforeMs = clock.monotonicMs() + pauseMs;
-    this.#failure = failed && { code: failed.code, says: `The price service ${failed.why}.` };
-    if (answer.kind === "prices") await this.#queue(zone, answer);
-    else logger.warn("prices.fetch-failed", { zone, code: answer.code, reason: answer.why, pauseMs });
+    if (wanted?.obstacle !== null) return false;
+
+    const pauseMs = Math.min(PAUSE_MS.longest, PAUSE_MS.first * 2 ** this.#attempts++);
+    try {
+      for (const service of this.#services) {
+        if (clock.monotonicMs() >= service.notBeforeMs) await this.#ask(service, wanted.zone, pauseMs);
+
+        // Both services have the same data, so a licence that the first one denies is not sought at the second.
+        const isRefused = service.failure?.code === "PRICES_NOT_LICENSED";
+        if (this.#isStopped || isRefused || this.#wanted(this.#dueUntilMs())?.zone !== wanted.zone) break;
+      }
+    } finally {
+      const firstFreeMs = Math.min(...this.#services.map(({ notBeforeMs }) => notBeforeMs));
+      this.#notBeforeMs = Math.max(clock.monotonicMs() + pauseMs, firstFreeMs);
+    }
     return true;
   }
 
+  async #ask(service: Service, zone: string, backoffMs: number): Promise<void> {
+    const { clock, logger } = this.#modules;
+    const days = { first: dayOf(clock.nowMs()), last: dayOf(clock.nowMs() + DAY_MS) };
+    const answer = await service.source.dayAhead({ zone, ...days });
+    if (this.#isStopped) return;
+
+    service.hasAnswered = answer.kind === "prices";
+    service.failure = null;
+    if (answer.kind === "prices") return this.#queue(zone, answer, service.name);
+
+    const { code, why, retryAfterMs = 0 } = answer;
+    const restMs = Math.min(MAX_RETRY_AFTER_MS, retryAfterMs);
+    service.notBeforeMs = clock.monotonicMs() + restMs;
+    service.failure = { code, says: `The price service ${service.name} ${why}.` };
+    logger.warn("prices.fetch-failed", {
+      zone,
+      source: service.name,
+      code,
+      reason: why,
+      pauseMs: Math.max(backoffMs, restMs),
+    });
+  }
+
   /** Queues only the prices that are missing, so that imported prices take precedence. */
-  async #queue(zone: string, { prices }: PriceAnswer & { kind: "prices" }): Promise<void> {
+  async #queue(zone: string, { prices }: PriceAnswer & { kind: "prices" }, source: string): Promise<void> {
     const { ledger, logger } = this.#modules;
     const spans = spansOfTimes(prices, ledger.next.genesis.intervalMs);
     const wanted = this.#wanted(prices.at(-1)?.endMs ?? 0);
     const added = wanted?.zone === zone ? wanted.spans.flatMap((span) => spansWithin(spans, span)) : [];
-    logger.info("prices.fetched", { zone, prices: prices.length, added: added.length });
+    logger.info("prices.fetched", { zone, source, prices: prices.length, added: added.length });
     if (added.length > 0) await this.#publisher.add(added, wanted?.isNewest ? zone : undefined);
   }
 

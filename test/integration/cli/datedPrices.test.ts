@@ -8,6 +8,7 @@ import * as assert from "uvu/assert";
 import { energyCharts } from "../../../agent/adapters/prices/energyCharts.ts";
 import { priceQueueFile } from "../../../agent/adapters/prices/queueFile.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
+import { freePorts } from "../../support/base/freePorts.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { until } from "../../support/base/until.ts";
 import { agentClient } from "../../support/commands/agentClient.ts";
@@ -15,7 +16,9 @@ import { edso } from "../../support/commands/cliWorld.ts";
 import { keys, type Office, withOffice } from "../../support/commands/office.ts";
 import { signPolicy } from "../../support/ledger/testPolicy.ts";
 import { euroPolicy } from "../../support/ledger/testTariff.ts";
+import { smardWeek, withSmard } from "../../support/network/smardServer.ts";
 import type { StreetOptions } from "../../support/streets/memoryStreet.ts";
+import { SPRING_DAY } from "../../vectors/smardPrices.ts";
 
 const test = suite("dated prices on the command line");
 const SIGNERS = ["--admin-keys", keys("grid-admin"), "--keys", keys("regulator"), "--yes"];
@@ -140,6 +143,31 @@ test("the publisher fetches a zone's prices, and another gateway applies them", 
     await until("the prices are signed", () => log.events.some(({ event }) => event === "prices.signed"));
     assert.match(await upcoming(office), /2026-01-01 23:00 +0\.023 /);
   }).finally(() => service.close());
+});
+
+test("with Energy-Charts down, the street trades at SMARD's prices", async () => {
+  // The recorded prices are moved to the street's first day. Its hour from 2:00 UTC has the fourth, 105.23 EUR/MWh.
+  const week = smardWeek(Date.UTC(2025, 11, 31, 23), SPRING_DAY.stepMs, SPRING_DAY.prices);
+  const [closed] = await freePorts(1);
+  const priceSource = energyCharts({
+    url: `http://127.0.0.1:${closed}`,
+    stopped: new AbortController().signal,
+  });
+
+  await withSmard({ [Date.UTC(2025, 11, 28, 23)]: week }, (secondPriceSource) => {
+    const moreModules = (name: string) => (name === "dep2" ? { priceSource, secondPriceSource } : {});
+    return withOffice({ ...street(), gateways: 2, moreModules }, async (office) => {
+      await dated(office, "--zone", "DE-LU", "--publisher", "dep2", "--trade", "market");
+      const { log } = office.street.gateway("dep2");
+      await until("the prices are signed", () => log.events.some(({ event }) => event === "prices.signed"));
+      while (office.street.clock.nowMs() < Date.UTC(2026, 0, 1, 2, 45))
+        await office.street.pass(1, { dep1: [1_000, 0], dep2: [0, 1_000] });
+
+      const view = office.street.gateway("dep1").agent!;
+      const last = (await view.intervals((await view.status()).ledger.height as never))?.at(-1);
+      assert.equal([last?.settlement?.price, last?.trades.map(({ wh }) => wh)], ["105230", [1_000]]);
+    });
+  });
 });
 
 test("an import names the cause if it cannot be published", () =>

@@ -99,6 +99,7 @@ export type StreetOptions = {
     | "clockNotes"
     | "priceQueue"
     | "priceSource"
+    | "secondPriceSource"
     | "surplusConsent"
     | "region"
     | "uploadNoticeStore"

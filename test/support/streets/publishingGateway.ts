@@ -89,7 +89,7 @@ export class PublishingGateway {
   }
 
   /** Starts the service, or restarts it. */
-  async start(priceSource?: PriceSource): Promise<this> {
+  async start(priceSource?: PriceSource, secondPriceSource?: PriceSource): Promise<this> {
     await this.stop();
     const own = {
       submit: async (content: TransactionContent) => this.submit(content),
@@ -102,7 +102,14 @@ export class PublishingGateway {
       logger: this.log,
       priceQueue: this.file,
     };
-    const modules = { ...parts, own, priceSource, random: () => 0.5, isBehind: () => this.isBehind };
+    const modules = {
+      ...parts,
+      own,
+      priceSource,
+      secondPriceSource,
+      random: () => 0.5,
+      isBehind: () => this.isBehind,
+    };
     this.prices = await startDatedPrices(modules, this.#closers);
     await this.clock.advance(0);
     return this;

@@ -4,8 +4,7 @@ import { createServer, type RequestListener } from "node:http";
 import type { AddressInfo } from "node:net";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { energyCharts } from "../../../../agent/adapters/prices/energyCharts.ts";
-import { readEnergyCharts } from "../../../../agent/adapters/prices/energyChartsAnswer.ts";
+import { energyCharts, readEnergyCharts } from "../../../../agent/adapters/prices/energyCharts.ts";
 import { priceServiceUrl } from "../../../../agent/config/settings/priceServiceSchema.ts";
 import type { PriceAnswer } from "../../../../agent/ports/prices.ts";
 
@@ -76,6 +75,26 @@ test("ends a response that stalls, breaks off or never ends, and a request when 
   const stopping = new AbortController();
   const stopped = await answered(() => stopping.abort(), { stopped: stopping.signal, timeoutMs: 1e9 });
   assert.is(codeOf(stopped.answer), "PRICES_SERVICE_DOWN");
+});
+
+test("status 404 means that the days are missing", async () => {
+  const { answer } = await answered((_, response) => response.writeHead(404).end());
+  assert.equal(answer, { kind: "prices", prices: [] });
+});
+
+test("one day may be hourly and the other quarter-hourly, but a single long distance is a gap", () => {
+  const minutesOf = (unix_seconds: readonly number[]) => {
+    const answer = readEnergyCharts(body({ unix_seconds, price: unix_seconds.map((_, at) => at) }), QUERY);
+    return answer.kind === "prices"
+      ? answer.prices.map(({ startMs, endMs }) => (endMs - startMs) / 60_000)
+      : answer;
+  };
+  const nextDay = (time: number) => time + 86_400;
+  const hours = Array(24).fill(60);
+  const quarters = Array(96).fill(15);
+  assert.equal(minutesOf([...times(24, 3_600), ...times(96).map(nextDay)]), [...hours, ...quarters]);
+  assert.equal(minutesOf([...times(96), ...times(24, 3_600).map(nextDay)]), [...quarters, ...hours]);
+  assert.equal(minutesOf(times(12).toSpliced(5, 3)), Array(9).fill(15));
 });
 
 test("refuses prices that are not offered under CC BY 4.0", () => {

@@ -68,6 +68,56 @@ test("also backs off if the service answers without the missing day", async () =
   assert.equal([service.minutes, gateway.notices()], [[1, 6, 16, 36], ["PRICES_MISSING"]]);
 });
 
+const NOTHING = { kind: "prices", prices: [] } as const;
+
+/** The usual service is the second source, behind a first one that always gives `answer`. */
+async function behind(answer: PriceAnswer) {
+  const { gateway, service } = await fetching();
+  const first = {
+    requests: 0,
+    dayAhead: async () => {
+      first.requests += 1;
+      return answer;
+    },
+  };
+  await gateway.start(first, service);
+  return { gateway, first, second: service };
+}
+
+test("takes the prices from the second source if the first is down, lacks them or sends nonsense", async () => {
+  for (const answer of [DOWN, NOTHING, { ...DOWN, code: "PRICES_SERVICE_INVALID" } as const]) {
+    const { gateway, second } = await behind(answer);
+    await gateway.pass(DAY);
+    assert.equal([second.minutes, gateway.published(3, 187), gateway.notices()], [[1, 750], [3, 187], []]);
+  }
+});
+
+test("does not ask the second source if the first has the prices or denies their licence", async () => {
+  const { gateway, service } = await fetching();
+  await gateway.start(service, { dayAhead: async () => assert.unreachable() as never });
+  await gateway.pass(DAY);
+  assert.equal(
+    gateway.log.events.filter(({ event }) => event === "prices.not-queued"),
+    [],
+  );
+
+  const denied = await behind({ ...DOWN, code: "PRICES_NOT_LICENSED" });
+  await denied.gateway.pass(2);
+  assert.equal([denied.second.minutes, denied.gateway.notices()[0]], [[], "PRICES_NOT_LICENSED"]);
+});
+
+test("one source's Retry-After does not delay the other, and a missing day is no fault of the connection", async () => {
+  const { gateway, first, second } = await behind({ ...DOWN, retryAfterMs: 1e12 });
+  second.failure = NOTHING;
+  await gateway.pass(3);
+  assert.equal([first.requests, second.minutes, gateway.notices()], [1, [1, 6, 16, 36], ["PRICES_MISSING"]]);
+  assert.match(gateway.prices.notices()[0]?.says ?? "", "not available from SMARD");
+
+  second.failure = DOWN;
+  await gateway.pass(3);
+  assert.equal(gateway.notices(), ["PRICES_SERVICE_DOWN", "PRICES_MISSING"]);
+});
+
 test("keeps imported prices, and replaces the fetched ones after a change of zone", async () => {
   const { gateway } = await fetching();
   await gateway.queue(10, 2, () => -5);
