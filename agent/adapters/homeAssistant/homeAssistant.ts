@@ -69,8 +69,8 @@ export class HomeAssistant {
   #isOutdated = false;
   #isCounterFailing = false;
   #areSensorsFailing = false;
-  /** False until this connection has delivered the retained records of the energy sensors. */
-  #hasRecalled = false;
+  /** Nothing is published while the retained records of the energy sensors are being read. */
+  #recall: "due" | "running" | "done" = "due";
   /** The prices as of a block height. */
   #prices: { readonly at: number; readonly tariff: TariffView } | null = null;
   #newest: IntervalView | null = null;
@@ -150,7 +150,8 @@ export class HomeAssistant {
       this.#failures = 0;
       this.#announced = null;
       client.subscribe(`${discoveryPrefix}/status`);
-      void this.#recall(client);
+      if (this.#recall === "due") void this.#readRecords(client);
+      else this.#send(client);
     });
     // The announcement is repeated with the next regular update, so a flood of birth messages causes no extra
     // work.
@@ -160,15 +161,16 @@ export class HomeAssistant {
       else if (payload.toString() === "online") this.#announced = null;
     });
     client.on("close", () => {
-      this.#hasRecalled = false;
+      // Some brokers close the connection if a subscription is forbidden, so it is not tried again.
+      if (this.#recall === "running") this.#recall = "done";
       // The next connection announces the device anew, so nothing has to be sent again.
       for (const messageId of Object.keys(client.outgoing)) client.removeOutgoingMessage(Number(messageId));
     });
   }
 
   /** Reads the retained records of the energy sensors, and then publishes. */
-  async #recall(client: MqttClient): Promise<void> {
-    const { stream } = client;
+  async #readRecords(client: MqttClient): Promise<void> {
+    this.#recall = "running";
     const records = this.#topic("sensors/+");
 
     // MQTT does not mark the last retained message, but a broker sends them before it answers the next request.
@@ -178,13 +180,12 @@ export class HomeAssistant {
       .then(() => client.unsubscribeAsync(records))
       .catch(() => {});
 
-    if (client.stream !== stream || !client.connected) return;
-    this.#hasRecalled = true;
+    this.#recall = "done";
     this.#send(client);
   }
 
   #send(client: MqttClient): void {
-    if (!client.connected || !this.#hasRecalled || this.#isPublishing) return;
+    if (!client.connected || this.#recall !== "done" || this.#isPublishing) return;
     this.#isPublishing = true;
     this.#publish(client)
       .catch((error) => this.#modules.logger.error("mqtt.not-sent", error))
