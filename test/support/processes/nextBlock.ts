@@ -42,10 +42,27 @@ export function agentAt(directory: string): LocalApi {
  */
 export async function nextBlock(clock: SteppedClock, gateways: readonly RunningGateway[]): Promise<number> {
   await untilConnected(gateways);
-  await seenWhen(gateways, areSettled);
+  await untilSettled(clock, gateways);
   await passBoundary(clock, gateways);
-  const [first] = await seenWhen(gateways, areSettled);
+  const [first] = await untilSettled(clock, gateways);
   return first?.ledger.height ?? 0;
+}
+
+/** After a standstill, the street waits ten minutes for a gateway that is off, so further intervals are ended. */
+async function untilSettled(
+  clock: SteppedClock,
+  gateways: readonly RunningGateway[],
+): Promise<readonly Seen[]> {
+  const waitForAbsent = (all: readonly Seen[]) =>
+    all.every(({ settlement: { waitsFor } }) =>
+      waitsFor?.homes.every((home) => !all.some(({ name }) => name === home)),
+    );
+
+  for (;;) {
+    const all = await seenWhen(gateways, (all) => areSettled(all) || waitForAbsent(all));
+    if (areSettled(all)) return all;
+    await passBoundary(clock, gateways);
+  }
 }
 
 /**
