@@ -144,6 +144,15 @@ export const RIGS: readonly RigRow[] = [
     short: run("random --seeds 5"),
   },
   {
+    name: "standstill-gateways",
+    description:
+      "measures how four real gateways catch up after a standstill, also beside an earlier release",
+    module: "rigs/standstill/gateways/run.ts",
+    needs: ["ip"],
+    hasOwnNetwork: true,
+    short: run("--intervals 110 --ignore-timing"),
+  },
+  {
     name: "administration",
     description: "administers streets at random under faults, and checks that no accepted change is lost",
     module: "rigs/administration/run.ts",

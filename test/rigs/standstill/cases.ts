@@ -60,10 +60,11 @@ export async function* runMisbehaviours(
 /** Returns the line for a run, followed by its violations. */
 export function resultText({ name, plan, violations, ...result }: Result): string {
   const { seed, homes, market } = plan.street;
-  const { fromMs, untilMs, returns } = plan.standstill;
+  const { fromMs, untilMs, returns, onlyReachable } = plan.standstill;
   const facts = [
     `${homes} homes`,
     market,
+    ...(onlyReachable === null ? [] : [`only ${onlyReachable} reachable`]),
     `${((untilMs - fromMs) / 3_600_000).toFixed(1)} h`,
     `last home back after ${seconds(returns.at(-1)!.atMs - untilMs)}`,
     ...(result.failedDso === null ? [] : [`DSO ${result.failedDso} failed`]),

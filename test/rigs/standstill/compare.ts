@@ -4,6 +4,7 @@ import { homeNames, type Plan, type StreetPlan } from "./plan.ts";
 import {
   type Books,
   type Outcome,
+  type PowerCut,
   type Recall,
   runWithoutStandstill,
   runWithStandstill,
@@ -21,15 +22,15 @@ export type Comparison = Omit<Outcome, "books" | "faults"> & {
 
 /** Runs a plan and compares it with `expected`, which by default comes from a new run without the standstill. */
 export async function compare(plan: Plan, expected?: Books): Promise<Comparison> {
-  const without = expected ?? (await runWithoutStandstill(plan.street));
   const { books, faults, ...outcome } = await runWithStandstill(plan);
+  const without = expected ?? (await runWithoutStandstill(plan.street, outcome.powerCuts));
   const misbehaving = plan.standstill.misbehaving?.home;
   const honestRecalls = outcome.recalls.filter(
     ({ home }) => home !== misbehaving && home !== outcome.failedDso,
   );
 
   const violations = [
-    ...unmeteredEnergy(plan.street, without),
+    ...unmeteredEnergy(plan.street, outcome.powerCuts, without),
     ...faults,
     ...(outcome.delayMs === null ? ["the street did not catch up"] : []),
     ...differences(without, books, misbehaving),
@@ -48,11 +49,18 @@ export async function compare(plan: Plan, expected?: Books): Promise<Comparison>
 }
 
 /** Checks the run without a standstill against the true flows, so that two wrong runs cannot agree. */
-function unmeteredEnergy(plan: StreetPlan, { totals }: Books): readonly string[] {
+function unmeteredEnergy(
+  plan: StreetPlan,
+  powerCuts: readonly PowerCut[],
+  { totals }: Books,
+): readonly string[] {
   const flows = flowsOf(plan);
   return homeNames(plan.homes).flatMap((home) => {
-    const generatedWh = flows.get(home)!.reduce((sum, flow) => sum + flow.generatedWh, 0);
-    const consumedWh = flows.get(home)!.reduce((sum, flow) => sum + flow.consumedWh, 0);
+    const isCut = (interval: number) =>
+      powerCuts.some((cut) => cut.home === home && cut.interval === interval);
+    const metered = flows.get(home)!.filter((_, interval) => !isCut(interval));
+    const generatedWh = metered.reduce((sum, flow) => sum + flow.generatedWh, 0);
+    const consumedWh = metered.reduce((sum, flow) => sum + flow.consumedWh, 0);
     const { generated, consumed } = totals.get(home)!;
     const isRight = generated === BigInt(generatedWh) && consumed === BigInt(consumedWh);
     return isRight ? [] : [`even without the standstill, not all energy of ${home} was settled on time`];
@@ -74,6 +82,11 @@ function differences(expected: Books, actual: Books, misbehaving: string | undef
     for (const total of ["sold", "bought", "generated", "consumed"] as const)
       if (totals[total] !== right[total])
         found.push(`${home} ${total} ${totals[total]} Wh on time instead of ${right[total]}`);
+    for (const total of ["generated", "consumed"] as const)
+      if (totals.corrected[total] !== right.corrected[total])
+        found.push(
+          `${home} ${total} ${totals.corrected[total]} Wh late instead of ${right.corrected[total]}`,
+        );
   }
   return found;
 }

@@ -7,12 +7,14 @@ import type { Misbehaviour } from "./misbehaviour.ts";
 /**
  * How long the voters wait for absent homes. The figure comes from the manual, and not from the code under test.
  *
- * @source docs/reference/protocol/timers.md
+ * @source docs/reference/protocol/standstill.md
  */
 export const WAIT_MS = 600_000;
 export const INTERVALS_PER_DAY = 96;
 /** The intervals before the standstill, in which the bids reach a block. */
 export const INTERVALS_BEFORE = 4;
+/** The longest standstill in intervals. The outbox holds 4,096 readings. */
+export const LONGEST_STANDSTILL = 4_090;
 export const MARKETS = ["fixed", "time-of-use", "auction"] as const;
 
 /** A home must have reconnected this long before the wait ends. */
@@ -46,7 +48,9 @@ export type Standstill = {
   readonly groups: readonly (readonly string[])[];
   /** The homes in the order in which they return. */
   readonly returns: readonly { readonly home: string; readonly atMs: number }[];
-  /** Power cuts that end before the next interval boundary, so that the home misses no reading. */
+  /** If set, the homes that have returned are linked only to this one, as homes behind their own routers are. */
+  readonly onlyReachable: string | null;
+  /** Power cuts that end before the next interval boundary. The run without a standstill has them too. */
   readonly restarts: readonly { readonly home: string; readonly atMs: number }[];
   /** The DSO fails just as it proposes a block, once all homes are back and this many more blocks are decided. */
   readonly dsoOutage: {
@@ -88,16 +92,20 @@ export function drawPlan(seed: number, fixed: Fixed = {}): Plan {
   const homes = fixed.homes ?? drawnHomes;
   const length = fixed.length ?? drawnLength;
 
+  // The energy of a restart is settled late, and later after a standstill. At the credit limit, that changes trades.
+  const standstill = drawStandstill(drawFor(seed, "standstill"), homes, length, fixed);
+  const hasPowerCut = standstill.restarts.length > 0 || standstill.dsoOutage?.kind === "restart";
+
   const street = {
     seed,
     homes,
     market: draw.one(MARKETS),
-    hasLowCredit: draw.chance(0.25),
+    hasLowCredit: draw.chance(0.6) && !hasPowerCut,
     termMax: draw.one([96, 96, 1, 3]),
     intervals: INTERVALS_BEFORE + length + 3,
     balancedHome: null,
   };
-  return { street, standstill: drawStandstill(drawFor(seed, "standstill"), homes, length, fixed) };
+  return { street, standstill };
 }
 
 /** Returns a plan in which all links fail, and all homes return together. One of them may misbehave. */
@@ -112,6 +120,7 @@ export function planWithMisbehaviour(seed: number, fixed: Fixed, kind: Misbehavi
     standstill: {
       ...standstill,
       groups: [],
+      onlyReachable: null,
       returns: returning.map((name) => ({ home: name, atMs: standstill.untilMs })),
       restarts: [],
       misbehaving: kind === null ? null : { home, kind },
@@ -136,7 +145,7 @@ function drawStandstill(draw: Draw, homes: number, length: number, fixed: Fixed)
   const latestMs = WAIT_MS - RECONNECT_MS - (dsoOutage === null ? 0 : CATCH_UP_MS + forMs);
   const returns = drawReturns(draw, names, untilMs, latestMs);
 
-  const restarts = draw.some(names, draw.integer(0, 2)).map((home) => {
+  const restarts = draw.some(names, draw.one([0, 0, 1, 2])).map((home) => {
     const interval = draw.integer(INTERVALS_BEFORE + 1, INTERVALS_BEFORE + length - 1);
     return { home, atMs: interval * QUARTER_MS + draw.integer(5_000, QUARTER_MS - 120_000) };
   });
@@ -147,6 +156,7 @@ function drawStandstill(draw: Draw, homes: number, length: number, fixed: Fixed)
     returns,
     restarts,
     dsoOutage,
+    onlyReachable: draw.chance(0.3) ? returns[0]!.home : null,
     misbehaving: null,
   };
 }

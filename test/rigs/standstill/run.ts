@@ -10,21 +10,19 @@ import {
   seconds,
 } from "./cases.ts";
 import { MISBEHAVIOURS } from "./misbehaviour.ts";
-import type { Fixed } from "./plan.ts";
+import { type Fixed, LONGEST_STANDSTILL } from "./plan.ts";
 
 const HONEST = Object.keys(HONEST_CASES) as readonly (keyof typeof HONEST_CASES)[];
 const CASES = ["random", ...HONEST, "misbehaviours", ...MISBEHAVIOURS] as const;
-/** The outbox holds 4,096 readings. */
-const LONGEST_STANDSTILL = 4_090;
 
 type Options = ReturnType<typeof readOptions>;
 
 process.exitCode = await runRig({
   name: "standstill",
-  usage: `npm run rig -- standstill [CASE…] [--seed N] [--seeds N] [--homes N] [--intervals N] [--plan]
+  usage: `npm run rig -- standstill [CASE…] [--seed N] [--seeds N] [--homes N] [--intervals N] [--log]
 The cases are ${CASES.join(", ")}.
 The default is random, for which the seed determines everything. The case misbehaviours runs all that follow it.
---seeds runs each case with that many consecutive seeds, and --plan prints what each seed drew.`,
+--seeds runs each case with that many consecutive seeds, and --log prints each plan and the gateways' logs.`,
   read: readOptions,
   run: async (options) => {
     let passed = 0;
@@ -32,7 +30,7 @@ The default is random, for which the seed determines everything. The case misbeh
     let longest: Result | null = null;
     for await (const result of resultsOf(options)) {
       console.log(resultText(result));
-      if (options.printsPlan) console.log(JSON.stringify(result.plan));
+      if (options.printsLog) console.log([JSON.stringify(result.plan), ...result.log].join("\n"));
       if (result.violations.length === 0) passed += 1;
       else failed += 1;
       if (result.plan.standstill.misbehaving !== null && (result.delayMs ?? 0) > (longest?.delayMs ?? 0))
@@ -54,7 +52,7 @@ function readOptions(args: readonly string[]) {
       seeds: valueFlag(1),
       homes: { type: "string" },
       intervals: { type: "string" },
-      plan: { type: "boolean", default: false },
+      log: { type: "boolean", default: false },
     },
   });
   const fixed: Fixed = {
@@ -68,7 +66,7 @@ function readOptions(args: readonly string[]) {
     firstSeed: whole("seed", values.seed),
     seeds: whole("seeds", values.seeds, 1),
     fixed,
-    printsPlan: values.plan,
+    printsLog: values.log,
   };
 }
 

@@ -29,6 +29,9 @@ export type Recall = {
   readonly block: number;
 };
 
+/** A gateway that restarts has no reading for that interval, with or without a standstill. */
+export type PowerCut = { readonly home: string; readonly interval: number };
+
 /** What a run with a standstill shows. */
 export type Outcome = {
   readonly books: Books;
@@ -37,14 +40,27 @@ export type Outcome = {
   readonly recalls: readonly Recall[];
   /** The DSO that failed during the catch-up, if any. */
   readonly failedDso: string | null;
+  /** In the order of time. */
+  readonly powerCuts: readonly PowerCut[];
   /** Agents that ended with an error, and chains that differ. */
   readonly faults: readonly string[];
+  /** What the gateways logged, in order. */
+  readonly log: readonly string[];
 };
 
-/** Runs the street without any fault. */
-export async function runWithoutStandstill(plan: StreetPlan): Promise<Books> {
+/** Runs the street with all its links up. Its gateways restart in the given intervals. */
+export async function runWithoutStandstill(
+  plan: StreetPlan,
+  powerCuts: readonly PowerCut[] = [],
+): Promise<Books> {
   const trading = new TradingStreet(plan);
   await trading.start();
+
+  for (const { home, interval } of powerCuts) {
+    await trading.skipTo((interval + 0.25) * QUARTER_MS);
+    await restart(trading, home);
+  }
+
   await trading.skipTo((plan.intervals + INTERVALS_AFTER + 0.5) * QUARTER_MS);
   await trading.street.stop();
   return booksOf(trading);
@@ -63,6 +79,7 @@ class StandstillRun {
   readonly #returned = new Set<string>();
   /** Homes that have returned, but whose links are down again for a short time. */
   readonly #away = new Set<string>();
+  readonly #powerCuts: PowerCut[] = [];
   #hasBegun = false;
   #failedDso: string | null = null;
 
@@ -103,7 +120,15 @@ class StandstillRun {
 
     const recalls = recallsAbove(trading, this.#honest[0]!, lastHeight);
     const faults = faultsOf(trading);
-    return { books: booksOf(trading), delayMs, recalls, failedDso: this.#failedDso, faults };
+    return {
+      books: booksOf(trading),
+      delayMs,
+      recalls,
+      failedDso: this.#failedDso,
+      powerCuts: this.#powerCuts,
+      faults,
+      log: trading.log,
+    };
   }
 
   /** Runs until the first home returns. The first and the last interval run without skipped time. */
@@ -120,11 +145,10 @@ class StandstillRun {
       await trading.runTo(toMs);
     };
     for (const { home, atMs } of restarts.toSorted((one, other) => one.atMs - other.atMs)) {
-      if (atMs + RESTART_MS > endMs) break;
+      if (atMs + 2 * RESTART_MS > endMs) break;
       await passTo(atMs);
-      trading.street.cutPower(home);
-      await trading.runTo(trading.nowMs + RESTART_MS);
-      await trading.street.restart(home);
+      this.#notePowerCut(home);
+      await restart(trading, home);
     }
     await passTo(endMs);
   }
@@ -159,9 +183,12 @@ class StandstillRun {
       this.#away.add(home);
       this.#connect();
 
-      // A home that is off at a boundary stops metering, and the property does not cover it.
+      // A power cut across a boundary would cost two intervals, and the run without a standstill repeats only one.
       const isOff = kind === "restart" && isWithinInterval(trading.nowMs, forMs);
-      if (isOff) trading.street.cutPower(home);
+      if (isOff) {
+        this.#notePowerCut(home);
+        trading.street.cutPower(home);
+      }
       this.#at(trading.nowMs + forMs, () => {
         if (isOff) void trading.street.restart(home);
         this.#away.delete(home);
@@ -184,11 +211,25 @@ class StandstillRun {
     const apart = this.#standstill.groups.map((group) => group.filter((home) => !this.#returned.has(home)));
     hub.heal();
     hub.partition(back, ...apart);
+
+    const { onlyReachable } = this.#standstill;
+    const behindRouters = onlyReachable === null ? [] : back.filter((home) => home !== onlyReachable);
+    for (const from of behindRouters) for (const to of behindRouters) hub.cutOneWay(from, to);
+  }
+
+  #notePowerCut(home: string): void {
+    this.#powerCuts.push({ home, interval: Math.floor(this.#trading.nowMs / QUARTER_MS) });
   }
 
   #at(atMs: number, act: () => void): void {
     this.#trading.street.clock.after(Math.max(0, atMs - this.#trading.nowMs), act);
   }
+}
+
+async function restart(trading: TradingStreet, home: string): Promise<void> {
+  trading.street.cutPower(home);
+  await trading.runTo(trading.nowMs + RESTART_MS);
+  await trading.street.restart(home);
 }
 
 /** Returns true if a period lies inside one interval, with some seconds to spare for reading the meters. */

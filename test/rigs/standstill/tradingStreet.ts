@@ -5,7 +5,7 @@ import { type LedgerState, readState } from "../../../agent/core/ledger/state/st
 import type { LedgerStore } from "../../../agent/ports/ledgerStore.ts";
 import { QUARTER_MS } from "../../support/base/quarterMs.ts";
 import type { Hop } from "../../support/fakes/memoryTransport.ts";
-import { MemoryStreet, type StreetOptions } from "../../support/streets/memoryStreet.ts";
+import { MemoryStreet, type StreetGateway, type StreetOptions } from "../../support/streets/memoryStreet.ts";
 import { bidsOf, flowsOf, policyOf } from "./market.ts";
 import type { StreetPlan } from "./plan.ts";
 
@@ -15,6 +15,8 @@ const AROUND_BOUNDARY_MS = 600;
 /** Owns the gateways. All its times count from the start of the street's first interval. */
 export class TradingStreet {
   readonly street: MemoryStreet;
+  /** The gateways' log. A time such as `4+30.000` is 30 s into the interval with the index 4. */
+  readonly log: string[] = [];
   /** The encoded state after each block, by height. */
   readonly #states = new Map<number, Uint8Array>();
   readonly #plan: StreetPlan;
@@ -38,6 +40,7 @@ export class TradingStreet {
       wrapStore: (name, store) => this.#observed(name, store),
     });
     this.#startMs = this.street.genesis.body.firstInterval * QUARTER_MS;
+    for (const gateway of this.street.gateways) this.#followLog(gateway);
   }
 
   get nowMs(): number {
@@ -136,6 +139,14 @@ export class TradingStreet {
     const isDuplicate = receivers.has(hop.to);
     receivers.add(hop.to);
     return isDuplicate;
+  }
+
+  #followLog({ name, log }: StreetGateway): void {
+    const note = (event: string, fields = {}) => {
+      const time = `${Math.floor(this.nowMs / QUARTER_MS)}+${((this.nowMs % QUARTER_MS) / 1_000).toFixed(3)}`;
+      this.log.push(`${time} ${name} ${event} ${JSON.stringify(fields)}`);
+    };
+    Object.assign(log, { debug: () => {}, info: note, warn: note });
   }
 
   #observed(name: string, store: LedgerStore): LedgerStore {
