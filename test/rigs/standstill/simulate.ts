@@ -1,5 +1,6 @@
 /** Runs a planned street with or without its standstill, and returns what its ledger holds in the end. */
 import { candidates } from "../../../agent/core/consensus/candidates.ts";
+import { graceMs } from "../../../agent/core/consensus/timing.ts";
 import { readHeader } from "../../../agent/core/ledger/blocks/header.ts";
 import { seatingOf } from "../../../agent/core/ledger/state/context.ts";
 import type { Totals } from "../../../agent/core/ledger/state/memberState.ts";
@@ -15,6 +16,8 @@ const STALLED_MS = 6 * 3_600_000;
 /** The intervals without power at the end of a run, in which late energy is still settled. */
 const INTERVALS_AFTER = 3;
 const RESTART_MS = 30_000;
+/** How long every timer runs on time around an event. It is more than the longest round. */
+const UNSKIPPED_MS = 70_000;
 
 /** The money and the energy in a ledger. Homes are listed by name. */
 export type Books = {
@@ -100,8 +103,7 @@ class StandstillRun {
     const trading = this.#trading;
     const { fromMs, untilMs, returns } = this.#standstill;
     await trading.start();
-    await trading.skipTo(fromMs - QUARTER_MS);
-    await trading.runTo(fromMs);
+    await trading.skipTo(fromMs);
 
     await this.#standStill();
 
@@ -112,8 +114,8 @@ class StandstillRun {
     const delayMs = trading.haveCaughtUp(this.#honest) ? trading.nowMs - untilMs : null;
     trading.onPublish = () => {};
 
-    // No time is skipped until the last home has returned, and has had a block in which to hand in its readings.
-    await trading.runTo(returns.at(-1)!.atMs + QUARTER_MS);
+    // No time is skipped until the last home has returned.
+    await trading.runTo(Math.max(trading.nowMs, returns.at(-1)!.atMs) + UNSKIPPED_MS);
     const endMs = Math.max(trading.nowMs, this.#plan.intervals * QUARTER_MS) + INTERVALS_AFTER * QUARTER_MS;
     if (delayMs !== null) await trading.skipTo(endMs, [...this.#honest]);
     await trading.street.stop();
@@ -131,7 +133,7 @@ class StandstillRun {
     };
   }
 
-  /** Runs until the first home returns. The first and the last interval run without skipped time. */
+  /** Runs until the first home returns. No time is skipped while the first rounds fail, or just before the end. */
   async #standStill(): Promise<void> {
     const trading = this.#trading;
     const { fromMs, returns, restarts } = this.#standstill;
@@ -139,9 +141,14 @@ class StandstillRun {
     this.#connect();
 
     const endMs = returns[0]!.atMs;
+    const cutOffMs = Math.ceil((fromMs - UNSKIPPED_MS) / QUARTER_MS) * QUARTER_MS + graceMs(QUARTER_MS);
+    const failingMs = [cutOffMs, cutOffMs + QUARTER_MS].filter((atMs) => atMs + UNSKIPPED_MS < endMs);
     const passTo = async (toMs: number) => {
-      await trading.runTo(Math.min(toMs, fromMs + QUARTER_MS));
-      await trading.skipTo(Math.min(toMs, endMs - QUARTER_MS), []);
+      for (const atMs of failingMs) {
+        await trading.skipTo(Math.min(toMs, atMs), []);
+        await trading.runTo(Math.min(toMs, atMs + UNSKIPPED_MS));
+      }
+      await trading.skipTo(Math.min(toMs, endMs - UNSKIPPED_MS), []);
       await trading.runTo(toMs);
     };
     for (const { home, atMs } of restarts.toSorted((one, other) => one.atMs - other.atMs)) {
