@@ -3,7 +3,9 @@ import { readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { nodeVerifier } from "../../../../agent/adapters/signer/nodeVerifier.ts";
 import { readOwnStreet } from "../../../../agent/config/stored/directoryFiles.ts";
+import { candidates } from "../../../../agent/core/consensus/candidates.ts";
 import { blockHash } from "../../../../agent/core/ledger/blocks/block.ts";
+import { seatingOf } from "../../../../agent/core/ledger/state/context.ts";
 import type { Roster } from "../../../../agent/core/membership/roster.ts";
 import { cpuMsOf } from "../../../bench/street/costs.ts";
 import { onSmallMachine, SMALL_MACHINE_ENV } from "../../../bench/targets/smallMachine.ts";
@@ -36,7 +38,7 @@ export type CatchUpPlan = {
   readonly intervals: number;
   /** The program that founds the street. */
   readonly founder: string;
-  /** Returns the program that a home runs during the standstill, given the DSO before it. */
+  /** Returns the program that a home runs during the standstill, given the DSO that will begin the catch-up. */
   readonly programOf: (home: string, dso: string) => string;
 };
 
@@ -58,8 +60,6 @@ export type GatewayResult = {
 
 export type CatchUp = {
   readonly gateways: readonly GatewayResult[];
-  /** The DSO before the standstill. */
-  readonly dso: string;
   readonly durationMs: number;
   /** The CPU time that `edso ledger verify` needs for the blocks since the standstill began. */
   readonly validationCpuMs: number;
@@ -78,11 +78,14 @@ export async function catchUp(street: RewiredStreet, plan: CatchUpPlan): Promise
   const verifiedBeforeMs = await verifyCpuMs(commands);
 
   const paths = { dataDirectory: commands.path(HOMES[0]), genesisFile: commands.path("genesis.cbor") };
-  const { roster } = await readOwnStreet(paths, nodeVerifier().verify);
+  const context = await readOwnStreet(paths, nodeVerifier().verify);
+  const { roster } = context;
   const flows = drawFlows(plan.intervals);
   await standStill(commands, homes, roster, before, flows);
 
-  const dso = roster.members.find(({ id }) => id === before.blocks.at(-1)!.header.dso)!.name;
+  // Round 0 times out during the standstill, so the second candidate begins the catch-up.
+  const [, successor] = candidates(seatingOf(context, before.state));
+  const dso = roster.members.find(({ id }) => id === successor)!.name;
   const programs = HOMES.map((name) => plan.programOf(name, dso));
   const { durationMs, costs } = await reconnect(commands, programs, plan.intervals);
 
@@ -110,7 +113,6 @@ export async function catchUp(street: RewiredStreet, plan: CatchUpPlan): Promise
 
   return {
     gateways,
-    dso,
     durationMs,
     validationCpuMs: (await verifyCpuMs(commands)) - verifiedBeforeMs,
     recalls: caughtUp.filter(({ header }) => header.mandate === "recall").length,

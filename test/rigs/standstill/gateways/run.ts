@@ -102,7 +102,7 @@ function reportOf({ intervals }: CatchUpPlan, result: CatchUp): string {
       `bought ${gateway.boughtWh} Wh`,
       `${gateway.lateWh} Wh late`,
     ];
-    return `  ${gateway.name} (${release}${gateway.name === result.dso ? ", DSO before" : ""}): ${facts.join(", ")}`;
+    return `  ${gateway.name} (${release}): ${facts.join(", ")}`;
   });
   return [
     `The street caught up on ${intervals} intervals in ${seconds(result.durationMs)}, with ${result.recalls} blocks after a recall.`,
