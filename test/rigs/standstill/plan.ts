@@ -81,14 +81,13 @@ export function drawPlan(seed: number, fixed: Fixed = {}): Plan {
   const draw = drawFor(seed, "street");
   const drawnHomes = draw.one([2, 3, 4, 4, 4, 5, 6, 7, 10]);
   // A block and the pool of readings each hold about a day, so the lengths lie on both sides of one and two days.
-  const drawnLength = draw.integer(
-    ...draw.one([
-      [2, 8],
-      [2, 40],
-      [90, 104],
-      [100, 220],
-    ] as const),
-  );
+  const [shortest, longest] = draw.one([
+    [2, 8],
+    [2, 40],
+    [90, 104],
+    [100, 220],
+  ] as const);
+  const drawnLength = draw.integer(shortest, longest);
   const homes = fixed.homes ?? drawnHomes;
   const length = fixed.length ?? drawnLength;
 

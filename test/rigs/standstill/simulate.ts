@@ -16,6 +16,8 @@ const STALLED_MS = 6 * 3_600_000;
 /** The intervals without power at the end of a run, in which late energy is still settled. */
 const INTERVALS_AFTER = 3;
 const RESTART_MS = 30_000;
+/** The meters are read within this time of an interval boundary. */
+const SPARE_MS = 5_000;
 /** How long every timer runs on time around an event. It is more than the longest round. */
 const UNSKIPPED_MS = 70_000;
 
@@ -196,7 +198,10 @@ class StandstillRun {
         this.#notePowerCut(home);
         trading.street.cutPower(home);
       }
-      this.#at(trading.nowMs + forMs, () => {
+
+      // The others may finish the catch-up without it. If it then missed a grace period, it would be late in any street.
+      const latestMs = Math.ceil(trading.nowMs / QUARTER_MS) * QUARTER_MS + SPARE_MS;
+      this.#at(Math.min(trading.nowMs + forMs, latestMs), () => {
         if (isOff) void trading.street.restart(home);
         this.#away.delete(home);
         this.#connect();
@@ -241,7 +246,9 @@ async function restart(trading: TradingStreet, home: string): Promise<void> {
 
 /** Returns true if a period lies inside one interval, with some seconds to spare for reading the meters. */
 function isWithinInterval(fromMs: number, forMs: number): boolean {
-  return Math.floor((fromMs - 5_000) / QUARTER_MS) === Math.floor((fromMs + forMs + 5_000) / QUARTER_MS);
+  return (
+    Math.floor((fromMs - SPARE_MS) / QUARTER_MS) === Math.floor((fromMs + forMs + SPARE_MS) / QUARTER_MS)
+  );
 }
 
 function booksOf(trading: TradingStreet): Books {
