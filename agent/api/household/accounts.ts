@@ -66,12 +66,20 @@ const lateView = z.object({
       "A reading arrived after its interval was settled, a catch-up reading covers a gap, a generation meter was not read, or the GridAdmin submitted closing readings.",
     ),
   rule: z
-    .enum(["least-favourable", "island", "house-price", "main-meter", "no-prices", "over-rating"])
-    .describe("The rule that set the prices. With the last two, the energy has none."),
+    .enum([
+      "least-favourable",
+      "island",
+      "house-price",
+      "main-meter",
+      "no-prices",
+      "over-rating",
+      "no-energy",
+    ])
+    .describe("The rule that set the prices. With the last three, nothing has a price."),
   mayLackPrices: z
     .boolean()
     .describe(
-      "True if the period began more than 35 days before its block. The ledger then counts the time of any prices that it has dropped at 0.",
+      "True if the entry needs prices from more than 35 days before its block. The ledger uses a price of 0 for intervals whose prices it has dropped.",
     ),
   nettedWh: z.int().describe("The generation that the home used itself. It has no price."),
   parts: z

@@ -69,28 +69,30 @@ export function lateView(
   isPoint: boolean,
 ): LateView {
   const figures = lateFigures(entry);
+  const rule = ruleOf(entry.correction, mode, isPoint);
 
   // The prices came from the state before the block, which had dropped those that were replaced before this interval.
   const oldestPriced = oldestOpen(laterInterval(header.from, -1), intervalMs);
+  const needsPrices = figures.parts.length > 0 || rule === "no-prices";
 
-  return {
-    ...figures,
-    rule: ruleOf(entry.correction, mode, isPoint),
-    mayLackPrices: figures.from < oldestPriced,
-  };
+  return { ...figures, rule, mayLackPrices: needsPrices && figures.from < oldestPriced };
 }
 
 /** Returns the part of {@link lateView} that follows from the entry alone, so that a browser can verify it. */
 export function lateFigures(entry: LateEntry): Omit<LateView, "rule" | "mayLackPrices"> {
   const { correction, source, from, last } = entry;
   const { basis } = correction;
-  const since = basis?.since ?? from;
+  const parts = pricedParts(entry);
+
+  // Only generation is priced from the time at which its meter was last read.
+  const hasPricedGeneration = parts.some(({ direction }) => direction === "generated");
+
   return {
-    from: since,
+    from: hasPricedGeneration ? (basis?.since ?? from) : from,
     to: last + 1,
-    cause: since < from && source !== "closing" ? "generator-unread" : source,
+    cause: source,
     nettedWh: Number(greatest(nettedIn(entry), 0n)),
-    parts: pricedParts(entry).map(({ direction, wh, price, amount }) => {
+    parts: parts.map(({ direction, wh, price, amount }) => {
       return { direction, wh: Number(wh), price: String(price), amount: String(amount) };
     }),
     excludedWh: Number(basis ? basis.apart.generated + basis.apart.consumed : 0n),
@@ -109,6 +111,7 @@ export function isPricedRight(block: Block, line: StatementLine): boolean | null
     return line.price === null
       ? null
       : amount === worthOf(line.given, line.price) - costOf(line.received, line.price);
+  if (late.correction.policyVersion === null) return null;
 
   // A site's house is the other party to its points' late energy, so its line has the opposite amount.
   const sum = pricedParts(late).reduce((total, part) => total + part.amount, 0n);
@@ -116,11 +119,12 @@ export function isPricedRight(block: Block, line: StatementLine): boolean | null
 }
 
 function ruleOf(
-  { member, against, policyVersion, basis }: Correction,
+  { member, against, generated, consumed, policyVersion, basis }: Correction,
   mode: GenesisBody["mode"],
   isPoint: boolean,
 ): LateView["rule"] {
   if (against === "quarantined") return "over-rating";
+  if (generated === 0n && consumed === 0n) return "no-energy";
   if (policyVersion === null) return "no-prices";
   if (member === MAIN_METERING_POINT) return "main-meter";
   if (against === "house" && isPoint) return "house-price";

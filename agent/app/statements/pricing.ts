@@ -33,7 +33,7 @@ const NO_POLICY = "no policy was in force, so nothing was charged or paid";
 const NOT_TRADED =
   "the energy could no longer be traded, and is priced so that reporting late gives no advantage";
 const DROPPED_PRICES =
-  "the period began more than 35 days before it was settled; the ledger drops replaced prices after that time and counts their intervals at 0, so if the prices had changed, ask the treasurer for an adjustment";
+  "the period began more than 35 days before it was settled; the ledger drops replaced prices after that time and uses a price of 0 in their place, so if the prices had changed, ask the treasurer for an adjustment";
 
 const LATE_CAUSES: Readonly<Record<LateView["cause"], string>> = {
   "reported-late": "reported late",
@@ -186,15 +186,13 @@ function gridWhy(
 
 function latePricing(entry: LateEntry, block: Block, ref: LineRef, terms: PricingTerms): PricingView {
   const { book, genesis } = terms;
-  const { member, generated, consumed, policyVersion } = entry.correction;
+  const { member, policyVersion } = entry.correction;
   const correction = correctionView(entry.correction, (id) => book.households.get(id)?.name ?? id);
   const late = lateView(entry, block, genesis, isPointIn(book, member));
 
-  // An adjustment may record nothing but energy beyond the rating.
-  const isEmpty = generated === 0n && consumed === 0n && late.rule !== "over-rating";
   const why = [
     ...(entry.source === "closing" ? closingWhy(block, ref) : []),
-    ...(isEmpty ? [] : lateWhy(late, policyVersion, terms)),
+    ...lateWhy(late, policyVersion, terms),
     ...overRatingLines(correction),
   ];
   return { policyVersion, correction, why };
@@ -209,6 +207,10 @@ function closingWhy({ body }: Block, ref: LineRef): readonly string[] {
 
 function lateWhy(late: LateView, policyVersion: number | null, terms: PricingTerms): readonly string[] {
   const { rule, cause, nettedWh, parts, mayLackPrices } = late;
+
+  // An adjustment may record nothing but energy beyond the rating.
+  if (rule === "no-energy") return [];
+
   const period = `${local(late.from, terms)} to ${local(late.to, terms)} (${terms.time.zone})`;
   if (rule === "over-rating") return [period, LATE_RULES[rule]];
 

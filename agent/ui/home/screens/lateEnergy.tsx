@@ -47,7 +47,7 @@ export function LateReasons({ late }: { readonly late: LateView }): VNode {
           {texts.rules[late.rule]} {late.excludedWh !== 0 && texts.excluded(kwh(late.excludedWh))}
         </p>
       </Section>
-      {late.mayLackPrices && late.rule !== "over-rating" && <p class="notice">{texts.droppedPrices}</p>}
+      {late.mayLackPrices && <p class="notice">{texts.droppedPrices}</p>}
     </>
   );
 }

@@ -86,9 +86,10 @@ export const deLater: LaterTexts = {
       "main-meter": "Das ist die Energie des Hauptzählers, abzüglich dessen, was die Wohnungen in der Zwischenzeit mit dem Versorger abgerechnet haben.",
       "no-prices": "Das Ledger kannte für diesen Zeitraum keine Preise, daher wurde nichts berechnet oder vergütet.",
       "over-rating": "Die Energie übersteigt Ihre Anschlussleistung, daher wurde nichts berechnet oder vergütet.",
+      "no-energy": "Für diesen Zeitraum wurde keine Energie gezählt, daher wurde nichts berechnet oder vergütet.",
     },
     excluded: (energy) => `Weitere ${energy} sind für Ihren Anschluss nicht plausibel und wurden weder berechnet noch vergütet.`,
-    droppedPrices: "Dieser Zeitraum begann mehr als 35 Tage vor seiner Abrechnung. Das Ledger verwirft abgelöste Preise nach 35 Tagen und rechnet für ihre Zeit mit dem Preis null. Falls sich die Preise geändert hatten, bitten Sie die Kassenführung, Ihre Rechnung zu berichtigen.",
+    droppedPrices: "Dieser Zeitraum begann mehr als 35 Tage vor seiner Abrechnung. Wenn Ihre Gemeinschaft ihre Preise ändert, bewahrt das Ledger die alten nur 35 Tage lang auf. Energie aus einer Zeit, deren Preise es nicht mehr kennt, wird zum Preis null abgerechnet. Falls sich die Preise seit Beginn dieses Zeitraums geändert haben, bitten Sie die Kassenführung, Ihre Rechnung zu berichtigen.",
   },
   records: deRecords,
   data: {

@@ -85,9 +85,10 @@ export const enLater = {
       "main-meter": "This is what the main meter measured, minus what the flats settled with the supplier in the meantime.",
       "no-prices": "The ledger had no prices for this period, so nothing was charged or paid.",
       "over-rating": "The energy exceeds your connection’s rating, so nothing was charged or paid.",
+      "no-energy": "No energy was counted for this period, so nothing was charged or paid.",
     },
     excluded: (energy: string) => `A further ${energy} is not plausible for your connection, and was neither charged nor paid.`,
-    droppedPrices: "This period began more than 35 days before it was settled. The ledger drops replaced prices after 35 days, and counts their time at a price of zero. If your street’s prices had changed, ask your treasurer to adjust your bill.",
+    droppedPrices: "This period began more than 35 days before it was settled. When your street changes its prices, the ledger keeps the old ones for only 35 days. Energy from a time whose prices it no longer has is settled at a price of zero. If your street’s prices have changed since this period began, ask your treasurer to adjust your bill.",
   },
   records: enRecords,
   data: {

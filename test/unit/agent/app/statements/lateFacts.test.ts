@@ -96,7 +96,61 @@ test("a late reading from the time of dropped prices does not claim that the str
   const { cause, nettedWh, parts, mayLackPrices } = lines.at(-1).late;
   assert.equal([cause, nettedWh, mayLackPrices], ["reported-late", 400, false]);
   assert.equal(parts, [{ direction: "generated", wh: 600, price: "80000", amount: "48000" }]);
-  assert.ok(lines.every(({ block, line }) => isPricedRight(block, line)));
+  for (const { block, line, late } of lines)
+    assert.is(isPricedRight(block, line), late.rule === "no-prices" ? null : true);
+});
+
+async function reportLate(street, days, flows) {
+  street.home("a").isCutOff = true;
+  await street.pass(days, { a: flows });
+  street.home("a").isCutOff = false;
+  await street.pass(2, { a: [0, 0] });
+}
+
+test("a sleeping inverter changes neither the period nor the cause of late consumption", async () => {
+  const street = await solarHome();
+  street.meter("a", 0).isSilent = true;
+  await street.pass(40, { a: [0, 100] });
+  await reportLate(street, 1, [0, 100]);
+
+  const [{ late, why }] = lateLines(street);
+  assert.equal(
+    [late.from, late.to, late.cause, late.mayLackPrices],
+    [FIRST + 42, FIRST + 43, "reported-late", false],
+  );
+  assert.match(why, /day 42 to day 43.*\nreported late:/);
+});
+
+test("generation has the period in which its meter was not read", async () => {
+  const street = await solarHome();
+  street.meter("a", 0).isSilent = true;
+  await street.pass(3, { a: [500, 0] });
+  street.meter("a", 0).isSilent = false;
+  await street.pass(3, { a: [0, 0] });
+
+  const [{ late }] = lateLines(street);
+  assert.equal([late.from, late.to, late.cause], [FIRST + 2, FIRST + 6, "generator-unread"]);
+});
+
+test("an entry without energy has no prices to explain", async () => {
+  const street = await solarHome();
+  await reportLate(street, 1, [0, 0]);
+
+  const [{ late, why }] = lateLines(street);
+  assert.equal([late.rule, late.parts, why], ["no-energy", [], ""]);
+});
+
+test("in protocol version 2, a single interval is netted, and quarantined energy has no price to check", async () => {
+  const street = await solarHome({ contracts: contractsOf(2) });
+  await reportLate(street, 1, [1_000, 400]);
+  await reportLate(street, 1, [0, 900_000]);
+
+  const [netted, quarantined] = lateLines(street);
+  assert.is(netted.late.nettedWh, 400);
+  assert.equal(netted.late.parts, [{ direction: "generated", wh: 600, price: "80000", amount: "48000" }]);
+  assert.is(isPricedRight(netted.block, netted.line), true);
+  assert.is(quarantined.late.rule, "over-rating");
+  assert.is(isPricedRight(quarantined.block, quarantined.line), null);
 });
 
 test.run();
