@@ -286,7 +286,7 @@ export const billsView = z.object({
   lateEnergy: lateEnergy
     .optional()
     .describe(
-      "The energy of each account that was settled late in the period, without what a home generated and used itself. Absent if there is none.",
+      "The energy of each account that the run covers and that was settled late, without what a home generated and used itself. Absent if there is none.",
     ),
 });
 

@@ -65,7 +65,7 @@ export type BillsPreview = {
   readonly otherCents: number;
   /** The numbers of the new bills for a time that was left out before, or that follows a corrected balance. */
   readonly otherPeriods: readonly number[];
-  /** The accounts that had late energy in the period. */
+  /** The accounts for which the run covers late energy. */
   readonly lateEnergy: LateEnergy;
   /** What a bill charges for late energy beyond the mean price, unless it has been credited. */
   readonly lateCredits: readonly {

@@ -103,6 +103,7 @@ async function billsPlan(accounting: Accounting, community: Community, order: Bi
     preview: {
       ...summariseBills(run),
       ...advice,
+      lateEnergy: [],
       unread: [],
       lacksEarlierBills: false,
       warnings: [...run.drafted.warnings, ...(await runWarnings(community, run.bills)), ...advice.warnings],

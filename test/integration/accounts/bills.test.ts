@@ -1,6 +1,6 @@
 /** Checks bills against the meters' displays, the statements and the ledger, and checks their numbering. */
 
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { appendFile, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
@@ -99,6 +99,31 @@ test("with outages, a swap and a move, bills show the meters' registers and add 
       /0002: passed-on, flat-2.*reading from flat-2/s,
     );
     assert.match(await ok("ledger verify"), "ledger is valid");
+  }));
+
+test("a run at a fixed price counts the late energy of a tenant and of a vacant flat, each once", () =>
+  withBilledHouse(async (house) => {
+    const { ok, until, directory } = house;
+    const lateIn = async (from, to) =>
+      (await billsOf(house, `--all --from 2025-03-29T${from} --to 2025-03-29T${to}`)).lateEnergy;
+    const usedBetween = (flat, from, to) => {
+      const shown = (time) => meterOf(house, flat).shownAt(houseInterval(`2025-03-29 ${time}`)).importWh;
+      return { consumedWh: Number(shown(to) - shown(from)), generatedWh: 0 };
+    };
+    await appendFile(join(directory, "bill.yaml"), "\nbasis: registers\nprice: 0.31\n");
+    await ok("site move flat-1 --to vacant --on 2025-03-29T01:00");
+    await until("2025-03-29 02:00");
+    for (const point of ["flat-1", "flat-2", "main"])
+      meterOf(house, point).silentUntil = houseInterval("2025-03-29 05:00");
+    await until("2025-03-29 04:00");
+    assert.is(await lateIn("00:00", "04:00"), undefined);
+
+    await until("2025-03-29 12:00");
+    assert.equal(await lateIn("04:00", "08:00"), [
+      { account: "0002", ...usedBetween("flat-2", "02:00", "05:00") },
+      { account: "house", ...usedBetween("flat-1", "02:00", "05:00") },
+    ]);
+    assert.is(await lateIn("08:00", "12:00"), undefined);
   }));
 
 test("numbers have no gap, an issued bill never changes, and a correction names it", () =>

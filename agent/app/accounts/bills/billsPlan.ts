@@ -13,7 +13,6 @@ import type { Plan } from "../../plan.ts";
 import type { BillsPreview } from "../accountingViews.ts";
 import { centsIn, openCents } from "../document/billDocument.ts";
 import { TreasuryError } from "../street/treasuryError.ts";
-import { lateEnergyByAccount, lateEnergyInLines } from "./lateEnergy.ts";
 import { isLedgerLine } from "./lineOrigin.ts";
 import type { Run } from "./planRun.ts";
 
@@ -66,7 +65,7 @@ export function ledgerFigures({ bills, period }: Pick<Run<unknown>, "bills" | "p
 export function summariseBills(
   run: Pick<Run<unknown>, "bills" | "period">,
   lastIssued = Number.POSITIVE_INFINITY,
-): Pick<BillsPreview, "bills" | "unnamed" | "otherCents" | "otherPeriods" | "lateEnergy"> {
+): Pick<BillsPreview, "bills" | "unnamed" | "otherCents" | "otherPeriods"> {
   const { bills: planned, period } = run;
   const bills: BillsPreview["bills"] = planned.map(
     ({ standing, bill: { number, corrects, account, letter, figures, paymentsSince = [] } }) => ({
@@ -88,19 +87,8 @@ export function summariseBills(
   const outside = planned.filter(
     ({ standing, part }) => standing === "new" && (part.from < period.from || part.to > period.to),
   );
-
-  // A site's house is the other party to its flats' late energy, which must not count twice.
-  const late = planned
-    .filter(({ bill }) => bill.account !== HOUSE)
-    .flatMap((one) =>
-      ledgerFigures({ bills: [one], period }).flatMap((figures) =>
-        lateEnergyInLines(one.bill.account, figures),
-      ),
-    );
-
   return {
     bills,
-    lateEnergy: lateEnergyByAccount(late),
     unnamed: [...new Set(unnamed.map(({ account }) => account))],
     otherCents: total(bills) - total(ledgerFigures(run)),
     otherPeriods: outside.map(({ bill }) => bill.number ?? 0),

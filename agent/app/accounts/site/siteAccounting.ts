@@ -31,6 +31,7 @@ import { centsOf } from "../bills/figures.ts";
 import { crossCheck } from "../bills/invoice.ts";
 import { billsAction } from "../bills/issueBills.ts";
 import { type IssuedSeries, issuedSeries } from "../bills/issuedSeries.ts";
+import { lateEnergyOfSite } from "../bills/lateEnergy.ts";
 import { flatsOf, overviewOf } from "../bills/overview.ts";
 import { planBills, siteCalendar } from "../bills/planBills.ts";
 import { alignedPeriod, type Part } from "../bills/runParts.ts";
@@ -149,9 +150,8 @@ function overview({
 
 async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOrder): Promise<BillsPlan> {
   const { keeper, siteAccounts, settings } = site;
-  const accounts = [
-    ...new Set(order.named?.map((text) => knownAccount(site, text)) ?? accountsOf(siteAccounts)),
-  ];
+  const named = order.named?.map((text) => knownAccount(site, text));
+  const accounts = [...new Set(named ?? accountsOf(siteAccounts))];
   const period = settledWhole(siteAccounts, order.period);
   const run = await planBills(site, signed, {
     accounts,
@@ -166,6 +166,7 @@ async function billsPlan(site: OpenAccounts, signed: IssuedSeries, order: BillOr
   const check = crossCheck(drafted.usageIn(run.period), ledgerFigures(run), settings);
   const preview: BillsPreview = {
     ...summariseBills(run, lastIssued(site)),
+    lateEnergy: await lateEnergyOfSite(run, signed),
     check: { ...check, ledgerCents: check.supplierCents + check.leviesCents + check.tradeRoundingCents },
     unread: unreadIn(siteAccounts, period),
     lacksEarlierBills: false,

@@ -111,7 +111,9 @@ function addLine(sums: PartSums, line: StatementLine, block: Block): void {
   const charge: Charge = { kind, price, wh: line.received - line.given, amount };
   const late = kind === "late" ? lateEntryAt(block, line.ref) : null;
   const sold = late && soldPartOf(late.correction);
-  if (sold) {
+
+  // Protocol versions 1 and 2 record quarantined energy, but do not settle it.
+  if (sold && late.correction.against !== "quarantined") {
     sums.late.generated -= sold.wh;
     sums.late.consumed += charge.wh - sold.wh;
   }

@@ -154,7 +154,7 @@ async function billsPlan(street: StreetAccounts, issued: IssuedSeries, order: Bi
   return {
     preview: {
       ...summariseBills(run),
-      ...(lateInBlocks && { lateEnergy: lateEnergyByAccount(lateInBlocks) }),
+      lateEnergy: lateEnergyByAccount(lateInBlocks ?? []),
       check: streetCheck(run, street.settings),
       unread: unreadIn(street, households, period),
       lacksEarlierBills,

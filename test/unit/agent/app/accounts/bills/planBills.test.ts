@@ -3,8 +3,10 @@ import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { billHash } from "../../../../../../agent/app/accounts/bills/billFiles.ts";
 import { currenciesOf, tariffInForce } from "../../../../../../agent/app/accounts/bills/currencies.ts";
+import { lateEnergyOfSite } from "../../../../../../agent/app/accounts/bills/lateEnergy.ts";
 import { overviewOf } from "../../../../../../agent/app/accounts/bills/overview.ts";
 import { currentBills, planBills } from "../../../../../../agent/app/accounts/bills/planBills.ts";
+import { meteringPointIdOf } from "../../../../../../agent/core/membership/meteringPoints.ts";
 import {
   at,
   days,
@@ -121,6 +123,30 @@ test("earlier bills at a fixed price are priced again from the first change sinc
   assert.equal(await pricedDays([late(1)], WEEK.slice(1)), [2, 3, 4]);
   bills[2] = { ...bills[2], ledger: { height: 11 } };
   assert.equal(await pricedDays([late(1)]), [4]);
+});
+
+test("a run counts the late energy that has arrived for a billed period since the previous bill", async () => {
+  const bills = await issue(siteOf(WEEK), [days(1), days(2)]);
+  const events = [lateEnergy(1, 1_000, 20, { height: 10 }), lateEnergy(1, 70, 2, { height: 11 })];
+  const run = await plan(siteOf(WEEK, { events, state: { height: 11 } }), days(3), { bills });
+
+  assert.equal(await lateEnergyOfSite(run, seriesOf(bills)), [
+    { account: "0001", consumedWh: 70, generatedWh: 0 },
+  ]);
+});
+
+test("the house's late energy is that of its plant, without the main meter and the tenants' flats", async () => {
+  const events = [
+    lateEnergy(1, -300, -3, { point: meteringPointIdOf("roof"), sold: sum(-320, -4) }),
+    lateEnergy(1, 5_000, 100, { point: meteringPointIdOf("main") }),
+    lateEnergy(1, 70, 2, { against: "house" }),
+  ];
+  const arrears = { ...days(1), used: { roof: { late: sum(-40, -1) }, main: { late: sum(40, 1) } } };
+  const run = await plan(siteOf([arrears], { events }), days(1), { accounts: ["house"] });
+
+  assert.equal(await lateEnergyOfSite(run, seriesOf([])), [
+    { account: "house", consumedWh: 20, generatedWh: 360 },
+  ]);
 });
 
 test("an earlier period is computed again only if the site still has its summaries", async () => {

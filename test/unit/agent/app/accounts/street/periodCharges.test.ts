@@ -97,6 +97,18 @@ test("late energy is counted even if the home settles it with its own supplier",
   assert.equal([rows, late], [[], { consumed: 100n, generated: 40n }]);
 });
 
+test("quarantined energy does not count as settled late", async () => {
+  const quarantined = {
+    ...correction(OAK, 900n, 50n),
+    against: "quarantined",
+    policyVersion: null,
+    amount: 0n,
+  };
+  const blocks = [[{}, { late: [lateReading(days(1, 2), quarantined)] }]];
+  const { late } = await sumsOf({ blocks }, days(1, 3));
+  assert.equal(late, { consumed: 0n, generated: 0n });
+});
+
 test("energy counts for the month in which it was posted", async () => {
   const blocks = [[...Array(30).fill({}), buying(1n), buying(10n)]];
   const { months } = await sumsOf({ blocks }, days(31, 33));
