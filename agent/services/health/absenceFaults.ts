@@ -50,13 +50,16 @@ function reserveFaults(
   ];
 }
 
-/** The ledger remembers an absence across this gateway's restarts, but only for a home that has meters. */
 function longAbsenceFaults({ unreadMs, shown }: AbsenceFacts, peer: PresentPeer): readonly FoundFault[] {
-  const { member, offlineMs } = peer;
-  const hasMeters = member.meters.length > 0;
-  const lastedMs = hasMeters ? unreadMs(peer) : (offlineMs ?? 0);
+  const { member, wasOnline } = peer;
+  const offlineMs = peer.offlineMs ?? 0;
+
+  // The ledger remembers an absence across this gateway's restarts, but only for a home that has meters. Its readings
+  // also stop if a meter breaks, so the absence cannot have begun before this agent last saw the gateway online.
+  const isByReadings = member.meters.length > 0 && (!wasOnline || unreadMs(peer) < offlineMs);
+  const lastedMs = isByReadings ? unreadMs(peer) : offlineMs;
   if (lastedMs < LONG_ABSENCE_MS) return [];
 
-  const says = `${shown(member.name)} has ${hasMeters ? "sent no readings" : "been offline"} for ${spanText(lastedMs)}.`;
+  const says = `${shown(member.name)} has ${isByReadings ? "sent no readings" : "been offline"} for ${spanText(lastedMs)}.`;
   return [fault("PEER_LONG_ABSENT", "info", { subject: member.name, says, lastedMs })];
 }

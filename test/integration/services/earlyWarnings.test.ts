@@ -69,6 +69,16 @@ test("a home that is absent for three weeks should be moved out, also after a re
   assert.match((await faults())[0].says, /^dep6 has sent no readings for 2[12] days/);
 });
 
+test("a home with a broken meter is not long absent when its gateway is off for a minute", async () => {
+  const { street, codes } = await started(3, { intervalMs: DAY_MS }, passDays);
+  street.gateway("dep3").consumption.fail("DRIVER_TIMEOUT");
+  await passDays(street, 23);
+
+  street.cutPower("dep3");
+  await street.clock.advance(60_000);
+  assert.equal(await codes(), ["info PEERS_NO_RESERVE"]);
+});
+
 test("the status tells a nearly full and a full outbox from one that has just begun to fill", async () => {
   const { street, codes } = await started(2);
   const { pending } = street.gateway("dep1").outboxDisk;
