@@ -19,9 +19,9 @@ import { latePeriodOf } from "../../core/site/tenancy.ts";
 import { wh } from "../../core/units.ts";
 import type { IntervalRowProof } from "../../web/site/siteViews.ts";
 
-/** The result of verifying a row. Checks that do not apply are omitted. */
+/** The result of verifying a row. A check is null if it was skipped, and omitted if the row has no such share. */
 export type CheckedIntervalRow = {
-  readonly checks: Partial<Record<"signed" | "row" | "price" | "gap" | "solar", boolean>>;
+  readonly checks: Partial<Record<"signed" | "row" | "price" | "gap" | "solar", boolean | null>>;
   readonly chainId: string;
   readonly meters: ProvenReading["meters"];
 };
@@ -65,7 +65,7 @@ export function checkIntervalRow(
       row:
         !!proven &&
         Object.entries(proven).every(([name, value]) => shown[name as keyof IntervalRow] === value),
-      ...(priced.length > 0 && { price: !priced.includes(false) }),
+      price: priced.length === 0 ? null : !priced.includes(false),
       ...(settled?.main &&
         (shown.gapWh !== 0 || settled.main.rule === "consumption") && {
           gap: isShareOf(settled.main, consumedIn(settled), BigInt(shown.gapWh)),
@@ -82,11 +82,12 @@ function consumedIn({ readings: [signed] }: SettledInterval): bigint {
 }
 
 function solarCheck(
-  { from, meteredWh, gapWh, localWh }: IntervalRow,
+  { from, isLate, meteredWh, gapWh, localWh }: IntervalRow,
   { totals }: IntervalRowProof,
   { bodyRoot }: BlockHeader,
 ) {
-  if (totals === null || meteredWh + gapWh <= 0) return {};
+  if (isLate || meteredWh + gapWh <= 0) return {};
+  if (totals === null) return { solar: null };
   const read = decode(fromHex(totals.encoded), streetTotalsDecoder, totals.encoded.length);
   const path = totals.path.map(([isLeft, hash]) => ({ isLeft, hash: fromHex(hash) }));
   if (read.kind !== "accept" || rootAlong(streetLeaf(from, read.value), path) !== bodyRoot)

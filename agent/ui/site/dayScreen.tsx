@@ -9,6 +9,7 @@ import { askSite } from "../gateway.ts";
 import { Button } from "../shared/form.tsx";
 import { type Column, Table } from "../shared/table.tsx";
 import type { CheckedIntervalRow } from "./checkIntervalRow.ts";
+import { rowVerdict } from "./rowVerdict.ts";
 import { errorText, localBillMessages, siteMessages } from "./siteMessages.ts";
 
 /** The row whose proof is open, with the verification result or an error message. */
@@ -78,26 +79,28 @@ async function outcomeOf(
   return (await import("./checkIntervalRow.ts")).checkIntervalRow(quarter, answer.value, isTampered);
 }
 
-/**
- * Shows the result of each check. A share that is not proportional is flagged but does not fail the
- * verification, because bids and priorities can legitimately change it.
- */
 function Checks({ outcome, w, onTamper }: ChecksProps): ComponentChildren {
   if (typeof outcome === "string") return outcome;
   const { checks, chainId, meters } = outcome;
-  const isProven = checks.signed === true && checks.row === true && checks.price !== false;
+  const verdict = rowVerdict(checks);
+  const results = Object.values(checks);
+  const heading =
+    verdict === "partly"
+      ? siteMessages.partly(results.filter((holds) => holds).length, results.length)
+      : siteMessages[verdict];
   const kwh = (registers: readonly number[]) => registers.map((wh) => w.kwh(wh, 3)).join(" / ");
   return (
     <>
-      {isProven ? <b>{siteMessages.proven}</b> : <b class="failed">{siteMessages.refused}</b>}
+      <b class={verdict === "refused" ? "failed" : undefined}>{heading}</b>
       <ul>
         {Object.entries(checks).map(([name, holds]) => (
-          <li class={holds ? undefined : "failed"}>
-            {holds ? "✓" : "✗"} {siteMessages.checks[name as keyof typeof checks]}
+          <li class={holds === false ? "failed" : undefined}>
+            {holds === null ? siteMessages.skipped : holds ? "✓" : "✗"}{" "}
+            {siteMessages.checks[name as keyof typeof checks]}
           </li>
         ))}
       </ul>
-      {isProven && (
+      {verdict !== "refused" && (
         <>
           {meters.map(({ startWh, endWh }) => (
             <p>{`${siteMessages.registers}: ${kwh(startWh)} → ${kwh(endWh)}`}</p>

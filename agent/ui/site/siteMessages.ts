@@ -49,6 +49,8 @@ const EN = {
   quarters: ["Time", "Meter (Wh)", "Meter diff.", "On-site", "Grid", "Cost", "Proof"],
   check: "Verify",
   proven: "Verified in this browser",
+  partly: (passed: number, all: number) => `${passed} of ${all} checks passed`,
+  skipped: "Not checked:",
   refused: "Verification failed: this does not match the signed data",
   checks: {
     signed: "The gateway signed this reading, and it is recorded in the ledger",
@@ -114,6 +116,8 @@ const DE: typeof EN = {
   quarters: ["Zeit", "Zähler (Wh)", "Differenz", "Vor Ort", "Netz", "Kosten", "Beleg"],
   check: "Prüfen",
   proven: "In diesem Browser erfolgreich geprüft",
+  partly: (passed, all) => `${passed} von ${all} Prüfungen bestanden`,
+  skipped: "Nicht geprüft:",
   refused: "Prüfung fehlgeschlagen: Die Werte weichen von den signierten Daten ab",
   checks: {
     signed: "Das Gateway hat diesen Messwert signiert, und er ist im Ledger gespeichert",

@@ -16,6 +16,7 @@ import { meteringPointIdOf } from "../../../agent/core/membership/meteringPoints
 import { meterOf } from "../../../agent/demo/site/scenario.ts";
 import { sealPassphrase } from "../../../agent/ui/sealPassphrase.ts";
 import { checkIntervalRow } from "../../../agent/ui/site/checkIntervalRow.ts";
+import { rowVerdict } from "../../../agent/ui/site/rowVerdict.ts";
 import type { HouseholdModules } from "../../../agent/web/householdModules.ts";
 import { MAX_WRONG_CODES } from "../../../agent/web/lockout.ts";
 import type { DayView } from "../../../agent/web/site/siteViews.ts";
@@ -105,6 +106,8 @@ test("a tenant code opens one account from its first interval to its last, and e
       row: true,
       price: true,
     });
+    const atNight = checkIntervalRow(former[0], await get(proofPath(1, former[0])), false);
+    assert.is(rowVerdict(atNight.checks), "proven");
     assert.match(await get("/1/bill?number=1"), "Electricity bill");
     assert.is((await get("/1/best-time")).code, "ACCOUNT_NOT_YOURS", "the tenant has moved out");
 
@@ -139,6 +142,7 @@ test("a tenant code opens one account from its first interval to its last, and e
       gap: true,
       solar: true,
     });
+    assert.is(checkIntervalRow(own, { ...proof, totals: null }, false).checks.solar, null);
     assert.equal(checkIntervalRow(own, proof, true).checks, { signed: false });
     assert.is(checkIntervalRow({ ...own, meteredWh: own.meteredWh + 1 }, proof, false).checks.row, false);
     assert.is((await get("/3?period=2025-13")).code, "PAGE_BAD_REQUEST");
