@@ -90,7 +90,7 @@ export const de: Texts = {
     confirmed: "Hinzugefügt",
     two: "Bei zwei Haushalten stoppt die Abrechnung, sobald ein Gateway aus ist, und wird nach seiner Rückkehr nachgeholt. Ab drei Haushalten läuft sie weiter.",
     three:
-      "Bei drei Haushalten läuft die Abrechnung weiter, wenn ein Gateway aus ist. Schutz vor einem manipulierten Gateway besteht erst ab vier.",
+      "Bei drei Haushalten läuft die Abrechnung weiter, wenn ein Gateway aus ist. Sie brauchen mindestens vier Haushalte, um auch dann geschützt zu sein, wenn jemand ein Gateway manipuliert.",
     enough: "Die Abrechnung läuft auch dann weiter, wenn ein Gateway ausfällt oder manipuliert wird.",
     done: (count) => `Weiter mit ${homesDative(count)}`,
     beginAlone: "Weiter und später einladen",

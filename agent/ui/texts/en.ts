@@ -87,7 +87,7 @@ export const en = {
     confirmed: "Added",
     two: "A street of two homes stops settling whenever one gateway is off, and catches up when it is back. With three or more, settlement continues.",
     three:
-      "With three homes, settlement continues if one gateway is off. Withstanding one that is tampered with takes four.",
+      "With three homes, settlement continues if one gateway is off. You need at least four homes to be protected if someone tampers with a gateway.",
     enough: "Settlement continues even if one gateway fails or is tampered with.",
     done: (count: number) => `Continue with ${homes(count)}`,
     beginAlone: "Continue and invite later",
