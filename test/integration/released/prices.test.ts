@@ -3,8 +3,8 @@ import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
+import { openStore } from "../../../agent/adapters/store/levelStore.ts";
 import { isPricedRight, lateEntryAt } from "../../../agent/app/statements/lateFacts.ts";
-import { openLedger } from "../../../agent/composition/disk.ts";
 import { readBlock } from "../../../agent/core/ledger/blocks/block.ts";
 import { statementLines } from "../../../agent/core/ledger/reports/statementLine.ts";
 import { MAIN_METERING_POINT } from "../../../agent/core/membership/meteringPoints.ts";
@@ -17,7 +17,7 @@ function checkLines(archive, dataDirectory) {
     const packed = join(import.meta.dirname, "../../released", archive);
     execFileSync("tar", ["-xzf", packed, "--no-same-owner", "-C", directory]);
 
-    const ledger = await openLedger(join(directory, dataDirectory));
+    const ledger = await openStore(join(directory, dataDirectory, "ledger"));
     const blocks = [];
     try {
       const head = await ledger.head();
