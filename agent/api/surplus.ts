@@ -128,6 +128,8 @@ export type ClaimRequest = InferReadonly<typeof claimRequest>;
 export type ControllerClaim = ClaimRequest & {
   /** Set while the controller counts down to a start. It is the whole delay. */
   readonly startDelaySeconds?: number;
+  /** The part of the minimum that the controller needs but never draws. */
+  readonly keptBackW?: number;
   /** The devices that share the claim, if there can be several. */
   readonly parts?: readonly number[];
 };

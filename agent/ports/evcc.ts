@@ -5,6 +5,8 @@ export type EvccDemand = {
   readonly minW: number;
   readonly maxW: number;
   readonly powerW: number;
+  /** The part of `minW` and `maxW` that evcc leaves unused. */
+  readonly keptBackW?: number;
   /** The positions of the loadpoints that follow the surplus. */
   readonly parts: readonly number[];
   /** The longest enable delay among the loadpoints that are counting down, or 0. */

@@ -38,13 +38,17 @@ export function readEvccState(text: string): EvccAnswer {
   // A hot tank is enabled and draws nothing. Its power would be withheld from the neighbours while a car charges.
   const usable = following.filter((loadpoint) => powersOf(loadpoint).minW <= powersOf(loadpoint).maxW);
   const wanting = usable.every(isIdle) ? usable : usable.filter((loadpoint) => !isIdle(loadpoint));
-  const powers = merged(wanting.map((loadpoint) => powersToStart(loadpoint, site)));
+
+  // evcc subtracts `residualPower` from the surplus once, whether its loadpoints wait or run.
+  const keptBackW = Math.max(0, numberIn(site, "residualPower"));
+  const powers = merged(wanting.map(powersToStart), keptBackW);
 
   const delays = usable.map((loadpoint) =>
     loadpoint.pvAction === "enable" ? numberIn(loadpoint, "enableDelay") : 0,
   );
   const demand = powers && {
     ...powers,
+    ...(keptBackW > 0 && { keptBackW }),
     parts: usable.map((loadpoint) => loadpoints.indexOf(loadpoint)),
     startDelaySeconds: Math.min(MAX_DELAY_SECONDS, Math.max(0, ...delays)),
   };
@@ -103,12 +107,11 @@ function isIdle(loadpoint: Loadpoint): boolean {
  *
  * @source evcc, `pvMaxCurrent` in core/loadpoint.go, and `sitePower` in core/site.go
  */
-function powersToStart(loadpoint: Loadpoint, site: Fields): Powers {
+function powersToStart(loadpoint: Loadpoint): Powers {
   const powers = powersOf(loadpoint);
   if (loadpoint.enabled !== false) return powers;
 
-  const keptBackW = Math.max(0, numberIn(site, "residualPower"));
-  const minW = Math.max(powers.minW, -numberIn(loadpoint, "enableThreshold")) + keptBackW;
+  const minW = Math.max(powers.minW, -numberIn(loadpoint, "enableThreshold"));
   return { ...powers, minW, maxW: Math.max(powers.maxW, minW) };
 }
 
@@ -124,7 +127,7 @@ function powersOf(loadpoint: Loadpoint): Powers {
   return { minW: VOLTAGE * active, maxW: maxW - minW, powerW: Math.max(0, powerW - minW) };
 }
 
-function merged(demands: readonly Powers[]): Powers | null {
+function merged(demands: readonly Powers[], keptBackW: number): Powers | null {
   if (demands.length === 0) return null;
   const bounded = (watts: number, least: number) =>
     Math.min(MAX_DEVICE_W, Math.max(least, Math.round(watts)));
@@ -133,7 +136,11 @@ function merged(demands: readonly Powers[]): Powers | null {
     maxW: all.maxW + one.maxW,
     powerW: all.powerW + one.powerW,
   }));
-  return { minW: bounded(minW, MIN_DEVICE_W), maxW: bounded(maxW, MIN_DEVICE_W), powerW: bounded(powerW, 0) };
+  return {
+    minW: bounded(minW + keptBackW, MIN_DEVICE_W),
+    maxW: bounded(maxW + keptBackW, MIN_DEVICE_W),
+    powerW: bounded(powerW, 0),
+  };
 }
 
 function numberIn(fields: Fields, field: string): number {

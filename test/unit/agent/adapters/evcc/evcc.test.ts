@@ -5,6 +5,7 @@ import { evccClient } from "../../../../../agent/adapters/evcc/evccClient.ts";
 import { readEvccState } from "../../../../../agent/adapters/evcc/evccState.ts";
 import { accept } from "../../../../../agent/core/verdict.ts";
 import type { EvccAnswer } from "../../../../../agent/ports/evcc.ts";
+import { Claims } from "../../../../../agent/services/surplus/claims.ts";
 import { EvccClaims } from "../../../../../agent/services/surplus/evccClaims.ts";
 import { withServer } from "../../../../support/base/loopbackServer.ts";
 import { WAITING_CAR } from "../../../../support/fakes/evccLoadpoint.ts";
@@ -74,8 +75,22 @@ test("reads the countdown, the loadpoints that follow the surplus, and the power
   ];
   assert.equal(readEvccState(JSON.stringify({ loadpoints, residualPower: 300 })), {
     kind: "read",
-    demand: { minW: 1_680, maxW: 7_360, powerW: 0, parts: [1, 2], startDelaySeconds: 600 },
+    demand: { minW: 1_680, maxW: 7_660, powerW: 0, keptBackW: 300, parts: [1, 2], startDelaySeconds: 600 },
   });
+});
+
+test("a running heater still claims the power that evcc keeps back, and counts as running", () => {
+  const heater = { ...WAITING_CAR, effectiveMinCurrent: 2, effectiveMaxCurrent: 2 };
+  for (const enabled of [false, true]) {
+    const chargePower = enabled ? 460 : 0;
+    const loadpoints = [{ ...heater, enabled, charging: enabled, chargePower }];
+    const answer = readEvccState(JSON.stringify({ loadpoints, residualPower: 600 }));
+    assert.equal(outcome(answer), [1_060, 1_060, chargePower]);
+
+    const claims = new Claims({} as never);
+    claims.place({ device: "evcc", ...(answer as EvccAnswer & { kind: "read" }).demand! }, 0);
+    assert.is(claims.standing(0)[0]?.isRunning, enabled);
+  }
 });
 
 const response = (status: string, body: string, header = "x-none: 1") =>
