@@ -10,12 +10,11 @@ import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { ZONE_CREDIT } from "../../core/market/biddingZones.ts";
 import { newestTariff } from "../../core/market/policy.ts";
 import { seriesEnd } from "../../core/market/priceSeries.ts";
-import { policiesUnder } from "../../core/market/runOn.ts";
+import { policiesOver, policiesUnder } from "../../core/market/runOn.ts";
 import { stepsIn } from "../../core/market/settleLate.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
 import { cborSignedPolicy } from "../../core/membership/policy.ts";
 import { isCommunity } from "../../core/membership/sharing.ts";
-import type { DatedTerms } from "../../core/membership/tariff.ts";
 import { HOUR_MS, intervalIndex } from "../../core/units.ts";
 
 /** These cover the whole of today and tomorrow in any time zone, even when the clocks change. */
@@ -30,6 +29,7 @@ export function tariffView({ genesis }: LedgerContext, state: LedgerState): Tari
   );
   const inForce = policyInForce(genesis, state, state.nextInterval);
   const sharing = sharingUnder(genesis, state, inForce);
+  const publishedUntil = firstUnpublished(state, genesis.intervalMs);
   return {
     schema: "edso.tariff/1",
     street: genesis.microgridId,
@@ -44,21 +44,26 @@ export function tariffView({ genesis }: LedgerContext, state: LedgerState): Tari
     ...(sharing && { sharing }),
     ...(isCommunity(sharing) && { networkCharge: `${inForce?.tariff?.community?.networkCharge}` }),
     steps,
-    ...(tariff?.dated && { publishedUntil: publishedUntil(state, tariff.dated) }),
+    ...(publishedUntil !== null && { publishedUntil }),
     ...(hasZone && { credit: ZONE_CREDIT }),
     policies: state.policies.map((signed) => toHex(encode(cborSignedPolicy(signed)))),
   };
 }
 
-function publishedUntil(
+/** Returns the first interval that is to have a dated price and has none yet, or null if there is no such interval. */
+function firstUnpublished(
   { series = [], nextInterval, policies }: LedgerState,
-  { publisher }: DatedTerms,
-): number {
-  const own = series.filter((one) => one.publisher === publisher);
+  intervalMs: number,
+): number | null {
+  const last = Math.max(nextInterval, ...policies.map(({ policy }) => policy.from), ...series.map(seriesEnd));
+  for (const { from, to, tariff } of policiesOver(policies, nextInterval, intervalIndex(last), intervalMs)) {
+    if (!tariff?.dated) continue;
 
-  // Until dated prices begin, the weekly ones are final.
-  const datedFrom = Math.min(...policies.flatMap(({ policy }) => (policy.tariff?.dated ? policy.from : [])));
-  return Math.max(nextInterval, datedFrom, ...own.map(seriesEnd));
+    const own = series.filter(({ publisher }) => publisher === tariff.dated?.publisher);
+    const first = Math.max(nextInterval, from, ...own.map(seriesEnd));
+    if (first < to) return first;
+  }
+  return null;
 }
 
 function stepsAround(genesis: GenesisBody, state: LedgerState): readonly TariffStepView[] {

@@ -7,6 +7,7 @@ import type { ForecastView } from "../../api/household/forecast.ts";
 import type { DayPricesView, NowView } from "../../api/household/now.ts";
 import type { RatesView } from "../../api/household/rates.ts";
 import type { TariffStepView } from "../../api/tariff.ts";
+import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 
 /** evcc plans in quarter hours, whatever the street's interval is. */
 const SLOT_MS = 900_000;
@@ -21,14 +22,17 @@ export function ratesOf(
   { currency, credit, steps, publishedUntil = Number.POSITIVE_INFINITY }: Omit<DayPricesView, "schema">,
   hours: ForecastView["hours"],
 ): RatesView {
+  // The weekly prices only stand in for dated ones that may still come. The ledger accepts none for the next intervals,
+  // even in the block that is just being closed.
+  const tooLateUntil = street ? Math.floor(nowMs / street.intervalMs) + POLICY_LEAD_INTERVALS : 0;
+  const finalUntil = Math.max(publishedUntil, tooLateUntil);
+
   const starts = Array.from({ length: SLOTS }, (_, slot) => nowMs - (nowMs % SLOT_MS) + slot * SLOT_MS);
   const rates = starts.flatMap((startMs) => {
     // The current quarter hour may have begun before the street had prices.
     const atMs = Math.max(startMs, nowMs);
     const interval = street && Math.floor(atMs / street.intervalMs);
-
-    // The weekly prices only stand in for dated ones that may still come. It is too late for those of the present.
-    if (startMs > nowMs && interval !== null && interval >= publishedUntil) return [];
+    if (interval !== null && interval >= finalUntil) return [];
 
     const step = steps.find(({ from, to }) => interval !== null && from <= interval && interval < to);
     const spareW = hours.find(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)?.spareW ?? 0;

@@ -216,10 +216,10 @@ test("rates are quarter hours, end with the published prices, and expect the nei
     { ...step, from: from + 6, to: from + 9, trade: null },
   ];
   const hours = [{ fromMs: noonMs + 900_000, toMs: noonMs + 3_600_000, spareW: 1_380 }];
-  const rates = (mode: "grid-tied" | "islanded", published = {}) => {
+  const rates = (mode: "grid-tied" | "islanded", published = {}, minute = 1) => {
     const street = { id: "street", mode, intervalMs, firstInterval: 0, timeLapse: 1 };
     return ratesOf(
-      { nowMs: noonMs + 60_000, street },
+      { nowMs: noonMs + minute * 60_000, street },
       { currency: "EUR", steps, ...published },
       hours,
     ).rates.map(Object.values);
@@ -232,6 +232,8 @@ test("rates are quarter hours, end with the published prices, and expect the nei
   ]);
   assert.equal(rates("grid-tied", { publishedUntil: from + 6 }), rates("grid-tied").slice(0, 2));
   assert.equal(rates("grid-tied", { publishedUntil: from }), rates("grid-tied").slice(0, 1));
+  assert.equal(rates("grid-tied", { publishedUntil: from }, 9), rates("grid-tied").slice(0, 1));
+  assert.equal(rates("grid-tied", { publishedUntil: from }, 10), rates("grid-tied").slice(0, 2));
   assert.equal(
     rates("islanded").map((rate) => rate.slice(2)),
     Array(2).fill([0.183, 0.18, 0.183]),

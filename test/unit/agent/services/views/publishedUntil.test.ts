@@ -33,6 +33,14 @@ test("is the end of the current publisher's series, and is absent without dated 
     signPolicy({ ...policies[0]!.policy, version: weekly.version + 1, from }),
   ];
   assert.is(tariffView(context, { ...state, policies: later }).publishedUntil, from);
+
+  // A return to weekly prices changes nothing until the published prices reach it.
+  const returningAfter = (intervals: number) => {
+    const back = { ...weekly, version: weekly.version + 1, from: laterInterval(FIRST_INTERVAL, intervals) };
+    return tariffView(context, { ...state, series, policies: [...policies, signPolicy(back)] })
+      .publishedUntil;
+  };
+  assert.equal([returningAfter(500), returningAfter(8)], [FIRST_INTERVAL + 8, undefined]);
 });
 
 test.run();
