@@ -70,6 +70,8 @@ export class PriceFetcher {
   #notBeforeMs: number;
   #attempts = 0;
   readonly #services: readonly Service[];
+  /** The zones whose licence the first service has denied, until it sends their prices again. */
+  readonly #unlicensed = new Set<string>();
   /** Set from the moment a request is scheduled until its answer is handled. */
   #cancel: Cancel | null = null;
   #isStopped = false;
@@ -140,7 +142,7 @@ export class PriceFetcher {
         if (clock.monotonicMs() >= service.notBeforeMs) await this.#ask(service, wanted.zone, pauseMs);
 
         // Both services have the same data, so a licence that the first one denies is not sought at the second.
-        const isRefused = service.failure?.code === "PRICES_NOT_LICENSED";
+        const isRefused = this.#unlicensed.has(wanted.zone);
         if (this.#isStopped || isRefused || this.#wanted(this.#dueUntilMs())?.zone !== wanted.zone) break;
       }
     } finally {
@@ -158,9 +160,11 @@ export class PriceFetcher {
 
     service.hasAnswered = answer.kind === "prices";
     service.failure = null;
+    if (answer.kind === "prices" && answer.prices.length > 0) this.#unlicensed.delete(zone);
     if (answer.kind === "prices") return this.#queue(zone, answer, service.name);
 
     const { code, why, retryAfterMs = 0 } = answer;
+    if (code === "PRICES_NOT_LICENSED") this.#unlicensed.add(zone);
     const restMs = Math.min(MAX_RETRY_AFTER_MS, retryAfterMs);
     service.notBeforeMs = clock.monotonicMs() + restMs;
     service.failure = { code, says: `The price service ${service.name} ${why}.` };

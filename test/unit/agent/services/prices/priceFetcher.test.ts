@@ -106,6 +106,25 @@ test("does not ask the second source if the first has the prices or denies their
   assert.equal([denied.second.minutes, denied.gateway.notices()[0]], [[], "PRICES_NOT_LICENSED"]);
 });
 
+test("a denied licence holds through other failures, until the first source sends prices again", async () => {
+  const { gateway, service: first } = await fetching();
+  let secondRequests = 0;
+  const dayAhead = async () => {
+    secondRequests += 1;
+    return NOTHING;
+  };
+  await gateway.start(first, { dayAhead });
+  for (const failure of [{ ...DOWN, code: "PRICES_NOT_LICENSED" } as const, DOWN, NOTHING, null]) {
+    first.failure = failure;
+    await gateway.pass(8);
+  }
+  assert.is(secondRequests, 0);
+
+  first.failure = DOWN;
+  await gateway.pass(DAY / 2);
+  assert.ok(secondRequests > 0);
+});
+
 test("one source's Retry-After does not delay the other, and a missing day is no fault of the connection", async () => {
   const { gateway, first, second } = await behind({ ...DOWN, retryAfterMs: 1e12 });
   second.failure = NOTHING;
