@@ -12,7 +12,14 @@ export const sensorRecord = z.object({
 });
 
 /** The meter's `series` is known only to the data directory that counted it. */
-const storedRecord = sensorRecord.extend({ series: z.int().optional() });
+const storedRecord = sensorRecord.extend({
+  series: z.int().optional(),
+  /** When these sensors took the place of earlier ones. */
+  replacedAtMs: z.int().optional(),
+});
+
+/** The part of a retained discovery message that names the sensors. */
+export const announcedSensors = z.object({ components: z.record(z.string(), z.unknown()) });
 
 /** The contents of `mqtt-sensors.json`. */
 export const sensorsFile = z.object({

@@ -50,6 +50,7 @@ export const HEALTH = {
   LISTEN_LOOPBACK: { what: "the agent listens only on the loopback interface, so other computers cannot connect to it", next: "set `listen` to /ip4/0.0.0.0/tcp/4001" },
   MQTT_DISCARDED: { what: "the MQTT broker accepts this gateway's login, but discards its messages", next: "allow this user the topics that docs/reference/home-assistant.md lists in the broker's access list" },
   MQTT_FILE: { what: "the password file or CA certificate for the MQTT broker cannot be read", next: "enter the password again under Settings in the web UI, or fix `mqtt.passwordFile` or `mqtt.caFile` and restart the agent" },
+  MQTT_NEW_SENSORS: { what: "Home Assistant has new energy sensors, because the former ones could not be continued", next: "add the new sensors to Home Assistant's Energy dashboard, and leave the old ones there to keep their history; this note ends after a week" },
   MQTT_REFUSED: { what: "the MQTT broker rejected this gateway's login", next: "correct the user name and the password under Settings in the web UI, or fix them in edso.yaml and restart the agent" },
   MQTT_UNREACHABLE: { what: "the gateway cannot connect to the MQTT broker", next: "check `mqtt.url` and the broker's certificate, and that the broker is running; the agent keeps retrying" },
   NOTIFY_FAILED: { what: "the gateway could not deliver a notification", next: "check `notify.url`, the token and the network; the agent keeps retrying (see docs/guides/maintenance.md#get-a-message-when-something-fails)" },

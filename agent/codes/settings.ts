@@ -12,6 +12,7 @@ export const SETTINGS = {
   CONNECTION_TIMEOUT: { what: "the server cannot be reached, or did not answer in time", next: "check the address, and that the server is switched on and no firewall blocks it" },
   CONNECTION_TLS: { what: "no encrypted connection to the server could be made", next: "check that the server uses TLS on that port, and that its certificate is valid for that name" },
   CONNECTION_TOPIC: { what: "the broker accepts the login, but discards the gateway's messages", next: "allow this user the topics that docs/reference/home-assistant.md lists in the broker's access list" },
+  CONNECTION_UNCONFIRMED: { what: "the broker accepts the login, but the test could not confirm that it passes the gateway's messages on", next: "save the settings and look for the device in Home Assistant; if it is missing, check the broker's access list against docs/reference/home-assistant.md" },
   CONNECTION_UNKNOWN_HOST: { what: "the server's name is unknown", next: "check its spelling, or use the server's IP address" },
   SETTINGS_BUSY: { exit: 75, what: "another change of the settings is being saved", next: "try again in a moment" },
   SETTINGS_FIELD: { what: "a field of the form has a value that cannot be used", next: "correct the field that the detail names" },

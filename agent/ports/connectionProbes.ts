@@ -6,7 +6,7 @@ import type { EvccAnswer } from "./evcc.ts";
 /** What a broker did with the gateway's login and messages. */
 export type BrokerOutcome =
   | { readonly kind: "published" | "login-refused" }
-  | { readonly kind: "topic-refused"; readonly topic: string };
+  | { readonly kind: "topic-refused" | "topic-unconfirmed"; readonly topic: string };
 
 /** Each probe resolves if the other side works, and ends when its signal is aborted. */
 export type ConnectionProbes = {
@@ -20,7 +20,7 @@ export type ConnectionProbes = {
     },
     signal: AbortSignal,
   ): Promise<number>;
-  /** Signs in, and publishes two messages that are not retained. `id` is the gateway's part of its topics. */
+  /** Signs in, and publishes messages that are not retained. `id` is the gateway's part of its topics. */
   mqtt(
     target: Readonly<Record<"url" | "id" | "discoveryPrefix", string>> &
       Readonly<Record<"username" | "password" | "ca", string | undefined>>,

@@ -98,14 +98,17 @@ if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
     );
 
   mqtt(
-    "an access list that forbids a topic fails the test in both versions, and is a fault of the agent",
+    "an access list that forbids a topic fails the test and is a fault of the agent, and a sufficient one does not",
     async () => {
-      const lists = {
-        "topic readwrite edso/#": "ha/device/edso_one/test",
-        "topic readwrite ha/#": "edso/one/test",
-        "topic readwrite #": undefined,
+      const discovery = "ha/device/edso_one/config";
+      // Each list has the topic that is refused, and the one that MQTT 3.1.1 cannot confirm.
+      const lists: Record<string, readonly (string | null)[]> = {
+        "topic readwrite edso/#": [discovery, discovery],
+        "topic readwrite ha/#": ["edso/one/test", "edso/one/test"],
+        "topic readwrite edso/#\ntopic write ha/device/+/config": [null, discovery],
+        [`topic readwrite edso/one/#\ntopic readwrite ${discovery}`]: [null, null],
       };
-      for (const [accessList, topic] of Object.entries(lists))
+      for (const [accessList, [topic, unconfirmed]] of Object.entries(lists))
         await withTemporaryDirectory((directory) =>
           withBroker(
             directory,
@@ -120,12 +123,15 @@ if (hasPrograms("Home Assistant", MOSQUITTO, "mosquitto_sub", "openssl")) {
                 password: LOGIN.password,
                 ca: await readFile(caFile, "utf8"),
               };
-              for (const one of [url, older.url]) {
+              for (const [one, failure] of [
+                [url, topic && { kind: "topic-refused", topic }],
+                [older.url, unconfirmed && { kind: "topic-unconfirmed", topic: unconfirmed }],
+              ] as const) {
                 const outcome = await probeBroker(
                   { ...login, url: one, id: "one", discoveryPrefix: "ha" },
                   new AbortController().signal,
                 );
-                assert.equal(outcome, topic ? { kind: "topic-refused", topic } : { kind: "published" });
+                assert.equal(outcome, failure ?? { kind: "published" });
               }
               older.close();
 
@@ -234,7 +240,7 @@ async function firstLine(
   };
   const homeAssistant = new HomeAssistant(options, {
     view: new FakeAgentView(0),
-    counter: { update: async () => null },
+    counter: { update: async () => null, recall: () => {} },
     sensors: new EnergySensors({ load: async () => null, keep: async () => {} }, 44_000),
     logger,
   });

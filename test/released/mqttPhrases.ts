@@ -50,7 +50,12 @@ function adapterFor(url: string): HomeAssistant {
   const logger = { debug: () => {}, info: () => {}, warn: () => {}, error: console.error };
   const options = { url, discoveryPrefix: "PREFIX", id: "ID", everySeconds: 0.25, maxAgeSeconds: 60 };
   const sensors = new EnergySensors({ load: async () => null, keep: async () => {} }, 44_000);
-  return new HomeAssistant(options, { view, counter: { update: async () => null }, sensors, logger });
+  return new HomeAssistant(options, {
+    view,
+    counter: { update: async () => null, recall: () => {} },
+    sensors,
+    logger,
+  });
 }
 
 /** The round is over when a topic comes for the second time. */

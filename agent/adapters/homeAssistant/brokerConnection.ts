@@ -17,8 +17,8 @@ const VERSION_REFUSED_CODES: readonly unknown[] = [1, 132];
 const LOGIN_REFUSED_CODES: readonly unknown[] = [4, 5, 134, 135];
 /** In MQTT 5, this reason code and all higher ones are failures. */
 const FIRST_FAILURE_CODE = 128;
-/** Size limit for packets from the broker. The expected messages are `online` and a sensor's record. */
-const MAX_PACKET_BYTES = 1_024;
+/** Size limit for packets from the broker. The largest expected one is the gateway's own discovery message. */
+const MAX_PACKET_BYTES = 65_536;
 /** MQTT 3.1.1 cannot announce that limit, so a packet is cut off here. One read returns at most half of this. */
 const MAX_UNPARSED_BYTES = 131_072;
 

@@ -6,7 +6,13 @@
  * @source docs/reference/home-assistant.md, "Energy sensors"
  */
 
-import { type SensorRecord, sensorRecord, sensorsFile } from "../../api/energySensorRecords.ts";
+import { isLedgerCurrent } from "../../api/currentLedger.ts";
+import {
+  announcedSensors,
+  type SensorRecord,
+  sensorRecord,
+  sensorsFile,
+} from "../../api/energySensorRecords.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
 import { DAY_MS, HOUR_MS } from "../../core/units.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
@@ -16,6 +22,13 @@ const TINY_FALL_WH = 1_000;
 /** Enough for the meters of a site and their former ones. */
 const MAX_RECORDS = 256;
 const REGISTERS = ["importWh", "exportWh"] as const;
+/** A register's id has the meter's id, and the sensor's number unless that is 0. */
+const REGISTER_ID = /^([a-z]+_[A-Za-z0-9-]*)(?:_(\d{1,15}))?_(?:im|ex)port$/;
+/** Health mentions new sensors for this long. */
+const REPORTED_MS = 7 * DAY_MS;
+
+/** The parts of the status that say whether a sensor may begin now. */
+type Situation = Pick<StatusView, "now" | "clock" | "ledger" | "sync">;
 
 /** A meter's current sensors. A register is null if nothing is to be published. */
 export type SensorValues = Pick<SensorRecord, "number" | "importWh" | "exportWh">;
@@ -28,7 +41,7 @@ export class EnergySensors {
   #stored = new Map<string, SensorRecord>();
   /** The meters whose registers this run has accepted. */
   readonly #seen = new Set<string>();
-  /** True if Home Assistant may know sensors that the file does not. */
+  /** True if Home Assistant may know sensors of a meter that has no record. That stays so, as a former meter may return. */
   #isLost = false;
 
   /** @param mostW a power that no register of this gateway can exceed for a day */
@@ -62,6 +75,28 @@ export class EnergySensors {
     }
   }
 
+  /** Returns true if only the retained discovery message can still name the sensors. */
+  lacksRecords(): boolean {
+    return this.#isLost && this.#records.size === 0;
+  }
+
+  /** Takes the sensors' numbers from a discovery message. Releases up to 0.4.0 retained nothing else. */
+  recallAnnounced(payload: string): void {
+    const { components = {} } = announcedSensors.safeParse(jsonIn(payload)).data ?? {};
+    for (const name of Object.keys(components).slice(0, MAX_RECORDS)) {
+      const [, id, number = 0] = REGISTER_ID.exec(name) ?? [];
+      if (id !== undefined && !this.#records.has(id))
+        this.#records.set(id, { number: Number(number), importWh: null, exportWh: null, atMs: 0 });
+    }
+  }
+
+  /** Returns true if sensors have recently taken the place of others, so that the household has to select them. */
+  hasReplaced(nowMs: number): boolean {
+    return [...this.#records.values()].some(
+      ({ replacedAtMs }) => replacedAtMs !== undefined && nowMs - replacedAtMs < REPORTED_MS,
+    );
+  }
+
   /** Returns the payloads that the broker is to retain. */
   retained(): readonly (readonly [id: string, payload: string])[] {
     return [...this.#seen].map((id) => [id, JSON.stringify(sensorRecord.parse(this.#records.get(id)))]);
@@ -72,10 +107,10 @@ export class EnergySensors {
    *
    * @param isFresh false if the meter's sample is too old to publish
    */
-  follow(id: string, meter: MeterView, isFresh: boolean, time: Pick<StatusView, "now" | "clock">) {
+  follow(id: string, meter: MeterView, isFresh: boolean, situation: Situation) {
     const before = this.#records.get(id);
     const hasValues = isFresh && REGISTERS.some((name) => typeof meter[name] === "number");
-    const next = hasValues ? this.#next(before, meter, time) : null;
+    const next = hasValues ? this.#next(before, meter, situation) : null;
     if (next === null) return this.#withoutSample(id, meter);
 
     // The map keeps the order of use, so that the meter that was removed longest ago is forgotten first.
@@ -113,23 +148,31 @@ export class EnergySensors {
     return isHeld ? record : { number: record.number, importWh: null, exportWh: null };
   }
 
-  /** Returns the record after a sample, or null if the decision has to wait for the clock. */
+  /** Returns the record after a sample, or null if the decision has to wait for the clock or the ledger. */
   #next(
     before: SensorRecord | undefined,
     { importWh = null, exportWh = null, series = 0, resets = 0 }: MeterView,
-    { now, clock }: Pick<StatusView, "now" | "clock">,
+    situation: Situation,
   ): SensorRecord | null {
-    const sample = { importWh, exportWh, series, atMs: Date.parse(now) };
-    const isNewSeries = before !== undefined && (before.series ?? series) !== series;
-    if (before !== undefined && !isNewSeries && this.#follows(before, sample))
-      return continued(before, sample);
+    const sample = { importWh, exportWh, series, atMs: Date.parse(situation.now) };
+    if (before === undefined && !this.#isLost) return { ...sample, number: resets };
 
-    // A counted number is certain to be new only if the gateway has seen every earlier change itself.
+    const isNewSeries = before !== undefined && (before.series ?? series) !== series;
+    const hasValues = before !== undefined && REGISTERS.some((name) => before[name] !== null);
+    if (hasValues && !isNewSeries && this.#follows(before, sample)) return continued(before, sample);
+
+    // A ledger that is being downloaded may name a former meter, and lacks the last registers.
+    if (!isLedgerCurrent(situation.ledger, situation.sync)) return null;
+
+    // Without a last value, the sensor continues if the registers have followed those in the ledger.
+    if (before !== undefined && !hasValues && resets === 0) return continued(before, sample);
+
+    // A counted number is certain to be new only if the gateway has seen the change itself.
     const least = (before?.number ?? -1) + 1;
-    if (!this.#isLost && (before === undefined || isNewSeries))
-      return { ...sample, number: Math.max(least, resets) };
-    if (clock === "unsynchronised") return null;
-    return { ...sample, number: Math.max(least, Math.floor(sample.atMs / 1_000)) };
+    const replacing = { ...sample, replacedAtMs: sample.atMs };
+    if (isNewSeries) return { ...replacing, number: Math.max(least, resets) };
+    if (situation.clock === "unsynchronised") return null;
+    return { ...replacing, number: Math.max(least, Math.floor(sample.atMs / 1_000)) };
   }
 
   #follows(before: SensorRecord, sample: Omit<SensorRecord, "number">): boolean {
@@ -150,8 +193,8 @@ function continued(before: SensorRecord, sample: Omit<SensorRecord, "number">): 
     return known.length === 0 ? null : Math.max(...known);
   };
   const next = {
+    ...before,
     ...sample,
-    number: before.number,
     importWh: highest("importWh"),
     exportWh: highest("exportWh"),
   };

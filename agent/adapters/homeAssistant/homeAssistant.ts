@@ -16,7 +16,7 @@ import type { Logger } from "../../ports/logger.ts";
 import { connectToBroker, isPublishRefused } from "./brokerConnection.ts";
 import type { EnergySensors } from "./energySensors.ts";
 import { type Entity, entitiesOf, type Money, meterIdOf, type ShownMeter, shownMeters } from "./entities.ts";
-import type { MoneyCounter } from "./moneyCounter.ts";
+import { type MoneyCounter, totalsText } from "./moneyCounter.ts";
 import { SurplusSensors } from "./surplusSensors.ts";
 
 /** Number of missed updates after which a sensor becomes unavailable. */
@@ -27,6 +27,8 @@ const MAX_RECONNECT_SECONDS = 10;
 const REPORTED_FAILURES = 12;
 /** The longest password that MQTT allows. It is also enough for a few dozen certificates. */
 const MAX_FILE_BYTES = 65_535;
+/** The totals are retained beside the meters' records, whose names all contain `_`. */
+const TOTALS_RECORD = "sensors/totals";
 
 /** The broker to connect to and how often to publish. */
 export type HomeAssistantOptions = {
@@ -47,7 +49,7 @@ export type HomeAssistantOptions = {
 /** The source of the published values, and the logger for failures. */
 export type HomeAssistantModules = {
   readonly view: Pick<AgentView, "status" | "intervals" | "money">;
-  readonly counter: Pick<MoneyCounter, "update">;
+  readonly counter: Pick<MoneyCounter, "update" | "recall">;
   readonly sensors: EnergySensors;
   readonly logger: Logger;
 };
@@ -69,7 +71,7 @@ export class HomeAssistant {
   #isOutdated = false;
   #isCounterFailing = false;
   #areSensorsFailing = false;
-  /** Nothing is published while the retained records of the energy sensors are being read. */
+  /** Nothing is published while the retained records are being read. */
   #recall: "due" | "running" | "done" = "due";
   /** The prices as of a block height. */
   #prices: { readonly at: number; readonly tariff: TariffView } | null = null;
@@ -77,6 +79,7 @@ export class HomeAssistant {
   /** The code of the last logged failure, so that a lasting failure is logged only once. */
   #loggedFailure: MqttError["code"] | null = null;
   #failures = 0;
+  #hasNewSensors = false;
 
   constructor(options: HomeAssistantOptions, modules: HomeAssistantModules) {
     this.#options = options;
@@ -118,10 +121,10 @@ export class HomeAssistant {
     client?.end(true);
   }
 
-  /** Returns the code of a lasting failure, or null. */
-  fault(): MqttError["code"] | null {
+  /** Returns the code of a lasting failure, or else of the note about new sensors, or null. */
+  fault(): MqttError["code"] | "MQTT_NEW_SENSORS" | null {
     const mayPass = this.#loggedFailure === "MQTT_UNREACHABLE" && this.#failures < REPORTED_FAILURES;
-    return mayPass ? null : this.#loggedFailure;
+    return (mayPass ? null : this.#loggedFailure) ?? (this.#hasNewSensors ? "MQTT_NEW_SENSORS" : null);
   }
 
   /** Publishes the states without waiting for the timer. Calls during a publication result in one more. */
@@ -156,8 +159,11 @@ export class HomeAssistant {
     // The announcement is repeated with the next regular update, so a flood of birth messages causes no extra
     // work.
     client.on("message", (topic, payload) => {
+      const { sensors, counter } = this.#modules;
       const records = this.#topic("sensors/");
-      if (topic.startsWith(records)) this.#modules.sensors.recall(topic.slice(records.length), `${payload}`);
+      if (topic === this.#topic(TOTALS_RECORD)) counter.recall(`${payload}`);
+      else if (topic.startsWith(records)) sensors.recall(topic.slice(records.length), `${payload}`);
+      else if (topic === this.#discoveryTopic()) sensors.recallAnnounced(`${payload}`);
       else if (payload.toString() === "online") this.#announced = null;
     });
     client.on("close", () => {
@@ -168,17 +174,19 @@ export class HomeAssistant {
     });
   }
 
-  /** Reads the retained records of the energy sensors, and then publishes. */
+  /** Reads the retained records of the sensors, and then publishes. */
   async #readRecords(client: MqttClient): Promise<void> {
     this.#recall = "running";
-    const records = this.#topic("sensors/+");
 
     // MQTT does not mark the last retained message, but a broker sends them before it answers the next request.
     // If it refuses the subscription, the gateway's own file decides.
-    await client
-      .subscribeAsync(records)
-      .then(() => client.unsubscribeAsync(records))
-      .catch(() => {});
+    const read = (topic: string) =>
+      client
+        .subscribeAsync(topic)
+        .then(() => client.unsubscribeAsync(topic))
+        .catch(() => {});
+    await read(this.#topic("sensors/+"));
+    if (client.connected && this.#modules.sensors.lacksRecords()) await read(this.#discoveryTopic());
 
     this.#recall = "done";
     this.#send(client);
@@ -217,18 +225,20 @@ export class HomeAssistant {
     if (this.#announced !== discovery) void this.#announce(client, discovery);
     for (const [meterId, record] of this.#modules.sensors.retained())
       client.publish(this.#topic(`sensors/${meterId}`), record, { retain: true });
+    if (money.totals !== null)
+      client.publish(this.#topic(TOTALS_RECORD), totalsText(money.totals), { retain: true });
     this.#publishStates(client, entities);
   }
 
   /** Announces the device with QoS 1, because only the acknowledgement shows that an access list forbids a topic. */
   async #announce(client: MqttClient, discovery: string): Promise<void> {
-    const { url, discoveryPrefix, id } = this.#options;
+    const { url } = this.#options;
     const confirmed = { retain: true, qos: 1 } as const;
     this.#announced = discovery;
 
     try {
       await Promise.all([
-        client.publishAsync(`${discoveryPrefix}/device/edso_${id}/config`, discovery, confirmed),
+        client.publishAsync(this.#discoveryTopic(), discovery, confirmed),
         client.publishAsync(this.#topic("availability"), "online", confirmed),
       ]);
       this.#loggedFailure = null;
@@ -251,6 +261,7 @@ export class HomeAssistant {
         meter.sampleAgeSeconds !== null && meter.sampleAgeSeconds <= this.#options.maxAgeSeconds;
       return { meter, isFresh, energy: sensors.follow(meterIdOf(meter), meter, isFresh, status) };
     });
+    this.#hasNewSensors = sensors.hasReplaced(Date.parse(status.now));
 
     try {
       await sensors.keep();
@@ -302,6 +313,10 @@ export class HomeAssistant {
       availability_topic: this.#topic("availability"),
       components: Object.fromEntries(components),
     });
+  }
+
+  #discoveryTopic(): string {
+    return `${this.#options.discoveryPrefix}/device/edso_${this.#options.id}/config`;
   }
 
   #topic(last: string): string {

@@ -2,7 +2,7 @@
  * Counts what the household has paid, earned and saved, for Home Assistant's cumulative sensors. Home Assistant
  * books every change of such a sensor, so the totals cannot be recomputed from a ledger that gets pruned. They
  * are kept in a file instead. To spare the SD card, that file is written once a day and at a stop. After a power
- * cut, the blocks since then are counted again.
+ * cut, the blocks since then are counted again. The broker retains a copy, which shows when the file is out of date.
  *
  * @source docs/reference/home-assistant.md, "Money sensors"
  */
@@ -59,6 +59,8 @@ export class MoneyCounter {
   /** True after a power cut, until the blocks that the file lacks are counted again. */
   #isRecounting: boolean;
   #isStopped = false;
+  /** The totals that the broker has retained, until an update has compared them with the file. */
+  #recalled: MoneyTotals | null = null;
 
   constructor(path: string, self: MemberId, view: Pick<AgentView, "block">) {
     this.#path = path;
@@ -69,6 +71,11 @@ export class MoneyCounter {
     this.#isRecounting = this.#stored?.isOpen === true;
   }
 
+  /** Takes the totals that the broker has retained. */
+  recall(payload: string): void {
+    this.#recalled = storedOf(payload)?.totals ?? null;
+  }
+
   /**
    * Counts the blocks that are new, and returns the totals once a restart would arrive at them again. Returns null
    * while the street has no currency, if a new counter has to wait for the clock, or while the totals may be lower
@@ -77,6 +84,7 @@ export class MoneyCounter {
    * @throws Error if the file cannot be written
    */
   async update(status: StatusView, { currency, intervalMs }: TariffView): Promise<MoneyTotals | null> {
+    await this.#takeRecalled(status);
     const before = currency === null ? null : this.#totalsFor(status, currency);
     if (before === null) return null;
     const totals = { ...before };
@@ -114,6 +122,20 @@ export class MoneyCounter {
   }
 
   /**
+   * Gives up totals that are older than the broker's, as on an old image of the SD card. A ledger that lacks the counted
+   * blocks may settle the same energy again at other heights, so the count then starts again.
+   */
+  async #takeRecalled({ ledger }: StatusView): Promise<void> {
+    const recalled = this.#recalled;
+    if (recalled !== null && !this.#isStopped && isNewer(recalled, this.#totals)) {
+      if (ledger.height < recalled.height) this.#totals = null;
+      else await this.#store({ totals: recalled, isOpen: true });
+      this.#isRecounting = true;
+    }
+    this.#recalled = null;
+  }
+
+  /**
    * Returns the totals to continue from. They start again in another street or currency, after a clock error, or if
    * blocks that must be counted again are gone.
    */
@@ -128,15 +150,22 @@ export class MoneyCounter {
   }
 
   #store(stored: Stored): Promise<void> {
-    const text = JSON.stringify({ ...stored.totals, isOpen: stored.isOpen }, (_, value) =>
-      typeof value === "bigint" ? String(value) : value,
-    );
+    const text = totalsText({ ...stored.totals, isOpen: stored.isOpen });
     return this.#writes.take(async () => {
       await replaceDurably(this.#path, `${text}\n`, { temporary: `${this.#path}.new` });
       this.#stored = stored;
       this.#totals = stored.totals;
     });
   }
+}
+
+/** Returns the totals as the file and the broker hold them. */
+export function totalsText(totals: MoneyTotals & { readonly isOpen?: boolean }): string {
+  return JSON.stringify(totals, (_, value) => (typeof value === "bigint" ? String(value) : value));
+}
+
+function isNewer(one: MoneyTotals, other: MoneyTotals | null): boolean {
+  return other === null || (one.since === other.since ? one.height > other.height : one.since > other.since);
 }
 
 /** Returns false while the ledger is being downloaded again, when it may lack blocks that were counted before. */
@@ -160,7 +189,16 @@ function add(totals: MoneyTotals, line: StatementLine): void {
 /** Reads the file. A missing or damaged file gives null, and the counter starts again. */
 function storedIn(path: string): Stored | null {
   try {
-    const stored = JSON.parse(new TextDecoder().decode(readSmallFile(path, MAX_FILE_BYTES) ?? undefined));
+    return storedOf(new TextDecoder().decode(readSmallFile(path, MAX_FILE_BYTES) ?? undefined));
+  } catch {
+    return null;
+  }
+}
+
+function storedOf(text: string): Stored | null {
+  if (text.length > MAX_FILE_BYTES) return null;
+  try {
+    const stored = JSON.parse(text);
     if (!Number.isSafeInteger(stored.height)) return null;
     const totals = {
       street: String(stored.street),

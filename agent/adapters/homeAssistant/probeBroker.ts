@@ -1,4 +1,4 @@
-/** Signs in to an MQTT broker and publishes once beside each of the gateway's topics, to test its settings. */
+/** Signs in to an MQTT broker and publishes to topics like the gateway's own, to test its settings. */
 import { randomBytes } from "node:crypto";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { IClientOptions, MqttClient } from "mqtt";
@@ -30,10 +30,8 @@ export const probeBroker: ConnectionProbes["mqtt"] = ({ url, id, discoveryPrefix
       ),
     );
 
-    // Home Assistant reads neither topic, so the test leaves the device as it is.
-    const topics = [`${discoveryPrefix}/device/edso_${id}/test`, `edso/${id}/test`];
     client.once("connect", () =>
-      publishAll(client, topics).then(
+      publishAll(client, id, discoveryPrefix).then(
         (outcome) => end(() => resolve(outcome)),
         (error: unknown) => end(() => reject(error)),
       ),
@@ -41,12 +39,24 @@ export const probeBroker: ConnectionProbes["mqtt"] = ({ url, id, discoveryPrefix
     signal.addEventListener("abort", () => end(() => reject(signal.reason)));
   });
 
-async function publishAll(client: MqttClient, topics: readonly string[]): Promise<BrokerOutcome> {
-  for (const topic of topics) {
-    const isTaken = await (client.options.protocolVersion === 5 ? isAcknowledged : isEchoed)(client, topic);
-    if (!isTaken) return { kind: "topic-refused", topic };
-  }
-  return { kind: "published" };
+/**
+ * The test leaves the device as it is, because Home Assistant only logs a discovery message that is not JSON. Other
+ * subscribers may be less tolerant, so the real topic is used only if an access list allows no other device's.
+ *
+ * @source Home Assistant, `_parse_device_payload` in homeassistant/components/mqtt/discovery.py
+ */
+async function publishAll(client: MqttClient, id: string, discoveryPrefix: string): Promise<BrokerOutcome> {
+  const hasReasonCodes = client.options.protocolVersion === 5;
+  const isTaken = (topic: string) => (hasReasonCodes ? isAcknowledged : isEchoed)(client, topic);
+  const kind = hasReasonCodes ? "topic-refused" : "topic-unconfirmed";
+
+  const discovery = `${discoveryPrefix}/device/edso_${id}/config`;
+  const mayAnnounce =
+    (await isTaken(`${discoveryPrefix}/device/edso_${id}_test/config`)) || (await isTaken(discovery));
+  if (!mayAnnounce) return { kind, topic: discovery };
+
+  const state = `edso/${id}/test`;
+  return (await isTaken(state)) ? { kind: "published" } : { kind, topic: state };
 }
 
 async function isAcknowledged(client: MqttClient, topic: string): Promise<boolean> {
@@ -60,7 +70,8 @@ async function isAcknowledged(client: MqttClient, topic: string): Promise<boolea
 }
 
 /**
- * With MQTT 3.1.1, a broker acknowledges a message even if it discards it. Only its return proves anything.
+ * With MQTT 3.1.1, a broker acknowledges a message even if it discards it. Only its return proves anything, and
+ * a user who may write but not read gets none.
  *
  * @source MQTT 3.1.1, 3.3.5
  */

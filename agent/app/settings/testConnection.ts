@@ -76,6 +76,8 @@ async function testBroker(
   const outcome = await explained((signal) => probes.mqtt(target, signal), timeoutMs);
   if (outcome.kind === "login-refused") throw new SettingsError("CONNECTION_LOGIN");
   if (outcome.kind === "topic-refused") throw new SettingsError("CONNECTION_TOPIC", { why: outcome.topic });
+  if (outcome.kind === "topic-unconfirmed")
+    throw new SettingsError("CONNECTION_UNCONFIRMED", { why: outcome.topic });
 }
 
 /** The detail has only an error code, because an error's message may contain the secret address. */

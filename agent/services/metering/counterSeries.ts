@@ -55,10 +55,13 @@ export class CounterSeries {
     return this.#written;
   }
 
-  /** Returns the current series at a position. Another serial number than before starts a new one. */
-  of(position: MeterPosition, serial: string): Series {
+  /**
+   * Returns the current series at a position. Another serial number than before starts a new one, unless it comes from
+   * a ledger that is not current. Such a ledger names the former meter until it reaches the swap.
+   */
+  of(position: MeterPosition, serial: string, isLedgerCurrent = true): Series {
     const known = this.#series.get(keyOf(position));
-    if (known !== undefined && isSameSerial(known.serial, serial)) return known;
+    if (known !== undefined && (isSameSerial(known.serial, serial) || !isLedgerCurrent)) return known;
     const series = known === undefined ? this.#firstSeries : known.series + 1;
     return this.#begin(position, { serial, series, resets: 0 });
   }

@@ -1,6 +1,7 @@
 /** Implements the local API. Each response is built from the running services at the time of the request. */
 
 import type { AgentView } from "../../api/agentView.ts";
+import { isLedgerCurrent } from "../../api/currentLedger.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { SurplusApi } from "../../api/surplus.ts";
 import type { TreasurerApi } from "../../api/treasurer.ts";
@@ -143,7 +144,7 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
     health,
     ...street,
     ...(admission && { admission, reach: [] }),
-    ...meterViews(shownMeters(modules), modules.counterSeries, modules.clock.nowMs()),
+    ...metersOf(modules, isLedgerCurrent(ledger.state, street.sync)),
     ...(counterMismatches.length > 0 && { counterMismatches }),
     ...disconnectionsView(modules),
     room: modules.keeper.room,
@@ -163,6 +164,10 @@ async function statusOf(modules: AgentViewModules): Promise<StatusView> {
     clockAheadMs: modules.clocks.ownAheadMs(),
     ...(lastUpdate && { update: update.last }),
   };
+}
+
+function metersOf(modules: AgentViewModules, isCurrent: boolean): Pick<StatusView, "meters" | "points"> {
+  return meterViews(shownMeters(modules), modules.counterSeries, modules.clock.nowMs(), isCurrent);
 }
 
 function standstillOf(facts: FaultFacts): "EPOCH_RENOUNCED" | "LEDGER_STANDS" | "PEERS_TOO_FEW" | null {

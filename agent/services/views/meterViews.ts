@@ -3,6 +3,7 @@ import type { MeterView, StatusView } from "../../api/status.ts";
 import type { LedgerState } from "../../core/ledger/state/state.ts";
 import type { Fuel } from "../../core/membership/meterRoles.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
+import { isSameSerial } from "../../core/metering/sameSerial.ts";
 import type { UnixMs } from "../../core/units.ts";
 import type { ShownMeter } from "../health/meterFaults.ts";
 import type { CounterSeries } from "../metering/counterSeries.ts";
@@ -44,9 +45,10 @@ export function meterViews(
   shown: readonly PlacedMeter[],
   series: CounterSeries,
   nowMs: UnixMs,
+  isLedgerCurrent: boolean,
 ): Pick<StatusView, "meters" | "points"> {
   const viewOf = (one: PlacedMeter) => ({
-    ...meterView(one, series, nowMs),
+    ...meterView(one, series, nowMs, isLedgerCurrent),
     ...(one.fuel && { fuel: one.fuel }),
   });
   const meters = shown.flatMap((one) => (one.meter.point === undefined ? viewOf(one) : []));
@@ -59,11 +61,16 @@ export function meterViews(
   return points.length === 0 ? { meters } : { meters, points };
 }
 
-function meterView(shown: PlacedMeter, counterSeries: CounterSeries, nowMs: UnixMs): MeterView {
+function meterView(
+  shown: PlacedMeter,
+  counterSeries: CounterSeries,
+  nowMs: UnixMs,
+  isLedgerCurrent: boolean,
+): MeterView {
   const { meter, live, hasWorked, metering, place } = shown;
   const { role, definition, unitId, point } = meter;
   const serial = metering.serialOf(place);
-  const { series, resets } = counterSeries.of({ point, place }, serial);
+  const { series, resets, serial: counting } = counterSeries.of({ point, place }, serial, isLedgerCurrent);
   const unread = {
     role,
     definition,
@@ -83,7 +90,7 @@ function meterView(shown: PlacedMeter, counterSeries: CounterSeries, nowMs: Unix
       const { activePower, takenAtMs, counterPeriodMs } = live.sample;
       const counted = (counterPeriodMs === undefined ? null : metering.lastCounted(place)) ?? live.sample;
       const { activeEnergyImport, activeEnergyExport } = counted;
-      const isBelieved = metering.believes(place, counted);
+      const isBelieved = isSameSerial(counting, serial) && metering.believes(place, counted);
       const published = (register: bigint | null) =>
         register === null || !isBelieved ? null : Number(register);
       const registers = { importWh: published(activeEnergyImport), exportWh: published(activeEnergyExport) };

@@ -329,6 +329,15 @@ if (hasPrograms("the test of an access list", MOSQUITTO, "openssl"))
     }),
   );
 
+test("a broker that cannot confirm the messages is not said to discard them", () =>
+  withTemporaryDirectory(async (directory) => {
+    const file = await writeConfig(directory);
+    const probes = { mqtt: async () => ({ kind: "topic-unconfirmed", topic: "edso/a/test" }) };
+    const access = { env: {}, meterDefinitions: definitionsWithSml, probes, streetOf: async () => null };
+    const form = { ...MQTT, url: "mqtt://127.0.0.1:1", password: "a" };
+    await failsWith(() => testConnection(form as never, file, access as never), "CONNECTION_UNCONFIRMED");
+  }));
+
 test("a silent server times out, and a variable keeps the browser from changing its section", () =>
   withTemporaryDirectory(async (directory) => {
     const file = await writeConfig(directory);

@@ -70,6 +70,11 @@ export class Mosquitto {
     this.#run("mosquitto_pub", [...this.#client, "-q", "1", "-t", topic, "-m", payload]);
   }
 
+  /** Deletes a retained message. */
+  forget(topic: string): void {
+    this.#run("mosquitto_pub", [...this.#client, "-q", "1", "-t", topic, "-r", "-n"]);
+  }
+
   async stop(): Promise<void> {
     for (const child of this.#children.splice(0).reverse()) await ended(child);
   }

@@ -267,13 +267,17 @@ export class MeteredStreet {
   }
 
   /** Samples a meter now, and returns what the status shows for it. */
-  async shown(name: string, place = 0) {
+  async shown(name: string, place = 0, isLedgerCurrent = true) {
     const { metering, meters, counterSeries } = this.home(name).run!;
     const meter = meters[place]!;
     const nowMs = this.gatewayClock().nowMs();
     const live = { kind: "measured", sample: await meter.meter.sample() } as const;
-    return meterViews([{ meter, live, hasWorked: true, metering, place, fuel: null }], counterSeries, nowMs)
-      .meters[0]!;
+    return meterViews(
+      [{ meter, live, hasWorked: true, metering, place, fuel: null }],
+      counterSeries,
+      nowMs,
+      isLedgerCurrent,
+    ).meters[0]!;
   }
 
   /** Lets intervals pass, each with its block. */

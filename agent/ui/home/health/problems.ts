@@ -104,6 +104,7 @@ const KINDS = {
   vote: { codes: "VOTE_DUE", screen: "neighbours/votes" },
   recordsAsked: { codes: "RECORDS_ASKED_FOR", screen: "data" },
   inquiry: { codes: "RECORDS_READ_BY_REGULATOR RECORDS_INQUIRY_MADE RECORDS_INQUIRY_COMING", screen: "data" },
+  newSensors: { codes: "MQTT_NEW_SENSORS" },
   oldProtocol: { codes: "RULES_OUTDATED", screen: "updates" },
   wholeKwh: { codes: "METER_WHOLE_KWH" },
   hourly: { codes: "METER_HOURLY_COUNTERS" },

@@ -89,6 +89,7 @@ export const enProblems: ProblemTexts = {
   boostRelay: { title: "The switch of your water heater or heat pump is not responding", means: "The device cannot use any surplus.", action: "Check the power supply and the cable of its relay board." },
   evccNotFetching: { title: "evcc does not ask your gateway for the surplus", means: "Your car is not charged with your neighbours’ surplus.", action: "Create evcc’s settings again with the gateway’s IP address, put them into evcc, and restart it." },
   broker: { title: "Home Assistant gets no data from your gateway", means: "Its sensors are unavailable. Your energy is still measured and settled.", action: "Test the connection to Home Assistant in Settings." },
+  newSensors: { title: "Home Assistant has new energy sensors", means: "The former ones could not be continued, for example after a restore or a meter reset. This note ends after a week.", action: "Add the new sensors to Home Assistant’s Energy dashboard, and leave the old ones there to keep their history." },
   evcc: { title: "Your gateway gets no usable answer from evcc", means: "Your car is not charged with your neighbours’ surplus.", action: "Test the connection to evcc in Settings." },
   records: { title: "Your detailed consumption cannot be stored or copied", means: "Your readings are still settled.", action: INSTALLER },
   update: { title: "The last update was not installed", means: "The attempt was refused, or it failed.", action: "Open Updates to see the reason and to try again." },

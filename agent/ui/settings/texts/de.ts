@@ -223,6 +223,8 @@ export const de: typeof en = {
       "Dieses Relay bedient Ihre Gemeinschaft nicht. Bitten Sie seinen Betreiber, sie aufzunehmen.",
     CONNECTION_TOPIC:
       "Der Broker nimmt die Anmeldung an, verwirft aber die Nachrichten des Gateways. Erlauben Sie diesem Benutzer in der Zugriffsliste, edso/# und homeassistant/# oder Ihr eigenes Discovery-Präfix zu lesen und zu schreiben.",
+    CONNECTION_UNCONFIRMED:
+      "Der Broker nimmt die Anmeldung an, aber der Test konnte nicht bestätigen, dass er die Nachrichten des Gateways weitergibt. Speichern Sie, und suchen Sie das Gateway in Home Assistant. Wenn es dort fehlt, prüfen Sie die Zugriffsliste des Brokers.",
     CONNECTION_LOGIN:
       "Der Server hat die Anmeldung abgelehnt. Prüfen Sie den Benutzernamen und das Passwort oder Token.",
     CONNECTION_REFUSED:

@@ -211,6 +211,8 @@ export const en = {
     CONNECTION_OTHER_STREET: "This relay does not serve your street. Ask whoever runs it to add the street.",
     CONNECTION_TOPIC:
       "The broker accepts the login, but discards the gateway’s messages. In its access list, allow this user to read and write edso/# and homeassistant/#, or your own discovery prefix.",
+    CONNECTION_UNCONFIRMED:
+      "The broker accepts the login, but the test could not confirm that it passes the gateway’s messages on. Save, and look for the gateway in Home Assistant. If it is missing, check the broker’s access list.",
     CONNECTION_LOGIN: "The server refused the login. Check the user name and the password or token.",
     CONNECTION_REFUSED:
       "The computer at this address refuses the connection. Check the port, and that the server is running.",

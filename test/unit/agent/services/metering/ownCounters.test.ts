@@ -204,6 +204,25 @@ test("a swap and a reset each start a series, which outlasts a restart", async (
   assert.equal(await published(street), ["new-a", 2, 1, 30, 12]);
 });
 
+test("a ledger that is downloaded again after a swap starts no series", async () => {
+  const street = await home(["grid"]);
+  const beforeSwap = street.state;
+  await street.shown("a");
+  await street.swap("a", 0);
+  await street.pass(3, { a: [[10, 0]] });
+  const { state } = street;
+  assert.is((await street.shown("a")).series, 1);
+
+  street.switchOff("a");
+  street.state = beforeSwap;
+  street.switchOn("a");
+  await street.clock.advance(0);
+  assert.is((await street.shown("a", 0, false)).importWh, null);
+  street.state = state;
+  const { series, importWh } = await street.shown("a");
+  assert.equal([series, importWh], [1, 42]);
+});
+
 test("after a restore, the series has a number that no earlier one can have had", async () => {
   const street = await home(["grid"]);
   street.switchOff("a");
