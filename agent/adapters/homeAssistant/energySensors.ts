@@ -6,7 +6,6 @@
  * @source docs/reference/home-assistant.md, "Energy sensors"
  */
 
-import { isLedgerCurrent } from "../../api/currentLedger.ts";
 import {
   announcedSensors,
   type SensorRecord,
@@ -14,6 +13,7 @@ import {
   sensorsFile,
 } from "../../api/energySensorRecords.ts";
 import type { MeterView, StatusView } from "../../api/status.ts";
+import { isLedgerCurrent } from "../../core/ledger/state/currentLedger.ts";
 import { DAY_MS, HOUR_MS } from "../../core/units.ts";
 import type { CounterSeriesStore } from "../../ports/counterSeriesStore.ts";
 

@@ -4,7 +4,7 @@
  *
  * @source docs/reference/protocol/surplus.md, "Claims"
  */
-import { type ControllerClaim, MIN_DEVICE_W } from "../../api/surplus.ts";
+import type { ControllerClaim } from "../../api/surplus.ts";
 import { MAX_METERING_POINTS } from "../../core/membership/meteringPoints.ts";
 import { MARGIN_W } from "../../core/surplus/grants.ts";
 import type { SurplusTiming } from "../../core/surplus/timing.ts";
@@ -44,7 +44,7 @@ export class Claims {
   /** Places or renews a claim. Returns false if too many devices have one. */
   place(request: ControllerClaim, nowMs: number): boolean {
     const expiresAtMs = nowMs + (request.validSeconds ?? DEFAULT_VALID_SECONDS) * 1_000;
-    const leastDrawnW = Math.max(MIN_DEVICE_W, request.minW - (request.keptBackW ?? 0));
+    const leastDrawnW = Math.max(1, request.minW - (request.keptBackW ?? 0));
     const isRunning = request.powerW >= leastDrawnW * RUNNING_SHARE;
     const standing = this.standing(nowMs);
     const known = standing.find((claim) => claim.request.device === request.device);

@@ -1,11 +1,11 @@
 /** Implements the local API. Each response is built from the running services at the time of the request. */
 
 import type { AgentView } from "../../api/agentView.ts";
-import { isLedgerCurrent } from "../../api/currentLedger.ts";
 import type { StatusView } from "../../api/status.ts";
 import type { SurplusApi } from "../../api/surplus.ts";
 import type { TreasurerApi } from "../../api/treasurer.ts";
 import { readBlock } from "../../core/ledger/blocks/block.ts";
+import { isLedgerCurrent } from "../../core/ledger/state/currentLedger.ts";
 import { registerOf } from "../../core/records/register.ts";
 import type { Height } from "../../core/units.ts";
 import { blockRun } from "../../history/storedBlocks.ts";

@@ -198,6 +198,7 @@ function withHome(role: "grid" | "generation", use: (home: Home) => Promise<void
         const totals = readFileSync(home.totalsFile, "utf8");
         home.image = { file: home.file, series: home.street.home("a").seriesFile, totals };
       });
+      await home.publish();
       await use(home);
     } finally {
       home.client?.stop();
@@ -266,7 +267,6 @@ if (hasPrograms("Home Assistant's energy", MOSQUITTO, "mosquitto_sub", "openssl"
   ] as const)
     test(`a ${mishap} from 0.4.0, which retained only the discovery message, leaves ${sensors} sensors`, () =>
       withHome("grid", async (home) => {
-        await home.publish();
         home.client?.stop();
         home.broker.forget(`edso/a/sensors/${meterIdOf(await home.street.shown("a"))}`);
         await MISHAPS[mishap]!(home);
