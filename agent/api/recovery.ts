@@ -12,6 +12,7 @@ import { cborResponse } from "./history.ts";
 
 const home = z.object({
   name: z.string(),
+  isVoter: z.boolean().describe("False for a member whose answer does not count for the proof."),
   isOnline: z.boolean(),
   isLost: z.boolean().describe("True if the recovery declares this voter lost."),
   state: z.enum(["unanswered", "unable", "ready", "confirmed", "reported"]),
@@ -23,12 +24,13 @@ const home = z.object({
 export const recoveryProgress = z.object({
   schema: z.literal("edso.recovery-progress/1"),
   self: z.string().describe("The name of this gateway."),
-  stage: z.enum(["none", ...REQUEST_STAGES, "offered", "entering"]),
+  stage: z.enum(["none", ...REQUEST_STAGES, "offered", "entering", "lost"]),
   id: hash.nullable().describe("Identifies the request, or the signed recovery once there is one."),
   number: z.int().describe("The number of the newest request, or 0 if there is none."),
   coordinator: z.string().nullable().describe("The gateway on which the GridAdmin signs the recovery."),
   standsStill: z.boolean(),
-  homes: z.array(home).describe("The voters, sorted by name."),
+  canCoordinate: z.boolean().describe("True if this gateway is a voter that could finish a recovery."),
+  homes: z.array(home).describe("The members' gateways, sorted by name."),
 });
 export type RecoveryProgress = InferReadonly<typeof recoveryProgress>;
 

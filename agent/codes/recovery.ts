@@ -4,11 +4,12 @@
 export const RECOVERY = {
   BACKUP_MISSING: { what: "this gateway knows of no backup", next: "make one under Backup in the web UI, or with `edso backup`" },
   BACKUP_OUTDATED: { what: "the newest backup is out of date", next: "make a new one under Backup in the web UI, or with `edso backup`" },
+  RECOVERY_DECLARED_LOST: { what: "the street has been recovered without this gateway, which was declared lost", next: "ask the GridAdmin for an invitation, then reset this gateway and join with new keys" },
   RECOVERY_ELSEWHERE: { what: "the voters have made their recovery reports for another gateway", next: "continue the recovery in the web UI of the gateway on which it was requested" },
   RECOVERY_NOT_NEEDED: { what: "the street is settling, so it needs no recovery", next: "move out the homes that have left under Administration in the web UI" },
   RECOVERY_OUTDATED: { what: "the recovery has moved on, or its request was replaced or withdrawn", next: "look at the current state on the recovery screen of the web UI" },
   RECOVERY_RESTARTING: { what: "the agent is restarting for a recovery", next: "try again in a minute" },
-  RECOVERY_UNABLE: { what: "this gateway cannot take part in the recovery through the web UI", next: "fix the other faults that `edso doctor` names, and keep the genesis file in the data directory; otherwise recover with commands (docs/guides/recovery.md)" },
+  RECOVERY_UNABLE: { what: "this gateway cannot take part in the recovery through the web UI", next: "fix the other faults that `edso doctor` names, and keep the genesis file in the data directory; request a recovery only on a voter; otherwise recover with commands (docs/guides/recovery.md)" },
   RECOVERY_WAITING: { what: "a recovery of the street is waiting for this household's confirmation", next: "open Health in the web UI, and select Recover the street" },
   RESTORE_NO_SPACE: { what: "the disk is too small to restore this backup", next: "use a larger SD card; a restore needs three times the size of the file" },
   SPARE_KEY_MISSING: { what: "the street has no spare admin key, so a lost admin key cannot be replaced", next: "ask the GridAdmin to create one under Backup in the web UI" },

@@ -4,6 +4,16 @@ import type { Hash } from "../core/hash.ts";
 import type { MemberId } from "../core/membership/address.ts";
 import type { BoundReport } from "../core/wire/recoveryDocuments.ts";
 
+/** A signed recovery that ends this gateway's epoch. */
+export type SignedRecovery = {
+  /** The chain id of its newest epoch. */
+  readonly id: Hash;
+  /** Its genesis file. */
+  readonly file: Uint8Array;
+  /** The members of this gateway's roster that it removes. */
+  readonly lost: readonly MemberId[];
+};
+
 /** What a gateway must remember about the recovery of its current epoch. */
 export type RecoveryNotes = {
   /** The newest request, as an encoded document. */
@@ -11,6 +21,8 @@ export type RecoveryNotes = {
   /** The id of the request that the household has confirmed. */
   readonly confirmed: Hash | null;
   readonly report: BoundReport | null;
+  /** The recovery that this gateway has seen but not installed. */
+  readonly recovered: SignedRecovery | null;
 };
 
 export type RecoveryHost = {

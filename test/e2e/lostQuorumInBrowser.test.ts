@@ -170,6 +170,7 @@ test("two of four gateways recover their street, and neither kills nor the lost 
     try {
       await Promise.all([street.restart(KEPT), untilAnswering([lost])]);
       await reaches(KEPT, "offered");
+      await reaches(LOST, "lost");
       await until(LOST, async (agent) => (await agent.status()).voters.connected === 2);
       for (const home of [LOST, KEPT]) assert.equal((await status(home)).ledger.head, before.head);
 

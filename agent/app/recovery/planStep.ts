@@ -29,10 +29,14 @@ import { AppError } from "../failures/appError.ts";
 import { headState } from "../ledger/reader/states.ts";
 import { planNextEpoch, signNextEpoch, successionOf } from "./signRecovery.ts";
 
-/** `gone` names the voters that will not come back. */
-export type RecoveryStep =
-  | { readonly kind: "request"; readonly gone: readonly string[] }
-  | { readonly kind: "withdraw" | "complete" };
+type RequestStep = {
+  readonly kind: "request";
+  /** The voters that will not come back. */
+  readonly gone: readonly string[];
+  /** The voters whose households are not expected to confirm. They remain members. */
+  readonly without?: readonly string[] | undefined;
+};
+export type RecoveryStep = RequestStep | { readonly kind: "withdraw" | "complete" };
 
 /** What a step will sign. All lists have names of gateways. */
 export type StepReview = {
@@ -43,6 +47,8 @@ export type StepReview = {
   readonly kept: readonly string[];
   /** The voters whose reports are invalid and are not used. */
   readonly refused: readonly string[];
+  /** The remaining members that will not join at once, because they have not confirmed or are offline. */
+  readonly late: readonly string[];
 };
 
 export type PlannedStep = { readonly review: StepReview; commit(admin: Identity): Promise<unknown> };
@@ -56,19 +62,22 @@ export type RecoveringGateway = {
 
 type Street = RecoveringGateway & { readonly progress: RecoveryProgress; readonly chain: ReportedChain };
 
-const NOBODY = { lost: [], kept: [], refused: [] };
+const NOBODY = { lost: [], kept: [], refused: [], late: [] };
+const SIGNED_STAGES: readonly string[] = ["offered", "entering", "lost"];
+const ANSWERED_STAGES: readonly string[] = ["insufficient", "confirming", "renouncing", "signable"];
+const WITHDRAWABLE_STAGES: readonly string[] = ["paused", "insufficient", "confirming"];
 
 /** @throws AppError `RECOVERY_…`; ApiError */
 export async function planStep(gateway: RecoveringGateway, step: RecoveryStep): Promise<PlannedStep> {
   const { agent, context } = gateway;
   const progress = await agent.recovery();
-  if (progress.stage === "offered" || progress.stage === "entering") throw new AppError("RECOVERY_OUTDATED");
+  if (SIGNED_STAGES.includes(progress.stage)) throw new AppError("RECOVERY_OUTDATED");
 
   const state = await headState({ source: ledgerOf(gateway), context });
   const street = { ...gateway, progress, chain: { context, state, hashAt: () => null } };
   switch (step.kind) {
     case "request":
-      return planRequest(street, step.gone);
+      return planRequest(street, step);
     case "withdraw":
       return planWithdrawal(street);
     case "complete":
@@ -78,27 +87,29 @@ export async function planStep(gateway: RecoveringGateway, step: RecoveryStep): 
   }
 }
 
-function planRequest(street: Street, named: readonly string[]): PlannedStep {
+function planRequest(street: Street, { gone: named, without = [] }: RequestStep): PlannedStep {
   const { progress, chain } = street;
-  const { self, homes, standsStill, stage } = progress;
+  const { self, homes, standsStill, canCoordinate, stage } = progress;
   const hasBegun = homes.some(({ hasRenounced }) => hasRenounced);
   if (!standsStill && !hasBegun) throw new AppError("RECOVERY_NOT_NEEDED");
+  if (!canCoordinate) throw new AppError("RECOVERY_UNABLE");
 
-  const gone = homes
-    .filter(({ name, isOnline }) => named.includes(name) && !isOnline)
-    .map(({ name }) => name);
-  if (gone.length !== new Set(named).size) throw new AppError("RECOVERY_OUTDATED");
+  const voters = homes.filter(({ isVoter }) => isVoter);
+  const offline = voters.filter(({ isOnline }) => !isOnline).map(({ name }) => name);
+  const gone = offline.filter((name) => named.includes(name));
+  const areVoters = without.every((one) => voters.some(({ name }) => name === one));
+  if (gone.length !== new Set(named).size || !areVoters) throw new AppError("RECOVERY_OUTDATED");
 
   const boundTo = homes.find(({ name }) => name === self)?.boundTo ?? self;
   if (boundTo !== self) throw new AppError("RECOVERY_ELSEWHERE", { gateway: boundTo });
 
   // Only the answers to an open request show which gateways cannot take part.
-  const hasAnswers = stage === "confirming" || stage === "renouncing" || stage === "signable";
-  const takingPart = homes.filter(({ isOnline, state, boundTo }) => {
+  const hasAnswers = ANSWERED_STAGES.includes(stage);
+  const takingPart = voters.filter(({ name, isOnline, state, boundTo }) => {
     const isUnable = hasAnswers && (state === "unanswered" || state === "unable");
-    return isOnline && !isUnable && (boundTo ?? self) === self;
+    return isOnline && !isUnable && !without.includes(name) && (boundTo ?? self) === self;
   });
-  const count = fewestLost(homes.length, gone.length, takingPart);
+  const count = fewestLost(voters.length, gone.length, takingPart);
   if (count === null) throw new AppError("RECOVERY_TOO_FEW");
 
   // Whatever would stop the recovery regardless of the reports must stop it before anybody renounces.
@@ -107,14 +118,16 @@ function planRequest(street: Street, named: readonly string[]): PlannedStep {
 
   // A gateway that has renounced needs a new epoch to vote again, even if the others go on without it.
   const height = hasBegun && lost.length === 0 ? null : chain.state.height;
-  const content = { coordinator: idOf(chain, self), lost: lost.map((name) => idOf(chain, name)), height };
+  const ids = (names: readonly string[]) => names.map((name) => idOf(chain, name));
+  const absent = ids(offline.filter((name) => !lost.includes(name)));
+  const content = { coordinator: idOf(chain, self), lost: ids(lost), absent, height };
   return planSigning(street, content, { ...NOBODY, lost, kept: gone.slice(count) });
 }
 
 function planWithdrawal(street: Street): PlannedStep {
-  const { stage } = street.progress;
-  if (stage !== "confirming" && stage !== "paused") throw new AppError("RECOVERY_OUTDATED");
-  return planSigning(street, { coordinator: null, lost: [], height: null }, NOBODY);
+  const { progress, chain } = street;
+  if (!WITHDRAWABLE_STAGES.includes(progress.stage)) throw new AppError("RECOVERY_OUTDATED");
+  return planSigning(street, { coordinator: null, lost: [], absent: [], height: chain.state.height }, NOBODY);
 }
 
 function planSigning(
@@ -143,13 +156,19 @@ async function planCompletion(street: Street): Promise<PlannedStep> {
   const { chain, reports } = await validReports(street);
   const lost = homes.filter(({ isLost }) => isLost).map(({ name }) => name);
   const refused = homes
-    .filter(({ state }) => state === "reported")
+    .filter(({ state, isVoter }) => isVoter && state === "reported")
     .filter(({ name }) => !reports.some(({ report }) => report.member === idOf(chain, name)))
+    .map(({ name }) => name);
+
+  // The street waits only ten minutes for a home, and then closes the waiting intervals without its readings.
+  const late = homes
+    .filter(({ name, isLost }) => name !== self && !isLost)
+    .filter(({ isOnline, state }) => !isOnline || (state !== "confirmed" && state !== "reported"))
     .map(({ name }) => name);
 
   const plan = planNextEpoch({ chain, reports, lost });
   return {
-    review: { ...NOBODY, hash: recoveryHash(plan.recovery), lost, refused },
+    review: { ...NOBODY, hash: recoveryHash(plan.recovery), lost, refused, late },
     commit: async (admin) => {
       const { encoded } = await signNextEpoch(file, chain, plan, admin);
       return agent.submitRecovery(encodeDocument({ kind: "genesis", file: encoded }));

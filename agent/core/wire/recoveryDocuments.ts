@@ -1,5 +1,5 @@
 /**
- * The signed documents that gateways pass on during a recovery: the GridAdmin's request, each voter's answer and the
+ * The signed documents that gateways pass on during a recovery: the GridAdmin's request, each gateway's answer and the
  * genesis of the next epoch.
  *
  * @source docs/reference/protocol/recovery-requests.md
@@ -39,6 +39,8 @@ export type RecoveryRequest = {
   readonly coordinator: MemberId | null;
   /** The voters that the recovery will declare lost. */
   readonly lost: readonly MemberId[];
+  /** The other voters that were offline when the request was made. Nobody waits for their answers. */
+  readonly absent: readonly MemberId[];
   /** A block above this height ends the request. Null if no block does. */
   readonly height: number | null;
 };
@@ -46,7 +48,7 @@ export type RecoveryRequest = {
 /** A voter's encoded recovery report, and the only gateway on which it may be used. */
 export type BoundReport = { readonly coordinator: MemberId; readonly encoded: Uint8Array };
 
-/** What a voter says about a request. */
+/** What a member's gateway says about a request. */
 export type RecoveryAnswer = {
   readonly member: MemberId;
   /** The id of the request. */
@@ -132,8 +134,9 @@ export const boundReportDecoder: Decoder<BoundReport> = (value) => {
   return { coordinator, encoded };
 };
 
-function cborRequest({ number, coordinator, lost, height }: RecoveryRequest): Cbor {
-  return [number, coordinator && memberIdBytes(coordinator), lost.map(memberIdBytes), height];
+function cborRequest({ number, coordinator, lost, absent, height }: RecoveryRequest): Cbor {
+  const members = [lost.map(memberIdBytes), absent.map(memberIdBytes)];
+  return [number, coordinator && memberIdBytes(coordinator), ...members, height];
 }
 
 function cborAnswer(answer: RecoveryAnswer): Cbor {
@@ -143,13 +146,14 @@ function cborAnswer(answer: RecoveryAnswer): Cbor {
 }
 
 const requestDecoder: Decoder<RecoveryRequest> = (value) => {
-  const [number, coordinator, lost, height] = tuple(
+  const [number, coordinator, lost, absent, height] = tuple(
     count(),
     nullable(memberDecoder),
     list(memberDecoder, MAX_MEMBERS),
+    list(memberDecoder, MAX_MEMBERS),
     nullable(count()),
   )(value);
-  return { number, coordinator, lost, height };
+  return { number, coordinator, lost, absent, height };
 };
 
 const answerDecoder: Decoder<RecoveryAnswer> = (value) => {

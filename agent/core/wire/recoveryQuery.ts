@@ -25,7 +25,7 @@ import { MAX_DOCUMENT_BYTES } from "./recoveryDocuments.ts";
 
 /** A piece is half of the largest response that the smallest street allows. */
 export const PIECE_BYTES = 131_072;
-/** A list has at most one request, one answer of each voter and one genesis. */
+/** A list has at most one request, one answer of each member and one genesis. */
 const MAX_DOCUMENTS = MAX_MEMBERS + 2;
 const MAX_QUERY_BYTES = 64;
 

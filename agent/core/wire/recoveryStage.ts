@@ -13,6 +13,7 @@ export const REQUEST_STAGES = [
   "withdrawn",
   "lapsed",
   "paused",
+  "insufficient",
   "confirming",
   "renouncing",
   "signable",
@@ -27,21 +28,26 @@ export type RequestFacts = {
   readonly voters: readonly MemberId[];
   /** The gateways that are online, including this one. */
   readonly online: ReadonlySet<MemberId>;
-  /** The voters' answers to this request. */
+  /** The answers to this request, including those of members without a vote. */
   readonly answers: readonly RecoveryAnswer[];
 };
 
 export function stageOf(facts: RequestFacts): RequestStage {
   const { request, height, voters, online, answers } = facts;
   const { coordinator, lost } = request;
-  if (coordinator === null) return "withdrawn";
   if (request.height !== null && height > request.height) return "lapsed";
+  if (coordinator === null) return "withdrawn";
   if (lost.some((member) => online.has(member)) || mayResume(facts)) return "paused";
 
   const remaining = answers.filter(({ member }) => voters.includes(member) && !lost.includes(member));
   const confirmed = remaining.filter(({ isAble, isConfirmed }) => isAble && isConfirmed);
   const hasReported = (one: RecoveryAnswer) => one.report?.coordinator === coordinator;
   if (areEnough(voters.length, lost.length, confirmed.filter(hasReported))) return "signable";
+
+  // The reports are of use only on the coordinator, so nobody renounces unless it can install the genesis.
+  const ofCoordinator = remaining.find(({ member }) => member === coordinator);
+  if (ofCoordinator?.isAble === false || !canBeEnough(facts)) return "insufficient";
+  if (ofCoordinator === undefined) return "confirming";
 
   // A confirmation can be days old, so it counts only while its gateway is there to act on it.
   const present = confirmed.filter((one) => online.has(one.member));
@@ -71,6 +77,18 @@ export function fewestLost(
 ): number | null {
   for (let lost = 0; lost <= gone; lost += 1) if (areEnough(voters, lost, takingPart)) return lost;
   return null;
+}
+
+/** Returns true if the voters would be enough once every household that is still expected has confirmed. */
+function canBeEnough({ request: { lost, absent }, voters, answers }: RequestFacts): boolean {
+  const expected = voters
+    .filter((voter) => !lost.includes(voter))
+    .map(
+      (voter) =>
+        answers.find(({ member }) => member === voter) ?? { isAble: !absent.includes(voter), isSound: true },
+    )
+    .filter(({ isAble }) => isAble);
+  return areEnough(voters.length, lost.length, expected);
 }
 
 /** Returns true if nobody has renounced yet, and a quorum that seems able to vote is online. */

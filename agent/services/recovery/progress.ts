@@ -1,14 +1,15 @@
-/** Describes a requested recovery: this gateway's own standing, the stage, and what each voter has answered. */
+/** Describes a requested recovery: this gateway's own standing, the stage, and what each gateway has answered. */
 
 import type { RecoveryProgress } from "../../api/recovery.ts";
 import type { MemberId } from "../../core/membership/address.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import { type RecoveryAnswer, type RecoveryRequest, requestId } from "../../core/wire/recoveryDocuments.ts";
 import { stageOf } from "../../core/wire/recoveryStage.ts";
-import type { RecoveryNotes } from "../../ports/recovery.ts";
+import type { RecoveryNotes, SignedRecovery } from "../../ports/recovery.ts";
 import type { VoteJournal } from "../../ports/voteJournal.ts";
 import type { PeerPresence } from "../network/peerPresence.ts";
 import type { VotingRight } from "../voting/votingRight.ts";
-import type { NextGenesis, OwnLedger } from "./validateDocuments.ts";
+import type { OwnLedger } from "./validateDocuments.ts";
 
 export type ProgressModules = OwnLedger & {
   readonly voteJournal: Pick<VoteJournal, "damage" | "abstention" | "renounced">;
@@ -29,14 +30,28 @@ export function isOpen(stage: Stage): boolean {
   return stage === "confirming" || stage === "renouncing" || stage === "signable";
 }
 
+export function isVoter({ self, ledger }: OwnLedger): boolean {
+  return ledger.next.voters.voters.some(({ id }) => id === self);
+}
+
+/** Returns true if this gateway could install a new genesis and, if it is a voter, vote in that epoch. */
+function canEnter(modules: ProgressModules): boolean {
+  const { voteJournal, votingRight, recoveryHost } = modules;
+  const canVoteAgain =
+    voteJournal.damage === null &&
+    voteJournal.abstention()?.code !== "KEY_CLONED" &&
+    votingRight.blockers().every(({ code }) => ENDED_BY_RECOVERY.includes(code));
+  return (canVoteAgain || !isVoter(modules)) && recoveryHost.isAble();
+}
+
 /** Returns what this gateway answers to a request. */
 export function ownStanding(
-  { self, voteJournal, votingRight, recoveryHost }: ProgressModules,
+  modules: ProgressModules,
   request: RecoveryRequest,
   notes: RecoveryNotes,
 ): Omit<RecoveryAnswer, "counter"> {
+  const { self, voteJournal } = modules;
   const id = requestId(request);
-  const abstention = voteJournal.abstention();
   const hasRenounced = voteJournal.renounced() !== null;
 
   // A report promises that its gateway votes no more, which only the journal can keep.
@@ -44,16 +59,12 @@ export function ownStanding(
 
   // The report's coordinator may have signed a recovery already, so no other gateway gets to sign one with it.
   const isBoundElsewhere = report !== null && report.coordinator !== request.coordinator;
-  const canVoteAgain =
-    voteJournal.damage === null &&
-    abstention?.code !== "KEY_CLONED" &&
-    votingRight.blockers().every(({ code }) => ENDED_BY_RECOVERY.includes(code));
 
   return {
     member: self,
     request: id,
-    isAble: canVoteAgain && !isBoundElsewhere && !request.lost.includes(self) && recoveryHost.isAble(),
-    isSound: abstention === null,
+    isAble: canEnter(modules) && !isBoundElsewhere && !request.lost.includes(self),
+    isSound: voteJournal.abstention() === null,
     isConfirmed: notes.confirmed === id,
     hasRenounced,
     report,
@@ -70,7 +81,7 @@ export function stageIn(modules: ProgressModules, { request, answers }: Known): 
 
 export function progressOf(
   modules: ProgressModules,
-  known: Known & { readonly next: NextGenesis | null; readonly isInstalled: boolean },
+  known: Known & { readonly next: SignedRecovery | null; readonly isInstalled: boolean },
 ): RecoveryProgress {
   const { self, ledger, voteJournal, standsStill } = modules;
   const { request, answers, next, isInstalled } = known;
@@ -78,13 +89,12 @@ export function progressOf(
   const online = onlineGateways(modules);
   const nameOf = (id: MemberId | null | undefined) => (id ? (roster.byId.get(id)?.name ?? id) : null);
 
-  const voters = roster.members
-    .filter(({ isVoter }) => isVoter)
-    .toSorted((one, other) => (one.name < other.name ? -1 : 1));
-  const homes = voters.map(({ id, name }) => {
+  const gateways = gatewaysOf(roster).toSorted((one, other) => (one.name < other.name ? -1 : 1));
+  const homes = gateways.map(({ id, name, isVoter }) => {
     const answer = answers.find(({ member }) => member === id);
     return {
       name,
+      isVoter,
       isOnline: online.has(id),
       isLost: (next ?? request)?.lost.includes(id) ?? false,
       state: stateOf(answer),
@@ -94,7 +104,8 @@ export function progressOf(
     };
   });
 
-  const signed = isInstalled ? "entering" : "offered";
+  const waiting = next?.lost.includes(self) ? "lost" : "offered";
+  const signed = isInstalled ? "entering" : waiting;
   return {
     schema: "edso.recovery-progress/1",
     self: nameOf(self) ?? self,
@@ -103,6 +114,7 @@ export function progressOf(
     number: request?.number ?? 0,
     coordinator: nameOf(request?.coordinator),
     standsStill: standsStill(),
+    canCoordinate: isVoter(modules) && canEnter(modules),
     homes,
   };
 }

@@ -27,12 +27,12 @@ import {
 } from "../../core/wire/recoveryDocuments.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { Logger } from "../../ports/logger.ts";
-import type { RecoveryNotes } from "../../ports/recovery.ts";
+import type { RecoveryNotes, SignedRecovery } from "../../ports/recovery.ts";
 import type { Signer } from "../../ports/signer.ts";
 import type { RequestChannel, Transport } from "../../ports/transport.ts";
 import type { Refusals } from "../base/refusals.ts";
 import { DocumentExchange, type Documents } from "./documentExchange.ts";
-import { isOpen, ownStanding, type ProgressModules, progressOf, stageIn } from "./progress.ts";
+import { isOpen, isVoter, ownStanding, type ProgressModules, progressOf, stageIn } from "./progress.ts";
 import { type NextGenesis, validateAnswer, validateGenesis, validateRequest } from "./validateDocuments.ts";
 
 export type RecoveryModules = ProgressModules & {
@@ -61,7 +61,7 @@ export class RequestedRecovery implements RecoveryApi {
   readonly #answers = new Map<MemberId, SignedAnswer>();
   #notes: RecoveryNotes;
   #request: SignedRequest | null = null;
-  #next: NextGenesis | null = null;
+  #next: SignedRecovery | null;
   #isInstalled = false;
   #validatedAt: number | null = null;
   #agreedAtMs: number | null = null;
@@ -73,6 +73,7 @@ export class RequestedRecovery implements RecoveryApi {
   constructor(modules: RecoveryModules) {
     this.#modules = modules;
     this.#notes = modules.recoveryHost.notes();
+    this.#next = this.#notes.recovered;
     this.#exchange = new DocumentExchange({
       ...modules,
       epoch: newestEpoch(modules.context).number,
@@ -89,6 +90,7 @@ export class RequestedRecovery implements RecoveryApi {
     this.#dropInvalidRequest();
 
     await this.#answerRequest();
+    this.#list();
     this.#modules.channel.serve((request) => this.#exchange.answer(request));
     this.#wake();
   }
@@ -99,9 +101,14 @@ export class RequestedRecovery implements RecoveryApi {
     await this.#turns.ended();
   }
 
+  /** True if a signed recovery has removed this gateway from the street. */
+  get isDeclaredLost(): boolean {
+    return this.#next?.lost.includes(this.#modules.self) ?? false;
+  }
+
   /** True while the recovery waits for this gateway's household. */
   get awaitsHousehold(): boolean {
-    if (this.#next !== null) return !this.#isInstalled;
+    if (this.#next !== null) return !this.#isInstalled && !this.isDeclaredLost;
     const own = this.#answers.get(this.#modules.self)?.answer;
     return own?.isAble === true && !own.isConfirmed && isOpen(this.#stage());
   }
@@ -125,9 +132,9 @@ export class RequestedRecovery implements RecoveryApi {
       if (this.#next?.id === id) return this.#install(this.#next);
 
       const own = this.#answers.get(this.#modules.self)?.answer;
-      const isCurrent = this.#next === null && own?.request === id && isOpen(this.#stage());
-      if (!isCurrent) return ignore("RECOVERY_OUTDATED");
+      if (this.#next !== null || own?.request !== id) return ignore("RECOVERY_OUTDATED");
       if (!own.isAble) return ignore("RECOVERY_UNABLE");
+      if (!isOpen(this.#stage())) return ignore("RECOVERY_OUTDATED");
 
       await this.#keep({ confirmed: id });
       this.#modules.logger.info("recovery.confirmed", { request: id });
@@ -138,7 +145,7 @@ export class RequestedRecovery implements RecoveryApi {
 
   #wake(): void {
     if (this.#isStopped) return;
-    const isActive = this.#next !== null || isOpen(this.#stage());
+    const isActive = this.#next === null ? isOpen(this.#stage()) : !this.isDeclaredLost;
     this.#cancel = onTick(this.#modules.clock, isActive ? CHECK_MS.open : CHECK_MS.idle, () => {
       this.#inTurn(() => this.#check())
         .catch((error: unknown) => this.#fail(error))
@@ -187,7 +194,8 @@ export class RequestedRecovery implements RecoveryApi {
     this.#agreedAtMs = isAgreed ? (this.#agreedAtMs ?? clock.monotonicMs()) : null;
 
     const own = this.#answers.get(self)?.answer;
-    if (this.#agreedAtMs === null || !own?.isAble || !own.isConfirmed || own.report !== null) return null;
+    if (this.#agreedAtMs === null || !isVoter(this.#modules)) return null;
+    if (!own?.isAble || !own.isConfirmed || own.report !== null) return null;
 
     // The restarts of those that have reported would begin the wait again and again.
     const { request, answers } = this.#known();
@@ -202,9 +210,10 @@ export class RequestedRecovery implements RecoveryApi {
     if (read.kind !== "accept") return read;
 
     // Once a recovery is signed, no other recovery and no other request may follow in this epoch.
-    if (this.#next !== null) return ignore("RECOVERY_OUTDATED");
-
     const document = read.value;
+    const isCorrection = document.kind === "genesis" && !isOwn && (await this.#hasUnfitGenesis());
+    if (this.#next !== null && !isCorrection) return ignore("RECOVERY_OUTDATED");
+
     switch (document.kind) {
       case "request":
         return this.#takeRequest(document);
@@ -215,6 +224,12 @@ export class RequestedRecovery implements RecoveryApi {
       default:
         return document satisfies never;
     }
+  }
+
+  /** A copy that a member has altered may show that only when the ledger has grown, and must not block a good one. */
+  async #hasUnfitGenesis(): Promise<boolean> {
+    if (this.#next === null || this.#isInstalled) return false;
+    return (await validateGenesis(this.#modules, this.#next.file)).kind !== "accept";
   }
 
   async #takeRequest(signed: SignedRequest): Promise<Verdict<null>> {
@@ -249,20 +264,26 @@ export class RequestedRecovery implements RecoveryApi {
     const valid = await validateGenesis(this.#modules, file);
     if (valid.kind !== "accept") return valid;
 
-    // A household that has confirmed exactly this outcome is not asked again.
     const next = valid.value;
+    if (isOwn) return this.#install(next);
+
+    // A household that has confirmed exactly this outcome is not asked again.
     const request = this.#request?.request;
     const isConfirmed = request !== undefined && this.#notes.confirmed === requestId(request);
-    if (isOwn || (isConfirmed && isAsRequested(next, request))) return this.#install(next);
+    if (isConfirmed && isAsRequested(next, request) && (await this.#install(next)).kind === "accept")
+      return accept(null);
 
+    // A gateway that forgot in a restart that its epoch has ended could take part in a second recovery.
+    await this.#keep({ recovered: next });
     this.#next = next;
     this.#list();
     return accept(null);
   }
 
   /** The genesis is on the disk before any neighbour can fetch it, so a crash cannot lead to a second recovery. */
-  async #install(offered: NextGenesis): Promise<Verdict<null>> {
-    const { recoveryHost, logger } = this.#modules;
+  async #install(offered: SignedRecovery): Promise<Verdict<null>> {
+    const { self, recoveryHost, logger } = this.#modules;
+    if (offered.lost.includes(self)) return ignore("RECOVERY_DECLARED_LOST");
     if (!recoveryHost.isAble()) return ignore("RECOVERY_UNABLE");
 
     // The ledger may have grown since the genesis was offered.
@@ -277,12 +298,11 @@ export class RequestedRecovery implements RecoveryApi {
     return accept(null);
   }
 
-  /** Signs a new answer if this gateway is a voter and its last answer no longer holds. */
+  /** Signs a new answer if this gateway is a member and its last answer no longer holds. */
   async #answerRequest(): Promise<void> {
     const { self, context, ledger, clock, signer } = this.#modules;
     if (this.#request === null) return;
-    const isVoter = ledger.next.voters.voters.some(({ id }) => id === self);
-    if (!isVoter) return this.#list();
+    if (!ledger.next.roster.byId.has(self)) return this.#list();
 
     const epoch = newestEpoch(context);
     const last = this.#answers.get(self)?.answer;

@@ -5,7 +5,6 @@
  */
 
 import { isAgentError } from "../../core/errors.ts";
-import type { Hash } from "../../core/hash.ts";
 import { validateEpochEnd } from "../../core/ledger/chain/epochEnd.ts";
 import { readReport } from "../../core/ledger/chain/recoveryReport.ts";
 import { chainContext, type LedgerContext, newestEpoch } from "../../core/ledger/state/context.ts";
@@ -13,6 +12,7 @@ import { gridAdminKeys, isSignedByEntitledKey } from "../../core/ledger/state/su
 import type { MemberId } from "../../core/membership/address.ts";
 import { baseHeight, type RecoveryBody } from "../../core/membership/epoch.ts";
 import { encodeGenesisFile, epochsOf, openGenesisFile } from "../../core/membership/genesisFile.ts";
+import { gatewaysOf } from "../../core/membership/roster.ts";
 import { accept, ignore, reject, type Verdict } from "../../core/verdict.ts";
 import {
   answerSignBytes,
@@ -21,7 +21,7 @@ import {
   type SignedRequest,
 } from "../../core/wire/recoveryDocuments.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
-import type { RecoveryHost } from "../../ports/recovery.ts";
+import type { RecoveryHost, SignedRecovery } from "../../ports/recovery.ts";
 import { adoptedAbove, refuseOtherGenesis } from "../ledger/epochStart.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 
@@ -33,15 +33,8 @@ export type OwnLedger = {
   readonly recoveryHost: RecoveryHost;
 };
 
-/** A genesis file with which this gateway can start. */
-export type NextGenesis = {
-  /** The chain id of its newest epoch. */
-  readonly id: Hash;
-  readonly file: Uint8Array;
-  readonly recoveries: readonly RecoveryBody[];
-  /** The members of this gateway's roster that it removes. */
-  readonly lost: readonly MemberId[];
-};
+/** A genesis file with which this gateway can start, unless it declares the gateway lost. */
+export type NextGenesis = SignedRecovery & { readonly recoveries: readonly RecoveryBody[] };
 
 /** Accepts a request that the GridAdmin or its named successor has signed for the current epoch. */
 export function validateRequest({ context, ledger }: OwnLedger, signed: SignedRequest): Verdict<null> {
@@ -54,11 +47,11 @@ export function validateRequest({ context, ledger }: OwnLedger, signed: SignedRe
   return voters.length === request.lost.length ? accept(null) : reject("RECOVERY_LOST_UNKNOWN");
 }
 
-/** Accepts an answer that a voter has signed for the current epoch. */
+/** Accepts an answer that a member's gateway has signed for the current epoch. */
 export function validateAnswer({ context, ledger }: OwnLedger, signed: SignedAnswer): Verdict<null> {
   const { answer, signature } = signed;
-  const voter = ledger.next.voters.voters.find(({ id }) => id === answer.member);
-  if (voter === undefined) return ignore("REPORT_NOT_VOTER");
+  const author = gatewaysOf(ledger.next.roster).find(({ id }) => id === answer.member);
+  if (author === undefined) return ignore("REPORT_NOT_VOTER");
 
   // A voter must not pass another's report off as its own. The report's contents are checked when it is used.
   const read = answer.report && readReport(answer.report.encoded);
@@ -66,10 +59,10 @@ export function validateAnswer({ context, ledger }: OwnLedger, signed: SignedAns
     return reject("RECOVERY_REPORT_REFUSED");
 
   const message = answerSignBytes(answer, newestEpoch(context));
-  return context.voters.verify(voter.publicKey, message, signature) ? accept(null) : reject("BAD_SIGNATURE");
+  return context.voters.verify(author.publicKey, message, signature) ? accept(null) : reject("BAD_SIGNATURE");
 }
 
-/** Accepts a genesis file that continues this gateway's epoch with proven recoveries, and keeps it as a member. */
+/** Accepts a genesis file that continues this gateway's epoch with proven recoveries. */
 export async function validateGenesis(own: OwnLedger, received: Uint8Array): Promise<Verdict<NextGenesis>> {
   const { self, context, ledger, recoveryHost } = own;
   const { verify } = context.voters;
@@ -86,18 +79,18 @@ export async function validateGenesis(own: OwnLedger, received: Uint8Array): Pro
   // A forced recovery may drop blocks, so a person has to install it.
   if (!recoveries.every(({ isProven }) => isProven)) return ignore("RECOVERY_TOO_FEW");
 
-  const declared = recoveries.flatMap(({ lost }) => lost);
-  if (declared.includes(self)) return ignore("RECOVERY_LOST_REPORTS");
-
   // Nobody has signed the enclosure of the received genesis, so this gateway keeps its own.
   const stored = openGenesisFile(await recoveryHost.genesis(), verify);
   if (stored.kind !== "accept") return ignore(stored.code);
   const file = { ...read.value, genesis: stored.value.genesis };
   const next = chainContext(file, verify);
-  const fit = await validateStart(own, next);
+  const declared = recoveries.flatMap(({ lost }) => lost);
+  const lost = ledger.next.roster.members.map(({ id }) => id).filter((id) => declared.includes(id));
+
+  // A gateway that is declared lost never starts with this genesis. It only has to know of it.
+  const fit = lost.includes(self) ? accept(null) : await validateStart(own, next);
   if (fit.kind !== "accept") return fit;
 
-  const lost = ledger.next.roster.members.map(({ id }) => id).filter((id) => declared.includes(id));
   return accept({ id: newestEpoch(next).chainId, file: encodeGenesisFile(file), recoveries, lost });
 }
 

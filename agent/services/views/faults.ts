@@ -92,6 +92,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     })),
     ...(blockers.some(({ code }) => code === "AMNESIA") ? rejoinFaults(facts, street) : []),
     ...(blockers.some(({ code }) => code === "DISK_SPACE_LOW") ? [] : diskFaults(facts)),
+    ...(facts.recovery?.isDeclaredLost ? [fault("RECOVERY_DECLARED_LOST", "error")] : []),
     ...(facts.recovery?.awaitsHousehold ? [fault("RECOVERY_WAITING", "error")] : []),
     ...meterFaults(shownMeters(facts), times),
     ...counterFaults(facts.counterChecks.mismatches(), times.nowMs),

@@ -21,10 +21,14 @@ import { useSigning } from "./useSigning.tsx";
 
 type Page = PageData<RecoveryPageView>;
 type Home = RecoveryPageView["homes"][number];
-type Reviewing = Pick<Page, "value"> & { review(step: RecoveryStep): Promise<GatewayFault | null> };
+type Reviewing = Pick<Page, "value"> & {
+  readonly isUnderWay: boolean;
+  review(step: RecoveryStep): Promise<GatewayFault | null>;
+};
 
 const { recovery } = texts;
 const OPEN_STAGES = ["confirming", "renouncing", "signable"];
+const CONFIRMED = ["confirmed", "reported"];
 
 export function Recovery(page: Page): VNode {
   const { value } = page;
@@ -32,10 +36,12 @@ export function Recovery(page: Page): VNode {
   if (open !== null) return form(open, <ReviewText {...open} value={value} />);
 
   const { stage, self, homes, standsStill, wasRecovered, coordinator } = value;
+  if (stage === "lost") return <DeclaredLost />;
+
   const own = homes.find(({ name }) => name === self);
   const isOpen = OPEN_STAGES.includes(stage);
   const isSigned = stage === "offered" || stage === "entering";
-  const isUnderWay = isOpen || isSigned || stage === "paused";
+  const isUnderWay = isOpen || isSigned || stage === "paused" || stage === "insufficient";
   const isNeeded = standsStill || homes.some(({ hasRenounced }) => hasRenounced);
   if (!isUnderWay && !isNeeded) return <Settling wasRecovered={wasRecovered} />;
 
@@ -44,13 +50,16 @@ export function Recovery(page: Page): VNode {
     <>
       <Title text={recovery.title} />
       <p class="lead" role="status">
-        {recovery.stages[stage](namesText(value, coordinator === null ? [] : [coordinator]))}
+        {isUnderWay || standsStill
+          ? recovery.stages[stage](namesText(value, coordinator === null ? [] : [coordinator]))
+          : recovery.leftOut}
       </p>
-      {!isUnderWay && !standsStill && <p class="warning">{recovery.leftOut}</p>}
-      {isUnderWay && <Consequences value={value} lost={lost} />}
+      {isUnderWay && <Consequences value={value} lost={lost} isSigned={isSigned} />}
       {!isSigned && <SummaryList rows={homes.map((home) => homeRow(value, home, isUnderWay))} />}
       {(stage === "offered" || (isOpen && own?.state === "ready")) && <Confirm key={value.id} {...page} />}
-      {isOpen && own?.state === "unable" && <Notice title={recovery.unable} text={recovery.unableText} />}
+      {(isOpen || stage === "insufficient") && own?.state === "unable" && (
+        <Notice title={recovery.unable} text={recovery.unableText} />
+      )}
       {!isSigned && <AdminSteps value={value} review={review} isUnderWay={isUnderWay} />}
     </>
   );
@@ -70,11 +79,27 @@ function Settling({ wasRecovered }: Pick<RecoveryPageView, "wasRecovered">): VNo
   );
 }
 
-function Consequences({ value, lost }: Pick<Page, "value"> & Pick<StepReview, "lost">): VNode {
+function DeclaredLost(): VNode {
+  return (
+    <>
+      <Title text={recovery.title} />
+      <p class="lead" role="status">
+        {recovery.stages.lost("")}
+      </p>
+      <p>{recovery.lostText}</p>
+    </>
+  );
+}
+
+function Consequences(
+  props: Pick<Page, "value"> & Pick<StepReview, "lost"> & { readonly isSigned?: boolean },
+): VNode {
+  const { value, lost, isSigned } = props;
+  const lostTitle = isSigned ? recovery.wasLost : recovery.lost;
   return (
     <>
       <Notice
-        title={lost.length > 0 ? recovery.lost(namesText(value, lost)) : recovery.nobodyLost}
+        title={lost.length > 0 ? lostTitle(namesText(value, lost)) : recovery.nobodyLost}
         text={lost.length > 0 && recovery.lostText}
       />
       <p>{recovery.keeps}</p>
@@ -101,11 +126,11 @@ function Confirm({ value, send }: Page): VNode {
   );
 }
 
-function AdminSteps({ value, review, isUnderWay }: Reviewing & { readonly isUnderWay: boolean }): VNode {
+function AdminSteps({ value, review, isUnderWay }: Reviewing): VNode {
   const { stage, self, coordinator } = value;
   const action = useAction();
   const step = (kind: "complete" | "withdraw") => () => action.run(() => review({ kind }));
-  const form = <RequestForm value={value} review={review} />;
+  const form = <RequestForm value={value} review={review} isUnderWay={isUnderWay} />;
   return (
     <section>
       <h2>{recovery.forAdmin}</h2>
@@ -115,13 +140,13 @@ function AdminSteps({ value, review, isUnderWay }: Reviewing & { readonly isUnde
             {recovery.steps.complete}
           </Button>
         )}
-        {(stage === "confirming" || stage === "paused") && (
+        {(stage === "confirming" || stage === "paused" || stage === "insufficient") && (
           <Button onClick={step("withdraw")}>{recovery.steps.withdraw}</Button>
         )}
       </p>
       <FormFault action={action} />
       {isUnderWay ? (
-        <details>
+        <details open={stage === "insufficient"}>
           <summary>{recovery.replace}</summary>
           {form}
         </details>
@@ -132,22 +157,35 @@ function AdminSteps({ value, review, isUnderWay }: Reviewing & { readonly isUnde
   );
 }
 
-function RequestForm({ value, review }: Reviewing): VNode {
+function RequestForm({ value, review, isUnderWay }: Reviewing): VNode {
   const [ticked, setTicked] = useState<readonly string[]>([]);
-  const offline = value.homes.filter(({ isOnline }) => !isOnline).map(({ name }) => name);
-  const tick = (name: string) => (isOn: boolean) =>
-    setTicked(isOn ? [...ticked, name] : ticked.filter((one) => one !== name));
-  return (
-    <Form onSubmit={() => review({ kind: "request", gone: offline.filter((name) => ticked.includes(name)) })}>
-      <p>{recovery.requestText}</p>
-      {offline.map((name) => (
+  const voters = value.homes.filter(({ name, isVoter }) => isVoter && name !== value.self);
+  const offline = voters.filter(({ isOnline }) => !isOnline);
+  const silent = voters.filter(({ isOnline, state }) => isUnderWay && isOnline && !CONFIRMED.includes(state));
+
+  // A tick is stored with its question, so that it does not declare a home gone whose gateway goes offline later.
+  const tickedOf = (homes: readonly Home[], question: string) =>
+    homes.map(({ name }) => name).filter((name) => ticked.includes(`${question} ${name}`));
+  const boxes = (homes: readonly Home[], question: "isGone" | "isSilent") =>
+    homes.map(({ name }) => {
+      const key = `${question} ${name}`;
+      return (
         <Checkbox
-          key={name}
-          label={recovery.isGone(namesText(value, [name]))}
-          isChecked={ticked.includes(name)}
-          onChange={tick(name)}
+          key={key}
+          label={recovery[question](namesText(value, [name]))}
+          isChecked={ticked.includes(key)}
+          onChange={(isOn) => setTicked(isOn ? [...ticked, key] : ticked.filter((one) => one !== key))}
         />
-      ))}
+      );
+    });
+  const submit = () =>
+    review({ kind: "request", gone: tickedOf(offline, "isGone"), without: tickedOf(silent, "isSilent") });
+  return (
+    <Form onSubmit={submit}>
+      <p>{recovery.requestText}</p>
+      {boxes(offline, "isGone")}
+      {silent.length > 0 && <p>{recovery.silentText}</p>}
+      {boxes(silent, "isSilent")}
       <FormFault />
       <Submit kind="plain">{recovery.review}</Submit>
     </Form>
@@ -155,7 +193,7 @@ function RequestForm({ value, review }: Reviewing): VNode {
 }
 
 function ReviewText(props: StepReview & Pick<Page, "value"> & { readonly change: RecoveryStep }): VNode {
-  const { value, change, lost, kept, refused } = props;
+  const { value, change, lost, kept, refused, late } = props;
   const hasBegun = value.homes.some(({ hasRenounced }) => hasRenounced);
   return (
     <>
@@ -164,20 +202,22 @@ function ReviewText(props: StepReview & Pick<Page, "value"> & { readonly change:
       {change.kind !== "withdraw" && <Consequences value={value} lost={lost} />}
       {change.kind === "withdraw" && hasBegun && <p class="warning">{recovery.leftOut}</p>}
       {kept.length > 0 && <p>{recovery.kept(namesText(value, kept))}</p>}
+      {kept.length > 0 && lost.length > 0 && <p>{recovery.choose}</p>}
+      {late.length > 0 && <Notice title={recovery.late(namesText(value, late))} text={recovery.lateText} />}
       {refused.length > 0 && <p class="warning">{recovery.refused(namesText(value, refused))}</p>}
     </>
   );
 }
 
 function homeRow(view: RecoveryPageView, home: Home, isUnderWay: boolean): SummaryRow {
-  const { name, isOnline, isLost, isSound, hasRenounced, state } = home;
+  const { name, isVoter, isOnline, isLost, isSound, hasRenounced, state } = home;
   const { homes } = recovery;
   const answer = isUnderWay && (isOnline || state !== "unanswered") && homes[state];
   const lines = [
     isOnline ? homes.online : homes.offline,
     isUnderWay && isLost ? homes.lost : answer,
     !isUnderWay && hasRenounced && homes.renounced,
-    !isSound && homes.unsound,
+    isVoter ? !isSound && homes.unsound : homes.noVote,
   ];
   const label = namesText(view, [name]) + (name === view.self ? ` · ${texts.homes.self}` : "");
   return [label, lines.filter((line) => line !== false)];

@@ -56,8 +56,9 @@ export const signLinkRequest = signHomeRequest.extend({ change: linkChange });
 export type SignLinkRequest = z.infer<typeof signLinkRequest>;
 
 /** The operation checks the names, which are aliases while a gateway lacks the street's directory. */
+const gatewayNames = z.array(z.string().max(128)).max(MAX_MEMBERS);
 export const recoveryStep = z.discriminatedUnion("kind", [
-  z.strictObject({ kind: z.literal("request"), gone: z.array(z.string().max(128)).max(MAX_MEMBERS) }),
+  z.strictObject({ kind: z.literal("request"), gone: gatewayNames, without: gatewayNames.optional() }),
   z.strictObject({ kind: z.enum(["withdraw", "complete"]) }),
 ]);
 

@@ -153,7 +153,7 @@ test("a confirmation does not count while its gateway is off, or if it has forgo
     loseVoteJournal(world.street.gateway("dep2"));
     await world.switchOn("dep2");
     await world.pass(9);
-    assert.equal([world.stages(...LEFT), world.renounced()], [["confirming", "confirming"], []]);
+    assert.equal([world.stages(...LEFT), world.renounced()], [["insufficient", "insufficient"], []]);
   }));
 
 test("a withdrawal and a replacement each end the confirmations, also on a gateway that was off", () =>
@@ -170,6 +170,12 @@ test("a withdrawal and a replacement each end the confirmations, also on a gatew
     await request(world, { kind: "request", gone: ["dep4"] });
     assert.is((await world.recovery("dep2").confirm(hash)).code, "RECOVERY_OUTDATED");
     assert.equal([statesOn(world, "dep1").slice(0, 2), world.renounced()], [["ready", "ready"], []]);
+
+    // A withdrawal belongs to one standstill, so the screen does not mention it in the next.
+    await world.sign("dep1", { kind: "withdraw" });
+    await world.switchOn("dep4");
+    await world.pass(10);
+    assert.equal(world.stages("dep1"), ["lapsed"]);
   }));
 
 test("a request ends when the street settles again, and a later standstill does not revive it", () =>
@@ -221,7 +227,7 @@ test("a member can forge neither a request nor a neighbour's confirmation, nor s
     const epoch = newestEpoch(world.street.context);
     const { sign } = signerOf("dep2");
     const refused = async (code) => (await world.street.refused("dep1", code)) > 0;
-    const forged = { number: 9, coordinator: idOf("dep2"), lost: [idOf("dep3")], height: null };
+    const forged = { number: 9, coordinator: idOf("dep2"), lost: [idOf("dep3")], absent: [], height: null };
     const signature = await sign(requestSignBytes(forged, epoch));
     offer(world, "dep2", encodeDocument({ kind: "request", request: forged, signature }));
     await world.pass(4);
@@ -253,9 +259,28 @@ test("a member can forge neither a request nor a neighbour's confirmation, nor s
     assert.equal([await refused("MESSAGE_TOO_LONG"), world.renounced()], [true, []]);
   }));
 
+test("a gateway that has reported is unable for a request on another gateway", () =>
+  withStandstill(4, GONE, async (world) => {
+    await request(world);
+    await world.confirm(...LEFT);
+    await world.pass(9);
+
+    // A gateway that knew nothing of the reports would let the GridAdmin sign this.
+    const other = { number: 9, coordinator: idOf("dep2"), lost: [idOf("dep3")], absent: [], height: null };
+    const signature = await signerOf("grid-admin").sign(
+      requestSignBytes(other, newestEpoch(world.street.context)),
+    );
+    await world.recovery("dep2").submit(encodeDocument({ kind: "request", request: other, signature }));
+    await world.pass(3);
+    assert.equal(await world.confirm(...LEFT), ["RECOVERY_UNABLE", "RECOVERY_UNABLE"]);
+  }));
+
 test("a recovery that a household has not confirmed waits for it, and a forced one is never offered", () =>
   withStandstill(4, GONE, (world) =>
     withTemporaryDirectory(async (directory) => {
+      // dep2 agrees to lose dep3, and the recoveries below declare dep4 lost.
+      await request(world);
+      await world.confirm("dep2");
       world.switchOff(...LEFT);
       const given = {
         reports: await reportsOf(world.street, LEFT),
@@ -269,7 +294,7 @@ test("a recovery that a household has not confirmed waits for it, and a forced o
 
       offer(world, "dep1", await signed("--lost", "dep3", "--lost", "dep4", "--force"));
       await world.pass(9);
-      assert.equal(world.stages("dep2"), ["none"]);
+      assert.equal(world.stages("dep2"), ["confirming"]);
 
       offer(world, "dep1", await signed("--lost", "dep4"));
       await world.pass(9);

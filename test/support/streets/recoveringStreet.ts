@@ -16,7 +16,7 @@ import { MemoryStreet, signerOf } from "./memoryStreet.ts";
 import { renounceGateway } from "./recovery.ts";
 
 const ENERGIES = { dep1: [500, 200], dep2: [0, 400] } as const;
-const NO_NOTES: RecoveryNotes = { request: null, confirmed: null, report: null };
+const NO_NOTES: RecoveryNotes = { request: null, confirmed: null, report: null, recovered: null };
 
 export class RecoveringStreet {
   readonly street: MemoryStreet;

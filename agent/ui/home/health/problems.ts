@@ -52,6 +52,7 @@ const KINDS = {
   notAdmitted: { codes: "NOT_ADMITTED" },
   admission: { codes: "ADMISSION_FAILED ADMISSION_LATE INVITER_UNREACHABLE" },
   needsUpdate: { codes: "RULES_UNKNOWN", screen: "updates" },
+  declaredLost: { codes: "RECOVERY_DECLARED_LOST", screen: "admin/recovery" },
   recoveryWaiting: { codes: "RECOVERY_WAITING", screen: "admin/recovery" },
   recovery: { codes: "EPOCH_RENOUNCED", screen: "admin/recovery" },
   quorumLost: { codes: "QUORUM_LOST", screen: "admin/recovery" },

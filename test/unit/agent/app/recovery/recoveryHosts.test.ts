@@ -1,5 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import { StoreError } from "../../../../../agent/adapters/store/storeError.ts";
@@ -36,11 +37,12 @@ test("a locked ledger is tried again, and another failure makes the gateway unab
 test("notes are read back only in their own epoch, and a damaged file confirms nothing", () =>
   withTemporaryDirectory(async (directory) => {
     const [first, second] = [1, 2].map((byte) => hashOf(Uint8Array.of(byte)));
-    const none = { request: null, confirmed: null, report: null };
+    const none = { request: null, confirmed: null, report: null, recovered: null };
     const report = { coordinator: COORDINATOR, encoded: Uint8Array.of(7) };
-    const notes = { request: Uint8Array.of(5), confirmed: second, report };
+    const recovered = { id: second, file: new Uint8Array(4 * 1_048_576), lost: [COORDINATOR] };
+    const notes = { request: Uint8Array.of(5), confirmed: second, report, recovered };
     await recoveryNotesFile(directory, first).keep(notes);
-    assert.equal(recoveryNotesFile(directory, first).notes(), notes);
+    assert.ok(isDeepStrictEqual(recoveryNotesFile(directory, first).notes(), notes));
     assert.equal(recoveryNotesFile(directory, second).notes(), none);
 
     await writeFile(join(directory, "recovery.cbor"), "damaged");

@@ -21,7 +21,7 @@ test("a request pauses while a quorum could vote, or while a home that it declar
   const answer = (member, more = {}) => ({ member, isAble: true, isSound: true, isConfirmed: true, ...more });
   const stage = (online, answers) =>
     stageOf({
-      request: { number: 1, coordinator: "a", lost: ["c"], height: 7 },
+      request: { number: 1, coordinator: "a", lost: ["c"], absent: ["d"], height: 7 },
       height: 7,
       voters: ["a", "b", "c", "d"],
       online: new Set(online),
@@ -37,6 +37,26 @@ test("a request pauses while a quorum could vote, or while a home that it declar
   assert.is(stage("ab", [answer("a", reported("a")), answer("b", reported("a"))]), "signable");
   assert.is(stage("ab", [answer("a", reported("a")), answer("b", reported("b"))]), "renouncing");
   assert.is(stage("abc", [answer("a", reported("a")), answer("b", reported("a"))]), "paused");
+});
+
+test("a request needs an able coordinator, and is insufficient once the answers show that too few can take part", () => {
+  const answer = (member, more = {}) => ({ member, isAble: true, isSound: true, isConfirmed: true, ...more });
+  const stage = (answers, absent = ["d"]) =>
+    stageOf({
+      request: { number: 1, coordinator: "a", lost: ["c"], absent, height: 7 },
+      height: 7,
+      voters: ["a", "b", "c", "d"],
+      online: new Set(["a", "b", "d", "guest"]),
+      answers,
+    } as never);
+  const others = [answer("b", { hasRenounced: true }), answer("d")];
+  const unsound = answer("b", { isSound: false });
+
+  assert.is(stage([answer("a", { isConfirmed: false }), ...others]), "renouncing");
+  assert.is(stage(others), "confirming");
+  assert.is(stage([answer("a", { isAble: false }), ...others]), "insufficient");
+  assert.is(stage([answer("a"), unsound, answer("guest")]), "insufficient");
+  assert.is(stage([answer("a"), unsound, answer("guest")], []), "confirming");
 });
 
 test.run();
