@@ -45,26 +45,29 @@ async function decided(shell: GuideShell) {
 
 test("a payment and prices survive a restart and a power cut, and expired prices can be signed again", () =>
   withSteppedShell(async (shell) => {
-    await createStreet(shell, 2, 2);
-    // One of two gateways makes no block, so the changes are certain to be waiting.
+    await createStreet(shell, 3, 3);
+    // One of three gateways makes no block, so the changes are certain to be waiting.
     const first = await start(shell, "h1");
     await shell.run(`edso admin payment --account h2 --paid-in 31.20 --reason cash --yes ${ADMIN}
       edso tariff set --trade 0.22 --from $(date -d '3 days' +%F) --yes ${ADMIN}`);
     await shell.stop(first);
     await kill(await start(shell, "h1"));
     const one = await start(shell, "h1");
-    const two = await start(shell, "h2");
+    const others = [await start(shell, "h2"), await start(shell, "h3")];
     assert.equal(await decided(shell), ["payment applied", "policy applied"]);
     await shell.stepUntil("edso accounts --data h2", /h2.*31\.20/);
 
-    await kill(two);
+    for (const other of others) await kill(other);
     await shell.clock.stepTo(shell.clock.nowMs() + 2 * QUARTER_MS);
     assert.match(await shell.run("edso status --json --data h1 || true"), "no-quorum");
     assert.match(await shell.run(`edso tariff set --trade 0.21 --yes ${ADMIN}`), "makes no blocks");
     await kill(one);
-    // The outage lasts beyond the start of the prices.
+
+    // The neighbours go on beyond the start of the prices, which only the absent gateway knows.
     await shell.clock.stepTo(shell.clock.nowMs() + 8 * QUARTER_MS);
-    for (const name of ["h1", "h2"]) await start(shell, name);
+    for (const name of ["h2", "h3"]) await start(shell, name);
+    await shell.nextBlock();
+    await start(shell, "h1");
     assert.is((await decided(shell)).at(-1), "policy POLICY_PAST");
     assert.match(await shell.run("edso status --data h1 || true"), /policy.*refused/);
     assert.match(await shell.run("edso changes --data h1"), /refused.*why:.*POLICY_PAST.*edso changes sign/s);
