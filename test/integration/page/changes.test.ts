@@ -199,16 +199,17 @@ async function submitPrices({ street, file }: Office, sequence: number, trade: s
  */
 function withRefusedPrices(payments: number, act: (world: PageWorld, office: Office) => Promise<void>) {
   return withPrices(
-    { gateways: 2, policiesFrom: (first) => [pricesFrom(first, "0.20", 1)] },
+    { gateways: 3, policiesFrom: (first) => [pricesFrom(first, "0.20", 1)] },
     async (world, office) => {
       const { street, file } = office;
       const agent = agentClient(file("socket"));
       const signing = { agent, context: street.context, admin: signerOf("grid-admin") };
-      street.cutPower("dep2");
+      // The neighbours go on beyond the start of the prices, which only this gateway knows.
+      street.hub.partition(["dep1"], ["dep2", "dep3"]);
       await street.pass(2, {});
       await submitPrices(office, 1, "0.18");
       await street.pass(6, {});
-      await street.restart("dep2");
+      street.hub.heal();
       await street.pass(4, {});
       const account = (await agent.charter()).members.find(({ name }) => name === "dep2")
         ?.address as MemberId;

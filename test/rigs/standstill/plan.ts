@@ -1,5 +1,6 @@
 /** Describes a street and its standstill, and draws both from a seed. */
 import { quorum } from "../../../agent/core/consensus/quorum.ts";
+import { graceMs } from "../../../agent/core/consensus/timing.ts";
 import { QUARTER_MS } from "../../support/base/quarterMs.ts";
 import { type Draw, drawFor } from "../sim/draw.ts";
 import type { Misbehaviour } from "./misbehaviour.ts";
@@ -148,11 +149,23 @@ function drawStandstill(draw: Draw, homes: number, length: number, fixed: Fixed)
     const interval = draw.integer(INTERVALS_BEFORE + 1, INTERVALS_BEFORE + length - 1);
     return { home, atMs: interval * QUARTER_MS + draw.integer(5_000, QUARTER_MS - 120_000) };
   });
+
+  // Nobody waits for a home whose readings a neighbour has brought. If it then missed a grace period, it would be late
+  // in any street.
+  const groups = drawGroups(draw, names);
+  const cutOffMs = Math.ceil((untilMs - graceMs(QUARTER_MS)) / QUARTER_MS) * QUARTER_MS + graceMs(QUARTER_MS);
+  const lastMsOf = (home: string) =>
+    groups.some((group) => group.length > 1 && group.includes(home))
+      ? Math.max(untilMs, cutOffMs - RECONNECT_MS)
+      : Number.POSITIVE_INFINITY;
+
   return {
     fromMs,
     untilMs,
-    groups: drawGroups(draw, names),
-    returns,
+    groups,
+    returns: returns
+      .map(({ home, atMs }) => ({ home, atMs: Math.min(atMs, lastMsOf(home)) }))
+      .sort((one, other) => one.atMs - other.atMs),
     restarts,
     dsoOutage,
     onlyReachable: draw.chance(0.3) ? returns[0]!.home : null,

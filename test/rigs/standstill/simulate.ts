@@ -114,6 +114,7 @@ class StandstillRun {
     const lastHeight = trading.height;
     await trading.runTo(untilMs + STALLED_MS, () => trading.haveCaughtUp(this.#honest));
     const delayMs = trading.haveCaughtUp(this.#honest) ? trading.nowMs - untilMs : null;
+    const caughtUpBlocks = trading.height - lastHeight;
     trading.onPublish = () => {};
 
     // No time is skipped until the last home has returned.
@@ -122,7 +123,11 @@ class StandstillRun {
     if (delayMs !== null) await trading.skipTo(endMs, [...this.#honest]);
     await trading.street.stop();
 
-    const recalls = recallsAbove(trading, this.#honest[0]!, lastHeight);
+    // In any street, a member can cause a recall by giving its transaction to the voters and not to the DSO. With a
+    // misbehaving member, only the blocks of the catch-up therefore count.
+    const recalls = recallsAbove(trading, this.#honest[0]!, lastHeight).filter(
+      ({ block }) => this.#standstill.misbehaving === null || block <= caughtUpBlocks,
+    );
     const faults = faultsOf(trading);
     return {
       books: booksOf(trading),
