@@ -30,7 +30,7 @@ export type Books = {
 /** A DSO that lost its round after the standstill. */
 export type Recall = {
   readonly home: string;
-  /** The block's number, counted from the first one that was not decided before the standstill ended. */
+  /** The block's number, counted from the first one that was proposed after the standstill. */
   readonly block: number;
 };
 
@@ -114,7 +114,7 @@ class StandstillRun {
     const lastHeight = trading.height;
     await trading.runTo(untilMs + STALLED_MS, () => trading.haveCaughtUp(this.#honest));
     const delayMs = trading.haveCaughtUp(this.#honest) ? trading.nowMs - untilMs : null;
-    const caughtUpBlocks = trading.height - lastHeight;
+    const caughtUpHeight = trading.height;
     trading.onPublish = () => {};
 
     // No time is skipped until the last home has returned.
@@ -123,10 +123,17 @@ class StandstillRun {
     if (delayMs !== null) await trading.skipTo(endMs, [...this.#honest]);
     await trading.street.stop();
 
+    // A block that was being voted on when the standstill began may still be decided in its round.
+    const witness = this.#honest[0]!;
+    const votingMs = (fromMs % QUARTER_MS) - graceMs(QUARTER_MS);
+    const isFirstOld =
+      votingMs >= 0 && votingMs < SPARE_MS && recallsAbove(trading, witness, lastHeight)[0]?.block !== 1;
+    const oldHeight = lastHeight + Number(isFirstOld);
+
     // In any street, a member can cause a recall by giving its transaction to the voters and not to the DSO. With a
     // misbehaving member, only the blocks of the catch-up therefore count.
-    const recalls = recallsAbove(trading, this.#honest[0]!, lastHeight).filter(
-      ({ block }) => this.#standstill.misbehaving === null || block <= caughtUpBlocks,
+    const recalls = recallsAbove(trading, witness, oldHeight).filter(
+      ({ block }) => this.#standstill.misbehaving === null || oldHeight + block <= caughtUpHeight,
     );
     const faults = faultsOf(trading);
     return {
