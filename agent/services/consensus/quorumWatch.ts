@@ -23,11 +23,20 @@ export type QuorumState = {
   readonly isPresent: boolean;
 };
 
+/** A round with a quorum, and the first and the last time at which it was seen to have one. */
+type Assembled = {
+  readonly height: number;
+  readonly round: number;
+  readonly sinceMs: number;
+  readonly untilMs: number;
+};
+
 /** Remembers when a quorum last assembled. */
 export class QuorumWatch {
   readonly #modules: QuorumWatchModules;
-  /** The newest round with a quorum, and the first and the last time at which it was seen to have one. */
-  #assembled: { readonly place: string; readonly sinceMs: number; readonly untilMs: number } | null = null;
+  #assembled: Assembled | null = null;
+  /** When a quorum was last seen at an earlier height. */
+  #decidedAtMs = Number.NEGATIVE_INFINITY;
 
   constructor(modules: QuorumWatchModules) {
     this.#modules = modules;
@@ -40,16 +49,21 @@ export class QuorumWatch {
     const others = this.#modules.peerPresence.peers().filter(({ state }) => state !== "away");
     const online = new Set([config.self, ...others.map(({ member }) => member.id)]);
 
-    // Nobody announces round 0, so a voter is assumed to be in it while it is online and has not left it.
+    const before = this.#assembled;
+    if (before !== null && before.height < config.height) this.#decidedAtMs = before.untilMs;
+    const hasJustDecided = atMs - this.#decidedAtMs <= longestRoundMs;
+
+    // Nobody announces round 0, so a voter is assumed to be in it while it is online and has not left it. Voters
+    // behind a neighbour can still seem offline when they have just decided a block.
     const inRound = config.voters.filter((id) =>
-      round === 0 ? online.has(id) && !roundOfVoter.has(id) : (roundOfVoter.get(id) ?? 0) >= round,
+      round === 0
+        ? (online.has(id) || hasJustDecided) && !roundOfVoter.has(id)
+        : (roundOfVoter.get(id) ?? 0) >= round,
     );
     if (inRound.length < needed) return { hasAssembled: false, isBack: false, isPresent: false };
 
-    const before = this.#assembled;
-    const place = `${config.height}/${round}`;
-    const sinceMs = before?.place === place ? before.sinceMs : atMs;
-    this.#assembled = { place, sinceMs, untilMs: atMs };
+    const sinceMs = before?.height === config.height && before.round === round ? before.sinceMs : atMs;
+    this.#assembled = { height: config.height, round, sinceMs, untilMs: atMs };
 
     // A voter that is several links away can seem offline, so fresh ROUND_CHANGEs count as a sign of life too.
     const areOnline = inRound.filter((id) => online.has(id)).length >= needed;
