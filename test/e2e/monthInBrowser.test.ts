@@ -360,5 +360,7 @@ async function download(tab: Tab, { directory }: MonthGateway, button: string): 
 /** Returns the first amount after a text, or 0 if the page lacks that text. */
 async function centsAfter(tab: Tab, text: string): Promise<number> {
   const shown: string = await tab.evaluate("document.body.innerText");
-  return centsOfText(new RegExp(`${text}[^€]*?(−?€[\\d,.]+)`).exec(shown)?.[1]);
+
+  // Punctuation follows a name in a sentence, such as the note about late energy, and no label of an amount.
+  return centsOfText(new RegExp(`${text}(?![,.])[^€]*?(−?€[\\d,.]+)`).exec(shown)?.[1]);
 }
