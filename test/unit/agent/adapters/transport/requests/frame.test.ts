@@ -1,3 +1,5 @@
+import { setFlagsFromString } from "node:v8";
+import { runInNewContext } from "node:vm";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { frameAssembler, framed } from "../../../../../../agent/adapters/transport/requests/frame.ts";
@@ -7,6 +9,13 @@ const test = suite("a frame");
 
 const MAX_BYTES = 1_048_576;
 const MESSAGE = Uint8Array.from({ length: 300 }, (_, index) => index);
+
+/** Collects the garbage first, because its amount depends on what the process has run before. */
+function retainedBytes(): number {
+  setFlagsFromString("--expose-gc");
+  runInNewContext("gc")();
+  return process.memoryUsage().heapUsed;
+}
 
 test("is assembled from pieces of any size, even when its length is split across two", () => {
   const bytes = framed(MESSAGE);
@@ -24,9 +33,9 @@ test("is assembled from pieces of any size, even when its length is split across
 test("takes the memory of its message, not of its pieces", () => {
   const take = frameAssembler(MAX_BYTES);
   take(framed(new Uint8Array(MAX_BYTES)).subarray(0, 4));
-  const before = process.memoryUsage().heapUsed;
+  const before = retainedBytes();
   for (let left = MAX_BYTES; left > 1; left -= 1) take(Uint8Array.of(7));
-  const grownBytes = process.memoryUsage().heapUsed - before;
+  const grownBytes = retainedBytes() - before;
   assert.ok(grownBytes < 50 * MAX_BYTES, `${grownBytes} bytes more`);
   assert.equal(take(Uint8Array.of(7)), new Uint8Array(MAX_BYTES).fill(7));
 });
