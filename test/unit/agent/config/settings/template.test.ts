@@ -95,6 +95,7 @@ test("has a variable for every setting outside the lines", () => {
       "EDSO_NOTIFY_AFTER_MINUTES",
       "EDSO_NOTIFY_NEIGHBOURS",
       "EDSO_PRICE_SERVICE_URL",
+      "EDSO_PRICE_SERVICE_SECOND_URL",
       "EDSO_REGION_URL",
       "EDSO_REGION_CA_FILE",
       "EDSO_SURPLUS_CLAIMS",
