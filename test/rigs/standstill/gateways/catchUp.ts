@@ -24,7 +24,7 @@ export const HOMES = ["oak-1", "oak-2", "oak-3", "oak-4"] as const;
 const START_WH = 100_000;
 /** The meters send kWh as 32-bit floats, which are exact for multiples of this energy. */
 const EXACT_WH = 125;
-/** A gateway that is alone for this long has given up its first round, as it does in a real standstill. */
+/** A gateway runs alone for this long, so that it finishes the work of its start. */
 const ALONE_MS = 5_000;
 /** The kernel reports the CPU time of ended children in ticks of this length. */
 const TICK_MS = 10;
@@ -38,8 +38,8 @@ export type CatchUpPlan = {
   readonly intervals: number;
   /** The program that founds the street. */
   readonly founder: string;
-  /** Returns the program that a home runs during the standstill, given the DSO that will begin the catch-up. */
-  readonly programOf: (home: string, dso: string) => string;
+  /** Returns the program that a home runs during the standstill, given whether it may begin the catch-up. */
+  readonly programOf: (mayBeDso: boolean) => string;
 };
 
 /** What one gateway did in the catch-up. */
@@ -83,10 +83,10 @@ export async function catchUp(street: RewiredStreet, plan: CatchUpPlan): Promise
   const flows = drawFlows(plan.intervals);
   await standStill(commands, homes, roster, before, flows);
 
-  // Round 0 times out during the standstill, so the second candidate begins the catch-up.
-  const [, successor] = candidates(seatingOf(context, before.state));
-  const dso = roster.members.find(({ id }) => id === successor)!.name;
-  const programs = HOMES.map((name) => plan.programOf(name, dso));
+  // The first candidate begins the catch-up, or the second one if round 0 has timed out.
+  const firstTwo = candidates(seatingOf(context, before.state)).slice(0, 2);
+  const names = roster.members.filter(({ id }) => firstTwo.includes(id)).map(({ name }) => name);
+  const programs = HOMES.map((name) => plan.programOf(names.includes(name)));
   const { durationMs, costs } = await reconnect(commands, programs, plan.intervals);
 
   const chains = await Promise.all(HOMES.map((name) => readChain(commands.path(name))));

@@ -5,7 +5,7 @@ import { withRewiredStreet } from "../../../support/processes/rewiredStreet.ts";
 import { IGNORE_TIMING, parseFlags, runRig, valueFlag, whole } from "../../rig.ts";
 import { seconds } from "../cases.ts";
 import { INTERVALS_PER_DAY, LONGEST_STANDSTILL } from "../plan.ts";
-import { type CatchUp, type CatchUpPlan, catchUp, HOMES } from "./catchUp.ts";
+import { type CatchUp, type CatchUpPlan, catchUp } from "./catchUp.ts";
 
 /** The memory that the rig `small-computer` gives edso. */
 const LIMIT_MIB = 326;
@@ -47,12 +47,9 @@ With it, the rig runs two streets in which half of the gateways have that releas
   },
 });
 
-/** The earlier release runs either on the DSO and one other gateway, or on the remaining two. */
+/** The earlier release runs either on the first two candidates, or on the remaining two. */
 function mixedPlan(intervals: number, earlier: string, isDsoEarlier: boolean): CatchUpPlan {
-  const programOf = (home: string, dso: string) => {
-    const isWithDso = home === dso || home === HOMES.find((other) => other !== dso);
-    return isWithDso === isDsoEarlier ? earlier : PROGRAM;
-  };
+  const programOf = (mayBeDso: boolean) => (mayBeDso === isDsoEarlier ? earlier : PROGRAM);
   return { intervals, founder: earlier, programOf };
 }
 
