@@ -20,6 +20,7 @@ import {
   TINY_FALL_WH,
   type WatchTerms,
   withAccepted,
+  withJumps,
 } from "./observations.ts";
 import { observe } from "./observe.ts";
 
@@ -84,16 +85,16 @@ export function checkCounter(known: Counter | null, sample: SampledMeter, terms:
   };
   const observed = observe(known?.observed, sample, terms);
   if (known === null) return { verdict: "believed", counter: { ...next, observed } };
+
   const facts = { known, sample, terms, next, moves, observed };
   const jumped = [...moves.keys()].filter((place) => hasJumped(facts, place));
   const { verdict, counter } = judge(facts, jumped);
+
   const unread = Math.max(0, terms.boundary - (known.observed?.at ?? known.at) - 1);
   const kept = withAccepted(observed, counter.registers, verdict === "new-base", unread);
   const stale = verdict === "stale" ? observed.stale + 1 : verdict === "doubted" ? observed.stale : 0;
-  return {
-    verdict,
-    counter: { ...counter, observed: { ...kept, stale, jumped: counter.doubt ? jumped : [] } },
-  };
+  const jumps = withJumps(kept, counter.doubt ? jumped : null);
+  return { verdict, counter: { ...counter, observed: { ...jumps, stale } } };
 }
 
 function judge(facts: Case, jumped: readonly number[]): CounterCheck {
@@ -147,8 +148,8 @@ function hasJumped(facts: Case, place: number): boolean {
   if (known.observed !== undefined && isRuledOut(known.observed, sample, place, terms)) return true;
 
   const moveWh = moves[place] ?? 0;
-  const { shownWh = 0, acceptedWh = 0 } = known.observed?.registers[place] ?? {};
-  if (observed.jumped.includes(place) && shownWh > acceptedWh && moveWh >= shownWh - acceptedWh) return true;
+  const { shownWh = 0, acceptedWh = 0, jumpWh = shownWh } = known.observed?.registers[place] ?? {};
+  if (observed.jumped.includes(place) && jumpWh > acceptedWh && moveWh >= jumpWh - acceptedWh) return true;
 
   const intervals = Math.max(1, terms.boundary - known.at - observed.stale);
   return (

@@ -41,6 +41,8 @@ export type Uncounted = {
 export type ObservedRegister = {
   readonly acceptedWh: number;
   readonly shownWh: number;
+  /** The lowest value that was implausibly high, while the register is listed in `jumped`. */
+  readonly jumpWh?: number;
   readonly uncounted: Uncounted;
   /** The mean power in each hour of the day, or null for an hour without a sample. */
   readonly usualW: readonly (number | null)[];
@@ -53,7 +55,7 @@ export type Observations = {
   readonly stepWh: number;
   /** The number of samples in a row that were no new measurement. */
   readonly stale: number;
-  /** The indices of the registers that show an implausibly high value. */
+  /** The indices of the registers that have shown an implausibly high value, and are still doubted. */
   readonly jumped: readonly number[];
   readonly isYield: boolean;
   /** Set while the meter repeats its registers and its power, with what it usually counted in a day before. */
@@ -107,6 +109,21 @@ export function withAccepted(
     return { ...register, uncounted: { ...kept, assumedWh: 0, unknown: uncounted.unknown } };
   });
   return { ...observed, registers };
+}
+
+/**
+ * Remembers each jump until its register is accepted again. Other wrong values in between must not make it plausible.
+ *
+ * @param now the registers that have jumped in this sample, or null if the meter is not doubted
+ */
+export function withJumps(observed: Observations, now: readonly number[] | null): Observations {
+  const registers = observed.registers.map(({ jumpWh, ...register }, place): ObservedRegister => {
+    if (now === null || register.shownWh === register.acceptedWh) return register;
+    if (now.includes(place)) return { ...register, jumpWh: Math.min(jumpWh ?? Infinity, register.shownWh) };
+    return jumpWh === undefined ? register : { ...register, jumpWh };
+  });
+  const jumped = [...registers.keys()].filter((place) => registers[place]?.jumpWh !== undefined);
+  return { ...observed, registers, jumped };
 }
 
 /** Continues stored observations from the registers that were last reported, which are newer after a power cut. */

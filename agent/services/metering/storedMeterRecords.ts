@@ -32,7 +32,12 @@ const MAX_REGISTERS = 2;
 const isWhole: Test = (value) => Number.isSafeInteger(value) && Number(value) >= 0;
 const isUncounted = object({ since: orNull(isWhole) }, "leastWh hours seenWh assumedWh unknown");
 const isRegister = object(
-  { uncounted: isUncounted, usualW: listOf(orNull(isNumber), HOURS_PER_DAY), acceptedWh: isWhole },
+  {
+    uncounted: isUncounted,
+    usualW: listOf(orNull(isNumber), HOURS_PER_DAY),
+    acceptedWh: isWhole,
+    jumpWh: (value) => value === undefined || isNumber(value),
+  },
   "shownWh",
 );
 const isObserved = object(

@@ -1,7 +1,7 @@
-/** When two samples with the same registers show a counter that stands still. */
+/** When samples show a counter that stands still, and how long a jump stays in doubt. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { checkCounter } from "../../../../../agent/core/metering/counterWatch.ts";
+import { type CounterCheck, checkCounter } from "../../../../../agent/core/metering/counterWatch.ts";
 import type { SampledMeter } from "../../../../../agent/core/metering/intervalContent.ts";
 import { intervalIndex, unixMs, wh } from "../../../../../agent/core/units.ts";
 
@@ -85,3 +85,39 @@ test("may be late by less than a quarter of an hour of metered time", () => {
 });
 
 test.run();
+
+const jumps = suite("a counter that has jumped by 60 kWh");
+
+/** Returns the verdict on the last of the values, which a meter without power shows at successive boundaries. */
+function lastVerdict(valuesWh: readonly bigint[]) {
+  const terms = {
+    intervalMs: 900_000,
+    timeLapse: 1,
+    ratedWh: wh(2_750n),
+    believedWh: wh(25_000n),
+    chargedWh: wh(25_000n),
+  };
+  let check: CounterCheck | undefined;
+  for (const [at, valueWh] of valuesWh.entries()) {
+    const sample = { ...SAMPLE, registers: [wh(valueWh)] };
+    check = checkCounter(check?.counter ?? null, sample, { ...terms, boundary: intervalIndex(at + 1) });
+  }
+  return check?.verdict;
+}
+
+for (const [name, betweenWh] of [
+  ["a much higher value", 9_000_000n],
+  ["zero", 0n],
+] as const) {
+  const before = [999_900n, 1_000_000n, 1_060_000n, betweenWh, betweenWh];
+
+  jumps(`is still doubted after it has shown ${name}`, () => {
+    assert.is(lastVerdict([...before, 1_060_000n]), "doubted");
+  });
+
+  jumps(`is believed when it returns from ${name} to its true value`, () => {
+    assert.is(lastVerdict([...before, 1_000_400n]), "believed");
+  });
+}
+
+jumps.run();
