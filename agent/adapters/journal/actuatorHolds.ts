@@ -51,12 +51,14 @@ function holdsOver(
   writeDurably: (bytes: Buffer) => Promise<void>,
 ): Omit<ActuatorHolds, "isDamaged"> {
   const holds = read ?? new Map<string, ActuatorHold>();
+
   const turns = new Turns();
   const keep = (name: string, hold: ActuatorHold | null): Promise<void> => {
     if (hold === null) holds.delete(name);
     else holds.set(name, hold);
     return turns.take(() => writeDurably(bytesOf(holds)));
   };
+
   const unclaimed = new Set(holds.keys());
   return {
     of: (name) => {

@@ -67,6 +67,8 @@ export async function openOutbox(path: string, options: OutboxOptions = {}): Pro
     capacityBytes,
     usualBytes: USUAL_BYTES,
   });
+
+  // A damaged outbox is refused, because a forgotten reading could be signed a second time with other content.
   try {
     if (damage !== null) throw damageError(path, damage);
     const outbox = new FileOutbox(journal, readState(path, records), { capacityBytes, maxPending, mayGroup });
@@ -250,10 +252,14 @@ class FileOutbox implements Outbox {
     const { sequence } = release;
     const nextSequence = this.#nextSequence;
     if (sequence >= nextSequence) throw new JournalError("JOURNAL_SEQUENCE", { sequence, nextSequence });
+
     const entry = this.#pending.get(sequence);
     // The reading was already released. A block is applied again if the agent stopped between writing the
     // outbox and writing the ledger.
     if (entry === undefined) return;
+
+    // A lost release does no harm, because the ledger shows that the reading is settled. It can therefore share a
+    // later write, which spares the SD card.
     const record = { kind: "release", release } as const;
     const canWait =
       this.#unwritten.length < (this.#hasGroups ? MAX_UNWRITTEN : 1) &&
@@ -261,6 +267,7 @@ class FileOutbox implements Outbox {
       this.#journal.fits(encodeOutboxRecord(record).length);
     if (canWait) this.#unwritten.push(record);
     else await this.#write([record]);
+
     this.#keptBytes -= entryBytes(entry);
     this.#pending.delete(sequence);
     this.#lastRelease = release;

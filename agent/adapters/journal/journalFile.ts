@@ -87,14 +87,19 @@ export async function openJournal(path: string, options: JournalOptions): Promis
     file = await openIfPresent(path, constants.O_RDWR);
     const isNew = file === null;
     file ??= await createFile(path, sizedFor(options, 0), 1, []);
+
     const bytes = await readWhole(file);
     const { records, damage, endOffset, nextNumber, tornBytes } = knownJournal(path, bytes, options);
+
+    // A damaged file is left as it is. In a sound one, the unfinished record is erased so that its remains cannot
+    // follow a shorter one.
     if (damage === null) {
       await writeAt(file, Buffer.alloc(tornBytes), endOffset);
       // If the process was killed, a record may have reached only the page cache. Make it durable before it
       // is returned and relied on.
       await file.datasync();
     }
+
     const state = { file, capacityBytes: bytes.length, endOffset, nextNumber, damage };
     return { journal: new JournalFile(path, options, state), records, damage, isNew };
   } catch (cause) {
@@ -174,6 +179,7 @@ export class JournalFile {
         payloadBytes: payload.length,
       });
     }
+
     if (earlier === null) return this.#write([payload]);
     // If the earlier record lies entirely in the sector where the next record begins, it cannot be lost while
     // the next one survives.
@@ -207,11 +213,14 @@ export class JournalFile {
    */
   async rewrite(payloads: readonly Uint8Array[], nextBytes = 0): Promise<void> {
     if (this.#fault !== null && this.#fault.code !== "JOURNAL_DAMAGED") throw this.#fault;
+
     const neededBytes = payloads.reduce((sum, payload) => sum + recordBytes(payload.length), HEADER_BYTES);
     const sized = sizedFor(this.#options, neededBytes + nextBytes);
     const { capacityBytes } = sized;
     if (neededBytes > capacityBytes)
       throw new JournalError("JOURNAL_FULL", { path: this.#path, capacityBytes, neededBytes });
+
+    // The new file is complete before the old one is closed, so a power cut leaves one or the other.
     try {
       const file = await createFile(this.#path, sized, this.#nextNumber, payloads);
       await this.#file.close();
@@ -219,6 +228,7 @@ export class JournalFile {
     } catch (cause) {
       throw this.#fail(cause);
     }
+
     this.#capacityBytes = capacityBytes;
     this.#endOffset = neededBytes;
     this.#nextNumber += payloads.length;

@@ -153,6 +153,8 @@ function scanRecords(file: Buffer, firstNumber: number) {
   let gap: JournalDamage | null = null;
   let endOffset = HEADER_BYTES;
   let nextNumber = firstNumber;
+
+  // A power cut can tear only the last record. A valid record after an invalid one therefore proves damage.
   for (;;) {
     const inPlace = recordAt(file, endOffset);
     const found =

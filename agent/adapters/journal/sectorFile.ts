@@ -21,9 +21,12 @@ export function sectorFile(path: string): (bytes: Buffer) => Promise<void> {
    * unknown.
    */
   let durable: Buffer | null = null;
+
   return async (bytes) => {
     const changed = durable?.length === bytes.length ? changedSectors(durable, bytes) : null;
     if (changed?.length === 0) return;
+
+    // A disk writes one sector whole, so a change within one needs no new file. Any other change replaces the file.
     durable = null;
     try {
       const only = changed?.length === 1 ? changed[0] : undefined;
@@ -32,6 +35,7 @@ export function sectorFile(path: string): (bytes: Buffer) => Promise<void> {
     } catch (cause) {
       throw new JournalError("JOURNAL_WRITE", { path }, cause);
     }
+
     durable = bytes;
   };
 }

@@ -55,6 +55,7 @@ export function followVoteRecord(
   record: VoteRecord,
   isFirst: boolean,
 ): VoteJournalState | null {
+  // Each record must follow from those before it, so a record that was lost or repeated shows as damage.
   switch (record.kind) {
     case "start":
       return record.starts === state.starts + 1 ? { ...state, starts: record.starts } : null;

@@ -18,12 +18,15 @@ const REMEMBERED = 1_024;
 export function batchVerify(openssl: NodeVerifier = nodeVerifier()): BatchVerify {
   const good = recentlyGood();
   let pending: Map<string, Promise<boolean>> | null = null;
+
   const verify: Verify = (publicKey, message, signature) => {
     // After this check, the key and the signature have fixed lengths, so concatenating the three parts is
     // unambiguous.
     if (!isAcceptable(publicKey, signature)) return false;
     const id = hashOfParts(publicKey, signature, message);
     if (good.has(id) || pending?.has(id)) return true;
+
+    // Inside a batch, a signature is assumed valid while other threads verify it.
     if (pending === null) return good.note(id, openssl.verify(publicKey, message, signature));
     pending.set(
       id,
@@ -31,6 +34,7 @@ export function batchVerify(openssl: NodeVerifier = nodeVerifier()): BatchVerify
     );
     return true;
   };
+
   const together = async <Result>(validate: () => Result): Promise<Result> => {
     const asked = new Map<string, Promise<boolean>>();
     let optimistic: { readonly result: Result } | null = null;
@@ -42,6 +46,9 @@ export function batchVerify(openssl: NodeVerifier = nodeVerifier()): BatchVerify
       // throws it again.
     }
     pending = null;
+
+    // If any assumption was wrong, the validation runs again with real verdicts. The good signatures are then in the
+    // cache.
     const verdicts = await Promise.all(asked.values());
     return optimistic === null || verdicts.includes(false) ? validate() : optimistic.result;
   };

@@ -66,6 +66,8 @@ export async function createKeys(
     throw ioError(root, cause);
   });
   await refuseForeignDirectory(root, ownUid());
+
+  // A part of the keys would block the next attempt, so a failure removes what this call has written.
   const written: string[] = [];
   try {
     for (const name of KEY_NAMES) {
@@ -81,6 +83,7 @@ export async function createKeys(
     await Promise.all(written.map((path) => unlink(path).catch(() => {})));
     throw error;
   }
+
   return keys;
 }
 
@@ -168,11 +171,13 @@ async function refuseForeignDirectory(path: string, ownerUid: number): Promise<v
 
 async function readSecret(path: string, ownerUid: number): Promise<Uint8Array> {
   const file = await openExisting(path);
+  // The checks use the open file, so that it cannot be exchanged between the check and the read.
   try {
     const found = await file.stat();
     if (!found.isFile()) throw malformed(path, "not a regular file");
     if (found.uid !== ownerUid) throw wrongOwner(path, found.uid, ownerUid);
     if ((found.mode & GROUP_AND_OTHER) !== 0) throw wrongMode(path, found.mode, FILE_MODE);
+
     const longest = 2 * SECRET_BYTES + 1;
     if (found.size > longest) throw malformed(path, `${found.size} bytes long, not ${longest}`);
     const line = await file.readFile("latin1");

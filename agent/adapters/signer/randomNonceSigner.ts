@@ -11,6 +11,8 @@ import type { Signer } from "../../ports/signer.ts";
 export function randomNonceSigner(secretKey: Uint8Array): Signer {
   const pair = createECDH("prime256v1");
   pair.setPrivateKey(secretKey);
+
+  // Node imports a raw secret key only as a JWK, which also needs the coordinates of the public key.
   const text = (part: Uint8Array) => Buffer.from(part).toString("base64url");
   const point = pair.getPublicKey();
   const key = createPrivateKey({
@@ -23,6 +25,7 @@ export function randomNonceSigner(secretKey: Uint8Array): Signer {
       y: text(point.subarray(33)),
     },
   });
+
   const publicKey = Uint8Array.from(pair.getPublicKey(null, "compressed"));
   return {
     publicKey,

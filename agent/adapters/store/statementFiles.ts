@@ -62,6 +62,8 @@ async function unpacked(path: string): Promise<Uint8Array> {
       path,
       why: `${path} is too large to be a statement archive`,
     });
+
+  // The checksum of gzip notices damage, and the limit keeps a damaged file from filling the memory.
   try {
     return new Uint8Array(await promisify(gunzip)(packed, { maxOutputLength: MAX_ARCHIVE_BYTES }));
   } catch (cause) {

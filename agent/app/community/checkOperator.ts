@@ -93,6 +93,8 @@ function notesOn(
 ): string[] {
   const gateways = check.members.flatMap(({ gateway }) => gateway ?? []);
   const unknown = gateways.filter((name) => signed && !signed.readings.has(name));
+
+  // Each note names a comparison that was not made, so that a report without findings does not promise too much.
   const notes = [
     check.rule === "no-shares" &&
       scheme.fixed !== null &&
@@ -107,6 +109,7 @@ function notesOn(
     settingsOn(settings, check.days[0]?.date ?? "").buyerPrice === undefined &&
       msg`the money at stake is 0, because no buyerPrice is set`,
   ];
+
   return notes.filter((note) => typeof note === "string");
 }
 

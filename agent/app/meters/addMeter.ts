@@ -31,18 +31,27 @@ export async function addMeter(access: MeterGateway, { revision, meter, feedIn }
   const home = await readHome(access);
   if (home.meters.length === 0 || home.meters.some(isSwapWaiting))
     throw new MeterChangeError("METER_CHANGE_NOT_NOW", { why: "swap-waiting" });
+
+  // A generator beside a consumption meter needs the answer to where it feeds in, because that decides what the meter
+  // measures. No other addition has that question.
   const hasConsumption = home.meters.some(({ role }) => role === "consumption");
   const isGenerator = meter === null || meter.role === "generation";
   if ((feedIn !== null) !== (hasConsumption && isGenerator)) throw arrangementError("feed-in");
+
   const meters = [
     ...home.meters.map((one) => arranged(one, feedIn)),
     ...(meter === null ? [] : [{ ...meter, serial: distinctSerial(home, meter), ...factsOf(meter) }]),
   ];
+
+  // The arrangement is judged as a whole, because a new meter can change the role of an existing one.
   if (!isRoleSet(meters.map(({ role }) => role))) throw arrangementError("roles");
   const [fault] = arrangementFaults(meters);
   if (fault !== undefined) throw arrangementError(fault);
   if (feedIn === "behind" && meters.every((one) => one.role !== "grid" || one.countsExport === false))
     throw arrangementError("METER_NO_EXPORT");
+
+  // The request is signed once only to check it, so that the configuration never changes for a request that the
+  // ledger would refuse.
   const identity = await access.gateway.identity();
   moreMetersChange(home, await signEnrolment(identity, bodyWith(home, meters)));
   await planMeters(access, home, {

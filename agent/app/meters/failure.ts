@@ -77,8 +77,10 @@ export function hintOf(
   port = "",
   tries: readonly WireTry[] = [],
 ): string {
+  // A converter on the network needs other advice than a cable, and may itself report that the unit is missing.
   const [unreached = null] = tries.flatMap((tried) => unreachedUnitHint(tried) ?? []);
   const isFar = isNetworkAddress(port);
+
   switch (verdict.kind) {
     case "works":
       return verdict.wakesLate === true

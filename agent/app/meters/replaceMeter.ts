@@ -63,11 +63,15 @@ export function lastReadingOf(home: Home, place: number): readonly number[] | nu
   const { state, member, meters } = home;
   const { coverage } = state.members.get(member.id) ?? NEW_MEMBER;
   const { inForce, live } = meters[place] ?? {};
+
+  // The ledger knows the newest settled boundary. A swap after it gives the start of the meter that is now enrolled.
   const newest = [...coverage.gaps.flatMap(({ before, after }) => [before, after]), coverage.edge].findLast(
     Boolean,
   );
   const swaps = [...(coverage.edge === null ? (coverage.gaps.at(-1)?.swaps ?? []) : []), ...coverage.swaps];
   const settled = swaps.findLast(({ meter }) => meter === place)?.newStart ?? newest?.registers[place];
+
+  // The live value is newer, unless it has fallen. It then comes from the replacement, which is already connected.
   const current = inForce && live ? countedRegisters(inForce.role, live) : null;
   const beforeReset = readingBeforeReset(home, place);
   if (current?.some((nowWh, at) => nowWh < (beforeReset?.[at] ?? 0))) return beforeReset;

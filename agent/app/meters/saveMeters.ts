@@ -122,6 +122,9 @@ function meterEdits(
 ): readonly YamlEdit[] {
   const edits: YamlEdit[] = [];
   const removed: MeterEntry[] = [];
+
+  // A meter that stays on its bus is edited in place, which keeps its other settings. One that moves is removed and
+  // added again.
   for (const [place, { entry }] of home.meters.entries()) {
     const wanted = meters[place];
     if (entry === null) continue;
@@ -134,6 +137,7 @@ function meterEdits(
         edits.push(...settingEdits(pathOf(entry), { generationBehind }));
     }
   }
+
   const wanted = connected && meters[connected.place];
   if (connected && wanted) {
     const entry = home.meters[connected.place]?.entry ?? null;
@@ -141,6 +145,8 @@ function meterEdits(
     const added = { ...connected.meter, role, serial, fuel, generationBehind, keyFile };
     edits.push(...connectionEdits(home, added, entry));
   }
+
+  // A bus goes with its last device.
   const lastFirst = removed.toSorted((one, other) => other.at[0] - one.at[0] || other.at[1] - one.at[1]);
   for (const [index, entry] of lastFirst.entries()) {
     const isLast =
@@ -148,6 +154,7 @@ function meterEdits(
       deviceCount(entry.line);
     edits.push({ kind: "remove", path: isLast ? ["lines", entry.at[0]] : pathOf(entry) });
   }
+
   return edits;
 }
 

@@ -36,8 +36,11 @@ export async function testConnection(
   tester: ConnectionTester,
 ): Promise<void> {
   const { probes, timeoutMs = TIMEOUT_MS } = tester;
+  // The test uses the configuration that saving would give, so that it cannot pass for settings that the agent would
+  // not use.
   const edited = previewConnection(form, file, tester);
   const { name: gateway, notify, mqtt, surplus, relays } = edited.config;
+
   if (form.kind === "notify" && notify !== undefined) {
     const token = fileText(edited, notify.tokenFile, "token")?.split(/\s/)[0];
     const status = await explained(
@@ -54,6 +57,7 @@ export async function testConnection(
     if (answer.lacks !== undefined)
       throw new SettingsError("CONNECTION_EVCC_INCOMPLETE", { why: `no ${answer.lacks}` });
   } else if (form.kind === "relays" && relays.length > 0) {
+    // A relay that responds may still not serve this street.
     const chainId = (await tester.streetOf(edited.config))?.chainId ?? null;
     for (const [index, relay] of relays.entries()) {
       const field = `relays${index}`;

@@ -57,18 +57,28 @@ export function countEnergy(facts: CountingFacts): CountedEnergy {
   const periods = content.kind === "missing" ? [] : meterPeriodsOf(member, content);
   const unreadSince = unreadSinceOf(facts);
   const madeIn = BigInt(piece.to - (unreadSince ?? piece.from) + 1);
+
   // With a grid meter, the position is known without the generator, so none of the generation is late.
   const since = canCarry(periods) ? piece.from : (unreadSince ?? piece.from);
+
+  // Without one, a generator that responds again shows all its missed energy at once. That part is paid as late
+  // energy, up to the rating, and not at all if it is implausible.
   const hasArrears = content.kind === "measured" && !canCarry(periods);
   const owed = hasArrears ? advanceOf(unreadGenerators(member, content), "generation") : 0n;
   const arrears = wh(owed > bounds.believed * madeIn ? 0n : least(owed, bounds.rated * madeIn));
+
+  // The arrears are taken out first, because the bounds apply only to the energy of the reading's own intervals.
   const stated = pieceEnergy(reading, member, piece);
   const own = { generated: wh(stated.generated - owed), consumed: stated.consumed };
   const energy = withinBounds(own, facts, hasArrears ? 1n : madeIn, canCarry(periods));
   const { generated, consumed } = energy;
   const beyond = consumed - generated - bounds.rated * lengthOf(piece);
+
+  // Energy that the home used itself is neither sold nor bought. A gap hides when each part flowed, so only a limited
+  // share of a catch-up reading counts as such.
   const isOneInterval = content.kind !== "spanning" || since === piece.to;
   const met = least(generated, consumed, ...(isOneInterval ? [] : [nettedInCatchUp(facts, periods)]));
+
   return {
     ...energy,
     arrears,

@@ -187,15 +187,22 @@ function mayStillCatchUp({ known, terms, moves, observed }: Case, place: number)
 function needsLongerGap(facts: Case, place: number): boolean {
   const { known, sample, terms, observed } = facts;
   if (overRatingWh(facts, place) <= 0 || !isBacklog(facts, place)) return false;
+
+  // The present flow fills the room that a further interval would add. A register that has begun to count again shows
+  // that flow better than one sample of the power.
   const { shownWh = 0, acceptedWh = 0 } = known.observed?.registers[place] ?? {};
   const flowingWh =
     shownWh > acceptedWh
       ? (Number(sample.registers[place]) - shownWh) / (terms.boundary - (known.observed?.at ?? 0))
       : powerInto(sample, place, observed.powerW ?? 0) * intervalHours(terms);
+
   const ratedWh = Number(terms.ratedWh);
   const moveWh = facts.moves[place] ?? 0;
   const hasWaitedEnough = moveWh > longestBacklogWh(terms) && flowingWh > FULL_LOAD_SHARE * ratedWh;
   const fits = (limitWh: Wh) => moveWh <= Number(limitWh) * Math.max(1, terms.boundary - known.at);
+
+  // Import within its limit is charged in full, so it need not wait. Other energy waits while it is implausible, or
+  // while waiting still makes room for it.
   const isImport = sample.role !== "generation" && place !== EXPORT;
   if (isImport && fits(terms.chargedWh)) return false;
   const countedWh = isImport ? Number(terms.chargedWh) : ratedWh;

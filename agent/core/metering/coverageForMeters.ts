@@ -38,12 +38,15 @@ export function coverageForMeters(
   const found = next.map((meter) => originOf(meter, former));
   const staysWhole = ({ role }: EnrolledMeter, place: number) =>
     found.some(({ meter, registers }) => meter === place && registers.length === COUNTERS[role].length);
+
   // Generation must not be paid while the consumption that it covered goes uncharged.
   const mayCredit = former.every((meter, place) => meter.role === "generation" || staysWhole(meter, place));
   const origins = found.map((origin, place) =>
     mayCredit || next[place]?.role !== "generation" ? origin : NEW_METER,
   );
   if (origins.every((origin) => origin === NEW_METER)) return NOTHING_CLOSED;
+
+  // Each stored boundary and swap names its meters by index, so all of them must move to the new indexes.
   const hasGenerator = origins.some((one, place) => one !== NEW_METER && next[place]?.role === "generation");
   const boundaryOf = (boundary: BoundaryRegisters | null) =>
     boundary && movedBoundary(boundary, origins, hasGenerator);

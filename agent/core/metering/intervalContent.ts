@@ -90,17 +90,24 @@ export function intervalContent(
     content: { kind: "missing", reason: hasJumped ? "register-reset" : reason } as const,
     carry,
   });
+
+  // An interval's energy is the difference between two samples, so every meter needs both.
   if (start === null) return missing("no-start-sample");
   const failed = [...start, ...end].find((meter) => meter.kind === "failed");
   if (failed !== undefined) return missing(failed.reason);
+
   const ends = end as readonly SampledMeter[];
   const starts = (start as readonly SampledMeter[]).map((meter, place) => onBaseOf(ends[place], meter));
+
+  // A sample that is far from its boundary would move energy into an interval that has another price.
   const startOffsetMs = worstOffset(starts, intervalStartMs(interval, intervalMs));
   const endOffsetMs = worstOffset(ends, intervalEndMs(interval, intervalMs));
   const toleranceMs = boundaryToleranceMs(intervalMs);
   if (Math.abs(startOffsetMs) > toleranceMs || Math.abs(endOffsetMs) > toleranceMs) {
     return missing("sample-off-boundary");
   }
+
+  // A counter that has fallen gives no usable difference. The reason tells the ledger to begin a new baseline.
   const meters = ends.map((meter, place) => registersBetween(starts[place], meter, place));
   const periods = ends.map(({ role, registers }, place) => ({
     role,
@@ -110,10 +117,12 @@ export function intervalContent(
   if (!periods.every((period) => areInRange(period.start) && areInRange(period.end)))
     return missing("meter-error");
   if (periods.some(hasFallen)) return missing("register-reset");
+
   const { generated, consumed, carry } = energyOf(periods, carryIn, limits.followsGrid);
   // The skew between two meters is small. A carry this large means that a meter is wired in reverse or has
   // jumped.
   if (carry < -boundWh) return missing("meters-disagree", wh(0n));
+
   return {
     content: {
       kind: "measured",

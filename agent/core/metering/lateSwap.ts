@@ -48,12 +48,16 @@ export function placeSwap(
 ): PlacedSwap | null {
   const { meter, oldEnd, newStart } = reported;
   const counter = known.counters[meter];
+
   // Leave these cases to the ledger. It rejects a wrong number of registers, and it knows a meter that this
   // process has not read.
   if (!counter || [oldEnd, newStart].some(({ length }) => length !== counter.registers.length))
     return { swap: reported, catchUp: null };
   if (isNeverRead(counter.registers))
     return { swap: { ...reported, oldEnd: counter.registers }, catchUp: null };
+
+  // A swap is often reported after the new meter has begun to count. The gateway has then seen a reset, and the swap
+  // supplies the energy of that gap.
   const gap = gapsBeforeResets(coverage, nextInterval).findLast((one) =>
     wasDoneIn(one, reported, counter, known),
   );
@@ -62,6 +66,8 @@ export function placeSwap(
     const swap = { meter, oldEnd: counter.registers, newStart: counter.registers };
     return { swap, catchUp: catchUpAcross(gap, reported, known.newBase) };
   }
+
+  // Otherwise the swap is still to come, and a mistyped final reading must not be settled as energy.
   const mostWh = known.believedWh * BigInt(Math.max(1, known.boundary - counter.at));
   return risesBeyond(counter.registers, oldEnd, mostWh) ? null : { swap: reported, catchUp: null };
 }

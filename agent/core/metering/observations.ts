@@ -92,22 +92,26 @@ export function withAccepted(
   const isUnmoved = observed.registers.every(
     ({ acceptedWh }, place) => acceptedWh === Number(accepted[place]),
   );
+
   // A repeated response puts both registers in doubt, until the gateway accepts an advance.
   const isSuspect = observed.registers.some(({ uncounted }) =>
     observed.repeated === null
       ? isUnmoved && uncounted.unknown > 0 && standsStill(uncounted, observed)
       : uncounted.leastWh > 0,
   );
+
   const registers = observed.registers.map((register, place) => {
     const acceptedWh = Number(accepted[place] ?? 0n);
     if (isNewBase || acceptedWh !== register.acceptedWh)
       return { ...register, acceptedWh, uncounted: { ...NOTHING, unknown: isNewBase ? 0 : unread } };
+
     const { uncounted, shownWh } = register;
     if (shownWh !== acceptedWh || isSuspect || standsStill(uncounted, observed)) return register;
     // Nothing contradicts this register, so it shows that the assumed energy did not flow.
     const kept = uncounted.leastWh > 0 ? uncounted : NOTHING;
     return { ...register, uncounted: { ...kept, assumedWh: 0, unknown: uncounted.unknown } };
   });
+
   return { ...observed, registers };
 }
 

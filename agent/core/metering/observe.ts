@@ -57,6 +57,8 @@ export function observe(
   terms: WatchTerms,
 ): Observations {
   const shown = sample.registers.map(Number);
+
+  // An implausible power counts as unknown, so that it cannot become evidence against a counter.
   const { activePowerW } = sample;
   const isPlausible = Math.abs(activePowerW ?? 0) * intervalHours(terms) <= terms.believedWh;
   const now = {
@@ -67,9 +69,12 @@ export function observe(
     jumped: before?.jumped ?? [],
     isYield: sample.isYield === true,
   };
+
+  // A reader that has lost its meter can keep serving its last response, whose power says nothing about the present.
   const isRepeated =
     before?.powerW === now.powerW && before.registers.every(({ shownWh }, at) => shownWh === shown[at]);
   const repeated = isRepeated ? (before.repeated ?? { since: before.at, dailyWh: dailyWh(before) }) : null;
+
   const registers = shown.map((shownWh, place): ObservedRegister => {
     const register = before?.registers[place];
     if (!before || !register)
@@ -83,6 +88,7 @@ export function observe(
       usualW: usualAfter(register, change, terms),
     };
   });
+
   return { ...now, repeated, registers };
 }
 
@@ -138,17 +144,20 @@ function changeOf(
 function uncountedAfter(register: ObservedRegister, change: Change, terms: WatchTerms): Uncounted {
   const { from, intervals, hours, ownWh, meanW, isSeen } = change;
   const { uncounted: before, acceptedWh } = register;
+
   // The first advance beyond the accepted value includes what was only estimated so far.
   if (ownWh > 0 && register.shownWh <= acceptedWh && change.shownWh > acceptedWh) {
     const seenWh = Math.max(before.seenWh, change.shownWh - acceptedWh);
     const expectedWh = before.seenWh + before.assumedWh;
     return { ...before, since: before.since ?? from, seenWh, assumedWh: Math.max(0, expectedWh - seenWh) };
   }
+
   // If a doubted register turns out to be on a new baseline, it has shown that nothing flowed during this pause.
   const isStillDoubted = change.shownWh === register.shownWh && change.shownWh !== acceptedWh;
   const hasRested = change.isPause && isStillDoubted && !standsStill(before, change);
   const energyWh = isSeen ? ownWh || meanW * hours : hasRested ? 0 : usualWh(register, change, terms);
   const leastWh = leastOf(register, change);
+
   return {
     since: before.since ?? (energyWh > 0 || leastWh > 0 ? from : null),
     leastWh: Math.max(0, before.leastWh + leastWh),

@@ -26,11 +26,14 @@ export function openingReading(
   member: RosterMember,
   { believedWh, followsGrid }: Pick<BoundaryTerms, "believedWh" | "followsGrid">,
 ): Measured | null {
+  // The stored baseline is trusted only if the whole gap would pass as a catch-up reading from it.
   const carryIn = wh(0n);
   const known = { ...gap, from: boundary, before: { registers, carry: carryIn } };
   const whole = catchUpOf(known, member, followsGrid ? { believedWh } : null)[0]?.content;
   const mostWh = believedWh * BigInt(gap.to - boundary + 1);
   if (whole === undefined || whole.meters.some((meter) => largestAdvance(meter) > mostWh)) return null;
+
+  // A measured reading may state only its own interval. The energy of a longer gap follows in the catch-up reading.
   const meters = whole.meters.map((meter) => (gap.to === boundary ? meter : { ...meter, end: meter.start }));
   const { generated, consumed } = energyOf(meterPeriodsOf(member, { meters }), carryIn, followsGrid);
   return {

@@ -49,6 +49,8 @@ export function pendingCatchUps(
 export function catchUpOf(gap: Gap, member: RosterMember, terms: CatchUpTerms): readonly CatchUpToSign[] {
   const { before, after, swaps } = gap;
   if (before === null || after === null) return [];
+
+  // The registers after a swap are converted to the old meter's, so that one difference covers both meters.
   const ends = toOldMeterBase(after.registers, swaps);
   const hasGrid = member.meters.some(({ role }) => role === "grid");
   const meters = member.meters.flatMap(({ role }, meter) => {
@@ -61,15 +63,19 @@ export function catchUpOf(gap: Gap, member: RosterMember, terms: CatchUpTerms): 
       after.registers,
     );
     if (terms === null || role !== "generation") return hasRisen ? [stated] : [];
+
     // The ledger would exclude such a jump, and with it the export that the grid meter counted.
     const intervals = BigInt(gap.to - (before.unreadSince ?? gap.from) + 1);
     const hasJumped = hasGrid && largestAdvance(stated) > terms.believedWh * intervals;
+    // A generator that cannot be trusted states no energy, so that the other meters are still settled.
     return [
       hasRisen && !hasJumped && !isNeverRead(after.registers[meter])
         ? stated
         : { ...stated, start: stated.end },
     ];
   });
+
+  // Without one of the other meters, the home's position would be wrong.
   if (meters.length < member.meters.length) return [];
   return [{ interval: gap.to, content: { kind: "spanning", from: gap.from, meters } }];
 }

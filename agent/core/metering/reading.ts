@@ -201,6 +201,7 @@ function reading(value: unknown): Reading {
     indexOf(TIME_STATUSES),
     contentDecoder,
   )(value);
+
   return {
     member,
     interval: at,
@@ -214,10 +215,12 @@ function reading(value: unknown): Reading {
 
 function contentDecoder(value: unknown): Reading["content"] {
   if (typeof value === "number") return { kind: "missing", reason: indexOf(MISSING_REASONS)(value) };
+  // The three kinds carry no tag, and differ in their shape.
   if (Array.isArray(value) && value.length === CATCH_UP_FIELDS) {
     const [from, meters] = tuple(interval, list(meterRegisters, 4))(value);
     return { kind: "spanning", from, meters };
   }
+
   const [startOffsetMs, endOffsetMs, meters, carryIn, generated, consumed, position, framesHash] = tuple(
     offset,
     offset,
@@ -228,6 +231,7 @@ function contentDecoder(value: unknown): Reading["content"] {
     signedEnergy,
     hash,
   )(value);
+
   return {
     kind: "measured",
     startOffsetMs,

@@ -114,6 +114,8 @@ function statedMeter(
     seen?.verdict === "stale" ? { kind: "failed", role: shown.role, reason: "counter-stuck" } : shown;
   const isDoubted = seen?.verdict === "doubted";
   const isNewBase = seen?.verdict === "new-base";
+
+  // A generator that cannot be read repeats its last registers, so that the rest of the home is settled on time.
   if (
     standsIn(
       meter,
@@ -132,15 +134,21 @@ function statedMeter(
     if (counter !== null)
       return { meter: standIn(counter.registers, terms), counter, isNewBase: isNewBase && !waits };
   }
+
+  // A doubted value is reported as a failure. It leaves a gap, which a catch-up reading can still settle.
   const counter = seen?.counter ?? known;
   if (meter.kind === "failed") return { meter, counter, isNewBase };
   if (isDoubted)
     return { meter: { kind: "failed", role: meter.role, reason: "meter-error" }, counter, isNewBase };
+
   const sampled = {
     ...meter,
     registers: counter?.registers ?? meter.registers,
     resolutionMilliWh: Math.max(meter.resolutionMilliWh, NOT_READ + 1),
   };
+
+  // From protocol version 5 on, a generator has a baseline of its own, so that its reset need not cost the other
+  // meters their interval.
   if (!terms.followsGrid || meter.role !== "generation" || known === null)
     return { meter: sampled, counter, isNewBase };
   const base = isFirst || isNewBase ? newBase(known, sampled, read) : baseAfterExport(known, sampled);
@@ -222,10 +230,12 @@ function withUnmeteredExport(known: Counters, stated: StatedBoundary, terms: Bou
   const counter = counters[place];
   const leftWh = unmeteredExport(periods);
   if (!counter || periods.length < sample.length || leftWh === 0n) return stated;
+
   if (terms.followsGrid) {
     const exportedWh = wh((counter.exportedWh ?? 0n) + leftWh);
     return { ...stated, counters: counters.with(place, { ...counter, exportedWh }) };
   }
+
   const registers = counter.registers.map((value) => wh(value + leftWh));
   return {
     ...stated,

@@ -62,9 +62,11 @@ export function lossAfterStandstill(
     ({ acceptedWh }, place) => (after.registers[place]?.acceptedWh ?? 0) - acceptedWh,
   );
   const intervalWh = Math.abs(after.powerW ?? 0) * hours;
+
   // An accepted advance includes up to two intervals of ordinary counting.
   const isOnlyLatest =
     advances.reduce((sum, advanceWh) => sum + advanceWh, 0) <= 3 * intervalWh + after.stepWh;
+
   const lost = before.registers.map((register, place) => {
     const { leastWh, seenWh, hours: stood } = register.uncounted;
     const advanceWh = advances[place] ?? 0;
@@ -73,6 +75,8 @@ export function lossAfterStandstill(
     const isShort = LOSS_PROOFS.some((proof) => stood >= proof.hours && advanceWh < proof.share * provenWh);
     return advanceWh > 0 && isShort && hasMissed(register, before);
   });
+
+  // If the registers have caught up in part, only the rest is lost.
   if (isOnlyLatest) return missedBy(before.registers, lost, role);
   const remaining = before.registers.map(({ uncounted }, place) => {
     const caughtUpWh = Math.max(0, (advances[place] ?? 0) - intervalWh * (after.at - before.at));
@@ -96,9 +100,14 @@ export function lossAtReset(place: number, reset: Reset, terms: WatchTerms): Mis
   const before = known[place];
   const sample = read[place];
   if (!before || sample?.kind !== "sampled") return null;
+
+  // The register that was reset loses what has flowed since its last accepted value.
   const { registers, stepWh } = observe(before.observed, sample, terms);
   const own = missedBy(registers, [true, true], sample.role);
   const standing = registers.filter(({ uncounted }) => standsStill(uncounted, { stepWh, isYield: false }));
+
+  // A reset that ends the whole reading's baseline also drops what the meters had counted since their last reported
+  // values.
   const endsAll = stated.isNewBase || stated.sample.some((one) => one.kind === "sampled" && one.hasJumped);
   const unsettled = read.flatMap(({ role }, at) => {
     if (at !== place && !(endsAll && decidesPosition(role, read))) return [];
@@ -111,6 +120,7 @@ export function lossAtReset(place: number, reset: Reset, terms: WatchTerms): Mis
       advances.map((advance) => (advance > 0n && advance <= mostWh ? Number(advance) : 0)),
     );
   });
+
   return {
     since: Math.min(before.at, ...standing.flatMap(({ uncounted }) => uncounted.since ?? [])),
     energy: unsettled.reduce(addFlows, own?.energy ?? NO_FLOWS),

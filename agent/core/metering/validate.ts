@@ -64,18 +64,23 @@ export function validateReading(
 ): Verdict<SignedReading, ReadingRefusal> {
   const { reading, signature } = signed;
   const member = roster.byId.get(reading.member);
+
   // [IGNORE] Only members sign readings, but the peer that forwarded this one may have a roster in which the
   // author is a member.
   if (member === undefined) return ignore("NOT_IN_ROSTER", reading.member);
+
   // [REJECT] The signature must cover the chain, the epoch and every field.
   if (!verify(member.publicKey, readingSignBytes(reading, roster.chainId, roster.epoch), signature)) {
     return reject("BAD_SIGNATURE", reading.member);
   }
+
   // [IGNORE] The boot count and sequence number order the reading among its author's, but its interval is not
   // yet known.
   if (reading.time === "relative") return ignore("READING_UNPLACED", reading.member);
+
   // [REJECT] No reading can precede the ledger's first interval.
   if (reading.interval < genesis.firstInterval) return reject("READING_BEFORE_FIRST");
+
   const fault = contentFault(reading, member, genesis);
   return fault ?? accept(signed);
 }
@@ -93,17 +98,21 @@ export function validateContinuity(
   standing: Standing,
 ): Verdict<SignedReading, ReadingRefusal> {
   const { interval, content } = signed.reading;
+
   // [IGNORE] The member's meters may have changed since the reading was accepted.
   if (content.kind !== "missing" && !carriesEnrolledMeters(content, member))
     return ignore("READING_METERS", member.id);
+
   const isNewForm =
     content.kind === "measured" && statesUnmeteredExport(meterPeriodsOf(member, content), content);
   // [IGNORE] The author may have reached protocol version 5 before this ledger did.
   if (isNewForm && !standing.followsGrid) return ignore("READING_INCONSISTENT", member.id);
+
   if (interval < standing.nextInterval) return validateLate(signed, member, standing);
   // [IGNORE] A catch-up reading covers only closed intervals, but its author may simply be ahead of this
   // ledger.
   if (content.kind === "spanning") return ignore("READING_OPEN_INTERVAL", `interval ${interval}`);
+
   const piece = pieceToJoin(signed.reading, member, null, standing);
   if (piece === null || interval > standing.nextInterval) return accept(signed);
   // [IGNORE] The interval after a settled one must start with the registers that ended the settled one.
@@ -207,11 +216,13 @@ function measuredFault(
   // [REJECT] The reading must contain exactly the enrolled meters, in order, with the registers of their
   // roles.
   if (!carriesEnrolledMeters(measured, member)) return reject("READING_METERS", member.id);
+
   // [REJECT] Boundary samples must be taken within the tolerance of the boundary.
   const toleranceMs = boundaryToleranceMs(genesis.intervalMs);
   if (Math.abs(measured.startOffsetMs) > toleranceMs || Math.abs(measured.endOffsetMs) > toleranceMs) {
     return reject("READING_OFF_BOUNDARY", member.id);
   }
+
   // [REJECT] E_G, E_C and the position must follow from the registers, and only skew between meters may be
   // carried.
   const periods = meterPeriodsOf(member, measured);
@@ -219,6 +230,7 @@ function measuredFault(
   const leastCarry = canCarry(periods) ? -boundWh : 0n;
   if (periods.some(hasFallen) || measured.carryIn > 0n || measured.carryIn < leastCarry)
     return reject("READING_INCONSISTENT", member.id);
+
   const computed = recomputedEnergy(periods, measured);
   const agrees =
     computed.generated === measured.generated &&

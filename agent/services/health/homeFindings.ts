@@ -68,6 +68,9 @@ const ASLEEP_REASONS: readonly unknown[] = ["meter-timeout", "port-gone"];
 export function judgeHome(home: HomeEvidence, street: StreetTerms): JudgedHome {
   const { member, seen, last } = home;
   const isGateway = member.point === undefined;
+
+  // A gateway with a wrong clock or an outdated release stops signing. Its silence is then not reported as a second
+  // fault, and neither is anything that a stale ledger shows.
   const clock = clockFinding(home.clock, street);
   const isStopped = clock === "present" || home.isOutdated;
   const byLedger = (finding: Finding, isExplained = false): Finding =>
@@ -79,6 +82,7 @@ export function judgeHome(home: HomeEvidence, street: StreetTerms): JudgedHome {
     NEIGHBOUR_GENERATOR_UNREAD: byLedger(generatorFinding(home, street)),
     NEIGHBOUR_NOT_VOTING: byLedger(voteFinding(home, street), isStopped),
   } as const;
+
   const report = {
     name: member.name,
     gateway: home.gateway,
@@ -91,6 +95,8 @@ export function judgeHome(home: HomeEvidence, street: StreetTerms): JudgedHome {
     vote: voteOf(home, street),
     faults: HOME_FAULTS.filter((code) => findings[code] === "present"),
   };
+
+  // The ledger knows when these two faults began, even if this gateway started later.
   const began = {
     NEIGHBOUR_NO_READINGS: street.nextInterval - last.missed,
     NEIGHBOUR_GENERATOR_UNREAD: seen.generatorUnreadFrom ?? street.nextInterval,

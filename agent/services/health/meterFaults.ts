@@ -167,13 +167,17 @@ function causeOf(one: Missing): { readonly says: string; readonly next: string }
   const [, what, next] = CAUSE_AND_REMEDY.exec(hint) ?? [];
   const isHttp = connectionKind(one.meter.port ?? "") === "http";
   const checkPower = isOnNetwork(one.meter) ? CHECK_CONVERTER : CHECK_CABLE;
+
+  // A meter that has worked has the right settings, so its cable or power is the likelier cause.
   if (one.live.reason === "meter-timeout")
     return {
       says: `No response from ${nameOf(one)}${isHttp && what !== undefined ? `: ${what}` : ""}.`,
       next: next ?? (one.hasWorked ? checkPower : TEST_LINE),
     };
+
   if (one.live.reason === "register-absent" && sample?.counterPeriodMs !== undefined)
     return { says: sentence(`${nameOf(one)} ${NO_COUNTERS}`), next: ASK_UTILITY };
+
   const cause = codeText(failure ?? "");
   return {
     says: `The gateway cannot read ${nameOf(one)}: ${what ?? cause?.what ?? one.live.reason}.`,

@@ -33,6 +33,7 @@ export async function openBaselines(store: CounterSeriesStore, logger: Logger): 
   const read = decode(bytes, FILE, bytes.length);
   let rows = read.kind === "accept" ? read.value : [];
   let written = rows;
+
   const turns = new Turns();
   const write = async () => {
     // The metering points of a site all begin at once, and share one write.
@@ -40,7 +41,9 @@ export async function openBaselines(store: CounterSeriesStore, logger: Logger): 
     written = rows;
     await store.keep(encode(rows)).catch((error: unknown) => logger.error("meter.baseline-not-kept", error));
   };
+
   return ({ id, meters }) => {
+    // A baseline applies only to the meters from which it was read.
     const metersHash = hashOf(encode(meters.map(({ role, serial }) => [role, serial])));
     return {
       get: () => {

@@ -37,10 +37,12 @@ export function createMetering(modules: OwnMeteringModules, enrolled: RosterMemb
     ...meter,
     generationBehind: modules.meters[meterIndex]?.generationBehind,
   }));
+
   // A new key starts metering before its first block, but inherits its registers only at the beginning of
   // that block.
   const state = () =>
     ledger.state.members.has(enrolled.id) ? ledger.state : beginBlock(context, ledger.state).state;
+
   const options: MeteringOptions = {
     connectionRatingW: enrolled.connectionRatingW,
     genesis: context.genesis,
@@ -64,6 +66,7 @@ export function createMetering(modules: OwnMeteringModules, enrolled: RosterMemb
         : knownPlainName(context.genesis, stated);
     },
   };
+
   const baseline = modules.baselineOf?.(enrolled);
   const metering = new MeteringService(options, { ...modules, baseline });
   // Without these, a restart would report the old meter's register for the new one, and the catch-up reading would

@@ -36,6 +36,7 @@ const MAX_WAITING = 4;
 export function frameKeeper(store: FrameStore, logger: Logger): KeepFrames {
   let waiting = 0;
   let isFailing = false;
+
   const noteFailure = (error: unknown) => {
     if (!isFailing) logger.error("frames.not-kept", error);
     isFailing = true;
@@ -44,7 +45,9 @@ export function frameKeeper(store: FrameStore, logger: Logger): KeepFrames {
     if (isFailing) logger.info("frames.kept-again");
     isFailing = false;
   };
+
   return (reading, start, end) => {
+    // The frames are only evidence, so a slow disk drops them and never delays a reading.
     if (waiting >= MAX_WAITING) return noteFailure(new ServiceError("FRAMES_WAITING", { waiting }));
     waiting += 1;
     const frames = [...framesAt("start", start), ...framesAt("end", end)];

@@ -73,6 +73,7 @@ export class LateReadings {
   #afterCommit(): void {
     const { context, ledger, outbox, readingPool, onFault, self } = this.#modules;
     const members = [self, ...meteringPointsOf(ledger.next.roster, self).map(({ id }) => id)];
+    // The block may have closed the interval of a waiting reading, which must then be offered as a late one.
     poolPending(
       context,
       ledger.state,
@@ -80,6 +81,7 @@ export class LateReadings {
       members.flatMap((id) => this.#offered(id)),
     );
     forgetEarly(this.#modules);
+
     // A ledger that is being refetched shows gaps that later blocks have already closed.
     if (this.#isSigningCatchUps || ledger.state.height < (outbox.lastRelease()?.height ?? 0)) return;
     this.#isSigningCatchUps = true;
@@ -107,17 +109,22 @@ export class LateReadings {
    */
   async #signCatchUps(id: MemberId): Promise<void> {
     const { context, ledger, readingPool, readingsOf, clock, logger, onReading } = this.#modules;
+    // A reading states how far its time can be trusted, and an unset clock gives no such statement.
     const time = clock.trust();
     if (time === "unsynchronised") return;
+
     const { state } = beginBlock(context, ledger.state);
     const coverage = state.members.get(id)?.coverage;
     const member = ledger.next.roster.byId.get(id);
     if (coverage === undefined || member === undefined) return;
+
+    // Readings that wait for a block close parts of a gap, and must not be stated a second time.
     const own = this.#offered(id);
     const readings = readingsOf(id);
     const waiting = settleableReadings(context, ledger.state, readingPool, own);
     const terms = catchUpTerms(context.genesis, state, member);
     const catchUps = pendingCatchUps(member, coverage, waiting, terms, this.#modules.countedBoundaryOf?.(id));
+
     for (const { interval, content } of [...catchUps, ...this.#opening(member, state)]) {
       const signed = await readings.sign({ interval, time, content }).catch((error: unknown) => {
         // A full outbox frees up as blocks settle its readings. The gap stays open until then.

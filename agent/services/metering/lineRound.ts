@@ -103,14 +103,21 @@ export class LineRound {
     const clock = this.#clock;
     const toleranceMs = boundaryToleranceMs(this.#intervalMs);
     const leftMs = () => boundaryMs + toleranceMs - clock.nowMs();
+
+    // A silent meter would use up the time of the others, so it comes last. The one that has waited longest comes
+    // first among those.
     const responsive = turns.filter(({ seat }) => seat.failure === null);
     const silent = turns
       .filter(({ seat }) => seat.failure !== null)
       .sort((one, other) => (one.seat.failure?.atMs ?? 0) - (other.seat.failure?.atMs ?? 0));
+
+    // A round takes time, so it begins early enough to lie around the boundary.
     const earlyMs = Math.floor(boundaryMs - SHARE_BEFORE * durationOf(turns) - clock.nowMs());
     await new Promise<void>((resolve) => {
       this.#cancel = clock.after(Math.min(Math.max(0, earlyMs), toleranceMs), resolve);
     });
+
+    // The samples are held back until the first pass ends, so that their readings share one write.
     let passOn = () => {};
     const isDue = new Promise<void>((resolve) => {
       passOn = resolve;
@@ -124,6 +131,8 @@ export class LineRound {
       );
     this.#cancel();
     passOn();
+
+    // Each further attempt gets an equal share of the time that is left within the tolerance.
     for (let attempt = 2; attempt <= ATTEMPTS; attempt += 1) {
       const again = [...(attempt === 2 ? silent : []), ...responsive].filter(
         ({ seat }) => seat.failure !== null,
@@ -135,6 +144,7 @@ export class LineRound {
             (leftMs() - durationOf(again.slice(place))) / (again.length - place + ATTEMPTS - attempt),
           );
     }
+
     for (const { seat, reject } of turns) if (seat.failure !== null) reject(seat.failure.error);
   }
 

@@ -34,12 +34,17 @@ export async function matchEnrolledMeters<Meter extends Configured, Line>(
   const configured = lines.flatMap(({ config, line }) =>
     config.meters.filter(({ point }) => point === undefined).map((meter) => ({ meter, line })),
   );
+
+  // The order of the configuration means nothing, so meters are matched by role and by any serial number that they
+  // have had.
   const found = self.meters.map((enrolled, meterIndex) => {
     const swapped = (serials?.[meterIndex] ?? []).map((serial) => ({ ...enrolled, serial }));
     const known = [enrolled, ...swapped, ...others.flatMap((meters) => meters[meterIndex] ?? [])];
     return configured.find(({ meter }) => isConfiguredAs(meter, known));
   });
+
   return self.meters.map(({ serial, role }, meterIndex) => {
+    // If the ledger cannot tell the present serial numbers, a meter that is left over is matched by its role.
     if (serials === null)
       found[meterIndex] ??= configured.find((one) => one.meter.role === role && !found.includes(one));
     const placed = found[meterIndex];

@@ -34,6 +34,7 @@ export async function probeMeters(
   const tallies = meters.map(
     (probed): Tally => ({ probed, badBefore: badResponses(probed.meter), timesMs: [], code: null }),
   );
+
   for (let round = 0; round < READS; round++)
     for (const tally of tallies) {
       const startMs = clock.monotonicMs();
@@ -42,6 +43,7 @@ export async function probeMeters(
       tally.code = await failureOf(tally.probed.meter);
       if (tally.code === null) tally.timesMs.push(Math.ceil(clock.monotonicMs() - startMs));
     }
+
   return tallies.map(({ probed: { serial, name, definition, unitId, meter }, badBefore, timesMs, code }) => ({
     serial,
     name,

@@ -185,6 +185,8 @@ export class MeterReader {
     const isSleeper = this.#lastSamples[index]?.kind === "missing";
     const afterMs = isSleeper ? graceMs(intervalMs) * SLEEPER_SHARE : boundaryToleranceMs(intervalMs);
     const waitMs = Math.max(0, intervalStartMs(boundary, intervalMs) + afterMs - this.#clock.nowMs());
+
+    // A response that comes too late is kept, and stands in if the next one is late too.
     const otherwise = this.#tooLate.get(index) ?? {
       kind: "failed",
       role: "generation",
@@ -192,6 +194,7 @@ export class MeterReader {
       raw: [],
     };
     this.#tooLate.delete(index);
+
     return new Promise((resolve, reject) => {
       let take: (meter: ReadMeter) => void = resolve;
       const cancel = this.#clock.after(waitMs, () => {
@@ -212,6 +215,7 @@ export class MeterReader {
     try {
       const sample = await meter.sample();
       const sampled = sampledMeter(role, sample);
+
       // Check the serial number after sampling, so that the sample is taken on time.
       const other = await this.#otherMeter(metered, index, before, sampled?.registers ?? null);
       if (other === null) this.schedule.note(index, sample, terms);
@@ -221,6 +225,7 @@ export class MeterReader {
         else this.#noteMissing(index, reason, other);
         return { kind: "failed", role, reason, raw: [] };
       }
+
       this.#noteSuccess(metered, index, sample);
       // A power that leaves out loads can show export while the meter rightly counts import.
       const isPartial = KINDS_THAT_OMIT_LOADS.includes(metered.definition) && (sample.activePower ?? 0) < 0;

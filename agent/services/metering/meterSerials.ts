@@ -90,14 +90,17 @@ export class MeterSerials {
     const serial = await this.#ask(metered, meterIndex);
     const enrolled = this.#enrolled(meterIndex);
     this.#forgetEnrolled(meterIndex, enrolled);
+
     const { role, unitId } = metered;
     if (serial === null || enrolled === null || this.#isExpected(meterIndex, serial, enrolled)) {
       if (this.#logged.delete(meterIndex))
         this.#logger.info("meter.expected-again", { role, unitId, serial });
       return null;
     }
+
     // Read it again at every boundary, to notice when the correct meter is connected.
     this.markUnverified(meterIndex);
+
     if (this.#logged.get(meterIndex) === serial) return serial;
     this.#logged.set(meterIndex, serial);
     const detail = { role, unitId, enrolledSerial: enrolled, answeredSerial: serial };
@@ -109,6 +112,9 @@ export class MeterSerials {
   async #ask({ meter }: IdentifiedMeter, meterIndex: number): Promise<string | null> {
     const known = this.#known[meterIndex] ?? { kind: "unasked", failures: 0 };
     if (known.kind === "asked" && known.interruptions === interruptionsOf(meter)) return known.serial;
+
+    // A failed request never stops the metering. After a few of them, the meter counts as one without a serial
+    // number.
     const failures = known.kind === "unasked" ? known.failures : 0;
     try {
       const reported = await meter.meterSerial();

@@ -56,6 +56,7 @@ export function watchMeter<Metered extends MeteredMeter>(
   let askedAtMs = Number.NEGATIVE_INFINITY;
   let newest: TimedSample | undefined;
   let waiting: { readonly sinceMs: number; readonly telegrams: number } | null = null;
+
   const sample: Meter["sample"] = async (purpose, onceWithinMs) => {
     askedAtMs = clock.monotonicMs();
     if (telegramTimeoutMs !== undefined) waiting ??= { sinceMs: askedAtMs, telegrams: meter.counters().ok };
@@ -78,6 +79,7 @@ export function watchMeter<Metered extends MeteredMeter>(
       waiting = null;
     }
   };
+
   const responses = (): MeterResponses => {
     const nowMs = clock.monotonicMs();
     const patienceMs = Math.max(SILENT_MS, telegramTimeoutMs ?? 0);
@@ -88,6 +90,7 @@ export function watchMeter<Metered extends MeteredMeter>(
     const isSilent = hasFailed && nowMs - workedAtMs >= patienceMs;
     return { ...seen, ...(newest && { newest }), isSilent, askedAtMs };
   };
+
   return { ...metered, meter: withSample(meter, sample), responses };
 }
 
@@ -96,6 +99,7 @@ export function liveSample({ responses }: MeteredMeter, last: LastSample | undef
   const atBoundary = last ?? { kind: "never-read" };
   if (responses === undefined) return atBoundary;
   const { sample, respondedAtMs, failure, isSilent } = responses();
+
   const answeredBy = atBoundary.kind === "missing" ? atBoundary.answeredBy : null;
   if (isSilent)
     return {
@@ -104,6 +108,7 @@ export function liveSample({ responses }: MeteredMeter, last: LastSample | undef
       lastTakenAtMs: respondedAtMs,
       answeredBy,
     };
+
   if (atBoundary.kind !== "missing") return sample === null ? atBoundary : { kind: "measured", sample };
   // The values of a different meter, implausible values and incomplete ones are not shown as measured.
   if (answeredBy !== null || atBoundary.doubted !== undefined || atBoundary.reason === "register-absent")

@@ -200,6 +200,7 @@ export class MeteringService {
       this.#options.counters.terms(boundary),
     );
     if (this.#isStopped) return;
+
     const before = this.#start;
     const trust = clock.trust();
     const read = {
@@ -207,6 +208,9 @@ export class MeteringService {
       monotonicMs: clock.monotonicMs(),
       isSignable: this.#options.signableIntervals(),
     };
+
+    // The counters are judged only under a trusted clock, because an unset one cannot say to which interval a sample
+    // belongs.
     const done = this.#swaps.filter(({ interval }) => interval < boundary);
     const withPower = answers.map((answer, meterIndex) => this.#withPower(answer, meterIndex));
     this.#start =
@@ -214,13 +218,19 @@ export class MeteringService {
         ? null
         : { ...read, ...this.#counters.stated(boundary, withPower, done), time: trust };
     if (this.#start !== null) await this.#record(this.#start);
+
+    // This boundary ends the previous interval and begins the next, so the first one after a start has nothing to
+    // sign.
     if (this.#start === null) logger.warn("reading.withheld", { interval: boundary, clock: trust });
     else if (before === null) logger.info("metering.began", { interval: boundary, meters: meters.length });
     else await this.#signSince(before, this.#start);
+
+    // Swaps and the baseline change only after the signing, which still needs those of the previous boundary.
     if (this.#start !== null) {
       this.#swaps = this.#swaps.filter((swap) => !done.includes(swap));
       await this.#keepBaseline(this.#start, done.length > 0);
     }
+
     this.#scheduleBoundary(this.#nextBoundary());
   }
 
@@ -261,11 +271,19 @@ export class MeteringService {
     const { boundary } = end;
     const { intervalMs } = this.#options.genesis;
     const start = before.boundary + 1 === boundary ? before.sample : null;
+
+    // The monotonic clock tells a clock that was stepped from boundaries that were really missed. No time passed in
+    // the intervals that a step skipped.
     const passed = Math.round((end.monotonicMs - before.monotonicMs) / intervalMs);
     const byIntervals = boundary - before.boundary - passed;
     if (start === null && byIntervals !== 0)
       return logger.warn("clock.stepped", { interval: boundary, byIntervals });
+
+    // A reading is only as trustworthy as the time at both of its ends.
     const time = before.time === "synchronised" ? end.time : before.time;
+
+    // A meter that sends its counters once an hour has none at the first boundary. Its first counters then also open
+    // the reading.
     const isPeriodic = this.#reader.schedule.skipsBoundaries(intervalMs);
     const counted = isPeriodic ? countedBoundary(boundary, end.sample, intervalMs) : null;
     const opens = start !== null && counted !== null && this.#options.counters.recalled().length === 0;
@@ -276,12 +294,15 @@ export class MeteringService {
           intervalMs,
         )
       : start;
+
+    // Missed intervals are signed too, as missing, so that the ledger learns the reason.
     const first = intervalIndex(Math.max(before.boundary, boundary - MAX_GAP_INTERVALS));
     for (let interval = first; interval < boundary; interval = laterInterval(interval, 1)) {
       if (before.isSignable(interval) || end.isSignable(interval))
         await this.#measureInterval({ interval, time }, from, end);
       else logger.warn("reading.out-of-order", { interval });
     }
+
     this.#counted = end.isNewBase ? null : (counted ?? this.#counted);
   }
 
@@ -295,6 +316,8 @@ export class MeteringService {
     const { intervalMs, timeLapse } = genesis;
     const boundWh = plausibleWh(connectionRatingW, intervalMs, timeLapse);
     const limits = { intervalMs, boundWh, followsGrid };
+
+    // The two samples around a swap or a reset belong to different counts, so their difference is no energy.
     const isSwap = this.#swaps.some((swap) => swap.interval === interval);
     const { content, carry } =
       isSwap || isNewBase
@@ -304,12 +327,15 @@ export class MeteringService {
           }
         : intervalContent(interval, limits, start, end, this.#carry);
     this.#carry = carry;
+
     if (content.kind === "missing" && baseline?.get()?.boundary === interval) {
       // An interval is signed only once, and this one is needed for the reading that states the baseline.
       const isUnread = start === null || !countedBoundary(laterInterval(interval, 1), end, intervalMs);
       if (isUnread && !isSwap && !isNewBase) return this.#noteMissingInterval(interval, content.reason);
       await baseline.set(null);
     }
+
+    // The reading is on disk once it is signed, and only then may the neighbours see it.
     const signed = await this.#sign({ interval, time, content });
     if (signed === null) return;
     if (content.kind === "measured" && start !== null)

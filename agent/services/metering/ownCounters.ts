@@ -113,6 +113,8 @@ export class OwnCounters {
     const stated = statedBoundary(known, read, terms);
     const { sample, counters, isNewBase } = stated;
     for (const [place, counter] of counters.entries()) this.#logDoubt(place, counter);
+
+    // Each meter is checked again by itself, because the result for the boundary does not say whose reset it was.
     const resets = read.flatMap((meter, place) => {
       if (meter.kind !== "sampled") return [];
       const before = this.#comparedWith(place, known, terms, swaps);
@@ -121,6 +123,7 @@ export class OwnCounters {
       const isAdopted = verdict === "new-base" && counters[place]?.at === boundary;
       return isAdopted && !hasOnlyGainedExport(before, meter, terms) ? [place] : [];
     });
+
     const findings = counters.map((counter, place) => ({
       observed: counter?.observed,
       isSwapped: swaps.some(({ meter }) => meter === place),
@@ -128,9 +131,13 @@ export class OwnCounters {
         ? lossAtReset(place, { known, reported: this.#reported(), read, stated }, terms)
         : null,
     }));
+
+    // The counters change last, because the findings compare the old ones with the new.
     this.#known = counters;
     if (isNewBase) this.#newBase = { boundary, counters };
     if (isNewBase || sample.every(({ kind }) => kind === "sampled")) this.#isRecalling = false;
+
+    // A stand-in repeats old registers, so no frame of this boundary is evidence for it.
     const rawOf = (meter: BoundaryMeter, place: number) => (isStandIn(meter) ? [] : (read[place]?.raw ?? []));
     const withRaw = sample.map((meter, place) => ({ ...meter, raw: rawOf(meter, place) }));
     return { sample: withRaw, isNewBase, followsGrid: terms.followsGrid, resets, findings };

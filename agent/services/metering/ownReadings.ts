@@ -69,6 +69,7 @@ export function readingsByMember({
   releases,
 }: OwnReadingsModules): (member: MemberId) => OwnReadings {
   const { chainId, epoch } = context.roster;
+
   const sign = async ({ member, draft }: Request, sequence: number): Promise<SignedReading> => {
     const reading: Reading = {
       ...draft,
@@ -79,6 +80,7 @@ export function readingsByMember({
     };
     return { reading, signature: await signer.sign(readingSignBytes(reading, chainId, epoch)) };
   };
+
   /** Signs all requests before it appends any, so that the outbox can store them with one write. */
   const signAll = async (all: readonly Request[]): Promise<void> => {
     const signed: (readonly [Request, SignedReading])[] = [];
@@ -87,19 +89,25 @@ export function readingsByMember({
         request.resolve(null);
         continue;
       }
+
+      // The neighbours may hold readings that this outbox has lost. Their sequence numbers must never be signed
+      // again.
       if (signed.length === 0 && heard.firstFree > outbox.nextSequence())
         await outbox.skipTo(heard.firstFree);
       signed.push([request, await sign(request, outbox.nextSequence() + signed.length)]);
     }
+
     const appended = signed.map(([request, one]) =>
       outbox
         .append({ sequence: one.reading.sequence, bytes: encodeReading(one) })
         .then(() => request.resolve(one)),
     );
+
     // The appends after a failed one fail because of their sequence numbers, so the first failure is the cause.
     const failed = (await Promise.allSettled(appended)).find((one) => one.status === "rejected");
     if (failed !== undefined) throw failed.reason;
   };
+
   const waiting: Request[] = [];
   const turns = new Turns();
   const signWaiting = () => {
@@ -109,6 +117,7 @@ export function readingsByMember({
       for (const { reject } of all) reject(error);
     });
   };
+
   return (member) => ({
     sign: (draft) =>
       new Promise((resolve, reject) => {

@@ -27,16 +27,22 @@ export function peerTime(own: Clock, logger: Logger): Clock {
    */
   let offsetMs: number | null = null;
   const isByPeers = () => offsetMs !== null && own.trust() === "unsynchronised";
+
   const settle = ({ voters, notBeforeMs }: StreetTime) => {
     const nowMs = own.monotonicMs();
     const fresh = voters
       .flatMap((peerId) => heardOf.get(peerId) ?? [])
       .filter(({ atMs }) => nowMs - atMs <= FRESH_MS);
+
+    // One neighbour must not be able to set the time, so a quorum of the voters has to agree. The time also never
+    // goes back before what the ledger proves.
     const agreed = agreedOffset(
       fresh.map((heard) => heard.offsetMs),
       quorum(voters.length),
     );
     if (agreed === null || nowMs + agreed < notBeforeMs) return;
+
+    // The offset only changes by a real step, so that the network's delays do not make the clock jitter.
     if (offsetMs !== null && Math.abs(agreed - offsetMs) < LEAST_STEP_MS) return;
     const isFirst = offsetMs === null;
     offsetMs = agreed;
@@ -46,6 +52,7 @@ export function peerTime(own: Clock, logger: Logger): Clock {
         gateways: fresh.length,
       });
   };
+
   return {
     nowMs: () => (isByPeers() ? unixMs(Math.round(own.monotonicMs() + (offsetMs ?? 0))) : own.nowMs()),
     monotonicMs: () => own.monotonicMs(),
@@ -55,6 +62,7 @@ export function peerTime(own: Clock, logger: Logger): Clock {
       if (own.trust() !== "unsynchronised" || !street.voters.includes(peerId)) return;
       if (nowMs === null) heardOf.delete(peerId);
       else if (tookMs <= MAX_CLOCK_ROUND_TRIP_MS) {
+        // The peer read its clock at about the middle of the round trip.
         const atMs = own.monotonicMs();
         heardOf.set(peerId, { offsetMs: nowMs - (atMs - tookMs / 2), atMs });
       }

@@ -44,6 +44,7 @@ export function catchUpReport(
   let isBehind = false;
   let catchUp: { blocks: number; source: string; readonly fromMs: number } | null = null;
   const behindBy = () => peers.aheadBy(ledger.state.height);
+
   return {
     progress: () => ({ behindBy: behindBy(), source: catchUp?.source ?? null, sinceMs }),
     position: () => ({ height: ledger.state.height, behindBy: behindBy(), atMs: clock.monotonicMs() }),
@@ -61,6 +62,7 @@ export function catchUpReport(
       isBehind = behindBy() > 0;
       if (isBehind !== wasBehind) sinceMs = clock.nowMs();
       if (isBehind || catchUp === null) return;
+
       const { blocks, source, fromMs } = catchUp;
       catchUp = null;
       const durationMs = Math.round(clock.monotonicMs() - fromMs);

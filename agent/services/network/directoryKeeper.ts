@@ -92,6 +92,7 @@ export class DirectoryKeeper {
         head = at;
       }),
     ];
+
     if (this.#directory.isOpen) {
       this.#directory.learn(this.#own.plainNames);
       this.#keep();

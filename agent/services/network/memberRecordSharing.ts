@@ -150,15 +150,19 @@ export class MemberRecordSharing<Content> {
     const nowMs = clock.monotonicMs();
     const before = this.#digest;
     if (this.#changesPaidAtMs - nowMs > CHANGES.burst * CHANGES.everyMs) return;
+
     this.#followRoster();
     if (repeatMs !== undefined && nowMs - this.#repeatedAtMs >= repeatMs) {
       this.#repeatedAtMs = nowMs;
       this.#forgetRequests();
     }
+
+    // This gateway's own record comes first, so that the exchange with the neighbours already carries it.
     await this.publish();
     await this.askNeighbours();
     this.#saving = this.#save();
     await this.#saving;
+
     // A failed write is repeated, and counts as a change so that a full disk does not flood the log.
     if (this.#digest !== before || this.#content() !== this.#kept)
       this.#changesPaidAtMs = Math.max(this.#changesPaidAtMs, nowMs) + CHANGES.everyMs;
@@ -226,10 +230,13 @@ export class MemberRecordSharing<Content> {
     const kind = this.#kind;
     const read = kind.read(received);
     if (read.kind !== "accept") return refusals.note(read.code, kind.origin, source);
+
     const keys = new Map(members().map(({ id, publicKey }) => [id, publicKey]));
     for (const record of read.value) {
       const publicKey = keys.get(record.member);
       if (publicKey === undefined || !replaces(record, this.#records.get(record.member))) continue;
+      // The signature is checked last, and one bad record ends the list, so that a peer cannot make this gateway
+      // verify many.
       const verdict = kind.validate(record, { publicKey, chainId }, verify);
       if (verdict.kind !== "accept") {
         refusals.note(verdict.code, kind.origin, source);
@@ -237,6 +244,7 @@ export class MemberRecordSharing<Content> {
       }
       this.#records.set(record.member, record);
     }
+
     this.#encode();
   }
 

@@ -40,6 +40,7 @@ export type NeighbourClocks = {
 export function neighbourClocks(clock: Pick<Clock, "nowMs" | "monotonicMs">): NeighbourClocks {
   const heardOf = new Map<string, Heard>();
   const originMs = () => clock.nowMs() - clock.monotonicMs();
+
   const within = (maxAgeMs: number, peerId: string): NeighbourClock | null => {
     const heard = heardOf.get(peerId);
     if (heard === undefined) return null;
@@ -51,12 +52,14 @@ export function neighbourClocks(clock: Pick<Clock, "nowMs" | "monotonicMs">): Ne
     const fresh = within(FRESH_MS, peerId);
     return fresh === "unset" ? null : fresh;
   };
+
   // A time server that has set this clock may have set the others too, so their earlier times expire sooner.
   const compared = (peerId: string) => {
     const steppedMs = Math.abs(originMs() - (heardOf.get(peerId)?.originMs ?? 0));
     return within(steppedMs < APART_MS ? COMPARED_MS : FRESH_MS, peerId);
   };
   const offsets = () => [...heardOf.keys()].map(compared).filter((ms) => typeof ms === "number");
+
   return {
     hear: ({ peerId, nowMs, tookMs }) => {
       if (nowMs === null || tookMs <= MAX_CLOCK_ROUND_TRIP_MS)

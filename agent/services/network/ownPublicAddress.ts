@@ -76,12 +76,17 @@ export class OwnPublicAddress {
     this.#provenAtMs = clock.monotonicMs();
     const before = addressBook.recordOf(self)?.record;
     if (before?.addresses.includes(address) || this.#isSigning || !roster.byId.has(self)) return;
+
     this.#isSigning = true;
+
+    // The record has one address of each family. Its counter follows the clock, so that it still rises after the
+    // address book was lost.
     const family = address.slice(0, "/ip4".length);
     const others = before?.addresses.filter((known) => !known.startsWith(family)) ?? [];
     const counter = Math.max((before?.counter ?? 0) + 1, Math.floor(clock.nowMs() / SECOND_MS));
     const addresses = family === "/ip6" ? [address, ...others] : [...others, address];
     const record: PublicPeerRecord = { member: self, counter, addresses };
+
     try {
       const signature = await signer.sign(publicPeerSignBytes(record, roster));
       if (addressBook.take({ record, signature }).kind === "accept") logger.info("doors.own", { address });

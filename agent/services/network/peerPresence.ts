@@ -95,10 +95,14 @@ export class PeerPresence {
     this.#refresh(nowMs);
     if (this.#hasChanged) this.#changes.send();
     this.#hasChanged = false;
+
     const all = [...this.#tracked.values()];
     const open = all.filter(({ link }) => link === "open");
     const isStable = open.every(({ linkChangedAtMs }) => nowMs - linkChangedAtMs >= STABLE_MS);
     const doubtedAtMs = Math.max(...all.map(doubtedAt));
+
+    // The neighbours that are linked to the most gateways are asked, because they are the most likely to know about a
+    // missing one.
     const witnesses = open.toSorted((one, other) => other.listed.size - one.listed.size).slice(0, WITNESSES);
     const isDue = (neighbour: Tracked) => {
       const { told, listed } = neighbour;
@@ -111,6 +115,7 @@ export class PeerPresence {
         return isNews && one !== neighbour && !listed.has(one.member.id);
       });
     };
+
     return open.filter(isDue).map(({ member }) => member.peerId);
   }
 

@@ -256,9 +256,13 @@ export class PublicPeerService {
       else if (taken.code !== "DOOR_RECORD_OLD")
         refusals.note(taken.code, "doors", `${member}, from ${this.#nameOf(peerId)}`);
     }
+
     this.#neighbour(peerId).known = countersOf(news.records, news.known);
     for (const member of news.connected)
       if (this.#roster.byId.has(member)) presence.note(member, clock.nowMs());
+
+    // Only a direct call from outside proves that this gateway's port is open. A relayed or punched link says nothing
+    // about it.
     const link = this.#modules.transport.peers().find((peer) => peer.peerId === peerId)?.link;
     const hasCalled =
       news.dialledPort !== 0 && link?.direction === "inbound" && !link.isRelayed && !link.isPunched;

@@ -50,15 +50,19 @@ export async function fetchRosterHistory(
 ): Promise<Verdict<VerifiedRosterHistory>> {
   const { state, maxAnswerBytes, ask, maxRosterHistoryBytes = MAX_ROSTER_HISTORY_BYTES } = modules;
   const { context, known } = beginWalk(modules.context, until, state);
+
+  // Each change is verified by the voters before it, so the walk starts from voters that this gateway already trusts.
   let bytes = 0;
   let followed: VerifiedRosterHistory = { voters: known, changes: [] };
   for (;;) {
     const request = { kind: "trail", above: followed.voters.height, until } as const;
     const received = await ask(encodeSnapshotRequest(request, context.roster));
     if (received === null) return ignore("SNAPSHOT_UNANSWERED");
+
     bytes += received.length;
     // [REJECT] the history never ends
     if (bytes > maxRosterHistoryBytes) return reject("TRAIL_TOO_LONG", `${bytes} bytes`);
+
     const page = readRosterHistoryPage(received, context.roster.chainId, maxAnswerBytes);
     if (page.kind !== "accept") return page;
     const along = await followPage({ ...modules, context }, followed, page.value.entries, until);

@@ -55,8 +55,11 @@ async function answer(
   outdated: Set<string>,
 ): Promise<Uint8Array | null> {
   const { roster } = context;
+
+  // Three kinds of request share this protocol.
   const directoryRequest = readDirectoryRequest(bytes);
   if (directoryRequest !== null) return answerDirectory(sources().ledger, peerId, directoryRequest.wantsKey);
+
   if (isSnapshotRequest(bytes)) {
     if (outdated.has(peerId)) return null;
     const read = readSnapshotRequest(bytes, roster);
@@ -64,14 +67,19 @@ async function answer(
     onRefused(peerId, read);
     return null;
   }
+
   const { ledger, store } = sources();
   const read = readSyncRequest(bytes, ledger.wireRoster, ledger.state.height);
   if (read.kind !== "accept") {
     onRefused(peerId, read);
     return null;
   }
+
+  // A peer that does not know the ledger's rules could not use a snapshot, so it is remembered and gets none.
   if ((read.value.knows ?? FIRST_RELEASE) < store.rules) outdated.add(peerId);
   else outdated.delete(peerId);
+
+  // The time of the response lets the peer compare clocks, so an unset clock states none.
   onHead(peerId, read.value.head);
   const found = await answerSummary(sources(), read.value);
   const nowMs = clock.trust() === "unsynchronised" ? null : clock.nowMs();

@@ -137,9 +137,12 @@ function adoptBlocks(modules: IntakeModules, askedHead: Height, answer: SyncAnsw
     modules.consensus.adopt(async () => {
       let blocks = 0;
       const { context, ledger } = modules;
+
+      // Consensus may have decided some of these blocks while the request was under way.
       const entries = answer.blocks
         .map((block, index) => entryOf(heightOf(askedHead + 1 + index), block))
         .filter(({ height }) => height > ledger.state.height);
+
       for await (const replayed of replay(context, ledger.state, entries)) {
         const adopted = await adoptBlock(modules, replayed);
         if (adopted.kind !== "accept") {
@@ -148,6 +151,7 @@ function adoptBlocks(modules: IntakeModules, askedHead: Height, answer: SyncAnsw
         }
         blocks += 1;
       }
+
       resolve({ blocks, refusal: null });
       return answer.head > ledger.state.height;
     });

@@ -68,6 +68,7 @@ export function syncPeers(clock: Pick<Clock, "monotonicMs">, random: Random): Sy
   const turns = turnTaking(clock);
   const isAvoided = (peerId: string) => (avoidedUntilMs.get(peerId) ?? 0) > clock.monotonicMs();
   const lacksNext = (peerId: string, head: Height) => (lowests.get(peerId) ?? 0) > head + 1;
+
   return {
     claim: (peerId, head, lowest) => {
       if (isAvoided(peerId)) return;
@@ -93,6 +94,9 @@ export function syncPeers(clock: Pick<Clock, "monotonicMs">, random: Random): Sy
       const late = open.filter((peerId) => awaited.has(peerId));
       const giving = ahead.filter((peerId) => !lacksNext(peerId, head));
       const unheard = open.filter((peerId) => !claims.has(peerId));
+
+      // The first group that is not empty wins. The choice within it is random, so that the gateways do not all ask
+      // the same peer.
       const { others, back, due } = turns.among(open, hasWrongClock);
       const best =
         [others, giving, ahead, late, back, unheard, due].find((peerIds) => peerIds.length > 0) ?? [];

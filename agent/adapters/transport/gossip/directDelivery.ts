@@ -58,6 +58,9 @@ export class DirectDelivery {
   steer(router: GossipRouter): void {
     const { isOnLan } = this.#options;
     const { sendRpcInBatch, handleReceivedRpc, forwardMessage, doEmitGossip } = router;
+
+    // Only the copy for the LAN carries the note. The router's set of recipients is restored afterwards, because the
+    // router still uses it.
     router.sendRpcInBatch = (peerIds, rpc) => {
       const onLan = this.#directRecipients(router, rpc.messages[0]);
       for (const peerId of onLan) peerIds.delete(peerId);
@@ -65,13 +68,20 @@ export class DirectDelivery {
       if (onLan.size > 0) sendRpcInBatch.call(router, onLan, this.#withNote(rpc, onLan));
       for (const peerId of onLan) peerIds.add(peerId);
     };
+
+    // The note is removed on arrival, so that gossipsub sees an ordinary message.
     router.handleReceivedRpc = (from, rpc) =>
       handleReceivedRpc.call(router, from, this.#takeNote(rpc, from.toString()));
+
+    // A neighbour that the note lists already has the message.
     router.forwardMessage = (id, message, from, except) => {
       const isRecipient = this.#deliveries.get(message)?.isRecipient;
       const spared = isRecipient && { has: (peerId: string) => isRecipient(peerId) && isOnLan(peerId) };
       forwardMessage.call(router, id, message, from, spared ?? except);
     };
+
+    // Offers go to those that the note does not list. A few listed neighbours get one offer too, in case their copy
+    // was lost or the note was false.
     router.doEmitGossip = (topic, outsideMesh, ids) => {
       if (ids.length === 0) return;
       const deliveries = ids.map((id) => this.#deliveryOf(router.mcache.get(id)));
@@ -81,6 +91,7 @@ export class DirectDelivery {
       const lacking = [...outsideMesh].filter((peerId) => ids.some((_, at) => lacks(peerId, at)));
       const lacked = ids.filter((_, at) => lacking.some((peerId) => lacks(peerId, at)));
       doEmitGossip.call(router, topic, new Set(lacking), lacked);
+
       const fresh = ids.filter((_, at) => deliveries[at]?.isOffered === false);
       for (const delivery of deliveries) if (delivery !== undefined) delivery.isOffered = true;
       if (fresh.length > 0 && topic !== this.#options.lossyTopic) this.#offer(router, topic, fresh);

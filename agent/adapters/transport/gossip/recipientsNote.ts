@@ -22,16 +22,19 @@ export type RecipientsNotes = {
 
 /** Returns the note codec for the peer ids of the whole street, including this gateway, in any order. */
 export function recipientsNotes(peerIds: readonly string[]): RecipientsNotes {
+  // The bitmap means something only for one list of gateways, so the note begins with a hash of that list.
   const sorted = [...peerIds].sort();
   const places = new Map(sorted.map((peerId, place) => [peerId, place]));
   const mark = createHash("sha256").update(sorted.join(" ")).digest().toString("base64url", 0, MARK_BYTES);
   const head = `told/${mark}/`;
+
   const write = (recipients: ReadonlySet<string>) => {
     const bitmap = Buffer.alloc(Math.ceil(sorted.length / 8));
     for (const [peerId, place] of places)
       if (recipients.has(peerId)) bitmap[place >> 3] = (bitmap[place >> 3] ?? 0) | bitOf(place);
     return head + bitmap.toString("base64url");
   };
+
   const { length } = write(new Set());
   return {
     write,

@@ -22,12 +22,17 @@ export function topicValidator(modules: TopicValidatorModules): (received: Recei
   const { limits, counters, validator, onFault } = modules;
   return (received) => {
     const { channel, bytes } = received;
+    // Nothing can be judged before the services run, and the sender is not at fault for that.
     const validate = validator();
     if (validate === null) return TopicValidatorResult.Ignore;
+
+    // The size is checked before anything is decoded.
     if (bytes.length > limits().messageBytes[channel]) {
       counters[channel].reject += 1;
       return TopicValidatorResult.Reject;
     }
+
+    // An exception is this gateway's own bug. It is reported as a fault, and must not lower the sender's score.
     try {
       const { kind } = validate(received);
       counters[channel][kind] += 1;

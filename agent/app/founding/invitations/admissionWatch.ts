@@ -107,11 +107,14 @@ export class AdmissionWatch {
   /** Returns the state of the admission, or null if this gateway is a member or knows of no admission. */
   view(ledger: StreetNow): AdmissionView | null {
     const { self, clock, context } = this.#modules;
+    // The inviter's report comes first, because it knows of a failure or a vote before the ledger does.
     const onLedger = progressOnLedger(ledger, self);
     const own = this.#own ?? (onLedger && { ...onLedger, dueMs: onLedger.atMs ?? 0 });
     if (own === null || own.state === "active" || onLedger?.state === "active") return null;
+
     const shown = { at: own.atMs === null ? null : new Date(own.atMs).toISOString(), code: own.code };
     if (own.state === "failed") return { state: "failed", ...shown };
+    // A silent inviter matters only until the ledger shows the admission.
     if (onLedger === null && this.#unanswered >= MAX_UNANSWERED) return { state: "unreachable", ...shown };
     const isLate = clock.nowMs() > own.dueMs + LATE_INTERVALS * context.genesis.intervalMs;
     return { state: isLate ? "late" : own.state === "voting" ? "voting" : "accepted", ...shown };
