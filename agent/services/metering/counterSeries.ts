@@ -44,10 +44,11 @@ export class CounterSeries {
   /** Reads the stored series. A new gateway has no file. */
   async start(clock: Pick<Clock, "nowMs">): Promise<void> {
     const bytes = (await this.#store?.load()) ?? null;
-    for (const [key, series] of bytes === null ? [] : storedSeries(bytes)) this.#series.set(key, series);
+    if (bytes === null) return;
+    for (const [key, series] of storedSeries(bytes)) this.#series.set(key, series);
 
     // After a restore or damage, any small number may have been used already.
-    if (bytes !== null && this.#series.size === 0) this.#firstSeries = Math.floor(clock.nowMs() / 1_000);
+    if (this.#series.size === 0) this.#firstSeries = Math.floor(clock.nowMs() / 1_000);
   }
 
   /** Waits until the last change is stored. */

@@ -112,7 +112,9 @@ export class PublicPeerService {
 
   /** Tells the neighbours about changed links. A neighbour that is itself dead must not delay the others. */
   #tellLinks(channel: PublicPeerChannel): void {
-    for (const peerId of this.#isStopped ? [] : this.#modules.peerPresence.listsDue()) {
+    if (this.#isStopped) return;
+
+    for (const peerId of this.#modules.peerPresence.listsDue()) {
       const { hasAnswered, askedAtMs } = this.#neighbour(peerId);
       if (this.#telling >= MAX_TOLD_AT_ONCE || (!hasAnswered && this.#nowMs() - askedAtMs < RETRY_MS))
         continue;

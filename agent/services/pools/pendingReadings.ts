@@ -63,7 +63,7 @@ export function poolHeld(
   }: { readonly readingPool: ReadingPool; readonly transactionPool: TransactionPool },
   state: LedgerState,
 ): number {
-  const isPooled = (item: HeldItem): boolean => {
+  const addToPool = (item: HeldItem): boolean => {
     if (item.kind === "reading")
       return (
         item.signed.reading.interval >= state.nextInterval && readingPool.add(item.signed).kind === "accept"
@@ -72,6 +72,10 @@ export function poolHeld(
     return sequence > lastSequence(state, signer) && transactionPool.add(item.signed).kind === "accept";
   };
 
-  const held = items.map(readHeldItem).flatMap((read) => (read.kind === "accept" ? [read.value] : []));
-  return held.filter(isPooled).length;
+  let added = 0;
+  for (const item of items) {
+    const read = readHeldItem(item);
+    if (read.kind === "accept" && addToPool(read.value)) added += 1;
+  }
+  return added;
 }

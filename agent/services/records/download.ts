@@ -101,7 +101,7 @@ export class Download {
     // Check the owner, because anybody can sign a key envelope that names a neighbour's CID.
     let block = here?.owner === owner ? await recordStore.block(here) : null;
     for (const holder of holders) block ??= await this.#blockOf(holder, entry);
-    for (const copy of owner === this.#modules.self ? copies : []) block ??= await copy.block(entry);
+    if (owner === this.#modules.self) for (const copy of copies) block ??= await copy.block(entry);
     return block;
   }
 

@@ -86,6 +86,8 @@ function upToHandover({
 /** A block or a recovery may have ended a transaction since it was stored. */
 function poolAgain({ context, ledger, transactionPool }: WaitingHandoverModules, stored: Uint8Array): void {
   const read = decode(stored, list(signedTransaction, MAX_WAITING_OF_GRID_ADMIN), stored.length);
-  for (const signed of read.kind === "accept" ? read.value : [])
+  if (read.kind !== "accept") return;
+
+  for (const signed of read.value)
     if (validateTransaction(context, ledger.state, signed).kind === "accept") transactionPool.add(signed);
 }

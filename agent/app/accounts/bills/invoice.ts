@@ -11,7 +11,6 @@ import type { BillSettings } from "../../../config/policy/billSettings.ts";
 import { addTo, greatest } from "../../../core/integers.ts";
 import { NAMED_ACCOUNTS, type NamedAccount } from "../../../core/market/accounts.ts";
 import { HOUSE, isTenant, type SiteAccount } from "../../../core/market/siteAccount.ts";
-import type { MemberId } from "../../../core/membership/address.ts";
 import { MAIN_METERING_POINT } from "../../../core/membership/meteringPoints.ts";
 import type { MeterDifferenceRule } from "../../../core/membership/policy.ts";
 import { laterInterval } from "../../../core/metering/interval.ts";
@@ -121,19 +120,35 @@ export function crossCheck(
  * common areas for `consumption`, or the time for which it held flats for `equal`. There are no weights for
  * `house`.
  */
-function weightsOf(
-  { siteAccounts, period, of }: PeriodUsage,
-  rule: MeterDifferenceRule,
-): ReadonlyMap<SiteAccount, bigint> {
+function weightsOf(usage: PeriodUsage, rule: MeterDifferenceRule): ReadonlyMap<SiteAccount, bigint> {
+  switch (rule) {
+    case "consumption":
+      return weightsByConsumption(usage);
+    case "equal":
+      return weightsByTimeHeld(usage);
+    case "house":
+      return new Map();
+    default:
+      return rule satisfies never;
+  }
+}
+
+function weightsByConsumption({ siteAccounts, of }: PeriodUsage): ReadonlyMap<SiteAccount, bigint> {
   const weights = new Map<SiteAccount, bigint>();
-  const kindOf = (point: MemberId | null) => point && siteAccounts.points.get(point)?.kind;
-  for (const account of rule === "consumption" ? accountsOf(siteAccounts) : []) {
-    const used = of(account).items.filter(({ point }) => kindOf(point) !== "plant");
+  for (const account of accountsOf(siteAccounts)) {
+    const used = of(account).items.filter(
+      ({ point }) => point === null || siteAccounts.points.get(point)?.kind !== "plant",
+    );
     weights.set(account, greatest(0n, sumOfKinds(used, "metered").wh));
   }
-  for (const { from, to, charged } of rule === "equal" ? daysIn(siteAccounts, period) : [])
+  return weights;
+}
+
+function weightsByTimeHeld({ siteAccounts, period }: PeriodUsage): ReadonlyMap<SiteAccount, bigint> {
+  const weights = new Map<SiteAccount, bigint>();
+  for (const { from, to, charged } of daysIn(siteAccounts, period))
     for (const [point, account] of holdersAt(siteAccounts, from))
-      if (kindOf(point) === "flat" && (account !== HOUSE || point in charged))
+      if (siteAccounts.points.get(point)?.kind === "flat" && (account !== HOUSE || point in charged))
         addTo(weights, account, BigInt(to - from));
   return weights;
 }

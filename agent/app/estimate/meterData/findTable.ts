@@ -112,7 +112,9 @@ function checkHeadings({ path, headerLine, headings, layout }: Table, named: Nam
   const place = { path, line: headerLine };
   const { columns } = layout;
   if (columns.length > MAX_REGISTERS) throw tooMany(path, `${MAX_REGISTERS} columns of energy`);
-  for (const name of named === null ? [] : namesOf(named)) {
+
+  const names = named === null ? [] : namesOf(named);
+  for (const name of names) {
     const found = columnsNamed(headings, name).map((at) => `#${at + 1} ${quoted(headings[at] ?? "")}`);
     if (found.length > 1)
       throw invalidData(
@@ -121,6 +123,7 @@ function checkHeadings({ path, headerLine, headings, layout }: Table, named: Nam
         "give the whole heading, or the position in quotes, such as '#3'",
       );
   }
+
   const keys = columns.map(({ home, flow, at }) =>
     home === undefined ? at : `${home.toLowerCase()} ${flow}`,
   );

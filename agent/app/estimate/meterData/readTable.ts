@@ -38,7 +38,7 @@ export function readTable(found: Table, options: ReadOptions): MeterFile {
     : found.layout;
   const table = { ...found, layout };
   const { read, timed, marks, zone, notes } = timedColumns(table, options);
-  for (const one of options.unit === undefined ? timed : []) checkAssumedUnit(table, one);
+  if (options.unit === undefined) for (const one of timed) checkAssumedUnit(table, one);
   checkSize(table.path, timed.flatMap(spansMs), options.intervalMs);
   const columns = timed.flatMap((one) => one.columns);
   const lengthsMs = timed.flatMap(({ timeline }) => [

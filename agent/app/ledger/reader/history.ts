@@ -39,8 +39,10 @@ export async function archivesUpTo(
   { history }: LedgerSource,
   base: number,
 ): Promise<readonly ArchiveRange[]> {
+  if (base === 0) return [];
+
   const ranges: ArchiveRange[] = [];
-  for (const range of base === 0 ? [] : await history.volumes())
+  for (const range of await history.volumes())
     if (range.last <= base && range.first > (ranges.at(-1)?.last ?? 0)) ranges.push(range);
   return ranges;
 }

@@ -82,8 +82,8 @@ export function* readSdat(
     every: 1,
   });
   const meters = virtualPoints(series).map(({ meter }) => meter);
-  for (const one of isCancellation ? [] : series)
-    if (one.shared.every(Number.isNaN) && !meters.includes(one))
+  for (const one of series)
+    if (!isCancellation && one.shared.every(Number.isNaN) && !meters.includes(one))
       reading.warn(msg`The file has no shared energy for a point`, msg`point ${one.point}`);
   return { layout: "sdat", createdMs: messages.at(-1)?.createdMs ?? null, isCancellation, series };
 }

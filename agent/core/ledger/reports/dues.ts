@@ -46,9 +46,11 @@ export function openDues(period: Period, found: Money): Dues {
  */
 export function addToDues({ period, accounts, payments }: Dues, { header, body }: Block): void {
   const add = (at: IntervalIndex, column: keyof Due, postings: readonly Posting[]) => {
-    for (const { account, amount } of at < period.to ? postings : [])
+    if (at >= period.to) return;
+    for (const { account, amount } of postings)
       dueOf(accounts, account)[at < period.from ? "before" : column] += amount;
   };
+
   for (const { correction } of body.late) add(header.from, "energy", correctionPostings(correction));
   for (const settled of body.intervals) add(settled.interval, "energy", intervalPostings(settled));
   for (const { correction } of closingsIn(body.transactions))

@@ -92,8 +92,9 @@ export function addToReport(
   const fuels = fuelMix(settled, households, policy);
   for (const [fuel, amount] of fuels) addTo(report.fuels, fuel, amount);
   const all = fuels.reduce((sum, [, amount]) => sum + amount, 0n);
-  for (const [fuel, share] of policy === null ? [] : mixTargetAt(policy, settled.interval, report.intervalMs))
-    addTo(report.targets, fuel, BigInt(share) * all);
+  if (policy !== null)
+    for (const [fuel, share] of mixTargetAt(policy, settled.interval, report.intervalMs))
+      addTo(report.targets, fuel, BigInt(share) * all);
   if (version > report.newest.version) report.newest = { version, policy };
 }
 

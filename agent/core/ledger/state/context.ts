@@ -221,7 +221,9 @@ function membersAfter({ genesis, roster }: LedgerContext, state: LedgerState): L
     if (id !== null && roster.byId.has(id)) members.set(id, NEW_MEMBER);
   }
   for (const { id } of roster.members) if (!members.has(id)) members.set(id, inherited ?? NEW_MEMBER);
-  for (const before of change?.kind === "points" ? meteringPointsOf(rosterOf(genesis, state.roster)) : []) {
+  if (change?.kind !== "points") return members;
+
+  for (const before of meteringPointsOf(rosterOf(genesis, state.roster))) {
     const next = roster.byId.get(before.id)?.meters ?? [];
     members.set(
       before.id,
