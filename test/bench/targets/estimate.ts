@@ -63,11 +63,16 @@ export function measureEstimate({ size, program }: Run): Promise<readonly Figure
     const edso = await costOf(program, "estimate", data, ...OPTIONS.split(" "));
     if (plain.sharedWh === 0 || edso.sharedWh !== plain.sharedWh)
       throw new Error(`edso shares ${edso.sharedWh} Wh, and the plain calculation ${plain.sharedWh} Wh`);
-    const what = `An estimate of ${days} days for ${homes} homes`;
+    const what = `an estimate of ${days} days for ${homes} homes`;
     return [
-      ratioFigure("estimate", [`${what}, CPU against a plain calculation`, edso.cpuMs, plain.cpuMs, 15]),
       ratioFigure("estimate", [
-        `${what}, peak memory against a plain calculation`,
+        `CPU time of ${what}, relative to a plain calculation`,
+        edso.cpuMs,
+        plain.cpuMs,
+        15,
+      ]),
+      ratioFigure("estimate", [
+        `peak memory of ${what}, relative to a plain calculation`,
         edso.peakMiB,
         plain.peakMiB,
         3,

@@ -43,7 +43,7 @@ export function measurePayments(run: Run): Promise<readonly Figure[]> {
       const used = counts.slice(counts.findIndex(Boolean), counts.findLastIndex(Boolean) + 1);
       const what = `blocks for an import of ${PAYMENTS} payments in a street`;
       const baseline = `${used.join(" + ")} payments`;
-      return [{ id: "payments", what, unit: "blocks", value: used.length, target: { atMost: 1 }, baseline }];
+      return [{ id: "payments", what, unit: "", value: used.length, target: { atMost: 1 }, baseline }];
     },
   );
 }

@@ -46,7 +46,7 @@ function recallsFigure(simulator: Simulator, { size, tell }: Run): Figure {
   return {
     id: "recalls",
     what: `recalls of an honest DSO, ${members} members whose work takes ${SLOWDOWN} times as long`,
-    unit: "recalls",
+    unit: "",
     value: recallsIn([...steady, ...afterHalt]),
     target: { atMost: 0 },
     baseline: [

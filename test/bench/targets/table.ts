@@ -32,10 +32,16 @@ export function targetTable(figures: readonly Figure[]): string {
   return tableOf([[...names, "Details from the same run"], ...rows]);
 }
 
-/** Formats the table for BENCHMARKS.md. The details, and the figures of `--against`, stay in `stored.json`. */
+/**
+ * Formats the table for BENCHMARKS.md, which says once that its ratios compare CPU time. The details, and the figures
+ * of `--against`, stay in `stored.json`.
+ */
 export function pageTable(figures: readonly Figure[]): string {
-  const rows = inOrder(figures).map((figure) => [figure.what, targetText(figure), resultText(figure)]);
-  return tableOf([["What is measured", "Target", "Result"], ...rows]);
+  const rows = inOrder(figures).map((figure) => {
+    const [what = "", comparedWith = "–"] = figure.what.replace(/^CPU time of /, "").split(/,? relative to /);
+    return [what, comparedWith, targetText(figure), resultText(figure)];
+  });
+  return tableOf([["What is measured", "Compared with", "Target", "Result"], ...rows]);
 }
 
 /** Returns a line for each figure that has changed by more than a fifth. */

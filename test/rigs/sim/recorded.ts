@@ -76,8 +76,8 @@ export function recordedRow(records: readonly Recorded[]): string {
     const ofMode = records.filter((record) => record.mode === mode);
     return ofMode.length === 0 ? [] : [`${sum(ofMode, "seeds")} \`${mode}\``];
   });
-  const found = `${sum(records, "seeds")} seeds (${modes.join(", ")}), ${sum(records, "failed")} failed`;
-  return `| Simulated streets with faults and malicious gateways, all campaigns | ${found} | \`npm run rig -- sim --campaign safety --seeds 0..9999\` |`;
+  const found = `${modes.join(" and ")} seeds of streets with faults and malicious gateways have run`;
+  return `| \`sim --campaign MODE --seeds FIRST..LAST\` | In all, ${found}, and ${sum(records, "failed")} failed. |`;
 }
 
 /** Formats a table with one row for each mode, summed over all versions. */

@@ -36,10 +36,11 @@ test("keeps a stored figure that was not measured again, and marks a miss", () =
   ]);
 });
 
-test("gives the page only the target and the result", () => {
-  assert.equal(pageTable([RATE, COST]).split("\n").slice(2), [
-    "| cost | ≤ 20 ms | 10 ms |",
-    "| rate | ≥ 20 | 10, **missed** |",
+test("gives the page only the comparison, the target and the result", () => {
+  const ratio = { ...COST, what: "CPU time of a year, relative to a month", unit: "×" };
+  assert.equal(pageTable([RATE, ratio]).split("\n").slice(2), [
+    "| a year | a month | ≤ 20 × | 10 × |",
+    "| rate | – | ≥ 20 | 10, **missed** |",
   ]);
 });
 

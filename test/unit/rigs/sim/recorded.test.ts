@@ -59,7 +59,7 @@ recorded("make one row of the document", () => {
     { ...RECORD, sources: "b" },
     { ...RECORD, mode: "liar", seeds: 300, failed: 1 },
   ] as const;
-  assert.match(recordedRow(records), /\| 2,700 seeds \(2,400 `safety`, 300 `liar`\), 1 failed \|/);
+  assert.match(recordedRow(records), /\| In all, 2,400 `safety` and 300 `liar` seeds .* and 1 failed\. \|/);
 });
 
 recorded("make a table with one row of each mode", () => {
