@@ -63,7 +63,7 @@ export function openApi(version: string) {
           type: "http",
           scheme: "bearer",
           description:
-            "An API key from `edso owner key`. It has the right `look`, `change` with `--change`, or `device` with `--device NAME`.",
+            "An API key from `edso owner key`. It has the right `look`, `change` with `--change`, or `device` with `--device NAME`. A key that was created with `--home` has the right `look`, except for the energy and money of other homes.",
         },
       },
       responses: {

@@ -3,14 +3,14 @@
 import type { ServerResponse } from "node:http";
 import type { Context, Hono, MiddlewareHandler } from "hono";
 import { streamSSE } from "hono/streaming";
-import { CHANGE_ENDPOINTS } from "../api/changes.ts";
+import type { StreetView } from "../api/household/accounts.ts";
 import { HOUSEHOLD_ENDPOINTS, HOUSEHOLD_EVENTS, OPEN_API_PATH } from "../api/household/endpoints.ts";
 import type { NowView } from "../api/household/now.ts";
-import { RECORD_ENDPOINTS } from "../api/recordEndpoints.ts";
 import { onTick } from "../base/ticks.ts";
 import { after, monotonicMs } from "../base/timers.ts";
 import { MAX_TRANSACTION_BYTES } from "../core/ledger/state/transaction.ts";
 import { visitorOf } from "./access/visitors.ts";
+import { type Audience, audienceOf } from "./apiAudiences.ts";
 import { addressOf, isFromOwnPage } from "./clients.ts";
 import { answerDevice } from "./deviceKeyRoutes.ts";
 import { limitBody, refuse } from "./guards.ts";
@@ -21,18 +21,6 @@ import type { PageParts } from "./pageParts.ts";
 const EVENT_EVERY_MS = 1_000;
 
 const FOR_LIGHT_NODES = /^\/api\/v1\/(headers|trail|pointers)\/\d+$/;
-/**
- * The only routes that a site opens without a password. They describe the prices and this gateway's own meters,
- * whereas blocks, trades, balances and the status describe flats.
- */
-const WITHOUT_FLATS: readonly string[] = [
-  HOUSEHOLD_EVENTS,
-  HOUSEHOLD_ENDPOINTS.now,
-  HOUSEHOLD_ENDPOINTS.prices,
-  HOUSEHOLD_ENDPOINTS.sums,
-].map(({ path }) => path);
-/** The access log has the Regulator's reasons for reading records, and the changes have payments and votes. */
-const NEVER_ANONYMOUS: readonly string[] = [RECORD_ENDPOINTS.access.path, CHANGE_ENDPOINTS.changes.path];
 /** The maximum number of event streams in total and per device, so that one device cannot use them all. */
 export const MAX_EVENT_STREAMS = { all: 200, each: 128 } as const;
 
@@ -48,38 +36,74 @@ export function serveApi(app: Hono, parts: PageParts): void {
   app.all("/api/*", answer);
 }
 
+/** Decides every request to the API, by the visitor's rights and the route's audience. */
 function allowed(parts: PageParts): MiddlewareHandler {
   return async (context, next) => {
-    const { req } = context;
+    const { method, path } = context.req;
     const visitor = await notedVisitor(context, parts);
     if (visitor === null) return notSignedIn(context);
     if (visitor.device !== undefined) return answerDevice(context, visitor.device, parts.modules.household);
-    const isLook = req.method === "GET" || req.method === "HEAD";
-    if (isLook && visitor.as !== "anybody") return next();
-    if (isLook && req.path === HOUSEHOLD_ENDPOINTS.now.path)
-      return context.json(await nowFor(visitor, parts));
-    if (isLook && !NEVER_ANONYMOUS.includes(req.path)) return (await refusalOnSite(context, parts)) ?? next();
-    if (visitor.right !== "change") return refuse(context, 403, "PAGE_LOOK_ONLY");
-    // Browsers send cookies automatically, so a request without an API key must come from our own origin.
-    const isMeant = visitor.as === "key" || isFromOwnPage(context);
-    return isMeant ? next() : refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
+
+    const audience = audienceOf(method, path);
+    if (audience === null) return refuse(context, 404, "API_NO_SUCH_ROUTE");
+
+    const isLook = method === "GET" || method === "HEAD";
+    if (!isLook && visitor.right !== "change") return refuse(context, 403, "PAGE_LOOK_ONLY");
+    // Browsers send cookies automatically, so a change without an API key must come from our own origin.
+    if (!isLook && visitor.as !== "key" && !isFromOwnPage(context))
+      return refuse(context, 403, "PAGE_FOREIGN_ORIGIN");
+
+    const refusal = await refusalOutside(audience, visitor, context, parts);
+    if (refusal !== null) return refusal;
+    if (isLook && path === HOUSEHOLD_ENDPOINTS.now.path) return context.json(await nowFor(visitor, parts));
+    if (path === HOUSEHOLD_ENDPOINTS.street.path && visitor.scope !== "street")
+      return ownTrades(context, parts);
+    return next();
   };
 }
 
-/** Refuses an anonymous request that could show a flat, and any such request while that is not known. */
-async function refusalOnSite(context: Context, { modules }: PageParts): Promise<Response | null> {
-  if (WITHOUT_FLATS.includes(context.req.path)) return null;
+/** Refuses a visitor who does not belong to the audience. */
+async function refusalOutside(
+  audience: Audience,
+  visitor: Visitor,
+  context: Context,
+  { modules }: PageParts,
+): Promise<Response | null> {
+  // A light node's key is recognised only on its own routes.
+  if (visitor.scope === "street" || visitor.scope === "light" || audience === "site-guests") return null;
+  if (audience === "street-keys") return refuse(context, 403, "PAGE_HOME_ONLY");
+  if (visitor.as === "owner") return null;
+  if (audience === "household" && visitor.as === "anybody") return refuse(context, 403, "PAGE_LOOK_ONLY");
+
+  // A site's own trades and status describe its flats. They stay closed while it is not known whether there are any.
+  const refusal = () =>
+    visitor.as === "key" ? refuse(context, 403, "PAGE_HOME_ONLY") : notSignedIn(context);
   return modules.household.hasFlats().then(
-    (hasFlats) => (hasFlats ? notSignedIn(context) : null),
+    (hasFlats) => (hasFlats ? refusal() : null),
     (error) => refuse(context, 503, codeOf(error)),
   );
 }
 
-/** Returns the present state. On a site, the devices belong to flats, so an anonymous visitor does not see them. */
+/** Answers the query for the street's trades with the totals, and with the energy of this home alone. */
+async function ownTrades(context: Context, { modules: { household } }: PageParts): Promise<Response> {
+  const response = await household.api(new Request(context.req.url));
+  if (!response.ok) return response;
+
+  const { homes, pairs, ...totals } = (await response.json()) as StreetView;
+  const own = (await household.now()).home?.name;
+  return context.json({
+    ...totals,
+    homes: homes.filter(({ name }) => name === own),
+    pairs: pairs.filter(({ from, to }) => from === own || to === own),
+  } satisfies StreetView);
+}
+
+/** Returns the present state. On a site, the devices belong to flats, which only the owner and a street's key see. */
 async function nowFor(visitor: Visitor, { modules: { household } }: PageParts): Promise<NowView> {
   const now = await household.now();
-  if (now.home === null || visitor.as !== "anybody" || !(await household.hasFlats().catch(() => true)))
-    return now;
+  const seesFlats = visitor.as === "owner" || visitor.scope === "street";
+  if (now.home === null || seesFlats || !(await household.hasFlats().catch(() => true))) return now;
+
   const { surplus: _surplus, boostRelay: _boostRelay, uploads: _uploads, ...home } = now.home;
   // This note would tell that a flat is empty.
   const health = now.health.map((one) => ({

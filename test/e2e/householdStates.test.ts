@@ -54,6 +54,8 @@ const FIGURES: Pick<HouseholdApi, "sums" | "street" | "lines"> = {
       gotWh: at < 100 ? 0 : 1_000 - at,
       isSilent: false,
     })),
+    neighbours: NAMES.slice(1).map((name) => ({ name, isSilent: false })),
+    tradedWh: 85_050,
     pairs: NAMES.slice(0, 100).map((from, at) => ({ from, to: NAMES[at + 100]!, wh: 900 - at })),
   }),
   lines: async () => ({

@@ -42,17 +42,29 @@ export const sumsView = z.object({
 });
 export type SumsView = InferReadonly<typeof sumsView>;
 
+const isSilent = z.boolean().describe("True if the home had no reading in the whole period.");
+
 export const streetView = z.object({
   schema: z.literal("edso.household-street/1"),
-  homes: z.array(
-    z.object({
-      name: z.string(),
-      gaveWh: z.int(),
-      gotWh: z.int(),
-      isSilent: z.boolean().describe("True if the home had no reading in the whole period."),
-    }),
-  ),
-  pairs: z.array(tradeView).describe("This household's trading pairs, and the largest of the other pairs."),
+  homes: z
+    .array(
+      z.object({
+        name: z.string(),
+        gaveWh: z.int(),
+        gotWh: z.int(),
+        isSilent,
+      }),
+    )
+    .describe("This home. A key for the whole street also gets the other homes."),
+  neighbours: z
+    .array(z.object({ name: z.string(), isSilent }))
+    .describe("The other homes, without their energy."),
+  pairs: z
+    .array(tradeView)
+    .describe(
+      "This household's trading pairs. A key for the whole street also gets the largest of the other pairs.",
+    ),
+  tradedWh: z.int().describe("The energy that all homes of the street traded with each other."),
   isComplete,
 });
 export type StreetView = InferReadonly<typeof streetView>;

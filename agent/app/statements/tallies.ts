@@ -93,7 +93,7 @@ export function addStreetTrades(
 export function streetTradesView(
   { given, heard }: StreetTrades,
   own: string,
-): Pick<StreetView, "homes" | "pairs"> {
+): Pick<StreetView, "homes" | "neighbours" | "pairs" | "tradedWh"> {
   const pairs = [...given].flatMap(([from, takers]) => [...takers].map(([to, wh]) => ({ from, to, wh })));
   const homes = [...heard].map(([name, isHeard]) => ({
     name,
@@ -102,7 +102,12 @@ export function streetTradesView(
     isSilent: !isHeard,
   }));
   pairs.sort((one, other) => other.wh - one.wh);
-  return { homes, pairs: pairs.filter(({ from, to }, at) => at < MAX_PAIRS || from === own || to === own) };
+  return {
+    homes,
+    neighbours: homes.filter(({ name }) => name !== own).map(({ name, isSilent }) => ({ name, isSilent })),
+    pairs: pairs.filter(({ from, to }, at) => at < MAX_PAIRS || from === own || to === own),
+    tradedWh: pairs.reduce((sum, { wh }) => sum + wh, 0),
+  };
 }
 
 function within({ body }: Block, { from, to }: IntervalRange) {

@@ -31,6 +31,7 @@ import { figureTable } from "../shared/terminal/text.ts";
 
 type KeyFlags = GatewayFlags & {
   readonly change?: boolean;
+  readonly home?: boolean;
   readonly light?: boolean;
   readonly device?: string;
 };
@@ -62,10 +63,28 @@ export function ownerCommand(dependencies: BaseDependencies): Command {
       dependencies.terminal.error("The setup code has changed too; `edso street code` prints the new one.\n");
       await printWhatRemains(access.files, flags, dependencies);
     });
-  const key = withGateway(new Command("key"))
+  const log = withGateway(new Command("log"))
+    .description("list sign-ins, keys, invitations and changes of bank details, oldest first")
+    .option("--json", "print as JSON")
+    .action((flags: LogFlags) => printLog(flags, dependencies));
+  return [code, reset, keyCommand(dependencies), log, certificateCommand(dependencies)].reduce(
+    (all, one) => all.addCommand(one),
+    new Command(),
+  );
+}
+
+function keyCommand(dependencies: BaseDependencies): Command {
+  return withGateway(new Command("key"))
     .description("create and print an API key for a program")
     .argument("<name>", "name of the program; replaces its previous key")
-    .option("--change", "also allow bids, votes and transactions (default: read-only)")
+    .option("--change", "also allow bids, votes and transactions (default: read-only, for the whole street)")
+    .addOption(
+      new Option("--home", "only this home, its trades and the street's totals").conflicts([
+        "change",
+        "light",
+        "device",
+      ]),
+    )
     .addOption(
       new Option("--light", "for a light node: only headers and votes, no household data").conflicts(
         "change",
@@ -78,14 +97,6 @@ export function ownerCommand(dependencies: BaseDependencies): Command {
       ).conflicts(["change", "light"]),
     )
     .action((name: string, flags: KeyFlags) => printKey(name, flags, dependencies));
-  const log = withGateway(new Command("log"))
-    .description("list sign-ins, keys, invitations and changes of bank details, oldest first")
-    .option("--json", "print as JSON")
-    .action((flags: LogFlags) => printLog(flags, dependencies));
-  return [code, reset, key, log, certificateCommand(dependencies)].reduce(
-    (all, one) => all.addCommand(one),
-    new Command(),
-  );
 }
 
 function certificateCommand(dependencies: BaseDependencies): Command {
@@ -165,8 +176,9 @@ async function printKey(name: string, flags: KeyFlags, dependencies: BaseDepende
   dependencies.terminal.error('Send it as "Authorization: Bearer KEY". It will not be shown again.\n');
 }
 
-function rightOf({ device, light, change }: KeyFlags): KeyRight {
+function rightOf({ device, home, light, change }: KeyFlags): KeyRight {
   if (device !== undefined) return { device: deviceOption(device) };
+  if (home === true) return "home";
   if (light === true) return "light";
   return change === true ? "change" : "look";
 }

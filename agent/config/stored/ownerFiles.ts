@@ -48,8 +48,10 @@ const choices = z.object({
 });
 export type OwnerChoices = Readonly<z.infer<typeof choices>>;
 export type Right = OwnerChoices["keys"][number]["right"];
-/** What a new key is valid for: a right, a light node, or the surplus signal of one device. */
-export type KeyRight = Right | "light" | { readonly device: string };
+/** What a new key is valid for: a right to the whole street, the own home, a light node, or one device. */
+export type KeyRight = Right | "home" | "light" | { readonly device: string };
+/** Whose data a stored key may read. */
+export type KeyScope = "street" | "home" | "light" | "device";
 
 /**
  * The default settings. They also apply when the file is damaged, so that signing in then requires a new
@@ -203,6 +205,16 @@ export function deviceKeyHash(key: string, device: string): string {
   return `device:${device}:${keyHash(key)}`;
 }
 
+/** Returns the hash that is stored for a key that reads only the own home. It never equals a {@link keyHash} either. */
+export function homeKeyHash(key: string): string {
+  return `home:${keyHash(key)}`;
+}
+
+/** Returns the scope of a stored hash. */
+export function scopeOfHash(hash: string): KeyScope {
+  return (["home", "light", "device"] as const).find((scope) => hash.startsWith(`${scope}:`)) ?? "street";
+}
+
 /** Returns the device that a stored hash is valid for, or null if it belongs to another kind of key. */
 export function deviceOfHash(hash: string): string | null {
   return /^device:([^:]+):/.exec(hash)?.[1] ?? null;
@@ -210,6 +222,7 @@ export function deviceOfHash(hash: string): string | null {
 
 function storedKey(key: string, right: KeyRight): { readonly hash: string; readonly right: Right } {
   if (typeof right === "object") return { hash: deviceKeyHash(key, right.device), right: "look" };
+  if (right === "home") return { hash: homeKeyHash(key), right: "look" };
   return right === "light" ? { hash: lightKeyHash(key), right: "look" } : { hash: keyHash(key), right };
 }
 

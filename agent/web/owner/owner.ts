@@ -6,11 +6,14 @@ import { Turns } from "../../base/turns.ts";
 import {
   deviceKeyHash,
   deviceOfHash,
+  homeKeyHash,
+  type KeyScope,
   keyHash,
   lightKeyHash,
   type OwnerChoices,
   type OwnerFiles,
   type Right,
+  scopeOfHash,
 } from "../../config/stored/ownerFiles.ts";
 import { passphraseWeakness } from "../../config/stored/passphraseWeakness.ts";
 import { readRecoveryCode } from "../../core/membership/shortCode.ts";
@@ -26,11 +29,12 @@ const SCRYPT = { N: 2 ** 15, r: 8, p: 3, maxmem: 2 ** 26 } as const;
 const SALT_BYTES = 16;
 const HASH_BYTES = 32;
 
-/** An authorised client. `name` is set for an API key. */
+/** An authorised client. `name` and `scope` are set for an API key. */
 export type Visitor = {
   readonly as: "owner" | "key" | "anybody";
   readonly right: Right;
   readonly name?: string;
+  readonly scope?: KeyScope;
   /** Set if the key is valid only for the surplus signal of this device. */
   readonly device?: string;
 };
@@ -77,8 +81,9 @@ export class Owner {
   async visitor(session: Session | null, key: string | undefined): Promise<Visitor | null> {
     const { password, keys, isOpen } = await this.#files.choices();
     if (key !== undefined) {
-      const found = keys.find(({ hash }) => hash === keyHash(key));
-      return found === undefined ? null : { as: "key", right: found.right, name: found.name };
+      const found = keys.find(({ hash }) => hash === keyHash(key) || hash === homeKeyHash(key));
+      if (found === undefined) return null;
+      return { as: "key", right: found.right, name: found.name, scope: scopeOfHash(found.hash) };
     }
     if (password !== null && session !== null && this.#sessions.isFor(session, password.salt))
       return { as: "owner", right: "change" };
@@ -91,7 +96,7 @@ export class Owner {
    */
   async lightNode(key: string): Promise<Visitor | null> {
     const found = (await this.#files.choices()).keys.find(({ hash }) => hash === lightKeyHash(key));
-    return found === undefined ? null : { as: "key", right: "look", name: found.name };
+    return found === undefined ? null : { as: "key", right: "look", name: found.name, scope: "light" };
   }
 
   /** Returns the controller that holds this device key, or null. */
@@ -99,7 +104,7 @@ export class Owner {
     for (const { name, hash } of (await this.#files.choices()).keys) {
       const device = deviceOfHash(hash);
       if (device !== null && hash === deviceKeyHash(key, device))
-        return { as: "key", right: "look", name, device };
+        return { as: "key", right: "look", name, scope: "device", device };
     }
     return null;
   }

@@ -4,6 +4,7 @@ import { type Context, Hono } from "hono";
 import type * as z from "zod";
 import { createKey, type OwnerAccess, removeKey } from "../../app/access/ownerAccess.ts";
 import { hasAccounts } from "../../config/stored/accountsFiles.ts";
+import { scopeOfHash } from "../../config/stored/ownerFiles.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
 import { accessView, endSessions } from "../access/accessView.ts";
 import { endSession, startSession } from "../access/cookies.ts";
@@ -17,6 +18,7 @@ import {
   claimRequest,
   endSessionsRequest,
   keyRequest,
+  newKeyRequest,
   passwordRequest,
   recoveryCodeRequest,
   signInRequest,
@@ -81,7 +83,9 @@ function serveChoices(app: Hono, parts: PageParts): void {
     app.post(path, forOwner(parts, answer));
   };
   serve("/choices", choicesRequest, (choice) => files.choose(choice));
-  serve("/keys", keyRequest, ({ name }, access) => createKey(access, name, "look"));
+  serve("/keys", newKeyRequest, ({ name, scope }, access) =>
+    createKey(access, name, scope === "home" ? "home" : "look"),
+  );
   serve("/keys/remove", keyRequest, ({ name }, access) => removeKey(access, name));
   serve("/sessions/end", endSessionsRequest, ({ ids }, { audit }) => endSessions(parts.sessions, ids, audit));
 }
@@ -136,7 +140,7 @@ async function stateOf(context: Context, parts: PageParts, session?: Session | n
     right: visitor?.right ?? null,
     wordKey: secrets.publicKey,
     choices: visitor && { isOpen, keepsProfile },
-    keys: isOwn ? keys.map(({ name, right }) => ({ name, right })) : [],
+    keys: isOwn ? keys.map(({ name, right, hash }) => ({ name, right, scope: scopeOfHash(hash) })) : [],
     visits: isOwn ? accessLog.all() : [],
   };
 }

@@ -1,5 +1,5 @@
 /** The permissions of a browser and the owner's settings, as they are sent to that browser. */
-import type { Right } from "../../config/stored/ownerFiles.ts";
+import type { KeyScope, Right } from "../../config/stored/ownerFiles.ts";
 import type { AccessEntry } from "./accessLog.ts";
 
 export type OwnerState = {
@@ -23,7 +23,7 @@ export type OwnerState = {
   /** Null if the browser may not view the dashboard. */
   readonly choices: { readonly isOpen: boolean; readonly keepsProfile: boolean } | null;
   /** The API keys. This list and `visits` are empty unless the owner is signed in. */
-  readonly keys: readonly { readonly name: string; readonly right: Right }[];
+  readonly keys: readonly { readonly name: string; readonly right: Right; readonly scope: KeyScope }[];
   readonly visits: readonly AccessEntry[];
   /** A new API key. It appears only in the response to the request that created it. */
   readonly newKey?: string;

@@ -188,7 +188,7 @@ test("without a password, a ledger with flats opens only the routes that describ
   assert.equal(await openedBy(true, "supplier"), own);
   assert.equal(await openedBy(false, "0031"), own, "the flats were retired");
   assert.equal(await openedBy(null, "supplier"), own, "the agent does not respond");
-  assert.ok((await openedBy(false, "supplier")).includes("/api/v1/intervals/1"));
+  assert.ok((await openedBy(false, "supplier")).includes("/api/v1/household/lines"));
 });
 
 if (hasPrograms("the site's page in a browser", "chromium"))

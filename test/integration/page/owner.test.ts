@@ -179,7 +179,7 @@ test("a read-only visitor can change nothing, and another website cannot use the
       assert.is(await vote(STRANGER), "401 PAGE_NOT_SIGNED_IN");
       await ask(`${OWNER}/choices`, { isOpen: true });
       for (const looker of [STRANGER, bearer(newKey)]) {
-        assert.is((await ask("/api/v1/status", undefined, looker)).body.name, "dep1");
+        assert.is((await ask("/api/v1/dso", undefined, looker)).status, 200);
         assert.is(await vote(looker), "403 PAGE_LOOK_ONLY");
         assert.is((await ask(`${OWNER}/keys`, { name: "mine" }, looker)).status, 401);
         const { keys, visits } = (await ask(OWNER, undefined, looker)).body;

@@ -23,6 +23,7 @@ const ROLES = [
   "viewer",
   "light",
   "device",
+  "home",
   "look",
   "change",
   "tenant",
@@ -38,23 +39,23 @@ const ADMITTED: Readonly<Record<string, string>> = {
     GET /page/v1/site/visitor, GET /page/v1/state, GET /readyz, POST /page/v1/owner/claim
     POST /page/v1/owner/sign-in, POST /page/v1/owner/sign-out, POST /page/v1/session
     POST /page/v1/site/sign-in, POST /page/v1/site/sign-out`,
-  "viewer device look change owner": `
+  "viewer device home look change owner": `
     GET /api/v1/household/rates, GET /api/v1/surplus`,
-  "viewer light look change owner": `
+  "viewer light home look change owner": `
     GET /api/v1/headers/{height}, GET /api/v1/pointers/{height}, GET /api/v1/trail/{height}`,
-  "viewer look change owner": `
-    GET /api/v1/accounts, GET /api/v1/bids, GET /api/v1/blocks, GET /api/v1/blocks/{height}
-    GET /api/v1/charter, GET /api/v1/dso, GET /api/v1/evidence, GET /api/v1/frames/{hash}, GET /api/v1/grid
-    GET /api/v1/household/events, GET /api/v1/household/forecast, GET /api/v1/household/lines
-    GET /api/v1/household/now, GET /api/v1/household/prices, GET /api/v1/household/proofs/{reference}
-    GET /api/v1/household/street, GET /api/v1/household/sums, GET /api/v1/intervals/{height}
-    GET /api/v1/policy, GET /api/v1/profile, GET /api/v1/records, GET /api/v1/states/{height}
-    GET /api/v1/status, GET /api/v1/tariff, GET /api/v1/volumes, GET /api/v1/volumes/{height}
-    GET /api/v1/votes, GET /metrics`,
+  "viewer home look change owner": `
+    GET /api/v1/dso, GET /api/v1/frames/{hash}, GET /api/v1/household/events, GET /api/v1/household/forecast
+    GET /api/v1/household/lines, GET /api/v1/household/now, GET /api/v1/household/prices
+    GET /api/v1/household/proofs/{reference}, GET /api/v1/household/street, GET /api/v1/household/sums
+    GET /api/v1/tariff, GET /api/v1/volumes, GET /api/v1/volumes/{height}, GET /metrics`,
   "device change owner": `
     POST /api/v1/surplus/claim, POST /api/v1/surplus/withdraw`,
-  "look change owner": `
-    GET /api/v1/access, GET /api/v1/changes`,
+  "home look change owner": `
+    GET /api/v1/access, GET /api/v1/changes, GET /api/v1/charter, GET /api/v1/evidence, GET /api/v1/policy
+    GET /api/v1/profile, GET /api/v1/records, GET /api/v1/status, GET /api/v1/votes`,
+  "look change": `
+    GET /api/v1/accounts, GET /api/v1/bids, GET /api/v1/blocks, GET /api/v1/blocks/{height}, GET /api/v1/grid
+    GET /api/v1/intervals/{height}, GET /api/v1/states/{height}`,
   "change owner": `
     POST /api/v1/ballot, POST /api/v1/bid, POST /api/v1/changes/seen, POST /api/v1/condition
     POST /api/v1/meters/swap, POST /api/v1/offer, POST /api/v1/prices, POST /api/v1/proposal
@@ -104,7 +105,7 @@ async function headersOf(role: Role, url: string, directory: string): Promise<Re
     const tenants = await storeTenants(directory, new Map([["0001" as SiteAccount, {}]]));
     await browser.send(url, "site/sign-in", { password: Object.values(tenants)[0]!.code }, { account: "1" });
   }
-  if (role !== "light" && role !== "device" && role !== "look" && role !== "change")
+  if (role !== "light" && role !== "device" && role !== "home" && role !== "look" && role !== "change")
     return browser.headers(url);
   const key = await files.newKey("program", role === "device" ? { device: "heater" } : role);
   return { ...browser.headers(url), authorization: `Bearer ${key}` };

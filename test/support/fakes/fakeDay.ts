@@ -41,6 +41,8 @@ export function fakeDay(energyWh: Readonly<Record<string, number>>): Pick<FakeHo
           { name: "oak-1-sonnenhaus", gaveWh: 1_000, gotWh: 0, isSilent: false },
           ...sold.map(([name, gotWh]) => ({ name, gaveWh: 0, gotWh, isSilent: false })),
         ],
+        neighbours: sold.map(([name]) => ({ name, isSilent: false })),
+        tradedWh: 1_000,
         pairs: sold.map(([to, wh]) => ({ from: "oak-1-sonnenhaus", to, wh })),
       }),
       lines: async () => ({ schema: "edso.household-lines/1", lines: [], before: null }),

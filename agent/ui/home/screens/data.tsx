@@ -1,11 +1,10 @@
 /** The My data screen. It shows the privacy settings first, and then the data that is always shared. */
 
 import type { VNode } from "preact";
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect } from "preact/hooks";
 import { owner, refreshOwner, right } from "../../frame/session.ts";
 import { type Action, useAction } from "../../shared/action.ts";
-import { Field, useFields } from "../../shared/fields.tsx";
-import { Button, Form, FormFault, LinkButton, LinkRow, Submit } from "../../shared/form.tsx";
+import { FormFault, LinkButton, LinkRow } from "../../shared/form.tsx";
 import { isolateName } from "../../shared/format.ts";
 import { Head, Item, Section, type ValueRow, Values } from "../components.tsx";
 import { laterTexts } from "../laterTexts.ts";
@@ -13,6 +12,7 @@ import type { LastEvent } from "../live.ts";
 import { age, t } from "../messages.ts";
 import { actAsOwner, faultOf } from "../owner.ts";
 import { SwitchRow } from "../switchRow.tsx";
+import { ApiKeys } from "./apiKeys.tsx";
 import { Records } from "./records.tsx";
 import { SurplusSwitches } from "./surplusConsent.tsx";
 import { Uploads } from "./uploads.tsx";
@@ -74,46 +74,6 @@ function Choices({ action }: ActionProps): VNode {
       ) : (
         <LinkButton kind="main" href="#/sign-in" text={hasPassword ? texts.signIn : t.door.choose} />
       )}
-    </Section>
-  );
-}
-
-function ApiKeys({ action }: ActionProps): VNode {
-  const texts = laterTexts.data;
-  const fields = useFields({ program: "" });
-  const [newKey, setNewKey] = useState<string>();
-  const send = async (path: "keys" | "keys/remove", name: string) => {
-    if (name === "") return { text: texts.nameless };
-    const answer = await actAsOwner(path, { name });
-    if (answer.kind !== "done") return faultOf(answer);
-    setNewKey(answer.value.newKey);
-    fields.reset();
-    // The pressed button disappears with its key.
-    if (path === "keys/remove") document.getElementById("program")?.focus();
-    return null;
-  };
-  return (
-    <Section title={texts.programs}>
-      <p class="quiet">{texts.programsText}</p>
-      <ul class="rows">
-        {owner.value.keys.map((key) => (
-          <li key={key.name}>
-            <div>
-              {isolateName(key.name)}
-              <small>{texts.rights[key.right]}</small>
-            </div>
-            <Button onClick={() => action.run(() => send("keys/remove", key.name))}>{texts.remove}</Button>
-          </li>
-        ))}
-      </ul>
-      <div role="status">
-        {newKey && <code>{newKey}</code>}
-        {newKey && <p class="quiet">{texts.once}</p>}
-      </div>
-      <Form action={action} onSubmit={() => send("keys", fields.values.program.trim())}>
-        <Field {...fields.bind("program")} label={texts.program} maxlength={60} />
-        <Submit>{texts.make}</Submit>
-      </Form>
     </Section>
   );
 }

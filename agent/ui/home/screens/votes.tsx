@@ -36,7 +36,18 @@ export async function loadVotes(): Promise<FunctionComponent<LiveProps>> {
     en: async () => (await import("../texts/enVotes.ts")).enVotes,
     de: async () => (await import("../texts/deVotes.ts")).deVotes,
   })();
-  return Votes;
+  return VotesForOwner;
+}
+
+/** The screen shows how each neighbour has voted, which a guest may not read. */
+function VotesForOwner({ live }: LiveProps): VNode {
+  if (right.value === "change") return <Votes live={live} />;
+  return (
+    <>
+      <Title>{t.votes.title}</Title>
+      <LinkButton kind="main" href="#/sign-in" text={laterTexts.data.signIn} />
+    </>
+  );
 }
 
 function Votes({ live }: LiveProps): VNode {
@@ -64,11 +75,7 @@ function Votes({ live }: LiveProps): VNode {
               <Item name={motionText(one)} text={messages.waits} />
             ))}
           </List>
-          {right.value === "change" ? (
-            <NewProposal votes={votes} action={action} />
-          ) : (
-            <LinkButton kind="main" href="#/sign-in" text={laterTexts.data.signIn} />
-          )}
+          <NewProposal votes={votes} action={action} />
         </div>
         <Decisions {...votes} live={live} />
       </div>
@@ -111,7 +118,7 @@ function Proposal(props: LiveProps & ProposalView & { readonly action: Action })
       {motion.enrolment && <p class="quiet">{messages.compare}</p>}
       {motion.enrolment && <code>{motion.enrolment.address}</code>}
       {own !== null && <p>{messages.yours[own]}</p>}
-      {own === null && right.value === "change" && (
+      {own === null && (
         <p class="buttons">
           <Button onClick={() => cast(true)}>{messages.yes}</Button>
           <Button onClick={() => cast(false)}>{messages.no}</Button>

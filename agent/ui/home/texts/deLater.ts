@@ -2,6 +2,7 @@
 
 import { deAdmission } from "../../texts/deAdmission.ts";
 import { deAccess } from "./deAccess.ts";
+import { deApiKeys } from "./deApiKeys.ts";
 import { deMoney } from "./deMoney.ts";
 import { deRecords } from "./deRecords.ts";
 import type { LaterTexts } from "./enLater.ts";
@@ -92,6 +93,7 @@ export const deLater: LaterTexts = {
     droppedPrices: "Dieser Zeitraum begann mehr als 35 Tage vor seiner Abrechnung. Wenn Ihre Gemeinschaft ihre Preise ändert, bewahrt das Ledger die alten nur 35 Tage lang auf. Energie aus einer Zeit, deren Preise es nicht mehr kennt, wird zum Preis null abgerechnet. Falls sich die Preise seit Beginn dieses Zeitraums geändert haben, bitten Sie die Kassenführung, Ihre Rechnung zu berichtigen.",
   },
   records: deRecords,
+  apiKeys: deApiKeys,
   data: {
     lead: "Ihre Daten bleiben in Ihrer Gemeinschaft, sofern unten nichts anderes angegeben ist. Ein Cloud-Dienst ist nicht nötig.",
     yours: "Privatsphäre",
@@ -111,14 +113,6 @@ export const deLater: LaterTexts = {
         "Der Name Ihres Haushalts, Ihre Zählernummern und Ihre Anschlussleistung",
       ],
     ],
-    programs: "API-Schlüssel",
-    programsText: "Mit einem API-Schlüssel kann eine Anwendung in Ihrem Netzwerk Ihre Daten und das Ledger der Gemeinschaft lesen.",
-    program: "Name der Anwendung",
-    nameless: "Geben Sie einen Namen für die Anwendung ein.",
-    make: "API-Schlüssel erstellen",
-    once: "Kopieren Sie den Schlüssel jetzt. Er wird nicht noch einmal angezeigt.",
-    remove: "Entfernen",
-    rights: { look: "nur Lesen", change: "Lesen und Schreiben" },
     looked: "Letzte Zugriffe",
     visitors: { owner: "Mit Ihrem Passwort", anybody: "Ohne Passwort" },
   },

@@ -2,6 +2,7 @@
 
 import { enAdmission } from "../../texts/enAdmission.ts";
 import { enAccess } from "./enAccess.ts";
+import { enApiKeys } from "./enApiKeys.ts";
 import { enMoney } from "./enMoney.ts";
 import { enRecords } from "./enRecords.ts";
 
@@ -91,6 +92,7 @@ export const enLater = {
     droppedPrices: "This period began more than 35 days before it was settled. When your street changes its prices, the ledger keeps the old ones for only 35 days. Energy from a time whose prices it no longer has is settled at a price of zero. If your street’s prices have changed since this period began, ask your treasurer to adjust your bill.",
   },
   records: enRecords,
+  apiKeys: enApiKeys,
   data: {
     lead: "Your data stays in your street, except as listed below. No cloud service is needed.",
     yours: "Privacy settings",
@@ -110,14 +112,6 @@ export const enLater = {
         "Your home’s name, your meters’ serial numbers and your connection rating",
       ],
     ],
-    programs: "API keys",
-    programsText: "An API key lets an application on your network read your data and the street’s ledger.",
-    program: "Application name",
-    nameless: "Enter a name for the application.",
-    make: "Create API key",
-    once: "Copy the key now. It will not be shown again.",
-    remove: "Remove",
-    rights: { look: "read only", change: "read and write" },
     looked: "Recent access",
     visitors: { owner: "With your password", anybody: "Without a password" },
   },

@@ -1,0 +1,19 @@
+/** The English texts of the API keys under My data. */
+
+export const enApiKeys = {
+  title: "API keys",
+  lead: "An API key lets an application on your network read your data and the street’s totals.",
+  program: "Application name",
+  nameless: "Enter a name for the application.",
+  readsStreet: "Also let it read the consumption and balances of all other homes",
+  make: "Create API key",
+  once: "Copy the key now. It will not be shown again.",
+  remove: "Remove",
+  rights: {
+    home: "Reads your home and the street’s totals",
+    street: "Reads every home’s consumption and balance",
+    change: "Reads every home’s consumption and balance, and acts for you",
+    light: "Reads only what is needed to check proofs",
+    device: "Asks for spare power for one device",
+  },
+};
