@@ -33,7 +33,7 @@ export const METERS = {
   DRIVER_NOT_TAKEN: { exit: 69, what: "the device did not accept the command", next: "enable power control over Modbus in the device's settings" },
   DRIVER_NO_COUNTER: { exit: 69, what: "the records of an M-Bus meter do not show clearly which counters are import and export", next: "run `edso meter read`, which gives the cause; docs/reference/mbus.md lists the remedies" },
   DRIVER_NO_MODEL: { exit: 69, what: "the device does not provide the required SunSpec model", next: "enable SunSpec in the device's settings, or choose a different definition" },
-  DRIVER_NO_TTY: { exit: 69, what: "meters cannot be simulated on this system", next: "run the demo on a 64-bit system, and install edso without --omit=optional; real gateways still work on this system" },
+  DRIVER_NO_TTY: { exit: 69, what: "meters cannot be simulated on this system", next: "run the demo on a 64-bit system with glibc 2.34 or later, such as Debian 12, and install edso without --omit=optional; real gateways still work on this system" },
   DRIVER_OPTION: { exit: 64, what: "a bus or device option is invalid", next: "check the options with --help" },
   DRIVER_OTHER_MEDIUM: { exit: 69, what: "the device at this M-Bus address does not measure electricity", next: "find the address of the electricity meter with `edso meter scan --mbus`" },
   DRIVER_OVERLAP: { exit: 69, what: "registers in a device definition overlap", next: VALIDATE },

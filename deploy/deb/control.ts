@@ -7,10 +7,15 @@ import { sourceText } from "./sourceText.ts";
 import { settingsOf, unitsOf } from "./systemFiles.ts";
 
 /**
- * The minimum library versions that Node.js and the native modules were linked against. Debian 10 has them.
- * sodium-native needs libc6 2.33, but only automatic connections use it, so an older system may still update.
+ * The minimum library versions that Node.js and the native modules of every gateway were linked against. Debian 10 has
+ * them.
  */
 const LIBRARIES = ["libc6 (>= 2.28)", "libgcc-s1", "libstdc++6 (>= 6)"];
+/**
+ * Automatic connections need libc6 2.33 for sodium-native, and simulated meters need 2.34 for node-pty on arm64. Both
+ * modules are loaded only on demand, so an older system may still update. Debian 12 has this version.
+ */
+const OPTIONAL_LIBRARIES = ["libc6 (>= 2.34)"];
 /** The dependencies of the maintainer scripts. */
 const TOOLS = [
   "init-system-helpers (>= 1.54)",
@@ -29,7 +34,7 @@ const PROGRAM = 0o755;
 const GATEWAY: Described = {
   name: "edso",
   depends: ["passwd"],
-  recommends: SERVICES,
+  recommends: [...SERVICES, ...OPTIONAL_LIBRARIES],
   description: `peer-to-peer energy sharing for neighbourhoods
  edso runs on a gateway in each home. It reads the electricity meters over
  RS-485 or Modbus TCP, signs the energy generated and consumed in each
