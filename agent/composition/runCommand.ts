@@ -48,7 +48,7 @@ const dependencies: BaseDependencies = {
   openPort: async (port) =>
     (await import("../adapters/router/homeRouter.ts")).homeRouter().open(port, TRIAL_SECONDS),
   rememberClockSet: async (dataDirectory) =>
-    (await import("../adapters/clock/openClock.ts")).rememberClockSet(dataDirectory),
+    (await import("../adapters/clock/settableClock.ts")).confirmTime(dataDirectory),
   openRewind: async (...given) => (await import("../rewind/openRewind.ts")).openRewind(...given),
   createVoteJournal: async (dataDirectory, key) => {
     const { createVoteJournal } = await import("../adapters/journal/voteJournalAtStart.ts");

@@ -42,7 +42,7 @@ export function settableClock({
     },
     step: (toMs) => step(socketPath, toMs),
     confirm: async () => {
-      await rememberClockSet(dataDirectory);
+      await confirmTime(dataDirectory, socketPath);
       isConfirmed = true;
     },
     close: async () => {
@@ -52,10 +52,27 @@ export function settableClock({
   };
 }
 
+/**
+ * Records that a person has confirmed the time, and stores it in the real-time clock, if there is one. File system
+ * errors are passed on.
+ */
+export async function confirmTime(dataDirectory: string, socketPath = SOCKET_PATH): Promise<void> {
+  await rememberClockSet(dataDirectory);
+
+  // The kernel updates a real-time clock only while a time server answers. The service logs its own failure, and the
+  // confirmation holds for this boot without it.
+  await ask(socketPath, "store");
+}
+
 async function step(path: string, toMs: number): Promise<ClockStep> {
+  const answer = await ask(path, (toMs / 1_000).toFixed(3));
+  return answer === "set" || answer === "synchronised" ? answer : "unavailable";
+}
+
+/** Returns the service's answer, which is empty if the service is missing or silent. */
+async function ask(path: string, request: string): Promise<string> {
   const socket = connect({ path });
   socket.setTimeout(STEP_LIMIT_MS, () => socket.destroy());
-  socket.write(`${(toMs / 1_000).toFixed(3)}\n`);
-  const answer = (await text(socket).catch(() => "")).trim();
-  return answer === "set" || answer === "synchronised" ? answer : "unavailable";
+  socket.write(`${request}\n`);
+  return (await text(socket).catch(() => "")).trim();
 }

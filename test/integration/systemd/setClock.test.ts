@@ -66,19 +66,46 @@ function clientOf(dataDirectory: string, socketPath: string) {
   return settableClock({ dataDirectory, socketPath, trust: () => "assume" });
 }
 
+/** Creates the device's file, and a `perl` that starts the real one after `prefix`. */
+async function addRtc(root: string, prefix: string): Promise<void> {
+  await mkdir(join(root, "dev"));
+  await writeFile(join(root, "dev/rtc0"), "");
+  await writeFile(join(root, "perl"), `#!/bin/sh\n${prefix} /usr/bin/perl "$@"\n`, { mode: 0o755 });
+}
+
 const test = suite("the service that sets the clock");
 
-test("sets the system clock and then the real-time clock, which may be missing", () =>
+test("sets the system clock", () =>
   withService(async ({ step, install, calls }) => {
     await install("date", 0);
     assert.is(await step(PHONE_MS), "set");
-    await install("hwclock", 1);
-    assert.is(await step(PHONE_MS + 750), "set");
-    assert.equal(await calls(), [
-      "date --utc --set @1772456400.250",
-      "date --utc --set @1772456401.000",
-      "hwclock --systohc --utc --noadjfile",
-    ]);
+    assert.equal(await calls(), ["date --utc --set @1772456400.250"]);
+  }));
+
+test("stores a confirmed time in the real-time clock as UTC, without hwclock", () =>
+  withService(async ({ root, socketPath }) => {
+    // A plain file stands for the device. strace decodes the request, and answers it in the kernel's place.
+    const trace = join(root, "trace");
+    const strace = `/usr/bin/strace -o ${trace} -P ${root}/dev/rtc0 -e inject=ioctl:retval=0`;
+    await addRtc(root, `TZ=XXX-5 exec ${strace}`);
+
+    const beforeMs = Date.now();
+    await clientOf(root, socketPath).confirm();
+    const afterMs = Date.now();
+
+    const [request = ""] = /RTC_SET_TIME, .*/.exec(await readFile(trace, "utf8")) ?? [];
+    const field = (name: string) => Number(new RegExp(`tm_${name}=(\\d+)`).exec(request)?.[1]);
+    const storedMs = Date.UTC(1900 + field("year"), ...["mon", "mday", "hour", "min", "sec"].map(field));
+    assert.ok(storedMs > beforeMs - 2_000 && storedMs <= afterMs, request);
+  }));
+
+test("says whether the real-time clock is missing or refuses, and confirms the time all the same", () =>
+  withService(async ({ root, socketPath }) => {
+    const store = () => text(connect({ path: socketPath }).end("store\n"));
+    assert.is(await store(), "absent\n");
+    await addRtc(root, "exec");
+    assert.is(await store(), "refused\n");
+    await clientOf(root, socketPath).confirm();
   }));
 
 test("leaves a clock alone on all evidence that the agent accepts", async () => {

@@ -35,7 +35,8 @@ const PRIORITIES = ["error 3", "info 6", "warn 4"];
 const FAULTS: Readonly<Record<string, (visit: Visit) => Promise<void>>> = {
   "clock not set": async (visit) => {
     await doctorSays(visit, /✖ clock .*CLOCK_NOT_SET/);
-    await enter(visit, "chronyc tracking");
+    await enter(visit, "timedatectl");
+    await enter(visit, "# the time server can be reached again");
     await enter(visit, "sudo systemctl restart chrony");
     await nextReading(visit.home);
   },
