@@ -49,6 +49,11 @@ export function bootSettings(card: ImagerCard, names: readonly string[]): BootSe
   return { config, cmdline, boards, warnings: faults.map(faultText) };
 }
 
+/** Returns the real-time clock among the boards, if there is one. */
+export function rtcOf(boards: readonly HeaderBoard[]): HeaderBoard | undefined {
+  return boards.find(({ serial }) => serial === null);
+}
+
 function bootFiles(path: string): BootFiles {
   try {
     return readBootPartition(path);

@@ -25,13 +25,27 @@ const KERNELS_32_BIT = ["kernel.img", "kernel7.img", "kernel7l.img"];
 const BEFORE_FIRST_START = "resize";
 /** @source RFC 1123, section 2.1 */
 const HOST_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
+/**
+ * Matches every host name that cloud-init may read as a number, a date, a truth value or null, unless it is quoted.
+ *
+ * @source YAML 1.1, Language-Independent Types
+ */
+const NOT_PLAIN_TEXT = /^(\d|(true|false|yes|no|on|off|null)$)/;
+/** Imager has enabled SSH with a command since its key `enable_ssh` was dropped. */
+const ENABLES_SSH = /^enable_ssh: *true\b|^[^#\n]*\bsystemctl\b.*\benable\b.*\bssh\b/m;
+/** Raspberry Pi OS enables SSH if one of these files is on the boot partition. */
+const SSH_SWITCHES = ["ssh", "ssh.txt"];
 const WRITE_AGAIN =
-  "write Raspberry Pi OS Lite (64-bit) with Imager 2, and fill in Hostname and User under Customisation";
+  "in Imager 2, choose Raspberry Pi OS Lite (64-bit) from the list, because Use custom offers no Customisation; " +
+  "fill in Hostname and User, and write the card again";
 
 /** What Imager has set up on a card. */
 export type ImagerCard = {
   readonly path: string;
   readonly hostName: string;
+  /** The text that user-data needs for cloud-init to set that name, or null if it can stay as it is. */
+  readonly correctedUserData: string | null;
+  readonly hasSsh: boolean;
   readonly hasWifi: boolean;
   /** True if Imager's settings turn on the console on the serial port at the first start. */
   readonly hasSerialConsole: boolean;
@@ -46,7 +60,9 @@ export function readImagerCard(path: string): ImagerCard {
   requireBootPartition(path);
   refuseUsedCard(path);
   requireSupportedSystem(path);
-  const userData = readSource(cardText(path, "user-data") ?? "");
+
+  const text = cardText(path, "user-data") ?? "";
+  const userData = readSource(text);
   const [fault] = userData.faults;
   if (fault !== undefined)
     throw unsuitable("Imager's settings are damaged", `line ${fault.line} of user-data: ${fault.message}`);
@@ -57,10 +73,15 @@ export function readImagerCard(path: string): ImagerCard {
     throw unsuitable("the card's host name is invalid", "it may have only letters, digits and inner hyphens");
   if (!userData.has(["user"]) && !userData.has(["users"]))
     throw unsuitable("the card has no user", "Raspberry Pi OS would wait for somebody to type one");
+
   const serial = ["rpi", "interfaces", "serial"];
   return {
     path,
     hostName,
+    correctedUserData: NOT_PLAIN_TEXT.test(hostName)
+      ? withQuotes(text, userData.rangeOf(["hostname"]))
+      : null,
+    hasSsh: ENABLES_SSH.test(text) || SSH_SWITCHES.some((name) => existsSync(join(path, name))),
     hasWifi: /^\s+wifis:/m.test(cardText(path, "network-config") ?? ""),
     hasSerialConsole: [serial, [...serial, "console"]].some((key) => userData.textAt(key) === "true"),
   };
@@ -78,6 +99,17 @@ export function cardText(path: string, name: string): string | undefined {
   } catch (error) {
     throw unsuitable(`${file} cannot be read`, (error as Error).message);
   }
+}
+
+/**
+ * Puts the scalar in the range into quotes, or returns null if it has them. Imager writes the host name without quotes,
+ * and cloud-init leaves the gateway's name unchanged if the value is not text.
+ *
+ * @source canonical/cloud-init, cloudinit/util.py, get_hostname_fqdn (commit 04eacd06)
+ */
+function withQuotes(text: string, [from, to]: readonly [number, number] = [0, 0]): string | null {
+  const written = text.slice(from, to);
+  return HOST_NAME.test(written.toLowerCase()) ? `${text.slice(0, from)}"${written}"${text.slice(to)}` : null;
 }
 
 function requireBootPartition(path: string): void {

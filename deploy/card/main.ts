@@ -5,7 +5,7 @@ import { parseArgs } from "node:util";
 import { runProgram, usageError } from "../deployError.ts";
 import { type CardPackage, DEFAULT_FOLDER, readCardPackage } from "../installer/installerFolder.ts";
 import { refuseKeptOptions } from "../installer/keptOptions.ts";
-import { BOARD_NAMES } from "./bootSettings.ts";
+import { BOARD_NAMES, rtcOf } from "./bootSettings.ts";
 import { keepLabel, LABELS, labelText } from "./label.ts";
 import { type PreparedCard, prepareCard } from "./prepareCard.ts";
 
@@ -32,10 +32,12 @@ function summaryOf(card: PreparedCard, deb: CardPackage, folder: string): string
     `Package      edso ${deb.version}, with ${deb.keyIds.length} update keys`,
     `Updates      ${deb.updateUrl ?? "from a file in the web UI, because there is no update address"}`,
     `Boards       ${card.boards.map(({ id }) => id).join(", ") || "none, which suits a USB adapter"}`,
+    `Clock        ${rtcOf(card.boards) ? "a time server or the real-time clock (clock.trust: rtc)" : "a time server"}`,
     `Network      ${card.hasWifi ? "Wi-Fi or a cable" : "a cable, because Imager has set up no Wi-Fi"}`,
     `Label        ${join(folder, LABELS)}`,
     "",
-    "The card is prepared. Eject it, put it into the gateway, and connect the power.",
+    `The card is prepared. Eject it, and write ${card.hostName} on it or on its case.`,
+    "Then put it into the gateway, and connect the power.",
   ].join("\n");
 }
 

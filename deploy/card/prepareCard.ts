@@ -12,7 +12,7 @@ import { sourceText } from "../deb/sourceText.ts";
 import { DeployError } from "../deployError.ts";
 import { writeWhole } from "../firstBoot/durableFile.ts";
 import type { CardPackage } from "../installer/installerFolder.ts";
-import { type BootSettings, bootSettings } from "./bootSettings.ts";
+import { type BootSettings, bootSettings, rtcOf } from "./bootSettings.ts";
 import { CARD_FOLDER, cardText, HOOK, type ImagerCard, readImagerCard, SETTINGS } from "./imagerCard.ts";
 
 const PACKAGE = `${CARD_FOLDER}/edso.deb`;
@@ -28,6 +28,9 @@ const PREPARED = `The card is prepared, and the installation of edso has not beg
 If the gateway has had power for ten minutes, its system has not started.\r
 Check the power supply, and then write and prepare another card.\r
 `;
+
+const NO_SSH = `Warning: SSH is off on this card, so nobody can log in to the gateway over the network to repair it.
+To turn it on, create an empty file called ssh on the card.`;
 
 /** A card that is ready for its first start. */
 export type PreparedCard = ImagerCard &
@@ -50,13 +53,15 @@ export function prepareCard(path: string, deb: CardPackage, boardNames: readonly
   const code = showShortCode(readShortCode(earlier) ?? shortCodeOf(randomBytes(SHORT_CODE_BYTES)));
   try {
     requireSpace(path, deb);
-    writeCard(path, deb, settings, code);
+    writeCard(card, deb, settings, code);
   } catch (error) {
     if (error instanceof DeployError) throw error;
     const next = "check the card's write protection, insert the card again, and repeat the command";
     throw notWritten(path, (error as Error).message, next, error);
   }
-  return { ...card, code, boards: settings.boards, warnings: settings.warnings };
+
+  const warnings = [...settings.warnings, ...(card.hasSsh ? [] : [NO_SSH])];
+  return { ...card, code, boards: settings.boards, warnings };
 }
 
 function refuseForeignHook(path: string): void {
@@ -79,18 +84,26 @@ function requireSpace(path: string, deb: CardPackage): void {
 }
 
 /** Nothing is installed before the script and the hook exist, and the script checks the package against the settings. */
-function writeCard(path: string, deb: CardPackage, { config, cmdline }: BootSettings, code: string): void {
+function writeCard(card: ImagerCard, deb: CardPackage, boot: BootSettings, code: string): void {
+  const { path, hostName, correctedUserData } = card;
+  const { config, cmdline, boards } = boot;
   const write = (name: string, content: string | Buffer) => writeWhole(join(path, name), content, MODE);
   write("status.txt", UNFINISHED);
-  write(SETTINGS, `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n`);
+
+  const own = `name=${hostName}\nrtc=${rtcOf(boards)?.id ?? ""}\n`;
+  write(SETTINGS, `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}`);
+  if (correctedUserData !== null) write("user-data", correctedUserData);
+
   const bytes = readFileSync(deb.path);
   const target = join(path, PACKAGE);
   // The partition may have no space for two packages.
   if (existsSync(target) && !readFileSync(target).equals(bytes)) rmSync(target);
   write(PACKAGE, bytes);
+
   // config.txt records the consoles, so it must be written before they leave cmdline.txt.
   write("config.txt", Buffer.from(config, "latin1"));
   write("cmdline.txt", Buffer.from(cmdline, "latin1"));
+
   write(SCRIPT, sourceText(join(import.meta.dirname, "files/install.sh")));
   write(HOOK, sourceText(join(import.meta.dirname, "files", HOOK)));
   write("status.txt", PREPARED);

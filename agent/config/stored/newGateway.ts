@@ -30,6 +30,7 @@ import { isUtilityMeter } from "../settings/lineSettings.ts";
 import { type LoadOptions, parseConfig } from "../settings/load.ts";
 import { type ConfigInput, configJsonSchema, type LineConfig } from "../settings/schema.ts";
 import { renderConfig, SCHEMA_FILE_NAME } from "../settings/template.ts";
+import { hasRtcFromCard } from "./cardFiles.ts";
 import { meterKeyName, type NewMeterKey, writeMeterKeys } from "./meterKeyFiles.ts";
 import { ENROLMENT_FILE_NAME } from "./ownEnrolment.ts";
 
@@ -144,7 +145,7 @@ export type CreatedGateway = {
 export function planGateway(dataDirectory: string, given: NewGateway, known: LoadOptions): GatewayPlan {
   const wanted = { ...given, lines: withDistinctSerials(given.lines) };
   const directory = resolve(dataDirectory);
-  const config = renderConfig(configInput(wanted));
+  const config = renderConfig(configInput(wanted, hasRtcFromCard(directory)));
   parseConfig(config, join(directory, CONFIG_FILE_NAME), known);
   refuseArrangement(wanted, join(directory, CONFIG_FILE_NAME));
   const { microgridId, name, connectionRatingW, area, listen } = wanted;
@@ -240,13 +241,14 @@ async function signedEnrolment(
   throw new FileError("ENROLMENT_REFUSED", { why: verdict.code });
 }
 
-function configInput({ name, listen, lines, openPort = false }: NewGateway): ConfigInput {
+function configInput({ name, listen, lines, openPort = false }: NewGateway, hasRtc: boolean): ConfigInput {
   return {
     name,
     dataDirectory: ".",
     genesisFile: "genesis.cbor",
     listen: [...listen],
     ...(openPort ? { openPort } : {}),
+    ...(hasRtc ? { clock: { trust: "rtc" } } : {}),
     lines: lines.map(({ port, baudRate, parity, stopBits, meters, key, name: called }, index) => ({
       name: called,
       port: isNetworkAddress(port) ? port : resolve(port),

@@ -68,6 +68,13 @@ store_setup_code() {
   must mv "$data/claim-code.card" "$data/claim-code"
 }
 
+# edso compares the host name with the label's, and sets clock.trust for a real-time clock in a new configuration.
+record_card() {
+  for key in name rtc; do
+    [ -z "$(setting $key)" ] || setting $key | must install -m 644 /dev/stdin "$progress/$key" || exit 1
+  done
+}
+
 enable_updates() {
   must systemctl enable --now edso-system-update.timer
   [ -n "$(setting url)" ] || return 0
@@ -89,6 +96,7 @@ install_edso() {
   must dpkg --unpack "$card/edso.deb"
   must systemd-sysusers edso.conf
   must systemd-tmpfiles --create edso.conf
+  record_card
   store_setup_code
   must dpkg --configure edso
   sync

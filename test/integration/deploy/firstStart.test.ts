@@ -2,6 +2,8 @@
 import { mkdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { parse } from "yaml";
+import { DEFAULT_LISTEN, planGateway } from "../../../agent/config/stored/newGateway.ts";
 import { prepareCard } from "../../../deploy/card/prepareCard.ts";
 import { withTemporaryDirectory } from "../../support/base/temporaryDirectory.ts";
 import { writeImagerCard, writeInstallerFolder } from "../../support/deploy/imagerCard.ts";
@@ -64,6 +66,26 @@ else {
     assert.is(await start(), 0, await status());
     await assertInstalled();
     assert.not.ok(system.has(`${BOOT}/edso`));
+    assert.not.ok(system.has("/var/lib/edso-card/rtc"));
+  });
+
+  test("records the label's name, and makes a new gateway rely on the card's real-time clock", async () => {
+    const trust = () => {
+      const meters = [{ role: "consumption", definition: "eastron-sdm120", unitId: 1, serial: "1" }];
+      const lines = [{ port: "/dev/ttyUSB0", baudRate: 9600, parity: "none", stopBits: 1, meters }];
+      const home = { name: "oak-1", microgridId: "oak", area: "oak", connectionRatingW: 17_250 };
+      const wanted = { ...home, lines, listen: [DEFAULT_LISTEN] };
+      const { config } = planGateway(system.path("/var/lib/edso"), wanted, {
+        definitions: ["eastron-sdm120"],
+      });
+      return parse(config).clock?.trust ?? "ntp";
+    };
+    await withTemporaryDirectory(async (folder) => {
+      prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), ["rtc-ds3231"]);
+    });
+    assert.is(trust(), "ntp");
+    assert.is(await start(), 0, await status());
+    assert.equal([await world.read("/var/lib/edso-card/name"), trust()], ["oak-1\n", "rtc"]);
   });
 
   test("the hook repeats cloud-init's steps only until the installation begins, and then leaves the user's files", async () => {

@@ -14,6 +14,7 @@ import { join } from "node:path";
 import { renderSVG } from "uqr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { parse } from "yaml";
 import { keepLabel } from "../../../../deploy/card/label.ts";
 import { prepareCard } from "../../../../deploy/card/prepareCard.ts";
 import { readRecord } from "../../../../deploy/installer/installerFolder.ts";
@@ -66,9 +67,38 @@ test("adds the package, its address and a code, and keeps Imager's settings byte
     assert.equal(kept.map(read), before);
     assert.is(read("cmdline.txt"), `${cmdline} cgroup_enable=memory`);
     assert.is(read("edso/edso.deb"), "first package");
-    assert.is(read("edso/settings"), `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\n`);
+    assert.is(read("edso/settings"), `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\nname=oak-1\nrtc=\n`);
     assert.match(read("vendor-data"), /^#cloud-boothook\n#!\/bin\/sh\n/);
     assert.match(read("status.txt"), /^The card is prepared/);
+  }));
+
+test("quotes a host name that cloud-init would not read as text, once", async () => {
+  for (const name of ["12", "012", "0x1F", "2027-01-04", "No", "on", "null"])
+    await withCard(({ prepare, edit, read }) => {
+      edit("user-data", "oak-1", name);
+      const expected = read("user-data").replace(`hostname: ${name}\n`, `hostname: "${name}"\n`);
+      assert.equal([prepare().hostName, read("user-data")], [name.toLowerCase(), expected]);
+      assert.equal([prepare().hostName, read("user-data")], [name.toLowerCase(), expected]);
+      assert.is(parse(expected, { version: "1.1" }).hostname, name);
+    });
+});
+
+test("warns of a card without SSH, until the file that turns it on is there", () =>
+  withCard(({ prepare, edit, write }) => {
+    assert.equal(prepare().warnings, []);
+    edit("user-data", "  - [ systemctl", "  # - [ systemctl");
+    assert.match(prepare().warnings.join(), "SSH is off");
+    write("ssh", "");
+    assert.equal(prepare().warnings, []);
+  }));
+
+test("tells the first start about a real-time clock for as long as the card has one", () =>
+  withCard(({ prepare, read }) => {
+    const rtcAfter = (...boards) => prepare(...boards) && /^rtc=(.*)$/m.exec(read("edso/settings"))[1];
+    assert.equal(
+      [rtcAfter("rtc-ds3231"), rtcAfter(), rtcAfter("rs485-can-hat")],
+      ["rtc-ds3231", "rtc-ds3231", ""],
+    );
   }));
 
 test("two cards get different codes, and the same command twice changes nothing", () =>
