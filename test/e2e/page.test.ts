@@ -128,12 +128,13 @@ async function foundStreet(founder: Tab, neighbour: Tab): Promise<void> {
   await founder.fill("Supplier’s price", "32");
   await founder.fill("Feed-in tariff", "0,08");
   await founder.press("Continue");
+  await founder.sees("Select one of the answers.");
+  await founder.does("One joint connection", "Continue");
   await founder.sees("For 32 cents, enter 0.32.");
   assert.is(await founder.evaluate("document.activeElement.id"), "supplierSells");
   // Chromium logs every refused request.
   assert.match(founder.faults.pop() ?? "", "status of 409");
   await founder.fill("Supplier’s price", "32 ct");
-  await founder.press("One joint connection");
   await founder.press("Continue");
   await founder.sees("€0.20/kWh");
   await founder.fill("Passphrase", PASSPHRASE);

@@ -109,7 +109,7 @@ test("a home allows a port, founds a street alone and invites another, and the c
     assert.is(loadReach(join(directory, "edso.yaml"), {}).openPort, true);
     await tab.fill("Name of the street", "Mühlweg");
     await tab.does("Continue", "Use automatic connections", "Continue and invite later");
-    await tab.sees("How does shared energy leave the supplier’s bill?");
+    await tab.sees("Do the homes share one electricity contract");
     assert.equal(await controlFlaws(tab), []);
     await tab.press("Set prices later");
     await tab.sees("The street will have no prices");
@@ -159,10 +159,11 @@ test("the form for prices asks for a sign-in, shows errors at their fields, and 
     await tab.choose("Currency", "CHF");
     await tab.fill("Supplier’s price", "0.30");
     await tab.press("Review new prices");
+    await shows("Select one of the answers.", "sharing");
+    await tab.does("A registered community", "Review new prices");
     await shows("Enter this price.", "supplierBuys");
     await tab.fill("Feed-in tariff", "0.10");
     await tab.fill("Price between neighbours", "0.35");
-    await tab.press("A registered community");
     await tab.fill("Network charge on shared energy", "-1");
     await tab.press("Review new prices");
     await shows("must not be negative", "networkCharge");

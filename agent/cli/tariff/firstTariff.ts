@@ -67,7 +67,7 @@ async function askSharing(street: TariffStreet, terminal: Terminal): Promise<Tar
   const choices = SHARING_CHOICES.map((choice) => `  ${choice.padEnd(13)} ${SHARING_TEXTS[choice]}\n`);
   terminal.error(wrapped(choices.join(""), terminal.columns));
   const { text } = await terminal.ask(
-    "How does shared energy leave the supplier's bill? [unregistered] ",
+    "Do the homes share one contract (joint), or are they registered? [unregistered] ",
     "shown",
   );
   const answer = text.trim().toLowerCase().replace(/^the /, "") || "unregistered";

@@ -15,6 +15,7 @@ import { Field } from "../shared/fields.tsx";
 import { Button, Form, FormFault, LinkButton, Notice, Submit } from "../shared/form.tsx";
 import {
   AmountField,
+  answerFault,
   BROWSER,
   bindPrice,
   PlaceFields,
@@ -92,7 +93,7 @@ function EditForm(
   const sharing = <SharingField form={form} hasCommunities={street.hasCommunities} />;
   useFaultFocus(action);
   return (
-    <Form action={action} onSubmit={() => onReview(requestOf(form))}>
+    <Form action={action} onSubmit={async () => answerFault(form) ?? onReview(requestOf(form))}>
       <Overview street={street} />
       <section>
         <h2>{t.change.fresh}</h2>

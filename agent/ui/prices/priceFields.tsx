@@ -19,6 +19,7 @@ import {
   halfwayText,
   hasPayerChoice,
   isCommunityForm,
+  lacksAnswer,
   type PriceField,
   type PriceInput,
   type PriceTexts,
@@ -62,18 +63,19 @@ export function PlaceFields({ form }: Props): VNode[] {
   });
 }
 
-/** Asks how shared energy leaves the supplier's bill, unless the street has no choice. */
+/** Asks whether the homes share a contract or are registered, unless the street has no choice. */
 export function SharingField({
   form,
   hasCommunities,
 }: Props & Pick<PricesState, "hasCommunities">): VNode | null {
+  const fault = useContext(FormAction)?.fault;
   if (!hasPayerChoice(form)) return null;
   const { id, value, onChange } = bindPrice(form, "sharing");
   const { question, answers, needsUpgrade } = t.prices.sharing;
   const offered: readonly SharingAnswer[] = hasCommunities ? SHARING_CHOICES : ["joint", "homes"];
   return (
     <>
-      <fieldset class="question">
+      <fieldset class="question" id={id} tabIndex={-1}>
         <legend>{question}</legend>
         {offered.map((one) => (
           <RadioOption
@@ -84,6 +86,7 @@ export function SharingField({
             onChoose={() => onChange(one)}
           />
         ))}
+        {fault?.field === id && <FaultText>{fault.text}</FaultText>}
       </fieldset>
       {value === "homes" && (
         <p class="notice caution">
@@ -125,6 +128,11 @@ export function AmountField(
 
 export function bindPrice(form: PriceForm, id: PriceField): Binding {
   return { id, value: fieldText(form, id), onChange: (text) => form.onChange({ ...form.typed, [id]: text }) };
+}
+
+/** Returns the fault of a form that must not be sent yet, because the gateway would choose the missing answer. */
+export function answerFault(form: PriceForm): Fault | null {
+  return lacksAnswer(form) ? { field: "sharing", text: t.prices.sharing.missing } : null;
 }
 
 /** Assigns a refusal of prices to the field that it is about. */

@@ -49,7 +49,7 @@ export const MAX_WINDOWS = 24;
 export function initialTexts(before: PriceSummary | null, browser: BrowserSettings): PriceTexts {
   const { timeZone, language, locale } = browser;
   const currency = before?.currency ?? suggestedCurrency(timeZone, language);
-  if (before === null) return { currency, timeZone, sharing: "unregistered" };
+  if (before === null) return { currency, timeZone };
   const shown = PRICE_NAMES.map((name) => ({ name, ...weekWindows(before.week, name) })).filter(
     ({ windows }) => windows.length <= MAX_WINDOWS,
   );
@@ -74,6 +74,11 @@ export function answerOf({ sharing, supplierPaidBy }: PriceSummary): SharingAnsw
 /** Returns true if the form describes a community, which has a network charge and no credit limit. */
 export function isCommunityForm(input: PriceInput): boolean {
   return hasPayerChoice(input) && isCommunity(fieldText(input, "sharing"));
+}
+
+/** Returns true while the question about sharing is open. It has no default, because it decides what is billed. */
+export function lacksAnswer(input: PriceInput): boolean {
+  return hasPayerChoice(input) && fieldText(input, "sharing") === "";
 }
 
 /** Returns true if a price changes during the week. */

@@ -16,7 +16,7 @@ export const dePrices: typeof enPrices = {
       supplierSells: "Arbeitspreis des Versorgers",
       supplierBuys: "Einspeisevergütung",
       trade: "Preis unter Nachbarn",
-      sharing: "Geteilter Strom",
+      sharing: "Stromvertrag",
       networkCharge: "Netzentgelt auf geteilten Strom",
       fee: "Entgelt auf geteilten Strom",
       creditLimit: "Kreditlimit je Haushalt",
@@ -59,19 +59,21 @@ export const dePrices: typeof enPrices = {
       remove: "Diese Zeit entfernen",
     },
     sharing: {
-      question: "Wie wird geteilter Strom von der Rechnung des Versorgers abgezogen?",
+      question:
+        "Haben die Haushalte einen gemeinsamen Stromvertrag, oder sind sie als Gemeinschaft registriert?",
+      missing: "Wählen Sie eine Antwort. Sie bestimmt, welche Rechnungen die Haushalte erhalten.",
       answers: {
         joint: {
           title: "Ein gemeinsamer Anschluss",
-          text: "Die Haushalte teilen sich einen Netzanschluss und einen Vertrag. Jeder Haushalt schuldet der Gemeinschaft auch seinen Netzstrom.",
+          text: "Die Haushalte haben einen gemeinsamen Stromvertrag. Die Gemeinschaft bezahlt den Versorger und berechnet jedem Haushalt seinen gesamten Strom.",
         },
         registered: {
           title: "Eine registrierte Gemeinschaft",
-          text: "Jeder Haushalt behält seinen Vertrag. Der Netzbetreiber ordnet den geteilten Strom zu, und seine Werte werden abgerechnet.",
+          text: "Jeder Haushalt hat seinen eigenen Vertrag, und der Netzbetreiber hat die Haushalte als Energiegemeinschaft registriert. Die Rechnungen verwenden seine Werte.",
         },
         unregistered: {
           title: "Noch nicht registriert",
-          text: "Jeder Haushalt behält seinen Vertrag, und sein Versorger berechnet weiterhin den gesamten Strom. edso zeigt, was Sie sparen würden, meldet Sie aber nicht an.",
+          text: "Keines von beiden trifft zu. Jeder Haushalt bezahlt alles bei seinem Versorger und schuldet den Nachbarn nichts. edso zeigt, was Sie sparen würden, meldet Sie aber nicht an.",
         },
         homes: {
           title: "Jeder Haushalt zahlt selbst",
@@ -111,9 +113,9 @@ export const dePrices: typeof enPrices = {
       registered:
         "Abgerechnet werden die Werte des Netzbetreibers, und zwar mit „edso community“. Die Beträge in den Dashboards sind Schätzungen.",
       "ends-community":
-        "Die Kontostände enthalten noch den bisherigen Handel, für den im Ledger keine Zahlungen stehen. Er zählt nun zum Kreditlimit.",
+        "Die Rechnungen der Gemeinschaft lassen den Handel vor dieser Änderung aus. Er zählt aber zum Kreditlimit jedes Haushalts. Erhöhen Sie das Limit, wenn ein Haushalt viel gekauft hat.",
       "replaces-sharing":
-        "Für später war eine andere Angabe zum geteilten Strom geplant. Signieren Sie diese nach den neuen Preisen erneut.",
+        "Diese Preise heben eine geplante Änderung des Stromvertrags oder der Registrierung auf. Signieren Sie diese Änderung danach erneut.",
       "buyers-lose": "Strom von Nachbarn kostet einschließlich aller Entgelte mehr als Strom vom Versorger.",
       "sellers-lose": "Der Verkauf an Nachbarn bringt weniger als die Einspeisevergütung.",
       "low-credit":

@@ -120,10 +120,10 @@ export const en = {
     beginning: "Creating the street. This takes a few seconds.",
     saveTitle: "Save the admin key now",
     saveText:
-      "The gateway will not keep a copy. If you lose the key file or its passphrase, you will not be able to change prices or add homes. Do not edit the file.",
+      "The gateway deletes its copy when you finish. If you lose the key file or its passphrase, you will not be able to change prices or add homes. Do not edit the file.",
     save: "Download file",
     saved: "Select the saved file, to check it",
-    savedDone: "Delete key from gateway",
+    savedDone: "Finish setup",
     missing: "Choose a stronger passphrase first.",
   },
   admission: enAdmission,

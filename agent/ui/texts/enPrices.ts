@@ -16,7 +16,7 @@ export const enPrices = {
       supplierSells: "Supplier’s price",
       supplierBuys: "Feed-in tariff",
       trade: "Price between neighbours",
-      sharing: "Shared energy",
+      sharing: "Electricity contract",
       networkCharge: "Network charge on shared energy",
       fee: "Fee on shared energy",
       creditLimit: "Credit limit per home",
@@ -55,19 +55,20 @@ export const enPrices = {
       remove: "Remove this time",
     },
     sharing: {
-      question: "How does shared energy leave the supplier’s bill?",
+      question: "Do the homes share one electricity contract, or are they a registered community?",
+      missing: "Select one of the answers. It decides which bills the homes get.",
       answers: {
         joint: {
           title: "One joint connection",
-          text: "The homes share one grid connection and one contract. Each home also owes the street for its energy from the grid.",
+          text: "The homes share one electricity contract. The street pays the supplier, and bills each home for all its electricity.",
         },
         registered: {
           title: "A registered community",
-          text: "Each home keeps its own contract. The grid operator allocates the shared energy, and its figures are billed.",
+          text: "Each home has its own contract, and the grid operator has registered the homes as an energy community. The bills use the grid operator’s figures.",
         },
         unregistered: {
           title: "Not registered yet",
-          text: "Each home keeps its own contract, and its supplier still bills all energy. edso shows what you would save, but does not register you.",
+          text: "Neither applies, so each home pays its own supplier for everything and owes its neighbours nothing. edso shows what you would save, but does not register you.",
         },
         homes: {
           title: "Each home pays its own bill",
@@ -106,9 +107,9 @@ export const enPrices = {
       registered:
         "The grid operator’s figures are billed, with “edso community”. The amounts on the dashboards are estimates.",
       "ends-community":
-        "The balances still include the community’s trades, which nobody paid on the ledger. They now count towards the credit limit.",
+        "The street’s bills leave out the trades from before this change. Those trades still count towards each home’s credit limit, so raise the limit if a home has bought a lot.",
       "replaces-sharing":
-        "A change of how shared energy leaves the supplier’s bill was scheduled for later. Sign it again after these prices.",
+        "These prices cancel a scheduled change of the street’s contract or registration. Sign that change again afterwards.",
       "buyers-lose":
         "Energy from neighbours, including all charges, costs more than energy from the supplier.",
       "sellers-lose": "Selling to neighbours earns less than the feed-in tariff.",

@@ -5,6 +5,7 @@ import { useMemo } from "preact/hooks";
 import type { TermsRequest } from "../../web/requestSchemas.ts";
 import { t } from "../messages.ts";
 import {
+  answerFault,
   BROWSER,
   PlaceFields,
   PriceFields,
@@ -32,7 +33,10 @@ export function FirstPrices({ terms: { tariff, ...terms } }: { readonly terms: T
   const lead = terms.mode === "islanded" ? t.prices.leadIslanded : t.prices.lead;
   useFaultFocus(action);
   return (
-    <Form action={action} onSubmit={() => save({ ...terms, tariff: requestOf(form) })}>
+    <Form
+      action={action}
+      onSubmit={async () => answerFault(form) ?? save({ ...terms, tariff: requestOf(form) })}
+    >
       <Heading step={2} title={t.prices.title} lead={lead} />
       <PlaceFields form={form} />
       <PriceFields form={form} />

@@ -95,7 +95,13 @@ export class Home {
     );
     await phone.sees(en.automatic.strangers);
     await does(phone, "Continue and invite later");
-    await does(phone, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Continue");
+    await does(
+      phone,
+      ["Supplier’s price", "0.32"],
+      ["Feed-in tariff", "0.08"],
+      "Not registered yet",
+      "Continue",
+    );
     await does(phone, ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
     await saveAdminKey(phone, this.#site.directory);
     this.startAgent();

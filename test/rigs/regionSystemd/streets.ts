@@ -127,7 +127,13 @@ async function setUpHome(
 
 /** Sets the first prices, saves the admin key, and opens the dashboard with a new password. */
 async function create({ network }: Setting, name: string, { gateway, phone }: Home): Promise<Street> {
-  await does(phone, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Continue");
+  await does(
+    phone,
+    ["Supplier’s price", "0.32"],
+    ["Feed-in tariff", "0.08"],
+    "Not registered yet",
+    "Continue",
+  );
   await does(
     phone,
     ["Passphrase", KEY_PASSPHRASE],

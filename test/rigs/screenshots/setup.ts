@@ -107,7 +107,7 @@ async function createStreet(tab: Tab, shots: Screenshots, neighbourCode: string)
   await does(tab, "Continue", ["Setup code of", neighbourCode]);
   await shots.take(tab, "page-neighbours");
   await does(tab, "Add", "Continue with 2 homes");
-  await does(tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"]);
+  await does(tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Not registered yet");
   await tab.sees("still bills all energy");
   await shots.take(tab, "page-prices", WHOLE_PAGE);
   await does(tab, "Continue", ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE]);

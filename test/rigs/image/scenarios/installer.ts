@@ -131,13 +131,19 @@ async function beginStreet(tab: Tab, hands: Hands, downloads: string): Promise<v
     "Continue",
   );
   await hands.on(tab, [`Setup code of ${name}`, code], "Add", "Continue with 2 homes");
-  await hands.on(tab, ["Supplier’s price", "0.32"], ["Feed-in tariff", "0.08"], "Continue");
+  await hands.on(
+    tab,
+    ["Supplier’s price", "0.32"],
+    ["Feed-in tariff", "0.08"],
+    "Not registered yet",
+    "Continue",
+  );
   await hands.on(tab, ["Passphrase", PASSPHRASE], ["Confirm passphrase", PASSPHRASE], "Create the street");
   await hands.on(tab, "Download file");
   const file = await tab.saveDownload(downloads);
   assert.ok((await readFile(file)).length > 0, "the key is on the phone");
   await tab.selectFile("Select the saved file", file);
-  await hands.on(tab, "Delete key from gateway");
+  await hands.on(tab, "Finish setup");
   await tab.sees("Lime Street, 2 homes");
 }
 

@@ -7,6 +7,7 @@ import { CURRENCIES, suggestedCurrency } from "../../../../agent/ui/prices/curre
 import {
   fieldText,
   initialTexts,
+  lacksAnswer,
   type PriceInput,
   type PriceTexts,
   requestOf,
@@ -46,6 +47,13 @@ test("the first price between neighbours follows the supplier's prices until it 
   assert.is(fieldText(inputOf(null, typed), "trade"), "0,1975");
   assert.is(fieldText(inputOf(null, { ...typed, supplierSells: "32" }), "trade"), "");
   assert.is(requestOf(inputOf(null, { ...typed, trade: "0,15" })).trade, "0,15");
+});
+
+test("a new street's question about sharing has no default, and an off-grid street is not asked", () => {
+  assert.ok(lacksAnswer(inputOf(null, {})));
+  assert.is(requestOf(inputOf(null, {})).sharing, undefined);
+  assert.not(lacksAnswer(inputOf(null, { sharing: "unregistered" })));
+  assert.not(lacksAnswer({ ...inputOf(null, {}), mode: "islanded" }));
 });
 
 test("an off-grid street sends nothing about a supplier, even if it was typed before the mode changed", () => {
