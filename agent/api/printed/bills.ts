@@ -146,6 +146,10 @@ export const billView = z.object({
     .describe(
       "Present if the street was not registered in the period, so that the supplier also bills the shared energy.",
     ),
+  savedCents: z
+    .int()
+    .optional()
+    .describe("Present if sharing saved a street's household money, against the supplier's prices."),
   cancels: z.int().optional().describe("The number of the cancelled bill, whose period is not charged."),
   followsCommunity: z
     .literal(true)
@@ -234,6 +238,7 @@ export const communityBillView = billView
     ledger: true,
     isStreet: true,
     isUnregistered: true,
+    savedCents: true,
     followsCommunity: true,
     offLedgerMicroCoins: true,
   })

@@ -54,6 +54,8 @@ const EN = {
   chargesDiffer: (amount: string) => `The charges change by ${amount}. The replaced bill no longer applies.`,
   lastYear: (now: string, before: string) =>
     `You used ${now}, and ${before} in the same period a year earlier.`,
+  saved: (amount: string) =>
+    `Sharing with your neighbours saved you ${amount}, compared with the supplier’s prices.`,
   page: (page: number, pages: number) => `Page ${page} of ${pages}`,
   cost: "Charges for this period",
   owedBefore: "Previous balance",
@@ -171,6 +173,8 @@ const DE: typeof EN = {
   sameCharges: "Die Kosten sind unverändert. Die ersetzte Rechnung gilt nicht mehr.",
   chargesDiffer: (amount) => `Die Kosten ändern sich um ${amount}. Die ersetzte Rechnung gilt nicht mehr.`,
   lastYear: (now, before) => `Sie haben ${now} verbraucht, im gleichen Zeitraum des Vorjahres ${before}.`,
+  saved: (amount) =>
+    `Durch die Gemeinschaft haben Sie ${amount} gegenüber den Preisen des Versorgers gespart.`,
   page: (page, pages) => `Seite ${page} von ${pages}`,
   cost: "Kosten im Zeitraum",
   owedBefore: "Offener Betrag aus Vorperioden",

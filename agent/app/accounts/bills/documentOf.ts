@@ -44,6 +44,7 @@ export function documentOf(bill: Bill, corrected: Bill | null = null): BillDocum
     meters: figures.meters.map((meter) => ({ ...meter, point: nameOf(meter.point) })),
     billedWh: figures.lines.filter(isLedgerLine).reduce((sum, { wh }) => sum + wh, 0),
     comparison: comparisonOf(bill),
+    savedCents: bill.cancels === undefined ? bill.savedCents : undefined,
     months: figures.lines[0]?.kind === "energy" ? [] : figures.months,
     roundingCents: figures.totalCents - centsIn(lines),
     balanceRoundingCents: figures.balanceRoundingCents ?? 0,
@@ -66,7 +67,7 @@ function comparisonOf({ figures: { meteredWh: wh }, lastYearWh }: Bill): BillDoc
 }
 
 /** Rebuilds enough of the replaced bill from a correction to compare the two and to reverse it. */
-function replacedOf({ replaced, prices: _, paymentsSince: __, ...bill }: Bill): Bill | null {
+function replacedOf({ replaced, prices: _, paymentsSince: __, savedCents: ___, ...bill }: Bill): Bill | null {
   if (replaced === undefined) return null;
   const { issuedMs, name, address, figures, taxDetails } = replaced;
   return {

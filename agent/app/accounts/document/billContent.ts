@@ -26,6 +26,8 @@ export type BillContent = {
   readonly address: readonly string[];
   readonly facts: readonly Fact[];
   readonly due: BillTable;
+  /** Says what sharing has saved. Empty if the bill states no saving. */
+  readonly saving: string;
   /** What the recipient is to do. Null on an internal statement. */
   readonly payment: PaymentAdvice | null;
   readonly tables: readonly TitledTable[];
@@ -75,6 +77,7 @@ function newContentOf(bill: BillDocument): BillContent {
       [w.dueDate, isDue && bill.terms && w.calendar(bill.terms.dueDate, { dateStyle: "medium" })],
     ]),
     due: dueRows(bill, w),
+    saving: bill.savedCents ? w.saved(w.money(bill.savedCents)) : "",
     payment: bill.isInternal || bill.isPaymentWithheld ? null : adviceOf(bill, w),
     tables: tablesOf(bill, w),
     months: bill.months.length > 1 ? bill.months : [],

@@ -49,6 +49,8 @@ export type BillDocument = BillSpan & {
   readonly billedWh: number;
   /** The consumption in this period and in the same period a year earlier. Null if that is not known. */
   readonly comparison: { readonly wh: number; readonly lastYearWh: number } | null;
+  /** What sharing saved against the supplier's prices. A bill that did not record it never states it. */
+  readonly savedCents?: number | undefined;
   readonly months: Figures["months"];
   readonly lines: readonly BillLine[];
   /** The difference between the total and the sum of the lines. */

@@ -7,6 +7,7 @@ import { readDisplayNames } from "../../../config/stored/displayNameFiles.ts";
 import { shownName } from "../../../core/membership/displayName.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import type { SharingPeriod } from "../../prices/sharingPeriods.ts";
+import { centsOf } from "../bills/figures.ts";
 import { taxDetailsOf } from "../bills/taxDetails.ts";
 import { paymentTermsOf } from "../document/paymentTerms.ts";
 import { paymentReference } from "../paymentReference.ts";
@@ -34,6 +35,9 @@ export async function streetDrafter(
     const { figures, prices } = streetFigures({ genesis, settings }, sums, posted, bankDetails[account]);
     const { name: home } = sums.part.household;
     const label = shownName(home, displayNames);
+
+    // Without an answer about sharing, the supplier may bill the same energy again, so no saving is claimed.
+    const savedCents = firstWith(answers, null, sums.part) ? 0 : centsOf(sums.saved, settings);
     return {
       schema: "edso.bill/1",
       number: null,
@@ -42,6 +46,7 @@ export async function streetDrafter(
       site: genesis.microgridId,
       isStreet: true,
       ...(firstWith(answers, "unregistered", sums.part) && { isUnregistered: true }),
+      ...(savedCents > 0 && { savedCents }),
       account,
       letter: { issuer, name, address, notes, footer },
       style: { language, currency, digits, timeZone },

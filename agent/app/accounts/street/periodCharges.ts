@@ -3,6 +3,7 @@
 import type { Block } from "../../../core/ledger/blocks/block.ts";
 import { householdBalance } from "../../../core/ledger/reports/archive.ts";
 import { addToDues, type Dues, openDues } from "../../../core/ledger/reports/dues.ts";
+import { savedBy } from "../../../core/ledger/reports/savings.ts";
 import type { Period } from "../../../core/ledger/reports/statement.ts";
 import {
   changeOf,
@@ -32,6 +33,8 @@ export type PartSums = {
   readonly part: BillPart;
   opening: bigint;
   closing: bigint;
+  /** The saving against the supplier alone. */
+  saved: bigint;
   /** By kind, direction and price, in the order of their first occurrence. Payments are not among them. */
   readonly charges: Map<string, Charge>;
   /** The energy that was charged in each month of the part, by source. */
@@ -81,6 +84,7 @@ export async function sumParts(
       part,
       opening: balance,
       closing: balance,
+      saved: 0n,
       charges: new Map(),
       months,
       late: { consumed: 0n, generated: 0n },
@@ -108,6 +112,7 @@ function addLine(sums: PartSums, line: StatementLine, block: Block): void {
   const kind = CHARGE_OF_LINE[line.kind];
   if (booked < sums.part.from || kind === undefined) return;
 
+  sums.saved += savedBy(line);
   const charge: Charge = { kind, price, wh: line.received - line.given, amount };
   const late = kind === "late" ? lateEntryAt(block, line.ref) : null;
   const sold = late && soldPartOf(late.correction);
