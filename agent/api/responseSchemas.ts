@@ -6,7 +6,7 @@ import { changesView } from "./changes.ts";
 import type { ResponseFormat } from "./endpoint.ts";
 import { dsoView, evidenceView, transactionView } from "./governance.ts";
 import { gridView } from "./grid.ts";
-import { linesView, proofView, streetView, sumsView } from "./household/accounts.ts";
+import { communityTradesView, linesView, proofView, streetView, sumsView } from "./household/accounts.ts";
 import { forecastView } from "./household/forecast.ts";
 import { dayPricesView, nowView } from "./household/now.ts";
 import { ratesView } from "./household/rates.ts";
@@ -54,6 +54,7 @@ const VIEWS = [
   streetInfoView,
   streetView,
   sumsView,
+  communityTradesView,
   surplusView,
   takenAnswerView,
   tariffView,

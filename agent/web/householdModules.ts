@@ -40,6 +40,7 @@ export function householdModules(dependencies: HouseholdDependencies): Household
     forecast,
     rates: async () => ratesOf(await now(), await prices(), (await forecast()).hours),
     sums: (boundaries) => queries.sums(boundaries),
+    communityTrades: (boundaries) => queries.communityTrades(boundaries),
     street: (period) => queries.street(period),
     lines: (period) => queries.lines(period),
     proof: (ref) => queries.proof(ref),

@@ -42,6 +42,17 @@ export const sumsView = z.object({
 });
 export type SumsView = InferReadonly<typeof sumsView>;
 
+export const communityTradesView = z.object({
+  schema: z.literal("edso.household-community-trades/1"),
+  amounts: z
+    .array(microCoinsText)
+    .describe(
+      "For each period, how much energy and fees changed the balance while the street was a registered or unregistered community. A time whose policies are pruned counts as 0.",
+    ),
+  isComplete,
+});
+export type CommunityTradesView = InferReadonly<typeof communityTradesView>;
+
 const isSilent = z.boolean().describe("True if the home had no reading in the whole period.");
 
 export const streetView = z.object({

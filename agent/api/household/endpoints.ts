@@ -3,7 +3,7 @@ import * as z from "zod";
 import { formatLineRef, type LineRef, parseLineRef } from "../../core/ledger/reports/lineRef.ts";
 import { jsonResponse, type RequestOf, type ResponseOf, type UrlRequestFormat } from "../endpoint.ts";
 import { get } from "../endpoints.ts";
-import type { LinesView, ProofView, StreetView, SumsView } from "./accounts.ts";
+import type { CommunityTradesView, LinesView, ProofView, StreetView, SumsView } from "./accounts.ts";
 import type { ForecastView } from "./forecast.ts";
 import type { DayPricesView, NowView } from "./now.ts";
 import type { RatesView } from "./rates.ts";
@@ -84,6 +84,12 @@ export const HOUSEHOLD_ENDPOINTS = {
     says: "Returns energy and money totals for the periods between the given boundaries.",
     asked: PERIOD_BOUNDARIES,
     answer: jsonResponse("edso.household-sums/1"),
+  }),
+  communityTrades: get<readonly number[], CommunityTradesView>({
+    path: "/api/v1/household/community-trades",
+    says: "Returns the part of the balance that the street's bills leave out, for the periods between the given boundaries.",
+    asked: PERIOD_BOUNDARIES,
+    answer: jsonResponse("edso.household-community-trades/1"),
   }),
   street: get<IntervalRange, StreetView>({
     path: "/api/v1/household/street",

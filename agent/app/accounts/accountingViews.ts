@@ -21,6 +21,8 @@ export type AccountsOverview = {
   readonly name: string;
   /** The first day of the accounts, and the first day that is not completely settled. */
   readonly settled: { readonly from: string; readonly to: string };
+  /** The days on which a street was a registered or unregistered community, oldest first. `to` is the day after. */
+  readonly unbillable?: readonly { readonly from: string; readonly to: string }[];
   /** Says whether a community's newest whole month can be billed, unless it has bills. */
   readonly verdict?: "billable" | "doubtful" | "prevented";
   /** Every account that has a recipient, so not a site's own account. */
@@ -30,7 +32,7 @@ export type AccountsOverview = {
     readonly member?: Member;
     /** The flats or the home that the account has held. `to` is null while the stay lasts. */
     readonly stays: readonly { readonly point: string; readonly from: string; readonly to: string | null }[];
-    /** What the account owes now, including the time that is not billed yet. */
+    /** What the account owes now, including the time that is not billed yet, but without `unbillable`. */
     readonly dueCents: number;
     /** The day after the last billed day. */
     readonly billedTo: string | null;

@@ -4,7 +4,7 @@ import type { Period } from "../../core/ledger/reports/statement.ts";
 import { sharingUnder } from "../../core/ledger/state/policyInForce.ts";
 import { sortedByStart } from "../../core/market/policy.ts";
 import type { GenesisBody } from "../../core/membership/genesis.ts";
-import type { Sharing } from "../../core/membership/sharing.ts";
+import { isCommunity, type Sharing } from "../../core/membership/sharing.ts";
 import { intervalIndex } from "../../core/units.ts";
 import { policiesHeld } from "../ledger/reader/policies.ts";
 import type { LedgerStates } from "../ledger/reader/states.ts";
@@ -36,4 +36,17 @@ export async function sharingPeriods(
     .map(({ from, policy }) => ({ from, sharing: sharingUnder(genesis, ledger.head, policy) }))
     .filter(({ sharing }, at, all) => at === 0 || sharing !== all[at - 1]?.sharing);
   return starts.map((start, at) => ({ ...start, to: intervalIndex(starts[at + 1]?.from ?? period.to) }));
+}
+
+/**
+ * Returns the settled times in which the street was a registered or unregistered community. Its ledger has charged
+ * for them, but its bills leave them out.
+ *
+ * @throws AppError as {@link sharingPeriods}
+ */
+export async function communityPeriods(ledger: LedgerStates): Promise<readonly SharingPeriod[]> {
+  const { genesis } = ledger.context;
+  const settled = { from: genesis.firstInterval, to: ledger.head.nextInterval };
+  const answers = await sharingPeriods({ genesis, ledger }, settled);
+  return answers.filter(({ sharing, from, to }) => isCommunity(sharing) && from < to);
 }

@@ -4,7 +4,14 @@
  * blocks where there are no totals.
  */
 
-import type { LinesView, PeriodSums, ProofView, StreetView, SumsView } from "../../api/household/accounts.ts";
+import type {
+  CommunityTradesView,
+  LinesView,
+  PeriodSums,
+  ProofView,
+  StreetView,
+  SumsView,
+} from "../../api/household/accounts.ts";
 import type { IntervalRange } from "../../api/household/endpoints.ts";
 import type { ForecastView } from "../../api/household/forecast.ts";
 import { LruCache } from "../../base/lruCache.ts";
@@ -14,6 +21,7 @@ import type { LedgerContext } from "../../core/ledger/state/context.ts";
 import { HouseholdSums } from "../../history/totals/householdTotals.ts";
 import type { TotalsFiles } from "../../history/totals/totalsFiles.ts";
 import { AppError } from "../failures/appError.ts";
+import { communityPeriods } from "../prices/sharingPeriods.ts";
 import { type LedgerApi, type LedgerHead, OwnLedger } from "./ownLedger.ts";
 import { ownLines, ownProof } from "./ownLines.ts";
 import { OwnTotals } from "./ownTotals.ts";
@@ -72,13 +80,35 @@ export class LedgerQueries {
       const totals = new OwnTotals(this.#modules.totals, ledger);
       let isComplete = true;
       for (const [at, to] of boundaries.slice(1).entries()) {
-        const from = boundaries[at] ?? to;
-        const tally = this.#sums.get(`${from}-${to}`) ?? { upTo: from, value: new HouseholdSums() };
+        const tally = this.#tallyOf(boundaries[at] ?? to, to);
         if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
-        this.#sums.set(`${from}-${to}`, tally);
         periods.push(tally.value.view());
       }
       return { schema: "edso.household-sums/1", periods, isComplete };
+    });
+  }
+
+  communityTrades(boundaries: readonly number[]): Promise<CommunityTradesView> {
+    return this.#inTurn(async (ledger, atMs) => {
+      const times = await communityPeriods(await ledger.states());
+      const totals = new OwnTotals(this.#modules.totals, ledger);
+      const amounts: string[] = [];
+      let isComplete = true;
+
+      for (const [at, end] of boundaries.slice(1).entries()) {
+        const overlaps = times
+          .map(({ from, to }) => ({ from: Math.max(from, boundaries[at] ?? end), to: Math.min(to, end) }))
+          .filter(({ from, to }) => from < to);
+        let amount = 0n;
+        for (const { from, to } of overlaps) {
+          const tally = this.#tallyOf(from, to);
+          if (!(await advanceSums(ledger, totals, tally, { to, atMs }))) isComplete = false;
+          amount += tradedIn(tally.value);
+        }
+        amounts.push(`${amount}`);
+      }
+
+      return { schema: "edso.household-community-trades/1", amounts, isComplete };
     });
   }
 
@@ -115,6 +145,12 @@ export class LedgerQueries {
     return this.#inTurn((ledger) => ownProof(ledger, this.#modules.agent, ref));
   }
 
+  #tallyOf(from: number, to: number): Tally<HouseholdSums> {
+    const tally = this.#sums.get(`${from}-${to}`) ?? { upTo: from, value: new HouseholdSums() };
+    this.#sums.set(`${from}-${to}`, tally);
+    return tally;
+  }
+
   async #inTurn<Answer>(read: (ledger: OwnLedger, untilMs: number) => Promise<Answer>): Promise<Answer> {
     if (this.#waiting >= MAX_WAITING) throw new AppError("PAGE_BUSY");
     this.#waiting += 1;
@@ -143,4 +179,10 @@ export class LedgerQueries {
     await this.#ledger.follow(head);
     return this.#ledger;
   }
+}
+
+/** Returns the change of the balance without payments and credits, which count whenever they were made. */
+function tradedIn({ coins }: HouseholdSums): bigint {
+  const traded = [...coins].filter(([kind]) => kind !== "payment" && kind !== "issued");
+  return traded.reduce((sum, [, amount]) => sum + amount, 0n);
 }

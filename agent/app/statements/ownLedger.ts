@@ -24,12 +24,14 @@ import type { StoredBlock } from "../../ports/ledgerStore.ts";
 import { AppError } from "../failures/appError.ts";
 import { blockAt, oldestWholeBlock, type ReadBlock } from "../ledger/reader/blocks.ts";
 import { readArchive, rosterHistoryOf } from "../ledger/reader/history.ts";
+import { headAndBase, type LedgerStates } from "../ledger/reader/states.ts";
 import type { BlockSource } from "../ledger/source.ts";
 
 /** The block cache, in encoded bytes. It holds a day of a small street, or a few blocks of a large one. */
 const HELD_BLOCK_BYTES = 1_048_576;
 
-export type LedgerApi = Pick<LocalApi, "changeAbove" | "volumes" | "volume" | "frames"> & BlockReader;
+export type LedgerApi = Pick<LocalApi, "stateAfter" | "changeAbove" | "volumes" | "volume" | "frames"> &
+  BlockReader;
 /** The extent of the agent's ledger, and the name of its household. */
 export type LedgerHead = {
   readonly name: string;
@@ -108,6 +110,11 @@ export class OwnLedger {
     const { context, head } = this;
     const { block, volume: archive } = this.#agent;
     return new HeldChain({ context, head, archives: this.#archiveRanges, block, archive });
+  }
+
+  /** Reads the newest state and the first one. */
+  states(): Promise<LedgerStates> {
+    return headAndBase({ source: this.#source, context: this.context });
   }
 
   nameOf(account: string): string {

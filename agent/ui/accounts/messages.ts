@@ -1,10 +1,12 @@
 /** Loads the texts of the accounts screens in the user's language, and formats values for the user's locale. */
 
+import type { Days } from "../../app/accounts/accounting.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import { printedNumber } from "../../input/billNumbers.ts";
 import type { AccountState } from "../../web/accounts/accountsViews.ts";
 import { dateText, money as moneyIn } from "../shared/format.ts";
 import { translated } from "../shared/translated.ts";
+import { isWholeMonth } from "./screens/billPeriods.ts";
 import { gatewayStatus, latestAccounts } from "./session.ts";
 import type { Texts } from "./texts/en.ts";
 
@@ -46,6 +48,11 @@ export function lastDayText(local: string): string {
 
 export function monthText(firstDay: string): string {
   return months(Date.parse(firstDay));
+}
+
+/** Names a whole month, and gives the first and the last day of any other period. */
+export function periodText(days: Days): string {
+  return isWholeMonth(days) ? monthText(days.from) : `${dayText(days.from)} – ${lastDayText(days.to)}`;
 }
 
 export function instantText(rfc3339: string): string {

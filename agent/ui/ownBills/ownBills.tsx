@@ -18,7 +18,7 @@ type Currency = Pick<OwnBill, "currency" | "digits">;
 
 const BILLS_API = "/page/v1/bills";
 const REFRESH_MS = 60_000;
-/** Bills that are not settled are always shown. */
+/** Bills that are not paid are always shown. */
 const SHOWN_AT_FIRST = 3;
 
 const t = translated({ en, de });
@@ -35,23 +35,29 @@ export function useOwnBills(): OwnBillsView | null {
 }
 
 export function OwnBills({ view }: { readonly view: OwnBillsView }): VNode {
-  const [showsAll, setShowsAll] = useState(false);
-  const bills = view.bills.filter((bill, at) => showsAll || at < SHOWN_AT_FIRST || bill.openCents !== 0);
   return (
     <div class="columns bills">
       {view.transfer && <Transfer {...view} transfer={view.transfer} />}
-      <section class="own-bills">
-        <h2>{t.title}</h2>
-        {view.isUnconfirmed && <p class="notice bad">{t.unconfirmed}</p>}
-        <Table columns={COLUMNS} rows={bills} rowKey={({ hash }) => hash} />
-        {bills.length < view.bills.length && <Button onClick={() => setShowsAll(true)}>{t.all}</Button>}
-        {view.missing > 0 && <p class="quiet">{t.missing(view.missing)}</p>}
-        <p class="quiet">
-          {t.asOf(instants(view.receivedMs))} {view.sender !== null && t.sender(isolateName(view.sender))}{" "}
-          {view.isBehind && !view.isUnconfirmed && t.behind}
-        </p>
-      </section>
+      <BillList view={view} />
     </div>
+  );
+}
+
+export function BillList({ view }: { readonly view: OwnBillsView }): VNode {
+  const [showsAll, setShowsAll] = useState(false);
+  const bills = view.bills.filter((bill, at) => showsAll || at < SHOWN_AT_FIRST || bill.openCents !== 0);
+  return (
+    <section class="own-bills">
+      <h2>{t.title}</h2>
+      {view.isUnconfirmed && <p class="notice bad">{t.unconfirmed}</p>}
+      <Table columns={COLUMNS} rows={bills} rowKey={({ hash }) => hash} />
+      {bills.length < view.bills.length && <Button onClick={() => setShowsAll(true)}>{t.all}</Button>}
+      {view.missing > 0 && <p class="quiet">{t.missing(view.missing)}</p>}
+      <p class="quiet">
+        {t.asOf(instants(view.receivedMs))} {view.sender !== null && t.sender(isolateName(view.sender))}{" "}
+        {view.isBehind && !view.isUnconfirmed && t.behind}
+      </p>
+    </section>
   );
 }
 

@@ -5,8 +5,10 @@ import { join } from "node:path";
 import { test } from "uvu";
 import * as assert from "uvu/assert";
 import type { Bill, BillsView } from "../../../agent/api/printed/bills.ts";
+import { LedgerQueries } from "../../../agent/app/statements/ledgerQueries.ts";
 import type { TariffRequest } from "../../../agent/config/policy/tariffRequest.ts";
 import { intervalIndex } from "../../../agent/core/units.ts";
+import { TotalsFiles } from "../../../agent/history/totals/totalsFiles.ts";
 import { withWebUi } from "../../rigs/administration/webUi.ts";
 import { entryOf, transactionOf } from "../../support/accounts/bankFiles.ts";
 import { HOUR_MS, hourAt, withBilledStreet } from "../../support/accounts/billedStreet.ts";
@@ -102,6 +104,59 @@ test("the first bills after a community open without its charges, and the ledger
       assert.is(owed()[0], 0);
     },
     { ...PLAN, until: day(6) },
+  ));
+
+test("balances leave out a time as a community until it has bills, and a joint day's bill states its saving", () =>
+  withTemporaryDirectory((directory) =>
+    withBilledStreet(
+      { ...PLAN, transactions: answered([2, "unregistered"], [4, "joint"]) },
+      async (billed) => {
+        const run = await billed.serve(directory);
+        await writeFile(join(directory, "bill.yaml"), "issuer: Elm Street\n");
+        const out = join(directory, "out");
+        const billsOf = async (from: number, to: number, ...options: string[]) => {
+          const days = ["--from", day(from), "--to", day(to)];
+          const { bills } = (await run(["bill", "--all", ...days, ...options, "--json"])).json() as BillsView;
+          return bills.map(({ bill }) => bill);
+        };
+        const early = await billsOf(1, 2, "--draft");
+        const unregistered = await billsOf(2, 4, "--draft");
+        const joint = await billsOf(4, 5, "--draft");
+        const charged = (account: string, ...runs: (readonly Bill[])[]) =>
+          runs.flat().reduce((sum, bill) => (bill.account === account ? sum + chargesOf(bill) : sum), 0n);
+        const api = agentClient(join(directory, "agent.sock"));
+
+        const { ledger } = await api.status();
+        const head = { name: "dep2", ...ledger, blockHash: ledger.head };
+        const standing = async () => ({ context: billed.street.context, head });
+        const queries = new LedgerQueries({ agent: api, totals: new TotalsFiles(directory), standing });
+        const edges = [0, hourAt(day(2)), hourAt(day(4)), hourAt(day(5))];
+        let answer = await queries.communityTrades(edges);
+        while (!answer.isComplete) answer = await queries.communityTrades(edges);
+        assert.ok(charged("0002", unregistered) > 10_000n);
+        assert.equal(answer.amounts, ["0", `${-charged("0002", unregistered)}`, "0"]);
+
+        await withWebUi(billed.street, { api, directory }, async ({ manager }) => {
+          const assertOwed = async (unbillable: unknown, ...runs: (readonly Bill[])[]) => {
+            const state = await manager.job("state", {});
+            assert.equal(state.unbillable, unbillable);
+            for (const { account, dueCents } of state.accounts)
+              assert.is(dueCents, Math.round(Number(charged(account, ...runs)) / 10_000) + 0, account);
+          };
+          await assertOwed([{ from: day(2), to: day(4) }], early, joint);
+          await billsOf(2, 4, "--out", out, "--yes");
+          await assertOwed(undefined, early, unregistered, joint);
+        });
+
+        // A buyer saves the difference to the supplier's price of 0.32 on each kWh from a neighbour.
+        const buyer = (await billsOf(4, 5, "--out", out, "--yes")).find(({ account }) => account === "0002")!;
+        const bought = buyer.figures.lines.find(({ kind }) => kind === "local")!;
+        assert.is(buyer.savedCents, Math.round((bought.wh * 320 - Number(bought.microCoins)) / 10_000));
+        const sentence = `saved you €${euros(buyer.savedCents!)}, compared`;
+        assert.match(await readFile(join(out, "all.html"), "utf8"), sentence);
+        assert.ok([...early, ...unregistered].every(({ savedCents }) => savedCents === undefined));
+      },
+    ),
   ));
 
 /** Returns the transactions with which each answer starts at the beginning of its day. */

@@ -47,7 +47,8 @@ const ADMITTED: Readonly<Record<string, string>> = {
     GET /api/v1/dso, GET /api/v1/frames/{hash}, GET /api/v1/household/events, GET /api/v1/household/forecast
     GET /api/v1/household/lines, GET /api/v1/household/now, GET /api/v1/household/prices
     GET /api/v1/household/proofs/{reference}, GET /api/v1/household/street, GET /api/v1/household/sums
-    GET /api/v1/tariff, GET /api/v1/volumes, GET /api/v1/volumes/{height}, GET /metrics`,
+    GET /api/v1/tariff, GET /api/v1/volumes, GET /api/v1/volumes/{height}, GET /metrics
+    GET /api/v1/household/community-trades`,
   "device change owner": `
     POST /api/v1/surplus/claim, POST /api/v1/surplus/withdraw`,
   "home look change owner": `

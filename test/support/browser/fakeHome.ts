@@ -68,7 +68,7 @@ export async function withFakeHome(browser: Chromium, home: FakeHome): Promise<T
       serve: (real) => {
         const api = networkApi({
           version: "",
-          household: { ...real, ...home.figures, forecast },
+          household: { ...real, ...home.figures, forecast, communityTrades },
           socketPath: () => directory,
         });
         // The fake agent has no socket to which this call could be forwarded.
@@ -97,6 +97,12 @@ async function setPassword(tab: Tab, code: string | null): Promise<void> {
   // The page then opens the next step, which would replace an address that is set earlier.
   await tab.waitsFor("document.querySelector('.recovery') === null");
   await tab.evaluate("location.hash = '#/now'");
+}
+
+/** The fake agent has no states, and its street has never changed its answer about sharing. */
+async function communityTrades(edges: readonly number[]): ReturnType<HouseholdApi["communityTrades"]> {
+  const amounts = edges.slice(1).map(() => "0");
+  return { schema: "edso.household-community-trades/1", amounts, isComplete: true };
 }
 
 /** Runs the product's forecast on made-up homes, whose days begin at midnight of Vienna's summer time. */

@@ -9,6 +9,7 @@ import type { BillEntry } from "../../../core/site/accountSteps.ts";
 import { dateAt, firstOfDate, laterDate } from "../../../input/calendar.ts";
 import { refusedTexts } from "../../admin/readQueue.ts";
 import type { LedgerPlan } from "../../plan.ts";
+import { communityPeriods } from "../../prices/sharingPeriods.ts";
 import type { Accounting, Days, StoredChange } from "../accounting.ts";
 import type { AccountsOverview, BillsPreview } from "../accountingViews.ts";
 import { billAdvice } from "../bills/billAdvice.ts";
@@ -20,8 +21,9 @@ import { type IssuedSeries, issuedSeries } from "../bills/issuedSeries.ts";
 import { lateEnergyByAccount } from "../bills/lateEnergy.ts";
 import { amountOf } from "../bills/ownLines.ts";
 import type { Run } from "../bills/planRun.ts";
-import { alignedPeriod } from "../bills/runParts.ts";
+import { alignedPeriod, without } from "../bills/runParts.ts";
 import { type KnownMovements, readAllRecords } from "../books/accountRecords.ts";
+import { communityCharges } from "./communityCharges.ts";
 import { streetMovements } from "./paymentsArchive.ts";
 import { planStreetBills, type StreetDrafts, streetDifferences, unreadIn } from "./planStreetBills.ts";
 import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAccounts.ts";
@@ -45,7 +47,7 @@ export function streetAccounting(street: StreetAccounts): Accounting {
     recipients: street.households.map(({ account }) => account),
     intervalMs: genesis.intervalMs,
     nowMs: modules.nowMs,
-    overview: async () => streetOverview(street, issued),
+    overview: () => streetOverview(street, issued),
     tariff: async () => tariffInForce(street.state),
 
     change: (action, stage) => asTreasurer(street, () => commitInStreet(street)(action, stage)),
@@ -82,9 +84,12 @@ async function currentMovements(street: StreetAccounts): Promise<KnownMovements>
 }
 
 /** Lists the households with their balances. */
-function streetOverview(street: StreetAccounts, issued: IssuedSeries): AccountsOverview {
+async function streetOverview(street: StreetAccounts, issued: IssuedSeries): Promise<AccountsOverview> {
   const { genesis, time, ledger, state, settings } = street;
   const dayOf = (interval: number) => dateAt(time, interval * genesis.intervalMs);
+  const times = await communityPeriods(ledger);
+  const notDue = await communityCharges(street, issued, times);
+
   const accounts = street.households.map((household) => {
     const { account, name, from, to, hasLeft } = household;
     const billed = issued.current(account).at(-1);
@@ -97,16 +102,23 @@ function streetOverview(street: StreetAccounts, issued: IssuedSeries): AccountsO
           to: hasLeft ? laterDate(dayOf((to ?? state.nextInterval) - 1), 1) : null,
         },
       ],
-      dueCents: owedCents(balanceWithWaiting(street, household), settings),
+      dueCents: owedCents(balanceWithWaiting(street, household) - (notDue.get(account) ?? 0n), settings),
       billedTo: billed === undefined ? null : dayOf(billed.to),
     };
   });
+
+  // Bills that were issued for such a time all the same must stay within reach.
+  const unbillable = times
+    .flatMap((one) => without(one, issued.entries))
+    .map(({ from, to }) => ({ from: dayOf(from), to: laterDate(dayOf(to - 1), 1) }));
+
   const settled = { from: dayOf(ledger.base.nextInterval), to: dayOf(state.nextInterval) };
   const waiting = street.waiting.length;
   return {
     kind: "street",
     name: genesis.microgridId,
     settled,
+    ...(unbillable.length > 0 && { unbillable }),
     accounts,
     flats: [],
     waiting,

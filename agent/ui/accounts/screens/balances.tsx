@@ -21,12 +21,12 @@ import {
   dayText,
   lastDayText,
   money,
-  monthText,
+  periodText,
   staysText,
   t,
 } from "../messages.ts";
 import { Audit } from "./audit.tsx";
-import { wholeMonths } from "./billPeriods.ts";
+import { billableMonths } from "./billPeriods.ts";
 import { History, Undo } from "./history.tsx";
 import { Items } from "./items.tsx";
 import { Mail } from "./mail.tsx";
@@ -135,10 +135,10 @@ function ToDo(state: AccountsState): VNode | null {
   }
   if (kind === "site" && accounts.length === 0)
     return <NextStep text={t.next.tenants} to="people/move" action={t.people.move} />;
-  const [month] = wholeMonths({ settled });
+  const [month] = billableMonths(state);
   if (month !== undefined && !accounts.some(({ billedTo }) => (billedTo ?? "") >= month.to)) {
     const textOf = verdict === "billable" ? t.next.bills : t.community.next[verdict];
-    return <NextStep text={textOf(monthText(month.from))} to="bills" action={t.next.toBills} />;
+    return <NextStep text={textOf(periodText(month))} to="bills" action={t.next.toBills} />;
   }
   if (accounts.every(({ bill }) => bill === null) || accounts.some(({ bill }) => bill?.openCents))
     return null;

@@ -24,10 +24,10 @@ import {
 } from "../components.tsx";
 import { ChangeForm, Confirmation, useChangeFields } from "../forms.tsx";
 import { progress } from "../jobs.ts";
-import { accountText, billNumber, dayAfter, homeText, money, monthText, t } from "../messages.ts";
+import { accountText, billNumber, dayAfter, homeText, money, periodText, t } from "../messages.ts";
 import { latestAccounts } from "../session.ts";
 import { Warnings } from "../warnings.tsx";
-import { wholeMonths } from "./billPeriods.ts";
+import { billableMonths, billableParts } from "./billPeriods.ts";
 import { CounterNotice } from "./counterWarning.tsx";
 import { CancelledBills, Differences } from "./differences.tsx";
 import { Mail } from "./mail.tsx";
@@ -47,12 +47,12 @@ export function Bills({ accounts, item }: ScreenProps): VNode {
 function PeriodBills({ accounts }: AccountsProps): VNode {
   const actions = useContext(Actions);
   const open = actions.reviewOf("bills");
-  const months = wholeMonths(accounts);
-  const { from, to } = accounts.settled;
+  const months = billableMonths(accounts);
+  const [proposed] = billableParts(accounts.settled, accounts);
   const { values, bind } = useChangeFields({
     period: months[0]?.from ?? OTHER,
-    from,
-    last: dayAfter(to, -1),
+    from: proposed?.from ?? "",
+    last: proposed ? dayAfter(proposed.to, -1) : "",
   });
   const month = months.find((one) => one.from === values.period);
   const review = (corrects: boolean, accepted?: Doubt[]) => {
@@ -68,10 +68,14 @@ function PeriodBills({ accounts }: AccountsProps): VNode {
   };
   const doubts = actions.refusal.value?.detail.doubts;
   useCurrentPreview(accounts, month);
-  const options = months.map((one): Option => [one.from, monthText(one.from)]);
+  const options = months.map((one): Option => [one.from, periodText(one)]);
   return (
     <>
       <Head title={t.tabs.bills} />
+      {accounts.unbillable && (
+        <p class="quiet">{t.bills.unbillable(accounts.unbillable.map(periodText).join(", "))}</p>
+      )}
+      {!proposed && <p class="notice">{t.bills.noDay}</p>}
       <ChangeForm submitText={!month && !open && t.bills.preview} onSubmit={() => review(false)}>
         <div class="fields">
           <Select

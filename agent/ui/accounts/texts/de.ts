@@ -206,6 +206,9 @@ export const de: Texts = {
     firstDay: "Erster Tag",
     lastDay: "Letzter Tag",
     preview: "Vorschau der Rechnungen",
+    noDay: "Es gibt noch keinen ganzen Tag, für den Sie Rechnungen ausstellen können.",
+    unbillable: (days) =>
+      `Für diese Tage gibt es hier keine Rechnungen, weil jeder Haushalt seinen eigenen Stromvertrag hatte: ${days}.`,
     none: "In diesem Zeitraum gibt es weder Verbrauch noch Kosten oder Zahlungen.",
     columns: {
       account: "Konto",
@@ -222,11 +225,11 @@ export const de: Texts = {
     unnamed: (accounts) => `Für ${accounts} ist kein Empfänger eingetragen.`,
     sharing: {
       unanswered:
-        "Ihre Gemeinschaft hatte nicht angegeben, wie geteilte Energie von der Rechnung des Versorgers abgezogen wird. Ohne gemeinsamen Netzanschluss zahlen Käufer sie womöglich doppelt. Die Verwaltung kann das unter „Preise ändern“ angeben.",
+        "Ihre Gemeinschaft hatte nicht angegeben, ob die Haushalte einen gemeinsamen Stromvertrag haben. Ohne ihn zahlen Käufer geteilten Strom womöglich doppelt. Die Verwaltung kann das unter „Preise ändern“ angeben.",
       unregistered:
         "Ihre Gemeinschaft war in diesem Zeitraum nicht registriert. Käufer zahlen geteilte Energie daher doppelt.",
       followsCommunity:
-        "Diese Rechnungen enthalten keine Energie aus der Zeit als registrierte oder nicht registrierte Gemeinschaft. Die erste Rechnung eines Haushalts lässt auch die Zeit davor aus. Diese können Sie gesondert abrechnen.",
+        "Diese Rechnungen lassen die Zeit aus, in der jeder Haushalt seinen eigenen Stromvertrag hatte. Die erste Rechnung eines Haushalts lässt auch die Zeit davor aus. Diese können Sie gesondert abrechnen.",
     },
     lacksEarlier:
       "Dieses Gateway hat keine Rechnungen für die Zeit direkt vor diesem Zeitraum. Falls welche ausgestellt wurden, stellen Sie sie zuerst aus einer Sicherung wieder her. Sonst werden ihre Nummern erneut vergeben.",

@@ -177,6 +177,9 @@ export const en = {
     firstDay: "First day",
     lastDay: "Last day",
     preview: "Preview the bills",
+    noDay: "There is no whole day that can be billed yet.",
+    unbillable: (days: string) =>
+      `These days cannot be billed here, because each home had its own electricity contract: ${days}.`,
     none: "Nobody has consumption, charges or payments in this period.",
     columns: {
       account: "Account",
@@ -193,10 +196,10 @@ export const en = {
     unnamed: (accounts: string) => `No recipient is set for ${accounts}.`,
     sharing: {
       unanswered:
-        "Your street had not said how shared energy leaves the supplier’s bill. Without one joint connection, buyers may pay for it twice. The administrator can answer under “Change prices”.",
+        "Your street had not said whether its homes share one electricity contract. If they do not, buyers may pay twice for shared energy. The administrator can answer under “Change prices”.",
       unregistered: "Your street was not registered in this period, so buyers pay twice for shared energy.",
       followsCommunity:
-        "These bills leave out the energy of your street’s time as a community. A home’s first bill also leaves out all time before that, which you can bill separately.",
+        "These bills leave out the time in which each home had its own electricity contract. A home’s first bill also leaves out all time before that, which you can bill separately.",
     },
     lacksEarlier:
       "This gateway has no bills for the time just before this period. If any were issued, restore them from a backup first, or their numbers will be used again.",

@@ -2,11 +2,10 @@
 
 import type { VNode } from "preact";
 import type { SumsView } from "../../../api/household/accounts.ts";
-import { isCommunity } from "../../../core/membership/sharing.ts";
 import { amount, dateText, minorUnit } from "../../shared/format.ts";
 import { type Column, Table } from "../../shared/table.tsx";
 import { beginOf, boundariesOf, intervalFrom } from "../calendar.ts";
-import { type Fact, Facts, Figure, Section } from "../components.tsx";
+import { type Fact, Facts, Section } from "../components.tsx";
 import { type DueAmounts, dueAmounts, paidIn } from "../dueAmounts.ts";
 import { laterTexts } from "../laterTexts.ts";
 import type { LiveProps } from "../live.ts";
@@ -22,19 +21,24 @@ const monthName = dateText({ month: "long" });
 /** What was known when the sums were requested. The balance and the sums must be of the same block. */
 type Asked = { readonly balance: string; readonly end: number; readonly days: readonly number[] };
 
-export function AmountDue({ live }: LiveProps): VNode | null {
+/** `notDue` is the part of the balance at the end of the last month that no bill asks for. */
+export function AmountDue({ live, notDue }: LiveProps & { readonly notDue: number }): VNode | null {
   const { street, todayMs, home } = live;
-  if (home.account === null || home.lastInterval === null || isCommunity(home.sharing)) return null;
+  if (home.account === null || home.lastInterval === null) return null;
   const end = home.lastInterval + 1;
   const days = MONTHS_BACK.flatMap((back) => boundariesOf("month", todayMs, back).slice(0, -1)).filter(
     (ms) => intervalFrom(street, ms) <= end,
   );
   return days.length === 0 ? null : (
-    <RecentMonths live={live} balance={home.account.balance} end={end} days={days} />
+    <RecentMonths live={live} notDue={notDue} balance={home.account.balance} end={end} days={days} />
   );
 }
 
-function RecentMonths({ live, ...asked }: LiveProps & Asked): VNode | null {
+function RecentMonths({
+  live,
+  notDue,
+  ...asked
+}: LiveProps & Asked & { readonly notDue: number }): VNode | null {
   const { street, todayMs } = live;
   const edges = [...asked.days.map((ms) => intervalFrom(street, ms)), asked.end];
   const { value } = useLedger<SumsView & Asked>(live, `sums?edges=${edges}`, "amount due", asked);
@@ -45,11 +49,10 @@ function RecentMonths({ live, ...asked }: LiveProps & Asked): VNode | null {
   const first = intervalFrom(street, monthMs);
   const isKnown =
     first > street.firstInterval && total(since.map((one) => one.intervals)) === value.end - first;
+  const balance = `${Number(value.balance) - notDue}`;
   return (
     <>
-      {isKnown && (
-        <Summary {...dueAmounts(value.balance, since, minorUnit())} month={monthName(monthMs - 1)} />
-      )}
+      {isKnown && <Summary {...dueAmounts(balance, since, minorUnit())} month={monthName(monthMs - 1)} />}
       <Payments {...value} />
     </>
   );
@@ -64,7 +67,7 @@ function Summary({ owed, paid, open, month }: DueAmounts & { readonly month: str
   return (
     <section class="amount-due">
       <h2>{open === 0 ? due.settled : open > 0 ? due.toPay : due.toReceive}</h2>
-      <Figure value={amount(Math.abs(open))} />
+      <p class="amount">{amount(Math.abs(open))}</p>
       <Facts facts={facts} />
       <p class="quiet">{due.note}</p>
     </section>

@@ -4,7 +4,7 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import type { LinesView, LineView, PeriodSums } from "../../../api/household/accounts.ts";
 import type { IntervalRange } from "../../../api/household/endpoints.ts";
-import { OwnBills, useOwnBills } from "../../ownBills/ownBills.tsx";
+import { BillList, OwnBills, useOwnBills } from "../../ownBills/ownBills.tsx";
 import { paymentReason } from "../../paymentReason.ts";
 import { useAction } from "../../shared/action.ts";
 import { Button, type Children, FaultText } from "../../shared/form.tsx";
@@ -14,7 +14,6 @@ import { beginOf } from "../calendar.ts";
 import {
   type Fact,
   Facts,
-  Figure,
   Head,
   Icon,
   intervalText,
@@ -40,8 +39,7 @@ import {
   roundPreservingTotal,
   total,
 } from "../sums.ts";
-import { AmountDue } from "./amountDue.tsx";
-import { Balance } from "./balance.tsx";
+import { Amount, Balance } from "./balance.tsx";
 import { periodText } from "./lateEnergy.tsx";
 import { MoneyNote } from "./moneyNote.tsx";
 import { noPricesText } from "./prices.tsx";
@@ -63,23 +61,30 @@ const KINDS: Readonly<Record<string, readonly [source: string, field: string]>> 
 };
 
 type PeriodProps = LiveProps & Period & Readonly<{ buckets: readonly Bucket[]; settled: string }>;
+type Lead = { readonly isLead: boolean };
 type SumsProps = Money & { readonly sums: PeriodSums };
 
 export function MoneyScreen({ live, route }: ScreenProps): VNode {
   const period = periodIn(route, UNITS);
   const query = useBuckets(live, period.unit, period.back);
   const bills = useOwnBills();
-  // Somebody who has chosen a period sees that period first.
-  const isBillFirst = route.length === 0 && bills?.bills.some(({ openCents }) => openCents > 0);
+
+  // The screen opens with one amount: the one to transfer, unless the user has chosen a period.
+  const isBillFirst = route.length === 0 && Boolean(bills?.transfer);
+  const isListInside = !bills?.transfer && query.value !== null;
   return (
     <>
       <Head screen="money" periods={UNITS} chosen={period.unit} />
       {bills && isBillFirst && <OwnBills view={bills} />}
       <Stepper live={live} screen="money" {...period} />
       <WhenLoaded live={live} query={query}>
-        {(buckets, settled) => <Statement live={live} {...period} buckets={buckets} settled={settled} />}
+        {(buckets, settled) => (
+          <Statement live={live} {...period} buckets={buckets} settled={settled} isLead={!isBillFirst}>
+            {bills && isListInside && <BillList view={bills} />}
+          </Statement>
+        )}
       </WhenLoaded>
-      {bills && !isBillFirst && <OwnBills view={bills} />}
+      {bills && !isBillFirst && !isListInside && <OwnBills view={bills} />}
     </>
   );
 }
@@ -100,7 +105,7 @@ export function lineTitle({ kind, counterparty, reason, isReversal, isRestOfCond
     : (laterTexts.money.kinds[kind] ?? kind);
 }
 
-function Statement(props: PeriodProps): VNode {
+function Statement({ isLead, children, ...props }: PeriodProps & Lead & Children): VNode {
   const { live, unit, back, buckets, settled } = props;
   const sums = mergeSums(buckets.map((bucket) => bucket.sums));
   const isEmpty = sums.intervals === 0;
@@ -110,8 +115,8 @@ function Statement(props: PeriodProps): VNode {
         <p class="lead">{isEmpty ? t.nothing : noPricesText(live)}</p>
         <div class="columns">
           <div class="stack">
-            <Balance live={live} />
-            {isEmpty && <AmountDue live={live} />}
+            <Balance live={live} isLead={isLead} />
+            {children}
           </div>
         </div>
       </>
@@ -121,13 +126,13 @@ function Statement(props: PeriodProps): VNode {
   return (
     <div class="columns">
       <div class="stack">
-        <Result live={live} {...rounded} sums={sums} settled={settled} />
+        <Result live={live} {...rounded} sums={sums} settled={settled} isLead={isLead} />
+        <Balance live={live} isLead={false} />
+        {children}
         <Breakdown {...rounded} sums={sums}>
           {/* A year has too many lines to fetch page by page. */}
           {unit !== "year" && <CsvButton live={live} {...range} />}
         </Breakdown>
-        <Balance live={live} />
-        <AmountDue live={live} />
       </div>
       <div class="stack">{unit === "day" ? <Lines live={live} {...range} /> : <Subtotals {...props} />}</div>
     </div>
@@ -148,7 +153,12 @@ function CsvButton({ live, ...range }: LiveProps & IntervalRange): VNode {
   );
 }
 
-function Result({ sums, settled, ...props }: LiveProps & SumsProps & { readonly settled: string }): VNode {
+function Result({
+  sums,
+  settled,
+  isLead,
+  ...props
+}: LiveProps & SumsProps & Lead & { readonly settled: string }): VNode {
   const { earned, paid, saved, wouldSave } = props;
   const texts = laterTexts.money;
   const net = earned - paid;
@@ -164,7 +174,7 @@ function Result({ sums, settled, ...props }: LiveProps & SumsProps & { readonly 
   ];
   return (
     <Section title={isPossible ? texts.wouldSaveTitle : saved === null ? netName : texts.savedTitle}>
-      <Figure value={amount((isPossible ? wouldSave : saved) ?? Math.abs(net))} />
+      <Amount isLead={isLead} value={amount((isPossible ? wouldSave : saved) ?? Math.abs(net))} />
       {saved !== null && !isPossible && (
         <p class="quiet">{isPartlyCompared(sums) ? texts.partial : aloneText}</p>
       )}
@@ -273,9 +283,13 @@ function Subtotals({ live, unit, buckets }: PeriodProps): VNode {
     .filter(({ sums }) => sums.intervals > 0)
     .reverse()
     .map((bucket, at) => ({ ...bucket, ...moneyOf(bucket.sums), at }));
-  const names = (["earned", "paid", "saved", "wouldSave"] as const).filter((name) =>
-    rows.some((row) => row[name] !== null && (name !== "saved" || !isOnlyPossible(row))),
+
+  // A phone has room for only one kind of saving, and the real one matters more.
+  const saving = rows.some((row) => row.saved !== null && !isOnlyPossible(row)) ? "saved" : "wouldSave";
+  const names = (["earned", "paid", saving] as const).filter((name) =>
+    rows.some((row) => row[name] !== null),
   );
+
   const amounts = names.map((name): Column<(typeof rows)[number]> => {
     const exact = rows.map((row) => row[name] ?? 0);
     const rounded = roundPreservingTotal(exact, minorUnit());
@@ -292,6 +306,7 @@ function Subtotals({ live, unit, buckets }: PeriodProps): VNode {
   return (
     <Section title={part === "day" ? laterTexts.money.days : laterTexts.money.months}>
       <Table
+        class="totals"
         columns={[{ heading: t.periods[part], cell: link }, ...amounts]}
         rows={rows}
         placeholder={({ sums }) => (isKnown(sums) ? undefined : t.unknown)}

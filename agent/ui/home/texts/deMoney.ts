@@ -43,6 +43,7 @@ export const deMoney: typeof enMoney = {
   },
   owed: "Ein positiver Kontostand ist Ihr Guthaben.",
   owing: "Ein negativer Kontostand ist ein offener Betrag.",
+  notDue: (amount) => `Nicht enthalten sind ${amount} aus der Zeit als registrierte oder noch nicht registrierte Gemeinschaft. Für diesen Handel fließt nur Geld, wenn er auf einer Rechnung steht.`,
   due: {
     toPay: "Noch zu zahlen",
     toReceive: "Noch an Sie auszuzahlen",

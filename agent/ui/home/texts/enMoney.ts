@@ -42,6 +42,7 @@ export const enMoney = {
   },
   owed: "A positive balance means that you are in credit.",
   owing: "A negative balance means that you owe this amount.",
+  notDue: (amount: string) => `It leaves out ${amount} for trades from the time when your street was a registered or unregistered community. You pay or receive money for those only if a bill lists them.`,
   due: {
     toPay: "Still to pay",
     toReceive: "Still to be paid out to you",
