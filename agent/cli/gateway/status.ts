@@ -128,6 +128,7 @@ function mainFacts(status: StatusView, hasColour: boolean): readonly (readonly s
     [`  street       ${streetText(status)}, ${microgrid.mode}, edso ${version}`],
     epochLines(status, hasColour),
     [roleLine(status)],
+    status.office === null ? [] : [dsoLine(status.office.dsoName, status)],
     rules === undefined ? [] : protocolVersionLines(rules, hasColour),
     [`  ledger       height ${ledger.height}`, ...syncLines(status, hasColour)],
     status.admission ? [] : [votersLine(status)],
@@ -185,6 +186,10 @@ function epochLines({ epoch: { number, recovery } }: StatusView, hasColour: bool
 
 function roleLine({ observesBecause }: StatusView): string {
   return `  role         ${observesBecause === null ? "voter" : `not voting: ${escapeControls(observesBecause)}`}`;
+}
+
+function dsoLine(name: string, { displayNames }: StatusView): string {
+  return `  DSO          ${shownName(name, displayNames)} computes the trades`;
 }
 
 function officeLines({ office }: StatusView): readonly string[] {

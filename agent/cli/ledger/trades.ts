@@ -11,6 +11,8 @@ import { heightOfInterval } from "../../app/ledger/reader/blocks.ts";
 import type { LedgerSource } from "../../app/ledger/source.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
 import { type Currency, coinsText } from "../../core/market/coins.ts";
+import { MINUTE_MS } from "../../core/units.ts";
+import { LocalTime, machineTimeZone } from "../../input/localTime.ts";
 import type { CliDependencies } from "../shared/dependencies.ts";
 import { withGateway } from "../shared/options/gatewayFlags.ts";
 import { wholeNumber } from "../shared/options/values.ts";
@@ -33,6 +35,9 @@ type Flags = GatewayFlags & {
  */
 type Wanted = { readonly last: number } | { readonly height: number } | { readonly interval: number };
 
+/** The column that says when each interval began. */
+type StartColumn = { readonly heading: string; cell(interval: number): string };
+
 export function tradesCommand(dependencies: CliDependencies): Command {
   return withGateway(new Command())
     .option("--last <blocks>", "number of most recent blocks to show", DEFAULT_BLOCKS)
@@ -47,7 +52,7 @@ async function printTrades(flags: Flags, dependencies: CliDependencies): Promise
   const wanted = wantedOf(flags);
   await withLedger(flags, "agent-first", dependencies, async (source, context) => {
     const [from, to] = await rangeOf(wanted, source);
-    const { currency } = await streetTerms({ source, context }, dependencies.terminal);
+    const { currency, timeZone } = await streetTerms({ source, context }, dependencies.terminal);
     const trades: TradeRow[] = [];
     const orders: OrderRow[] = [];
     for await (const { view } of namedBlocks(source, context, from, to)) {
@@ -64,7 +69,8 @@ async function printTrades(flags: Flags, dependencies: CliDependencies): Promise
     } else if ("interval" in wanted) {
       terminal.out(intervalText(trades, wanted.interval));
     } else {
-      terminal.out(tradesText(trades, from, to, currency) + ordersText(orders));
+      const starts = startColumn(timeZone ?? machineTimeZone(dependencies.env), context.genesis.intervalMs);
+      terminal.out(tradesText(trades, { from, to }, currency, starts) + ordersText(orders, starts));
     }
   });
 }
@@ -92,18 +98,33 @@ async function rangeOf(wanted: Wanted, source: LedgerSource): Promise<readonly [
   return [wanted.height, wanted.height];
 }
 
+/** Seconds are shown only in a street whose intervals need them. */
+function startColumn(timeZone: string, intervalMs: number): StartColumn {
+  const time = new LocalTime(timeZone);
+  const end = intervalMs % MINUTE_MS === 0 ? -":00".length : undefined;
+  return {
+    heading: `time (${timeZone})`,
+    cell: (interval) => time.textOf(interval * intervalMs).slice(0, end),
+  };
+}
+
 function intervalText(trades: readonly TradeRow[], interval: number): string {
   if (trades.length === 0) return `no trades in interval ${interval}\n`;
   const rows = trades.map(({ from, to, wh }) => [from, to, String(wh)]);
   return `${textTable(["from", "to", "Wh"], rows, ["left", "left", "right"]).join("\n")}\n`;
 }
 
-function tradesText(trades: readonly TradeRow[], from: number, to: number, currency: Currency): string {
+function tradesText(
+  trades: readonly TradeRow[],
+  { from, to }: Readonly<Record<"from" | "to", number>>,
+  currency: Currency,
+  starts: StartColumn,
+): string {
   if (to < from) return "no block has been committed yet\n";
   if (trades.length === 0) return `no trades in blocks ${from} to ${to}\n`;
   const rows = trades.map(({ height, interval, from: seller, to: buyer, wh, money }) => [
     String(height),
-    String(interval),
+    starts.cell(interval),
     seller,
     buyer,
     String(wh),
@@ -115,10 +136,10 @@ function tradesText(trades: readonly TradeRow[], from: number, to: number, curre
     currency === null
       ? ["price/kWh", "paid", "received"]
       : [`${currency}/kWh`, `paid ${currency}`, `received ${currency}`];
-  const columns = ["height", "interval", "from", "to", "Wh", ...money];
+  const columns = ["height", starts.heading, "from", "to", "Wh", ...money];
   const lines = textTable(columns, rows, [
     "right",
-    "right",
+    "left",
     "left",
     "left",
     "right",
@@ -130,11 +151,11 @@ function tradesText(trades: readonly TradeRow[], from: number, to: number, curre
 }
 
 /** Formats the table of curtailment orders. It returns an empty string if there are none. */
-function ordersText(orders: readonly OrderRow[]): string {
+function ordersText(orders: readonly OrderRow[], starts: StartColumn): string {
   if (orders.length === 0) return "";
   const rows = orders.map(({ height, interval, member, kind, maxWh, measuredWh, acknowledged, result }) => [
     String(height),
-    String(interval),
+    starts.cell(interval),
     member,
     kind,
     String(maxWh),
@@ -142,7 +163,16 @@ function ordersText(orders: readonly OrderRow[]): string {
     acknowledged ? "yes" : "no",
     result,
   ]);
-  const header = ["height", "interval", "member", "kind", "limit Wh", "measured", "acknowledged", "result"];
-  const lines = textTable(header, rows, ["right", "right", "left", "left", "right", "right", "left", "left"]);
+  const header = [
+    "height",
+    starts.heading,
+    "member",
+    "kind",
+    "limit Wh",
+    "measured",
+    "acknowledged",
+    "result",
+  ];
+  const lines = textTable(header, rows, ["right", "left", "left", "left", "right", "right", "left", "left"]);
   return `\n${lines.join("\n")}\n`;
 }

@@ -4,9 +4,9 @@ import { usageError } from "../../app/failures/appError.ts";
 import { explain, explanationJson, explanationText } from "../../app/failures/failures.ts";
 import { whileStarting } from "../../app/failures/whileStarting.ts";
 import type { BaseDependencies } from "./dependencies.ts";
-import { type HelpTexts, helpLayout } from "./help.ts";
+import { type HelpTexts, helpLayout, usageLine } from "./help.ts";
 import { ambiguousAmounts } from "./options/ambiguousAmounts.ts";
-import { normaliseArguments, suggestedCommands } from "./options/helpArguments.ts";
+import { commandOf, normaliseArguments, suggestedCommands } from "./options/helpArguments.ts";
 import { warnOfIgnoredOptions } from "./options/ignoredOptions.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
@@ -15,6 +15,8 @@ const PRINTED_ON_REQUEST = ["commander.helpDisplayed", "commander.version"];
 /** Commander throws this after it has printed the help of a command group that was given no subcommand. */
 const HELP_INSTEAD = "commander.help";
 const EXIT_USAGE = 64;
+/** People expect these to be commands, but systemd runs the agent. */
+const SERVICE_WORDS = ["restart", "stop"];
 
 export function programOf(
   commands: readonly Command[],
@@ -74,10 +76,22 @@ function usageErrorOf({ code, message }: CommanderError, program: Command, words
   const pasted = words.find((word) => /^[\u2010-\u2015\u2212]+-?[a-z]/.test(word));
   if (pasted !== undefined)
     return usageError(`${pasted} begins with a typographic dash`, "type two plain hyphens: --");
+
+  const { command, rest } = commandOf(program, words);
+  const [typed = ""] = rest;
+  if (
+    command === program &&
+    SERVICE_WORDS.includes(typed) &&
+    program.commands.some((one) => one.name() === "start")
+  )
+    return usageError(what, `run \`sudo systemctl ${typed} edso\``);
+
   const meant = code === "commander.unknownCommand" ? suggestedCommands(program, words) : [];
   return usageError(
     [what, ...(meant.length === 0 ? suggested : [`(Did you mean ${meant.join(" or ")}?)`])].join(" "),
-    "run `edso --help`, or add --help to a command",
+    command === program
+      ? "run `edso --help` to list the commands"
+      : `use \`${usageLine(command)}\`; --help explains it`,
   );
 }
 

@@ -42,13 +42,35 @@ function shortHelp(command: Command, help: Help): string {
   const shared = command.options.filter(isShared).map(preferredFlag);
   const short: Help = Object.assign(Object.create(help), {
     commandUsage: () => `${pathOf(command)} ${command.usage()}`,
-    optionTerm: ({ flags }) => flags.replace(/^(--[\w-]+), --[\w-]+/, "$1"),
+    optionTerm: ({ flags }) => withoutEarlierName(flags),
     visibleOptions: () => help.visibleOptions(command).filter((option) => !isShared(option)),
     visibleCommands: () => command.commands.filter((inner) => !EARLIER_COMMANDS.includes(pathOf(inner))),
   } satisfies HelpConfiguration);
   const text = Help.prototype.formatHelp.call(short, command, short);
   if (shared.length === 0) return text;
   return `${text}\nShared options, which \`--help --all\` explains:\n  ${shared.join(", ")}\n`;
+}
+
+/** Returns how a command is called, on one line: its subcommands, or else its arguments and its own options. */
+export function usageLine(command: Command): string {
+  const help = new Help();
+  const inner = command.commands.filter((one) => !EARLIER_COMMANDS.includes(pathOf(one)));
+  const words = command.registeredArguments.map((one) =>
+    one.required ? `<${one.name()}>` : `[${one.name()}]`,
+  );
+  const options = help
+    .visibleOptions(command)
+    .filter((option) => !isShared(option) && option.long !== "--help")
+    .map(({ flags, mandatory }) => {
+      const term = withoutEarlierName(flags);
+      return mandatory ? term : `[${term}]`;
+    });
+  const choice = inner.length === 0 ? [] : [inner.map((one) => one.name()).join("|")];
+  return [pathOf(command), ...choice, ...words, ...options].join(" ");
+}
+
+function withoutEarlierName(flags: string): string {
+  return flags.replace(/^(--[\w-]+), --[\w-]+/, "$1");
 }
 
 /** Returns a term with its description in a second column. */

@@ -28,7 +28,8 @@ export function suggestedCommands(program: Command, words: readonly string[]): r
   });
 }
 
-function commandOf(
+/** Returns the innermost command that the words name, and the words after it. */
+export function commandOf(
   command: Command,
   words: readonly string[],
 ): { readonly command: Command; readonly rest: readonly string[] } {

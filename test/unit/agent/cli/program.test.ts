@@ -132,6 +132,22 @@ test("suggests the command that was meant", async () => {
   assert.match((await edso(["status", "\u2013json"])).error, "typographic dash");
 });
 
+test("shows a mistyped command its own usage", async () => {
+  assert.match(
+    (await edso(["meter", "scan", "/dev/ttyUSB9"])).error,
+    /next: use `edso meter scan .*--port </,
+  );
+  assert.match((await edso(["statement", "--month", "12"])).error, /next: use `edso statement .*\[--from </);
+  assert.match((await edso(["logs", "--data", "."])).error, /next: use `edso logs .*\[--since </);
+  assert.match((await edso(["meter", "scna"])).error, /next: use `edso meter \S*scan\|/);
+
+  const { error, exit } = await edso(["restart"]);
+  assert.equal(
+    [exit, error.includes("`sudo systemctl restart edso`"), error.includes("restore")],
+    [64, true, false],
+  );
+});
+
 test("takes `help` before any command, and -v", async () => {
   for (const words of ["help", "help statement", "help ledger verify", "ledger help verify"]) {
     const run = await edso(words.split(" "));
