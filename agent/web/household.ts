@@ -5,6 +5,7 @@ import {
   DEFAULT_LISTEN,
   DEFAULT_RATING_W,
   DEFAULT_STREET_NAME,
+  type NewGateway,
   type NewLine,
   type NewMeter,
   planGateway,
@@ -21,18 +22,12 @@ type Scanned = Pick<MeterScanner, "watch" | "acceptedKey">;
 type Placed = { readonly found: FoundMeter; readonly chosen: ChosenMeter };
 
 /**
- * Writes the household's configuration and keys. Existing keys are kept.
+ * Returns the household that a request describes.
  *
  * @param asked the household's name and its meters, which refer to the ids of the scan
- * @param leftovers `replace` to overwrite a household that already exists
- * @throws PageError `PAGE_METERS_CHANGED`, `PAGE_METERS_UNLIKE`, `PAGE_METER_KEY`; ConfigError, FileError, SignerError
+ * @throws PageError `PAGE_METERS_CHANGED`, `PAGE_METERS_UNLIKE`, `PAGE_METER_KEY`
  */
-export async function makeHousehold(
-  asked: HouseholdRequest,
-  scanner: Scanned,
-  { dataDirectory, definitions, gateway }: Pick<PageModules, "dataDirectory" | "definitions" | "gateway">,
-  leftovers: "finish" | "replace",
-): Promise<void> {
+export function wantedHousehold(asked: HouseholdRequest, scanner: Scanned): NewGateway {
   const found = scanner.watch();
   const placed = asked.meters.map((chosen) => {
     const meter = found.find(({ id }) => id === chosen.id);
@@ -40,7 +35,7 @@ export async function makeHousehold(
     if ((meter.key ?? "accepted") !== "accepted") throw new PageError("PAGE_METER_KEY", { id: chosen.id });
     return { found: meter, chosen };
   });
-  const wanted = {
+  return {
     name: asked.name,
     microgridId: DEFAULT_STREET_NAME,
     lines: linesOf(placed).map((line) => ({ ...line, key: scanner.acceptedKey(line.port) })),
@@ -49,6 +44,19 @@ export async function makeHousehold(
     openPort: asked.openPort,
     area: DEFAULT_AREA,
   };
+}
+
+/**
+ * Writes the household's configuration and keys. Existing keys are kept.
+ *
+ * @param leftovers `replace` to overwrite a household that already exists
+ * @throws ConfigError, FileError, SignerError
+ */
+export async function makeHousehold(
+  wanted: NewGateway,
+  { dataDirectory, definitions, gateway }: Pick<PageModules, "dataDirectory" | "definitions" | "gateway">,
+  leftovers: "finish" | "replace",
+): Promise<void> {
   await createGatewayFiles(planGateway(dataDirectory, wanted, definitions), gateway, leftovers);
 }
 

@@ -74,6 +74,8 @@ const chosenMeter = z.strictObject({
 /** A meter from the scan, with the role and settings that the installer chose. */
 export type ChosenMeter = z.infer<typeof chosenMeter>;
 
+export const householdNameRequest = z.strictObject({ name: memberName });
+
 export const householdRequest = z.strictObject({
   name: memberName,
   displayName: displayName.optional(),

@@ -17,16 +17,18 @@ import {
   readOwnDisplayName,
   readStreetName,
 } from "../config/stored/displayNameFiles.ts";
+import type { NewGateway } from "../config/stored/newGateway.ts";
 import { keepRecordConsent } from "../config/stored/recordConsentFiles.ts";
 import { fromHex, toHex } from "../core/bytes.ts";
 import type { DisplayNames } from "../core/membership/displayName.ts";
 import { INVITATION_DAYS } from "../core/membership/invitationCode.ts";
+import { suggestedHome } from "../core/membership/label.ts";
 import type { RecordConsent } from "../core/membership/recordOffer.ts";
 import { encryptPassphrase, PASSPHRASE_SECRET_BYTES } from "../core/membership/sealedPassphrase.ts";
 import type { NewStreet } from "../ports/founding.ts";
 import type { Secrets } from "./access/secrets.ts";
 import { chosenRecordTerms } from "./chosenRecordTerms.ts";
-import { makeHousehold } from "./household.ts";
+import { makeHousehold, wantedHousehold } from "./household.ts";
 import { typedMeterKey } from "./meterKeys.ts";
 import { MeterScanner } from "./meterScanner.ts";
 import { PageError } from "./pageError.ts";
@@ -46,7 +48,7 @@ import type {
 const VALID_SECONDS = INVITATION_DAYS.usual * 86_400;
 
 /**
- * Runs the setup actions. It holds only the meter scan in memory; all other state is stored on the gateway.
+ * Runs the setup actions. It holds only the meter scan and its result in memory; all other state is stored on the gateway.
  */
 export class SetupActions {
   readonly #modules: PageModules;
@@ -57,6 +59,8 @@ export class SetupActions {
   readonly #turns = new Turns();
   /** Phones ask for the state every second, and planning prices is too slow for that on a small board. */
   readonly #previews = new WeakMap<TermsRequest, PricePreview | null>();
+  /** The household that this process has saved last, so that a new name needs no new scan. */
+  #saved: NewGateway | null = null;
 
   constructor(modules: PageModules, memory: PageStore, secrets: Secrets) {
     this.#secrets = secrets;
@@ -133,11 +137,31 @@ export class SetupActions {
   make(asked: HouseholdRequest): Promise<void> {
     return this.#turns.take(async () => {
       const { kind } = await this.#expect("new", "waiting");
-      await makeHousehold(asked, this.#bench, this.#modules, kind === "new" ? "finish" : "replace");
+      const wanted = wantedHousehold(asked, this.#bench);
+      await makeHousehold(wanted, this.#modules, kind === "new" ? "finish" : "replace");
+      this.#saved = wanted;
       if (asked.displayName !== undefined) await this.#keepDisplayName(asked.displayName);
       // The meters stay listed after a failure, so that the installer can read the error and correct it.
       await this.#bench.forget();
       this.#modules.logger.info("page.household.made", { meters: asked.meters.length });
+    });
+  }
+
+  /**
+   * Gives a waiting home another member name, such as that of its invitation. A display name that only repeated the
+   * host name is dropped.
+   *
+   * @throws PageError `PAGE_METERS_CHANGED` if the household must be saved again instead, as after a restart
+   */
+  rename(name: string): Promise<void> {
+    return this.#turns.take(async () => {
+      await this.#expect("waiting");
+      if (this.#saved === null) throw new PageError("PAGE_METERS_CHANGED");
+
+      const { dataDirectory, hostname, openPort } = this.#modules;
+      const typed = readOwnDisplayName(dataDirectory) || this.#saved.name;
+      await makeHousehold({ ...this.#saved, name, openPort: openPort.get() }, this.#modules, "replace");
+      await this.#keepDisplayName(typed === suggestedHome(hostname) || typed === name ? "" : typed);
     });
   }
 

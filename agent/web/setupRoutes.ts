@@ -16,6 +16,7 @@ import {
   createStreetRequest,
   deviceLoginRequest,
   emptyRequest,
+  householdNameRequest,
   householdRequest,
   inviteRequest,
   joinRequest,
@@ -66,6 +67,7 @@ function serveFounding(serve: Serve, { installer, secrets }: PageParts): void {
     installer.logInToDevice(id, await secrets.field(context, "secret")),
   );
   serve("household", householdRequest, (asked) => installer.make(asked));
+  serve("household/name", householdNameRequest, ({ name }) => installer.rename(name));
   serve("household/port", openPortRequest, ({ isAllowed }) => installer.allowPort(isAllowed));
   serve("street/leave", emptyRequest, () => installer.leave());
   serve("street/accept", acceptTermsRequest, (shown) => installer.acceptTerms(shown));

@@ -38,7 +38,7 @@ export const deInvitations = {
     moved: "Hat der einladende Haushalt eine neue Adresse?",
     address: "Neue öffentliche Adresse",
     join: "Gemeinschaft beitreten",
-    rename: (name: string) => `Kurznamen ${name} verwenden`,
+    rename: (name: string) => `Als ${name} beitreten`,
   },
   refusals: {
     INVITATION_MISTYPED:
@@ -54,7 +54,7 @@ export const deInvitations = {
     INVITATION_UNKNOWN:
       "Diese Einladung ist unbekannt. Sie wurde verändert oder ist seit Langem abgelaufen. Fordern Sie eine neue an.",
     INVITATION_OTHER_HOME:
-      "Diese Einladung gilt für %. Wenn das dieser Haushalt ist, übernehmen Sie den Kurznamen. Verwenden Sie andernfalls die passende Einladung.",
+      "Diese Einladung gilt für %. Wenn das dieser Haushalt ist, treten Sie unter diesem Namen bei. Verwenden Sie andernfalls die passende Einladung.",
     INVITATION_REFUSED:
       "Dieser Haushalt konnte nicht aufgenommen werden (%). Prüfen Sie Namen und Zähler und versuchen Sie es erneut.",
     INVITATION_UNREACHABLE:

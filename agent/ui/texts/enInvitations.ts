@@ -36,7 +36,7 @@ export const enInvitations = {
     moved: "Has the inviting home’s address changed?",
     address: "New public address",
     join: "Join the street",
-    rename: (name: string) => `Use the short name ${name}`,
+    rename: (name: string) => `Join as ${name}`,
   },
   refusals: {
     INVITATION_MISTYPED:
@@ -51,7 +51,7 @@ export const enInvitations = {
     INVITATION_UNKNOWN:
       "This invitation was not recognised. It was altered, or it expired a long time ago. Ask for a new one.",
     INVITATION_OTHER_HOME:
-      "This invitation is for %. If that is this home, take that short name. Otherwise use this home’s own invitation.",
+      "This invitation is for %. If that is this home, join under that name. Otherwise use this home’s own invitation.",
     INVITATION_REFUSED:
       "This home could not be added to the street (%). Check its name and meters, then try again.",
     INVITATION_UNREACHABLE:

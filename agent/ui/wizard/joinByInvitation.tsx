@@ -4,6 +4,7 @@
 
 import type { VNode } from "preact";
 import { AUTOMATIC_ROUTE, readInvitation } from "../../core/membership/invitationCode.ts";
+import { suggestedHome } from "../../core/membership/label.ts";
 import { typedAddress } from "../../core/membership/publicAddress.ts";
 import { Secret } from "../gateway.ts";
 import { t } from "../messages.ts";
@@ -31,7 +32,7 @@ export function JoinByInvitation({ state, place }: StepProps & { readonly place:
   if (draft.value.isChanging) return <Meters state={state} />;
   const fault: GatewayFault | null = action.fault;
   const shortName = fault?.refusal?.code === "INVITATION_OTHER_HOME" ? `${fault.refusal.detail.fact}` : null;
-  const rename = () => action.run(() => changeHousehold(state, { shortName }));
+  const rename = () => action.run(() => takeName(state, shortName ?? "", input));
   return (
     <Form action={action} onSubmit={() => join(input)}>
       <Heading step={2} title={t.invited.title} />
@@ -85,6 +86,17 @@ function InvitationFields({ input }: { readonly input: Input }): VNode {
       </details>
     </>
   );
+}
+
+/** Joins under the invited name. A gateway that has restarted since the meters were saved needs them again. */
+async function takeName(state: StepProps["state"], shortName: string, input: Input): Promise<Fault | null> {
+  const isHostName = draft.value.home === suggestedHome(state.hostname);
+  updateDraft({ shortName, ...(isHostName && { home: shortName }) });
+
+  const fault = await perform("household/name", { name: shortName });
+  if (fault?.refusal?.code !== "PAGE_METERS_CHANGED") return fault ?? join(input);
+  changeHousehold(state);
+  return null;
 }
 
 async function join({ values, reset }: Input): Promise<Fault | null> {

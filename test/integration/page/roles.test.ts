@@ -84,6 +84,7 @@ const ADMITTED: Readonly<Record<string, string>> = {
     POST /page/v1/owner/sessions/end
     POST /page/v1/https/certificate, POST /page/v1/https/require`,
   setup: `
+    POST /page/v1/household/name
     GET /page/v1/street/key, POST /page/v1/household, POST /page/v1/household/port, POST /page/v1/scan
     POST /page/v1/scan/login
     POST /page/v1/scan/key, POST /page/v1/scan/stop, POST /page/v1/street/accept, POST /page/v1/street/admit
