@@ -1,14 +1,22 @@
-/** Detects the user's language and formats power values. */
+/** Finds the user's language and formats power values. */
 
-const isGerman = navigator.language.toLowerCase().startsWith("de");
-/**
- * The locale for numbers and dates. It falls back to English together with the texts, so that both always
- * match.
- */
-export const locale =
-  isGerman || navigator.language.toLowerCase().startsWith("en") ? navigator.language : "en";
+const STORED_CHOICE = "edso-language";
+/** The locale of each language for a browser that is set to another one. */
+const USUAL_LOCALES = { en: "en-GB", de: "de-DE" } as const;
 
-export const language = isGerman ? "de" : "en";
+/** The language that the user has chosen on this device, or else the browser's. */
+export const language = /^de/i.test(storedChoice() ?? navigator.language) ? "de" : "en";
+
+/** The locale for numbers and dates. It always belongs to the language of the texts. */
+export const locale = navigator.language.toLowerCase().startsWith(language)
+  ? navigator.language
+  : USUAL_LOCALES[language];
+
+/** Stores the choice and reloads the page, because each page loads only the texts of one language. */
+export function chooseLanguage(chosen: typeof language): void {
+  window.localStorage.setItem(STORED_CHOICE, chosen);
+  location.reload();
+}
 
 /**
  * Formats power in steps of 10 W, as watts below 1 kW and as kilowatts from there on. Live readings fluctuate
@@ -23,4 +31,13 @@ export function powerText(watts: number): { readonly value: string; readonly uni
     maximumFractionDigits: digits,
   });
   return { value: format.format(value === 0 ? 0 : value).replace("-", "−"), unit: isSmall ? "W" : "kW" };
+}
+
+function storedChoice(): string | null {
+  try {
+    return window.localStorage.getItem(STORED_CHOICE);
+  } catch {
+    // A browser that blocks cookies also blocks its storage.
+    return null;
+  }
 }
