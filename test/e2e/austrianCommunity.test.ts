@@ -154,7 +154,7 @@ if (hasPrograms("an Austrian community in the browser", "chromium", "pdftotext")
         const answers = MEMBERS.slice(2).map(({ holder }) => [`Konto für ${holder}`, { option: holder }]);
         await does("5 Zahlungen buchen", ...answers);
         await does("Sie haben 5 Zahlungen gebucht.", "5 Zahlungen buchen");
-        await does("Alle Rechnungen sind ausgeglichen.", "Salden");
+        await does("Alle Rechnungen sind bezahlt.", "Salden");
         assert.equal([count, tab.faults.filter((fault) => !fault.includes("status of 401"))], [53, []]);
       } finally {
         await Promise.all([browser.close(), server.stop()]);

@@ -76,7 +76,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         ]);
         await does("Book 2 payments", ["Account for Anna Example", { option: "0001" }]);
         await does("You have booked 2 payments.", "Book 2 payments");
-        await does("All bills are settled.", "Balances");
+        await does("All bills are paid.", "Balances");
         assert.is(count, 21);
         await does("Record it for this account instead", "No. 2", "Undo");
         await does("recorded: 14.88 from account 0001", [
@@ -86,7 +86,7 @@ if (hasPrograms("a community in the browser", "chromium", "pdftotext"))
         await does("corrected payments", "Undo");
         await does("recorded: 14.88 from account 0002", "Undo");
         await does("undone by no.", "Undo");
-        await does("All bills are settled.", "Balances");
+        await does("All bills are paid.", "Balances");
         await withMailServer((mail) => sendBill(tab, mail));
 
         await server.stop();

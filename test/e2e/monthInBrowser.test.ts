@@ -176,7 +176,7 @@ async function issueBills(tab: Tab, gateway: MonthGateway): Promise<readonly Tra
   const rows = csvRows(await download(tab, gateway, "Bookkeeping export")).filter(
     ({ type }) => type !== "rounding",
   );
-  await tab.sees("The bills add up to the same amount.");
+  await tab.sees("The bills match what the gateways have computed.");
   const houseCents = await centsAfter(tab, "House account");
   assert.is(
     rows.reduce((sum, { gross }) => sum + centsOfText(gross), houseCents),
@@ -322,7 +322,7 @@ async function adjustNextBill(tab: Tab, { directory }: MonthGateway): Promise<vo
 async function checkSettled(tab: Tab, gateway: MonthGateway): Promise<void> {
   const { url, pageId } = gateway;
   await does(tab, "Balances");
-  await shows(tab, "All bills are settled.");
+  await shows(tab, "All bills are paid.");
   await does(tab, "Check the accounts");
   await shows(tab, "are unassigned: -480.00 booked on");
   const journal = Buffer.from(await download(tab, gateway, "Journal for an accountant"));

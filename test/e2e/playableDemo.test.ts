@@ -65,7 +65,7 @@ async function settleBills(tab: Tab, directory: string): Promise<void> {
   await tab.does(["Bank statement", { file: await tab.saveDownload(directory) }], "Book 4 payments");
   await tab.sees("You have booked 4 payments.");
   await tab.press("Balances");
-  await tab.sees("All bills are settled.");
+  await tab.sees("All bills are paid.");
 }
 
 async function unplugMeter(tab: Tab): Promise<void> {

@@ -8,6 +8,7 @@ import type { AccountsState } from "../../web/accounts/accountsViews.ts";
 import type { HomesView } from "../../web/admin/adminViews.ts";
 import type { OwnerState } from "../../web/owner/ownerState.ts";
 import { isEarlierHome } from "../accounts/earlier.ts";
+import { lastEvent } from "../home/live.ts";
 import { t } from "../messages.ts";
 import type { PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
@@ -63,6 +64,7 @@ function OtherLinks({ isSite, keepsAccounts }: OwnerState): VNode {
 
 function List({ homes, ...page }: Props & { readonly homes: readonly Home[] }): VNode {
   const { displayNames, self } = page.value;
+  const dso = lastEvent.value?.home?.dso;
   return (
     <ul class="home-list">
       {homes.map((home) => (
@@ -72,11 +74,13 @@ function List({ homes, ...page }: Props & { readonly homes: readonly Home[] }): 
               <span>
                 <bdi>{shownName(home.name, displayNames)}</bdi>
                 {home.name === self && home.state !== "moved-out" && ` · ${texts.homes.self}`}
+                {home.name === dso && home.state === "online" && ` · ${texts.homes.dso}`}
                 <small class={home.state}>{stateText(home)}</small>
-                {home.report && <Report {...home.report} />}
+                {home.report && <Report report={home.report} isUsual={false} />}
               </span>
               {page.balances && <Balance {...page.balances} account={home.account} />}
             </summary>
+            {home.report && <Report report={home.report} isUsual />}
             <Actions {...page} home={home} />
           </details>
         </li>
@@ -85,10 +89,12 @@ function List({ homes, ...page }: Props & { readonly homes: readonly Home[] }): 
   );
 }
 
-function Report(report: HomeReport): VNode {
+/** The list shows what sets a home apart, and leaves the usual facts until the home is opened. */
+function Report({ report, isUsual }: Readonly<{ report: HomeReport; isUsual: boolean }>): VNode {
+  const parts = reportParts(report).filter((part) => part.isUsual === isUsual);
   return (
     <small class="report">
-      {reportParts(report).map(({ text, isFault }, at) => (
+      {parts.map(({ text, isFault }, at) => (
         <>
           {at > 0 && " · "}
           {isFault ? <strong>{text}</strong> : text}

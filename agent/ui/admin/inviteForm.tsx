@@ -10,7 +10,7 @@ import { type GatewayFault, throwUnreachable } from "../refusals.ts";
 import type { Action } from "../shared/action.ts";
 import { type Binding, Field } from "../shared/fields.tsx";
 import { Button, Form, FormFault, LinkButton, Submit } from "../shared/form.tsx";
-import { language } from "../shared/locale.ts";
+import { locale } from "../shared/locale.ts";
 import { addressesOf, MAX_ADDRESS } from "../wizard/joinByInvitation.tsx";
 import type { ShownInvitation } from "../wizard/openInvitation.ts";
 
@@ -68,6 +68,6 @@ export function InvitationCode(props: ShownInvitation & { onClose(): void }): VN
 
 export function validityText({ validUntil }: ShownInvitation): string {
   return t.invite.madeText(
-    new Date(validUntil).toLocaleString(language, { dateStyle: "long", timeStyle: "short" }),
+    new Date(validUntil).toLocaleString(locale, { dateStyle: "long", timeStyle: "short" }),
   );
 }

@@ -7,7 +7,8 @@ import { momentText } from "../admissionText.ts";
 import { number } from "../shared/format.ts";
 import { texts } from "./messages.ts";
 
-type Part = { readonly text: string; readonly isFault: boolean };
+/** `isUsual` marks a fact that is the same for every healthy home. */
+type Part = { readonly text: string; readonly isFault: boolean; readonly isUsual: boolean };
 
 /** A smaller difference is within the accuracy of the comparison and of a clock that was set by hand. */
 const SAME_TIME_MS = 2_000;
@@ -29,7 +30,10 @@ export function reportParts(report: HomeReport): readonly Part[] {
     ],
     [report.name === report.gateway && vote && words.votes[vote], vote === "absent"],
   ];
-  return parts.flatMap(([text, isFault]) => (text ? { text, isFault } : []));
+  const usual = [words.clock.same, words.votes.voting, words.protocol(version ?? 0)];
+  return parts.flatMap(([text, isFault]) =>
+    text ? { text, isFault, isUsual: !isFault && usual.includes(text) } : [],
+  );
 }
 
 function clockText({ clockAheadMs: aheadMs, isClockUnset }: HomeReport): string | null {

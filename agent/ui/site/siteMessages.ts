@@ -120,7 +120,7 @@ const DE: typeof EN = {
   skipped: "Nicht geprüft:",
   refused: "Prüfung fehlgeschlagen: Die Werte weichen von den signierten Daten ab",
   checks: {
-    signed: "Das Gateway hat diesen Messwert signiert, und er ist im Ledger gespeichert",
+    signed: "Das Gateway hat diesen Messwert signiert, und er ist im Kontobuch gespeichert",
     row: "Die Werte dieser Zeile stimmen mit den signierten Daten überein",
     price: "Die Kosten entsprechen Energiemenge mal Preis",
     gap: "Ihr Anteil an der Messdifferenz entspricht dem Verteilerschlüssel",

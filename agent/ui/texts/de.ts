@@ -67,10 +67,10 @@ export const de: Texts = {
     title: "Gibt es einen Anschluss an das öffentliche Netz?",
     warning: "Diese Einstellung lässt sich nach der Gründung nicht mehr ändern.",
     gridTied: "Ja, mit Netzanschluss",
-    gridTiedText: "Ein Stromversorger liefert den Reststrom und nimmt Überschüsse ab.",
+    gridTiedText: "Ein Stromanbieter liefert den Reststrom und nimmt Überschüsse ab.",
     islanded: "Nein, Inselnetz",
     islandedText:
-      "Es gibt keinen Versorger für den Reststrom. Bei Knappheit müssen die Haushalte ihren Verbrauch senken. Nachts, ohne Wind und Speicher, steht ihnen nur die eigene Erzeugung zur Verfügung.",
+      "Es gibt keinen Stromanbieter für den Reststrom. Bei Knappheit müssen die Haushalte ihren Verbrauch senken. Nachts, ohne Wind und Speicher, steht ihnen nur die eigene Erzeugung zur Verfügung.",
     interval: "Handelsintervall",
     quarterHour: "15 Minuten",
     hour: "Eine Stunde",
@@ -160,7 +160,7 @@ export const de: Texts = {
     hasNotText:
       "Noch nicht erreichte Gateways erhalten die Konfiguration der Gemeinschaft automatisch, sobald sie online sind. Lassen Sie dieses Gateway bis dahin eingeschaltet.",
     noBlock: "Das erste Intervall wird gemessen. Danach entsteht der erste Block.",
-    blocks: (count) => `Der Ledger enthält ${count === 1 ? "1 Block" : `${count} Blöcke`}.`,
+    blocks: (count) => `Das Kontobuch enthält ${count === 1 ? "1 Block" : `${count} Blöcke`}.`,
     noAgent: "Das Gateway wird gestartet. Das kann bis zu einer Minute dauern.",
     clock:
       "Das Gateway liest die Zähler aus, kann aber weder Messwerte signieren noch Einladungen erstellen.",
@@ -178,6 +178,23 @@ export const de: Texts = {
       "Wenn es länger dauert, führen Sie auf dem Gateway „sudo edso doctor“ aus, ohne den Dienst „edso start“.",
     admitName: "Haushalt",
     admitMissing: "Geben Sie den Einrichtungscode des Haushalts ein.",
+  },
+  keep: {
+    title: "Wer bewahrt welchen Code auf?",
+    holders: [
+      {
+        who: "Der Haushalt bewahrt sein Passwort und sein Übergabeblatt auf.",
+        what: "Auf dem Blatt ersetzt der Wiederherstellungscode ein vergessenes Passwort, der Sicherungscode öffnet Sicherungen, und der Einrichtungscode öffnet diesen Assistenten.",
+      },
+      {
+        who: "Die Verwaltung bewahrt die Datei mit dem Admin-Schlüssel und deren Passphrase auf.",
+        what: "Mit beiden ändert sie Preise und fügt Haushalte hinzu. Der Ersatzschlüssel gehört an einen anderen Ort.",
+      },
+      {
+        who: "Die beiden übrigen Codes muss niemand aufbewahren.",
+        what: "Der Besitzercode legt das erste Passwort fest, und ein Einladungscode nimmt einen Haushalt auf. Jeder gilt einmal.",
+      },
+    ],
   },
   roles: deGateway.roles,
   clock: deGateway.clock,

@@ -73,7 +73,7 @@ export const deChanges: typeof enChanges = {
     CHANGE_WITHDRAWN: "Die Verwaltung hat die Änderung vor dem Senden zurückgezogen.",
     CHANGE_REWOUND: "Das Gateway wurde auf einen Stand vor dieser Änderung zurückgesetzt.",
     CHANGE_OUTCOME_UNKNOWN:
-      "Dieses Gateway hat einen Teil des Ledgers übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
+      "Dieses Gateway hat einen Teil des Kontobuchs übersprungen, die Änderung kann also übernommen worden sein. Suchen Sie sie mit „edso ledger export“ auf einem anderen Gateway und wiederholen Sie sie nur, wenn sie fehlt.",
     EPOCH_RENOUNCED: "Dieses Gateway wartet auf die Wiederherstellung der Gemeinschaft.",
     CHANGE_STUCK:
       "Zuerst ist eine frühere Änderung an der Reihe, die diesem Gateway fehlt. Reichen Sie diese ein oder signieren Sie eine andere einzelne Änderung.",

@@ -12,7 +12,7 @@ export const deGateway: typeof enGateway = {
     later: "Ohne Uhrzeit fortfahren",
     unset: "Die Uhr ist nicht gestellt",
     check: "Uhr prüfen",
-    untilRestart: "Ohne Zeitserver müssen Sie dies nach jedem Stromausfall wiederholen.",
+    untilRestart: "Ohne Zeitserver oder Echtzeituhr müssen Sie dies nach jedem Stromausfall wiederholen.",
     done: "Die Uhrzeit ist bestätigt. Das Gateway verwendet sie innerhalb von 10 Sekunden.",
   },
   own: {

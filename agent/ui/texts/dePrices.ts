@@ -4,7 +4,7 @@ import type { enPrices } from "./enPrices.ts";
 export const dePrices: typeof enPrices = {
   prices: {
     title: "Preise festlegen",
-    lead: "Die Preise des Versorgers finden Sie auf der Stromrechnung. Sie können alles später ändern.",
+    lead: "Die Preise des Stromanbieters finden Sie auf der Stromrechnung. Sie können alles später ändern.",
     leadIslanded:
       "Legen Sie fest, was die Haushalte einander für Strom zahlen. Sie können das später ändern.",
     later: "Preise später festlegen",
@@ -13,12 +13,12 @@ export const dePrices: typeof enPrices = {
     labels: {
       currency: "Währung",
       timeZone: "Zeitzone",
-      supplierSells: "Arbeitspreis des Versorgers",
+      supplierSells: "Arbeitspreis des Stromanbieters",
       supplierBuys: "Einspeisevergütung",
       trade: "Preis unter Nachbarn",
       sharing: "Stromvertrag",
       networkCharge: "Netzentgelt auf geteilten Strom",
-      fee: "Entgelt auf geteilten Strom",
+      fee: "Gebühr auf geteilten Strom",
       creditLimit: "Kreditlimit je Haushalt",
       standingCharge: "Grundpreis pro Tag",
       bounds: "Mindest- und Höchstpreis",
@@ -30,14 +30,14 @@ export const dePrices: typeof enPrices = {
         "So viel erhält ein Haushalt für eingespeisten Strom. Geben Sie 0 ein, wenn er nichts erhält.",
       trade: (halfway) =>
         halfway === null
-          ? "In der Mitte zwischen den beiden Preisen des Versorgers gewinnen Käufer und Verkäufer gleich viel."
-          : `Bei ${halfway}, der Mitte zwischen den beiden Preisen des Versorgers, gewinnen Käufer und Verkäufer gleich viel.`,
+          ? "In der Mitte zwischen den beiden Preisen des Stromanbieters gewinnen Käufer und Verkäufer gleich viel."
+          : `Bei ${halfway}, der Mitte zwischen den beiden Preisen des Stromanbieters, gewinnen Käufer und Verkäufer gleich viel.`,
       islanded:
         "Diesen Preis zahlt der Haushalt, der den Strom verbraucht, an den Haushalt, der ihn erzeugt hat.",
       timeOfUse:
         "Dieser Preis wechselt zu oft, um seine Zeiten hier aufzulisten. Lassen Sie das Feld leer, um sie beizubehalten, oder geben Sie einen neuen Preis für den ganzen Tag ein.",
       follows:
-        "Dieser Preis liegt immer in der Mitte zwischen den Preisen des Versorgers. Er folgt ihnen, solange Sie ihn nicht ändern.",
+        "Dieser Preis liegt immer in der Mitte zwischen den Preisen des Stromanbieters. Er folgt ihnen, solange Sie ihn nicht ändern.",
       otherTimes:
         "Dieser Preis gilt außerhalb der folgenden Zeiten. Überschneiden sich diese, gilt die letzte.",
       dated: "Dieser Preis folgt dem Börsenpreis. Der Wert hier gilt nur, wenn kein Börsenpreis vorliegt.",
@@ -65,7 +65,7 @@ export const dePrices: typeof enPrices = {
       answers: {
         joint: {
           title: "Ein gemeinsamer Anschluss",
-          text: "Die Haushalte haben einen gemeinsamen Stromvertrag. Die Gemeinschaft bezahlt den Versorger und berechnet jedem Haushalt seinen gesamten Strom.",
+          text: "Die Haushalte haben einen gemeinsamen Stromvertrag. Die Gemeinschaft bezahlt den Stromanbieter und berechnet jedem Haushalt seinen gesamten Strom.",
         },
         registered: {
           title: "Eine registrierte Gemeinschaft",
@@ -73,7 +73,7 @@ export const dePrices: typeof enPrices = {
         },
         unregistered: {
           title: "Noch nicht registriert",
-          text: "Keines von beiden trifft zu. Jeder Haushalt bezahlt alles bei seinem Versorger und schuldet den Nachbarn nichts. edso zeigt, was Sie sparen würden, meldet Sie aber nicht an.",
+          text: "Keines von beiden trifft zu. Jeder Haushalt bezahlt alles bei seinem Stromanbieter und schuldet den Nachbarn nichts. edso zeigt, was Sie sparen würden, meldet Sie aber nicht an.",
         },
         homes: {
           title: "Jeder Haushalt zahlt selbst",
@@ -107,23 +107,24 @@ export const dePrices: typeof enPrices = {
     check: "Bitte vor dem Signieren prüfen",
     warnings: {
       unanswered:
-        "Ihr Versorger berechnet den gesamten Strom, der durch Ihren Zähler fließt, solange Ihr Netzbetreiber Ihre Gemeinschaft nicht registriert hat und Ihnen den geteilten Strom nicht zuordnet. edso meldet Sie nicht an. Ohne diese Zuordnung bezahlen Sie den Strom Ihrer Nachbarn doppelt.",
+        "Ihr Stromanbieter berechnet den gesamten Strom, der durch Ihren Zähler fließt, solange Ihr Netzbetreiber Ihre Gemeinschaft nicht registriert hat und Ihnen den geteilten Strom nicht zuordnet. edso meldet Sie nicht an. Ohne diese Zuordnung bezahlen Sie den Strom Ihrer Nachbarn doppelt.",
       unregistered:
-        "Bis Ihr Netzbetreiber die Gemeinschaft registriert, berechnet jeder Versorger den gesamten Strom, der durch den Zähler fließt. Die Dashboards zeigen die mögliche Ersparnis, und die Kasse stellt keine Rechnungen aus.",
+        "Bis Ihr Netzbetreiber die Gemeinschaft registriert, berechnet jeder Stromanbieter den gesamten Strom, der durch den Zähler fließt. Die Übersicht zeigt die mögliche Ersparnis, und die Kasse stellt keine Rechnungen aus.",
       registered:
-        "Abgerechnet werden die Werte des Netzbetreibers, und zwar mit „edso community“. Die Beträge in den Dashboards sind Schätzungen.",
+        "Abgerechnet werden die Werte des Netzbetreibers, und zwar mit „edso community“. Die Beträge in der Übersicht sind Schätzungen.",
       "ends-community":
         "Die Rechnungen der Gemeinschaft lassen den Handel vor dieser Änderung aus. Er zählt aber zum Kreditlimit jedes Haushalts. Erhöhen Sie das Limit, wenn ein Haushalt viel gekauft hat.",
       "replaces-sharing":
         "Diese Preise heben eine geplante Änderung des Stromvertrags oder der Registrierung auf. Signieren Sie diese Änderung danach erneut.",
-      "buyers-lose": "Strom von Nachbarn kostet einschließlich aller Entgelte mehr als Strom vom Versorger.",
+      "buyers-lose":
+        "Strom von Nachbarn kostet einschließlich aller Entgelte mehr als Strom vom Stromanbieter.",
       "sellers-lose": "Der Verkauf an Nachbarn bringt weniger als die Einspeisevergütung.",
       "low-credit":
         "Ein Haushalt kann das Kreditlimit innerhalb eines Monats erreichen und dann nicht mehr bei Nachbarn kaufen.",
       "other-currency":
         "Rechnungen behalten die Währung ihres Zeitraums. Wenn Sie bisher eine andere Währung hatten, tragen Sie sie vor der nächsten Rechnung mit dem Umrechnungskurs unter „Rechnungen“ und „Angaben“ ein. Damit rechnet edso die offenen Beträge um. Kontostände ohne Währung behalten ihren Zahlenwert.",
       "other-payer":
-        "Mit den neuen Preisen ändert sich, wer den Versorger bezahlt. Bestehende Kontostände bleiben unverändert.",
+        "Mit den neuen Preisen ändert sich, wer den Stromanbieter bezahlt. Bestehende Kontostände bleiben unverändert.",
       "replaces-scheduled": "Diese Preise ersetzen auch die Preise, die für später geplant waren.",
       "scheduled-precedes":
         "Die zuvor signierten Preise beginnen zu bald, um noch ersetzt zu werden. Sie gelten, bis diese Preise beginnen.",
@@ -138,7 +139,7 @@ export const dePrices: typeof enPrices = {
       "disconnection-terms":
         "Die Regeln für Stromsperren behalten ihr Enddatum. Verlängern Sie sie mit einer Policy-Datei.",
       bylaw:
-        "Die Haushalte haben über Preis, Entgelt oder Kreditlimit abgestimmt. Ihr Beschluss gilt weiterhin.",
+        "Die Haushalte haben über Preis, Gebühr oder Kreditlimit abgestimmt. Ihr Beschluss gilt weiterhin.",
     },
     was: (value) => `Bisher: ${value}`,
     between: (floor, cap) => `${floor} bis ${cap}`,
@@ -163,7 +164,7 @@ export const dePrices: typeof enPrices = {
   },
   change: {
     title: "Preise ändern",
-    voted: "Ein Beschluss der Haushalte ersetzt einen der Preise, die Gebühr oder den Kreditrahmen unten",
+    voted: "Ein Beschluss der Haushalte ersetzt einen der Preise, die Gebühr oder das Kreditlimit unten",
     toVotes: "Beschlüsse ansehen",
     refused: "Eine signierte Änderung wurde abgelehnt",
     list: "Liste der Änderungen",

@@ -168,6 +168,23 @@ export const en = {
     admitName: "Home",
     admitMissing: "Enter the home’s setup code.",
   },
+  keep: {
+    title: "Who keeps which code?",
+    holders: [
+      {
+        who: "The household keeps its password and its handover sheet.",
+        what: "On the sheet, the recovery code replaces a forgotten password, the backup code opens backups, and the setup code opens this wizard.",
+      },
+      {
+        who: "The street’s administrator keeps the admin key file and its passphrase.",
+        what: "Together they change prices and add homes. The spare key belongs in another place.",
+      },
+      {
+        who: "Nobody needs to keep the other two codes.",
+        what: "The owner code sets the first password, and an invitation code admits one home. Each works once.",
+      },
+    ],
+  },
   roles: enGateway.roles,
   clock: enGateway.clock,
   own: enGateway.own,

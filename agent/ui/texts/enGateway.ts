@@ -11,7 +11,7 @@ export const enGateway = {
     later: "Continue without it",
     unset: "The clock is not set",
     check: "Check the clock",
-    untilRestart: "Without a time server, do this again after each power cut.",
+    untilRestart: "Without a time server or a real-time clock, do this again after each power cut.",
     done: "The time is confirmed. The gateway uses it within 10 seconds.",
   },
   own: {

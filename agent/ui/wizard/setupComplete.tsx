@@ -19,6 +19,7 @@ import { draft } from "./draft.ts";
 import { JoinAgain } from "./joinByInvitation.tsx";
 import type { Place, StepProps } from "./setupState.ts";
 import { Heading } from "./stepParts.tsx";
+import { WhatToKeep } from "./whatToKeep.tsx";
 
 type Props = StepProps & { readonly place: Place<"member"> };
 
@@ -56,6 +57,7 @@ export function SetupComplete({ state, place }: Props): VNode {
         <a href="#/settings">{texts.complete.settings}</a>
       </p>
       {!admission && newcomers.length > 0 && <Admission action={admitting} newcomers={newcomers} />}
+      <WhatToKeep />
       {agent !== null && <Details {...agent} />}
       <HeldKey signer="key-file" />
     </>

@@ -46,7 +46,7 @@ export function site(browser: Chromium, shots: Screenshots): Promise<void> {
     await untilFinal(manager, house);
     await manager.page.reload();
     await manager.press("Bills");
-    await manager.sees("The ledger has charged");
+    await manager.sees("The readings and prices of this period");
     await shots.take(manager, "month-bills");
     await manager.does(["Your password", PASSWORD], "Issue ");
     await manager.sees("You have issued");

@@ -300,7 +300,7 @@ function checkText({ bills, check: { billedCents, ledgerCents, billRoundingCents
   const missing = ledgerCents + billRoundingCents - billedCents;
   const texts = [
     credited > 0 && latestAccounts.value?.kind === "street"
-      ? t.bills.checkNet(money(charged), money(credited), money(ledgerCents))
+      ? t.bills.checkNet(money(charged), money(credited))
       : t.bills.check(money(ledgerCents)),
     missing === 0 && billRoundingCents === 0 && t.bills.equal,
     billRoundingCents !== 0 && t.bills.rounding(money(billRoundingCents)),

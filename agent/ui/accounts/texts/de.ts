@@ -66,7 +66,7 @@ export const de: Texts = {
     toReceive: "Offene Forderungen",
     overdue: "Überfällig",
     toPayOut: "Noch auszuzahlen",
-    allSettled: "Alle Rechnungen sind ausgeglichen.",
+    allSettled: "Alle Rechnungen sind bezahlt.",
     columns: {
       account: "Konto",
       billedTo: "Abgerechnet bis",
@@ -75,14 +75,14 @@ export const de: Texts = {
       balance: "Saldo heute",
     },
     states: {
-      settled: "ausgeglichen",
+      settled: "bezahlt",
       open: "offen",
       credit: "auszuzahlen",
       due: (day) => `fällig am ${day}`,
       overdue: (day) => `war fällig am ${day}`,
     },
     explanation:
-      "„Offen“ ist der Rest der letzten Rechnung. „Saldo heute“ enthält auch den Strom und die Abschläge seitdem. Ein negativer Betrag ist ein Guthaben.",
+      "„Offen“ ist von den Rechnungen noch zu zahlen. „Saldo heute“ enthält auch den Strom seit der letzten Rechnung, abzüglich der Abschläge. Ein negativer Betrag wird ausgezahlt.",
   },
   people: {
     move: "Umzug erfassen",
@@ -255,13 +255,13 @@ export const de: Texts = {
       zip: "ZIP mit je einem PDF",
       bookkeeping: "Export für die Buchhaltung",
     },
-    check: (ledger) => `Das Ledger hat für diesen Zeitraum ${ledger} berechnet.`,
-    checkNet: (charged, credited, net) =>
-      `Diese Rechnungen berechnen ${charged} und schreiben ${credited} gut. Im Ledger ergeben Käufe minus Verkäufe ${net}.`,
+    check: (ledger) => `Die Messwerte und Preise dieses Zeitraums ergeben ${ledger}.`,
+    checkNet: (charged, credited) =>
+      `Die Gemeinschaft nimmt mit diesen Rechnungen ${charged} ein und zahlt ${credited} aus.`,
     delivered: "an das Gateway zugestellt",
     movedOut: "der Haushalt ist ausgezogen, bitte senden oder drucken",
     undelivered: "noch nicht auf dem Gateway",
-    equal: "Die Rechnungen ergeben zusammen denselben Betrag.",
+    equal: "Die Rechnungen stimmen mit der Berechnung der Gateways überein.",
     rounding: (amount) => `Durch das Runden in früher ausgestellten Rechnungen kommen ${amount} hinzu.`,
     filesWait: "Die Dateien stehen bereit, sobald alle diese Rechnungen bestätigt sind.",
     missing: (amount) => `${amount} stehen auf keiner dieser Rechnungen.`,

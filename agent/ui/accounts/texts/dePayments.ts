@@ -211,7 +211,7 @@ export const dePayments: typeof enPayments = {
     other: (amount) =>
       `Die Rechnungen enthalten außerdem ${amount} für Beiträge, Berichtigungen und andere Zeiträume.`,
     otherPeriods: (count) =>
-      `${count === 1 ? "1 Rechnung liegt" : `${count} Rechnungen liegen`} außerhalb dieses Zeitraums, damit jede Rechnung mit dem vorigen Saldo beginnt. Wählen Sie jenen Zeitraum, um die Dateien herunterzuladen.`,
+      `Die Liste enthält auch ${count === 1 ? "1 Rechnung" : `${count} Rechnungen`} für andere Tage, weil die Rechnungen eines Haushalts lückenlos aufeinander folgen müssen. Wählen Sie zum Herunterladen jene Tage als Zeitraum.`,
     excess: (account, amount) =>
       `${account} zahlt für nachträglich gemeldete Energie ${amount} mehr als zum Durchschnittspreis.`,
     creditExcess: "Auf der nächsten Rechnung erstatten",

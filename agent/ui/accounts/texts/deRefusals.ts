@@ -96,7 +96,7 @@ export const deRefusals: typeof enRefusals = {
     ADMIN_KEY_PASSPHRASE: "Die Passphrase ist falsch.",
     ADMIN_KEY_FOREIGN: "Das ist keine Admin-Schlüsseldatei.",
     ADMIN_KEY_DAMAGED: "Die Schlüsseldatei ist beschädigt. Verwenden Sie eine andere Kopie.",
-    FOUNDING_KEY_OTHER: "Dieser Schlüssel gehört nicht zu dieser Straße oder diesem Gebäude.",
+    FOUNDING_KEY_OTHER: "Dieser Schlüssel gehört nicht zu dieser Gemeinschaft oder diesem Gebäude.",
     FOUNDING_KEY_FORMER: "Dieser Schlüssel wurde durch einen neueren ersetzt.",
     COMMUNITY_BILLED_TWICE:
       "Dieser Zeitraum ist schon abgerechnet, nach den eigenen Zählern der Haushalte oder nach den Werten des Netzbetreibers. Wählen Sie einen anderen Zeitraum.",
@@ -128,15 +128,15 @@ export const deRefusals: typeof enRefusals = {
     BILL_REGISTERED:
       "Ihre Gemeinschaft war in diesem Zeitraum registriert. Abgerechnet werden daher die Werte des Netzbetreibers, und zwar mit „edso community“.",
     BILL_UNREGISTERED:
-      "Ihre Gemeinschaft war in diesem Zeitraum nicht registriert. Die Versorger haben die geteilte Energie abgerechnet, Käufer würden sie also doppelt bezahlen.",
-    BILL_NOT_SETTLED: "Das Ledger hat diesen Zeitraum noch nicht abgeschlossen.",
+      "Ihre Gemeinschaft war in diesem Zeitraum nicht registriert. Die Stromanbieter haben die geteilte Energie abgerechnet, Käufer würden sie also doppelt bezahlen.",
+    BILL_NOT_SETTLED: "Das Kontobuch hat diesen Zeitraum noch nicht abgeschlossen.",
     BILL_OVERLAPS:
       "Eine ausgestellte Rechnung reicht über diesen Zeitraum hinaus. Wählen Sie einen Zeitraum, der sie enthält.",
     BOOKS_BUSY:
       "Eine andere Änderung wurde zuerst signiert. Versuchen Sie es nach dem nächsten Intervall erneut.",
     BOOKS_GONE: "Das Gateway hat die Daten für diese Zeit nicht mehr.",
     BOOKS_BEHIND:
-      "Diesem Gateway fehlen die neuesten Daten der Straße. Versuchen Sie es erneut, wenn es aufgeholt hat.",
+      "Diesem Gateway fehlen die neuesten Daten der Gemeinschaft. Versuchen Sie es erneut, wenn es aufgeholt hat.",
     MAIL_INTERRUPTED:
       "Die Verbindung zum Mailserver ist abgebrochen. Prüfen Sie unten den Stand jeder E-Mail und senden Sie die übrigen.",
     MAIL_LOGIN:
@@ -151,7 +151,8 @@ export const deRefusals: typeof enRefusals = {
     MAIL_UNREACHABLE: "Der Mailserver antwortet nicht. Prüfen Sie seinen Namen und seinen Port.",
     PAGE_JOB_ENDED:
       "Das Senden wurde unerwartet beendet. Prüfen Sie den Stand jeder E-Mail und senden Sie die übrigen.",
-    TREASURER_OTHER: "Ein anderes Gateway führt die Konten dieser Straße. Nehmen Sie die Änderung dort vor.",
+    TREASURER_OTHER:
+      "Ein anderes Gateway führt die Konten dieser Gemeinschaft. Nehmen Sie die Änderung dort vor.",
     TREASURER_OUTDATED:
       "Die Konten auf diesem Gateway sind veraltet. Holen Sie die aktuellen von den Nachbarn.",
     TREASURER_UNRECONCILED:

@@ -12,7 +12,7 @@ export const deSettings: typeof enSettings = {
   },
   otherTreasurer: {
     text: (name) =>
-      `Die Konten der Straße werden auf dem Gateway von ${name} geführt. Ihre eigenen Rechnungen finden Sie unter „Konto“.`,
+      `Die Konten der Gemeinschaft werden auf dem Gateway von ${name} geführt. Ihre eigenen Rechnungen finden Sie unter „Konto“.`,
     ownBills: "Ihre Rechnungen",
     takeOver: "Die Konten mit dem Admin-Schlüssel übernehmen",
   },

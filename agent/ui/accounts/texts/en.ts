@@ -66,7 +66,7 @@ export const en = {
     toReceive: "Still to receive",
     overdue: "Overdue",
     toPayOut: "Still to pay out",
-    allSettled: "All bills are settled.",
+    allSettled: "All bills are paid.",
     columns: {
       account: "Account",
       billedTo: "Billed up to",
@@ -75,14 +75,14 @@ export const en = {
       balance: "Owed today",
     },
     states: {
-      settled: "settled",
+      settled: "paid",
       open: "open",
       credit: "to pay out",
       due: (day: string) => `due on ${day}`,
       overdue: (day: string) => `was due on ${day}`,
     },
     explanation:
-      "“Open” is the rest of the latest bill. “Owed today” also includes the energy and the advances since then. A negative amount is a credit.",
+      "“Open” is what is left to pay of the bills. “Owed today” adds the energy since the latest bill, less any advance payments. A negative amount is paid out.",
   },
   people: {
     move: "Record a move",
@@ -220,13 +220,13 @@ export const en = {
     issue: (bills: number) => `Issue ${count(bills, "bill")}`,
     issued: (bills: number) => `You have issued ${count(bills, "bill")}.`,
     downloads: { pdf: "One PDF to print", zip: "ZIP with a PDF for each", bookkeeping: "Bookkeeping export" },
-    check: (ledger: string) => `The ledger has charged ${ledger} for this period.`,
-    checkNet: (charged: string, credited: string, net: string) =>
-      `These bills charge ${charged} and credit ${credited}. On the ledger, purchases minus sales come to ${net}.`,
+    check: (ledger: string) => `The readings and prices of this period come to ${ledger}.`,
+    checkNet: (charged: string, credited: string) =>
+      `The street collects ${charged} with these bills, and pays out ${credited}.`,
     delivered: "delivered to its gateway",
     movedOut: "the household has left, so send or print it",
     undelivered: "not on its gateway yet",
-    equal: "The bills add up to the same amount.",
+    equal: "The bills match what the gateways have computed.",
     rounding: (amount: string) => `Rounding in bills that were issued earlier adds ${amount}.`,
     filesWait: "The files are ready once all of these bills are confirmed.",
     missing: (amount: string) => `${amount} is on none of these bills.`,

@@ -210,7 +210,7 @@ export const enPayments = {
     other: (amount: string) =>
       `The bills also have ${amount} of fees, adjustments and amounts for other periods.`,
     otherPeriods: (count: number) =>
-      `${count === 1 ? "1 bill lies" : `${count} bills lie`} outside this period, so that each bill opens with the previous balance. Choose that period to download the files.`,
+      `The list also has ${count === 1 ? "1 bill" : `${count} bills`} for other days, because a home’s bills must follow each other without a gap. To download them, choose those days as the period.`,
     excess: (account: string, amount: string) =>
       `${account} pays ${amount} more for late energy than at the mean price.`,
     creditExcess: "Credit it on the next bill",

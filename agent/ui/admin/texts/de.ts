@@ -8,10 +8,11 @@ export const de: typeof en = {
   unavailable: "Die Haushalte können nicht geladen werden",
   homes: {
     title: "Haushalte",
-    balances: { settled: "ausgeglichen", open: "offen", overdue: "offen, in Verzug", credit: "auszuzahlen" },
+    balances: { settled: "bezahlt", open: "offen", overdue: "offen, in Verzug", credit: "auszuzahlen" },
     items: "Rechnungen und Zahlungen",
     accounts: "Kasse der Gemeinschaft",
     self: "dieses Gateway",
+    dso: "berechnet den Handel (DSO)",
     standstill: "Dieses Gateway ist nicht auf dem neuesten Stand",
     standstillText: "Die folgenden Angaben können veraltet sein. Die Ursache steht in der Übersicht unter „Status“.",
     waiting: (count) => (count === 1 ? "1 Änderung wartet auf Bestätigung" : `${count} Änderungen warten auf Bestätigung`),
@@ -56,7 +57,7 @@ export const de: typeof en = {
     behind: (span) => `Uhr geht ${span} nach`,
     protocol: (version) => `Protokollversion ${version}`,
     outdated: (version) => `Protokollversion ${version} ist zu alt`,
-    votes: { voting: "Bestätigt den Handel der Straße", absent: "Bestätigt den Handel nicht", suspended: "Ist vom Bestätigen des Handels ausgesetzt", none: "Nimmt am Bestätigen des Handels nicht teil" },
+    votes: { voting: "Bestätigt den Handel der Gemeinschaft", absent: "Bestätigt den Handel nicht", suspended: "Ist vom Bestätigen des Handels ausgesetzt", none: "Nimmt am Bestätigen des Handels nicht teil" },
   },
   gaps: {
     title: "Lücke schließen",

@@ -18,7 +18,7 @@ export const de: typeof en = {
     codeOnSheet: "Die Datei lässt sich nur mit diesem Code öffnen. Er steht auf dem Übergabeblatt.",
     checkSheet:
       "Die Datei lässt sich nur mit diesem Code öffnen. Schreiben Sie ihn auf Ihr Übergabeblatt, falls er dort fehlt.",
-    full: "Diese Sicherung enthält auch den Ledger und die Konten. Das Herunterladen kann deshalb einige Minuten dauern.",
+    full: "Diese Sicherung enthält auch das Kontobuch und die Konten. Das Herunterladen kann deshalb einige Minuten dauern.",
     download: "Sicherung herunterladen",
     done: "Das Gateway hat die ganze Sicherung gesendet. Bewahren Sie die Datei getrennt von ihrem Code auf.",
     restore:
@@ -70,7 +70,7 @@ export const de: typeof en = {
     undated: (version) => `Mit edso ${version}, Datum unbekannt`,
     kind: "Inhalt",
     small: "Schlüssel, Einstellungen und Konten",
-    full: "Schlüssel, Einstellungen, Konten und Ledger",
+    full: "Schlüssel, Einstellungen, Konten und Kontobuch",
     meters: "Zähler",
     port: (serials) => `Adapter für die Zähler ${serials}`,
     portText:

@@ -23,7 +23,7 @@ export const deDevices: DeviceTexts = {
     "not-admitted": "Ihr Haushalt wurde noch nicht in die Gemeinschaft aufgenommen.",
     islanded: "Ihre Gemeinschaft hat keinen Netzanschluss, daher bietet das Signal Geräten keinen Strom an.",
     "clock-unset": "Die Uhrzeit Ihres Gateways ist nicht synchronisiert.",
-    "ledger-behind": "Das Ledger Ihres Gateways ist nicht aktuell.",
+    "ledger-behind": "Das Kontobuch Ihres Gateways ist nicht aktuell.",
     "meter-stale": "Ihr Zähler hat zuletzt keine Leistung gemeldet.",
     "no-neighbour": "Kein Gateway eines Nachbarn ist erreichbar.",
     "no-claim": "Das Gerät meldet gerade keinen Bedarf an.",

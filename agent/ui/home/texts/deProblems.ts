@@ -4,7 +4,8 @@ import type { ProblemTexts } from "./../health/problems.ts";
 
 const ROUTER = "Prüfen Sie das Netzwerkkabel des Gateways und Ihren Router.";
 const CARD = "Speichern Sie jetzt eine Sicherung, und lassen Sie die Karte von Ihrem Installateur prüfen.";
-const COUNTS = "In der Regel zählt der Zähler weiter, und der fehlende Zeitraum wird nachberechnet.";
+const COUNTS =
+  "In der Regel zählt der Zähler weiter, und der fehlende Zeitraum wird nachträglich abgerechnet.";
 const MISCOUNTS =
   "Lassen Sie den Zähler von Ihrem Installateur prüfen, und informieren Sie die Kassenführung. Sie kann die Rechnung berichtigen.";
 const SWAP =
@@ -28,11 +29,11 @@ const NOTHING = "Sie müssen nichts tun.";
 
 // biome-ignore format: one problem per line
 export const deProblems: ProblemTexts = {
-  agent: { title: "Ihr Gateway liest die Zähler nicht aus", means: "Die Gateway-Software antwortet nicht, daher sind die angezeigten Werte veraltet. Ihre Zähler zählen weiter, und der fehlende Zeitraum wird nachberechnet.", action: "Wenn das fünf Minuten anhält, trennen Sie das Gateway kurz vom Strom." },
+  agent: { title: "Ihr Gateway liest die Zähler nicht aus", means: "Die Gateway-Software antwortet nicht, daher sind die angezeigten Werte veraltet. Ihre Zähler zählen weiter, und der fehlende Zeitraum wird nachträglich abgerechnet.", action: "Wenn das fünf Minuten anhält, trennen Sie das Gateway kurz vom Strom." },
   network: { title: "Ihr Gateway hat keine Netzwerkverbindung", means: "Es erreicht Ihre Nachbarn nicht. Ihre Energie wird abgerechnet, sobald die Verbindung wieder steht.", action: ROUTER },
   diskFull: { title: "Die SD-Karte ist voll", means: "Ihr Gateway bestätigt die Abrechnungen der Gemeinschaft nicht mehr.", action: CARD },
   diskFailing: { title: "Die SD-Karte ist voll oder defekt", means: "Ihr Gateway kann keine neuen Daten speichern.", action: CARD },
-  clock: { title: "Die Uhrzeit ist nicht synchronisiert", means: "Ohne die richtige Uhrzeit kann Ihr Gateway keine Messwerte signieren. Ihre Energie in dieser Zeit wird nachberechnet.", action: "Übernehmen Sie die Uhrzeit dieses Geräts in das Gateway." },
+  clock: { title: "Die Uhrzeit ist nicht synchronisiert", means: "Ohne die richtige Uhrzeit kann Ihr Gateway keine Messwerte signieren. Ihre Energie in dieser Zeit wird nachträglich abgerechnet.", action: "Übernehmen Sie die Uhrzeit dieses Geräts in das Gateway." },
   clockWrong: { title: "Die Uhr weicht von der Zeit Ihrer Gemeinschaft ab", means: "Ihre Energie wird möglicherweise erst nachträglich abgerechnet.", action: "Vergleichen Sie die Uhr des Gateways mit der Uhrzeit dieses Geräts." },
   adapter: { title: "Die Verbindung zu einem Zähler ist unterbrochen", means: COUNTS, action: "Prüfen Sie, ob der Zähler Strom hat und per Kabel oder Netzwerk mit dem Gateway verbunden ist." },
   meterBus: { title: "Ein anderes Gerät fragt Ihren Zähler ab", means: "Messwerte können verloren gehen oder verwechselt werden. Ihre Energie wird möglicherweise falsch abgerechnet.", action: "Bitten Sie Ihren Installateur um einen eigenen Zähleranschluss für das Gateway." },
@@ -78,7 +79,7 @@ export const deProblems: ProblemTexts = {
   neighbourAddress: { title: "Die Netzwerkadresse eines Nachbarn ist nicht verwendbar", means: "Ihr Gateway kann sich darüber nicht mit diesem Haushalt verbinden.", action: INSTALLER },
   neighbourCloned: { title: "Zwei Gateways verwenden den Schlüssel eines Nachbarn", means: "Vermutlich läuft dort eine Kopie des Gateways neben dem Original.", action: "Bitten Sie diesen Haushalt, eines davon auszuschalten." },
   relay: { title: "Der Relay-Server funktioniert nicht", means: "Ihr Gateway erreicht Nachbarn hinter anderen Routern möglicherweise nicht.", action: "Testen Sie den Relay-Server in den Einstellungen." },
-  readingsLate: { title: "Ihre Messwerte erreichen die Gemeinschaft zu spät", means: "Ihre Energie wird nachberechnet und nicht gehandelt.", action: RELAY },
+  readingsLate: { title: "Ihre Messwerte erreichen die Gemeinschaft zu spät", means: "Ihre Energie wird nachträglich abgerechnet und nicht gehandelt.", action: RELAY },
   newAddress: { title: "Ihr Anschluss hat eine neue Internetadresse", means: "Ihre Nachbarn verwenden noch die alte und erreichen Ihr Gateway deshalb nicht. Ihre Messwerte werden gespeichert.", action: "Bitten Sie Ihre Nachbarn, die neue Adresse in den Einstellungen unter „Adresse eines Nachbarn“ einzutragen. Schalten stattdessen alle Haushalte die automatischen Verbindungen ein, finden sich die Gateways nach jedem Wechsel von selbst." },
   portClosed: { title: "Ihr Router öffnet den Port nicht mehr", means: "Ihre Nachbarn haben Ihr Gateway darüber erreicht. Ihre Messwerte werden gespeichert.", action: "Erlauben Sie dem Gateway im Router selbstständige Portfreigaben, oder schalten Sie in jedem Haushalt die automatischen Verbindungen ein." },
   relayNeeded: { title: "Ihre Gemeinschaft braucht einen Relay-Server", means: "Das Gateway eines Nachbarn läuft, aber Ihre Router lassen keine automatische Verbindung dorthin zu. Ihre Messwerte werden gespeichert.", action: RELAY },
@@ -118,7 +119,7 @@ export const deProblems: ProblemTexts = {
   inquiry: { title: "Es gibt Neues zum Zugriff der Regulierungsstelle auf Ihre detaillierten Verbrauchsdaten", means: "Die Bedingungen Ihrer Gemeinschaft geben ihr jetzt oder demnächst ein Auskunftsrecht.", action: "Die Einzelheiten finden Sie unter „Daten“." },
   oldProtocol: { title: "Ihre Gemeinschaft verwendet veraltete Regeln", means: "Sie rechnen einen Teil der Energie falsch ab. Die Verwaltung kann sie umstellen, sobald alle Gateways aktuell sind.", action: "Installieren Sie verfügbare Updates, und informieren Sie die Verwaltung." },
   wholeKwh: { title: "Ein Zähler meldet nur ganze kWh", means: "Seine Energie wird in Schritten von 1 kWh abgerechnet.", action: "Geben Sie am Zähler die PIN Ihres Messstellenbetreibers ein, und schalten Sie die Einstellung INF ein." },
-  hourly: { title: "Ein Zähler meldet sich für den Handel zu selten", means: "Ihre Energie wird nachberechnet und nicht gehandelt.", action: "Wenn Sie handeln möchten, bitten Sie Ihren Installateur um einen anderen Zähler." },
+  hourly: { title: "Ein Zähler meldet sich für den Handel zu selten", means: "Ihre Energie wird nachträglich abgerechnet und nicht gehandelt.", action: "Wenn Sie handeln möchten, bitten Sie Ihren Installateur um einen anderen Zähler." },
   asleep: { title: "Ihr Wechselrichter ist im Ruhezustand", means: "Das ist nachts üblich.", action: NOTHING },
   peersTime: { title: "Das Gateway verwendet die Uhrzeit der Nachbarn", means: "Kein Zeitserver hat seine Uhr gestellt. Ihre Messwerte sind nicht betroffen.", action: NOTHING },
   connecting: { title: "Ihr Gateway verbindet sich mit den Nachbarn", means: "Eines der Gateways wurde gerade gestartet oder beendet.", action: NOTHING },

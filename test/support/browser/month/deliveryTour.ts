@@ -82,7 +82,7 @@ async function sendMail(tab: Tab, { url }: Street, server: MailServer, onScreen:
 async function readBill(tab: Tab, { url, directory }: MonthGateway, onScreen: OnScreen): Promise<void> {
   await tab.go(`${url}/#/accounts`);
   await tab.sees("The street’s accounts are kept on the gateway of dep1.");
-  await onScreen(tab, "other-treasurer", "Die Konten der Straße");
+  await onScreen(tab, "other-treasurer", "Die Konten der Gemeinschaft");
   await tab.does("Your bills");
   for (const text of ["Bill 2", "Overdue since", "DE89 3704 0044 0532 0130 00"]) await tab.sees(text);
   await tab.page.getByRole("img", { name: "QR code for your banking app" }).waitFor();

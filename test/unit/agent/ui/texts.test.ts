@@ -65,7 +65,7 @@ test("no German text, in any branch of a function, has an English word or a deci
 
 test("no screen marks a passage as English, or formats a number without the locale", () => {
   const forbidden =
-    /(?<!<(q|code)\b[^>]*) lang=|\?\? (says|what)\b|\.toFixed\(|(toLocale\w*String|Intl\.NumberFormat)\((?!locale|language|"(de|en)")/;
+    /(?<!<(q|code)\b[^>]*) lang=(?!\{other\})|\?\? (says|what)\b|\.toFixed\(|(toLocale\w*String|Intl\.NumberFormat)\((?!locale|language|"(de|en)")/;
   assert.equal(
     sources.flatMap(([path, text]) => (forbidden.test(text) ? path : [])),
     [],
@@ -80,6 +80,17 @@ test("only the wizard's folded details have a technical term", () => {
     .flatMap((line) => line.match(/".*?"|`.*`|>[^<{]+</g) ?? [])
     .filter((text) => TECHNICAL.test(text));
   assert.equal(technical, []);
+});
+
+test("German texts have one word for the street, the ledger, the supplier and late energy", () => {
+  const other = /(die|der|dieser|Ihrer?) Straße|\bLedgers?\b(?!-ID)|Versorger|nachberechn|Kreditrahmen/i;
+  const german = all
+    .filter(([path]) => /^agent\/ui\/.*texts\/de/.test(path))
+    .flatMap(([, text]) => textsIn(text));
+  assert.equal(
+    german.map(({ text }) => text.replace(COMMAND_OR_PATH, "")).filter((text) => other.test(text)),
+    [],
+  );
 });
 
 test("the German name of a meter model keeps no English word in lower case", () => {
@@ -102,7 +113,7 @@ test("the reasons that edso gives to payments are translated, and those of users
   Object.defineProperty(globalThis, "navigator", { value: { language: "en-GB" }, configurable: true });
   const { germanReason } = await import("../../../../agent/ui/paymentReason.ts");
   assert.equal([OFF_LEDGER_TEXT, datedReason("2027-01-31", true), "Key, returned"].map(germanReason), [
-    "Außerhalb des Ledgers abgerechnet",
+    "Außerhalb des Kontobuchs abgerechnet",
     "31.01.2027, Rückbuchung",
     "Key, returned",
   ]);
