@@ -138,6 +138,7 @@ function agentAt(socketPath: () => string): HouseholdDependencies["agent"] {
     volume: (first) => client().volume(first),
     block: (at) => client().block(at),
     blocks: (range) => client().blocks(range),
+    stateAfter: (at) => client().stateAfter(at),
     changeAbove: (at) => client().changeAbove(at),
     frames: (hash) => client().frames(hash),
   };
