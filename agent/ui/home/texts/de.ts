@@ -21,7 +21,7 @@ export const de: Texts = {
   periods: { day: "Tag", week: "Woche", month: "Monat", year: "Jahr", today: "Heute", last: "Letztes Intervall" },
   steps: { back: "Vorheriger Zeitraum", next: "Nächster Zeitraum" },
   sides: { used: "Verbrauch", given: "Ein\u00adspeisung" },
-  sources: { own: "Eigenverbrauch", neighbours: "Nachbarn", grid: "Netz", street: "Nicht gehandelt", late: "Nachberechnet" },
+  sources: { own: "Eigenverbrauch", neighbours: "Nachbarn", grid: "Netz", street: "Nicht gehandelt", late: "Nachträglich abgerechnet" },
   coins: "Ein\u00adheiten",
   unknown: "unbekannt",
   justNow: "gerade eben",
