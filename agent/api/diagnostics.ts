@@ -28,6 +28,7 @@ export const finding = z.object({
     "web",
     "update",
     "connect",
+    "name",
   ]),
   state: z.enum(["ok", "warn", "fail", "unknown"]),
   says: z.string(),

@@ -1,4 +1,5 @@
 /** Gives commands and the web UI access to the computer, the agent, the ledger and the buses. Each part is loaded on demand. */
+import { hostname } from "node:os";
 import type { GatewayAccess } from "../app/dependencies.ts";
 import { lazyObject } from "../cli/lazyObject.ts";
 import type { Machine } from "../ports/machine.ts";
@@ -25,6 +26,7 @@ async function loadMachine(): Promise<Machine> {
   return {
     ...(await import("../adapters/machine/linuxMachine.ts")).linuxMachine(),
     disk: async (directory) => (await import("../adapters/store/dataDisk.ts")).dataDisk(directory).status(),
+    names: async () => (await import("../config/stored/ownNames.ts")).readOwnNames(hostname()),
     updateTrial: async () => (await import("../adapters/systemd/updateTrial.ts")).updateTrial(),
   };
 }

@@ -63,6 +63,19 @@ export type WebUiState = "answers" | "silent" | "off";
 /** An update that may still be rolled back. Its version is null if the updater has not recorded one. */
 export type UpdateTrial = { readonly version: string | null };
 
+/** The names of a gateway on its network, in lower case and without `.local`. */
+export type OwnNames = {
+  readonly host: string;
+  /** The name on the label of a prepared card, or null if none is recorded. */
+  readonly label: string | null;
+  /** The name that Avahi should announce, which is the host name unless Avahi's configuration has another. */
+  readonly wanted: string;
+  /** The name that Avahi announces, or null if Avahi does not respond. */
+  readonly used: string | null;
+  /** The address of another device that answers to the wanted name, or null if none is known. */
+  readonly holder: string | null;
+};
+
 /** The available diagnostics. */
 export interface Machine {
   /**
@@ -88,6 +101,7 @@ export interface Machine {
   webUi(): Promise<WebUiState | null>;
   /** Returns null unless an update is on trial. */
   updateTrial(): Promise<UpdateTrial | null>;
+  names(): Promise<OwnNames>;
   disk(directory: string): Promise<DiskStatus>;
   listening(): Promise<readonly ListeningPort[]>;
   /** Opens a TCP connection and closes it without sending anything. */

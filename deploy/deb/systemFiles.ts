@@ -11,12 +11,13 @@ const UNIT = /\.(service|socket|timer|path|target)$/;
 
 /**
  * The units that installing the package enables: the agent, the path unit that waits for a street, the
- * rollback of an interrupted update, and two units that run only on a Raspberry Pi.
+ * rollback of an interrupted update, and the units that run only on a Raspberry Pi.
  */
 const ENABLED: ReadonlySet<string> = new Set([
   "edso.service",
   "edso.path",
   "edso-return.service",
+  "edso-name.timer",
   "edso-pi-settings.service",
   "edso-wifi.timer",
 ]);

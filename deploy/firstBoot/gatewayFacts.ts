@@ -5,9 +5,12 @@ import { randomBytes } from "node:crypto";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { updateReport } from "../../agent/adapters/systemd/updateReport.ts";
+import { nameFaults } from "../../agent/app/doctor/nameFaults.ts";
 import { ownClaimCode } from "../../agent/config/stored/claimCodeFile.ts";
 import { OwnerFiles } from "../../agent/config/stored/ownerFiles.ts";
+import { readOwnNames } from "../../agent/config/stored/ownNames.ts";
 import { SHORT_CODE_BYTES, showShortCode } from "../../agent/core/membership/shortCode.ts";
+import { admittedAddresses } from "./admittedAddresses.ts";
 import { agentProblems } from "./agentProblems.ts";
 import { asUser, ownerIn } from "./asUser.ts";
 import { textIfAny } from "./durableFile.ts";
@@ -24,6 +27,11 @@ const STOPPED: Problem = {
   what: "The agent is not running.",
   why: "its meters are not being read",
   next: "run `sudo edso doctor`",
+};
+const NOT_ADMITTED: Problem = {
+  what: "the web UI cannot be opened on this network",
+  why: "it accepts only private addresses, and the router has not given the gateway one",
+  next: "turn on the router's DHCP server for IPv4, or admit this network as docs/reference/web-ui.md describes",
 };
 
 /** The gateway's addresses and the problems of its network. */
@@ -45,19 +53,20 @@ export async function gatewayFacts(root: string, network: NetworkState | null): 
   const code =
     owner === undefined ? null : await asUser(owner, () => ownClaimCode(state, drawn).catch(() => null));
   const firstCode = () => new OwnerFiles(state, randomBytes).firstCode().catch(() => null);
-  const agent = isRunning ? stateOfAgent() : null;
+  const agent = isRunning ? unitProperty("edso.service", "ActiveState") : null;
   const isStopped = household.kind === "made" && household.isInStreet && agent !== null && agent !== "active";
   const faults = owner === undefined ? [] : await asUser(owner, async () => agentProblems(root));
   const model = unsupportedModel(root);
   const image = model !== undefined && household.kind === "none" ? "refused" : "image";
   const ownerCode = owner === undefined ? null : await asUser(owner, firstCode);
+
+  const { problems, ...place } = placeOnNetwork(root, network);
   const facts: GatewayFacts = {
     ownerCode,
-    hostName: isRunning ? hostname() : (textIfAny(join(root, "etc/hostname")) ?? "edso").trim(),
-    addresses: network?.addresses ?? null,
+    ...place,
     problems: [
       ...(model === undefined ? [] : [model]),
-      ...(network?.problems ?? []),
+      ...problems,
       ...(isStopped && network !== null ? [STOPPED] : faults),
       ...systemUpdateProblems(root),
     ],
@@ -70,6 +79,29 @@ export async function gatewayFacts(root: string, network: NetworkState | null): 
   if (!isPreparedCard(root)) return facts;
   // Every user of Raspberry Pi OS can read the boot partition, so it shows no code once there is a password.
   return { ...facts, system: "card", ownerCode: null, code: ownerCode === null ? null : facts.code };
+}
+
+/** Returns the gateway's names and addresses, and what keeps a browser from reaching it. */
+function placeOnNetwork(
+  root: string,
+  network: NetworkState | null,
+): Pick<GatewayFacts, "hostName" | "localName" | "pageHost" | "addresses" | "problems"> {
+  const hostName = root === "/" ? hostname() : (textIfAny(join(root, "etc/hostname")) ?? "edso").trim();
+  const names = readOwnNames(hostName, root);
+
+  // An administrator may have admitted further networks, so systemd is asked for the ranges in force.
+  const addresses = network?.addresses ?? [];
+  const allowed = root === "/" ? unitProperty("edso-page.socket", "IPAddressAllow") : null;
+  const [admitted = null] = admittedAddresses(addresses, allowed ?? "");
+  const isShut = addresses.length > 0 && admitted === null;
+
+  return {
+    hostName,
+    localName: names.used,
+    pageHost: addresses.length > 0 ? admitted : `${names.used ?? names.wanted}.local`,
+    addresses: network?.addresses ?? null,
+    problems: [...(network?.problems ?? []), ...(isShut ? [NOT_ADMITTED] : []), ...nameFaults(names)],
+  };
 }
 
 /** Returns why the last update of the operating system has failed, which is how a missing internet connection shows. */
@@ -88,9 +120,9 @@ async function lastUpdate(root: string): Promise<GatewayFacts["update"]> {
   return last && { isWell: last.code === null, what: last.what, why: last.why ?? "", next: last.next ?? "" };
 }
 
-function stateOfAgent(): string | null {
+function unitProperty(unit: string, name: string): string | null {
   try {
-    const args = ["show", "--property=ActiveState", "--value", "edso.service"];
+    const args = ["show", `--property=${name}`, "--value", unit];
     return execFileSync("systemctl", args, { encoding: "utf8" }).trim();
   } catch {
     return null;

@@ -11,6 +11,10 @@ import type { Problem, Refusal } from "./refusal.ts";
 /** The information in status.txt apart from the report on edso.toml. */
 export type GatewayFacts = {
   readonly hostName: string;
+  /** The name that leads to the gateway under `.local`, or null if it announces none. */
+  readonly localName: string | null;
+  /** The address or name at which the web UI opens, or null if it admits none of the gateway's networks. */
+  readonly pageHost: string | null;
   /** The gateway's IP addresses, or null if the network has not started yet. */
   readonly addresses: readonly string[] | null;
   /** What is wrong with the gateway now, with causes before their effects. */
@@ -72,8 +76,9 @@ export function statusText(report: Report, facts: GatewayFacts): string {
  * Returns the contents of status.html: the text of status.txt, and a QR code that opens the gateway's web UI.
  */
 export function statusPage(text: string, facts: GatewayFacts): string {
-  const code = renderSVG(pageOf(facts), { border: QUIET_ZONE });
-  const scan = facts.system === "refused" ? "" : `<p>Scan this with a phone on the same network:</p>${code}`;
+  const link = facts.system === "refused" ? null : pageOf(facts);
+  const code = link === null ? null : renderSVG(link, { border: QUIET_ZONE });
+  const scan = code === null ? "" : `<p>Scan this with a phone on the same network:</p>${code}`;
   const safe = text.replaceAll("&", "&amp;").replaceAll("<", "&lt;");
   return [
     '<!doctype html><html lang="en"><meta charset="us-ascii"><title>edso gateway</title>',
@@ -117,9 +122,10 @@ function rowsOf(facts: GatewayFacts) {
   return rows.filter((row): row is readonly [string, string] => row[1] !== null);
 }
 
-function addressesOf({ addresses, hostName }: GatewayFacts): string {
+function addressesOf({ addresses, localName }: GatewayFacts): string {
   if (addresses === null) return "not known yet";
-  return addresses.length === 0 ? "none" : `${addresses.join(", ")}, ${hostName}.local`;
+  if (addresses.length === 0) return "none";
+  return [...addresses, ...(localName === null ? [] : [`${localName}.local`])].join(", ");
 }
 
 function stateOf(household: Household, agent: string | null): string {
@@ -138,8 +144,8 @@ function stateOf(household: Household, agent: string | null): string {
   }
 }
 
-function pageOf({ hostName, addresses, code }: GatewayFacts): string {
-  const host = addresses?.[0] ?? `${hostName}.local`;
+function pageOf({ pageHost: host, code }: GatewayFacts): string | null {
+  if (host === null) return null;
   return `http://${host.includes(":") ? `[${host}]` : host}/${code === null ? "" : `#code=${code}`}`;
 }
 

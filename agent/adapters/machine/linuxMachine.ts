@@ -25,11 +25,11 @@ const OUTCOMES: Readonly<Record<string, DialOutcome>> = {
 };
 
 /**
- * Returns access to this machine, except for its disks and its updates.
+ * Returns access to this machine, except for its disks, its names and its updates.
  *
  * @param sensors the directory of the kernel's hardware monitors
  */
-export function linuxMachine(sensors = "/sys/class/hwmon"): Omit<Machine, "disk" | "updateTrial"> {
+export function linuxMachine(sensors = "/sys/class/hwmon"): Omit<Machine, "disk" | "names" | "updateTrial"> {
   return {
     journal: (query) => journalctl([...selection(query), "--reverse"]),
     followJournal: (query, cursor, signal) => {

@@ -18,7 +18,7 @@ import { configOf } from "../meters/checkedConfig.ts";
 import { checkDisk, checkOwnership, checkPorts, checkPower } from "./checks/computer.ts";
 import { findingsOf } from "./checks/finding.ts";
 import { checkLine, type Examined } from "./checks/lines.ts";
-import { checkTrial, checkWebUi } from "./checks/services.ts";
+import { checkNames, checkTrial, checkWebUi } from "./checks/services.ts";
 import { agentFindingsOf, checkClock, checkLedger, checkPeers, checkRegion } from "./checks/street.ts";
 
 /**
@@ -55,6 +55,7 @@ export async function diagnose(flags: GatewayFlags, dependencies: MeterAccess): 
       findingsOf("config").thrown(error),
       ...(await checkPower(dependencies.machine)),
       ...(await checkWebUi(dependencies.machine)),
+      ...(await checkNames(dependencies.machine)),
     ];
     return { config: null, status: null, findings };
   }
@@ -116,6 +117,7 @@ function checksOf(examined: Examined, { agent, isStarting }: Asked): readonly Ch
     unlessStarting("ports", () => checkPorts(config, status, machine)),
     ["agent", () => [agent]],
     ["web", () => checkWebUi(machine)],
+    ["name", () => checkNames(machine)],
     ...config.lines.map((line) => unlessStarting("port", () => checkLine(line, examined))),
     // The meters were checked with their buses. This entry shows what the agent reports about them.
     ["meter", () => []],

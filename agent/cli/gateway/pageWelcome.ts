@@ -1,5 +1,6 @@
 /** Tells a person where the web UI is and which code opens it. */
 import { hostname, type NetworkInterfaceInfo, networkInterfaces } from "node:os";
+import { localName } from "../../config/stored/ownNames.ts";
 
 /**
  * The data directory and the port of the systemd service.
@@ -48,5 +49,8 @@ export function welcomeText(urls: readonly string[], code: string): string {
 }
 
 function thisComputer(): Computer {
-  return { name: hostname(), interfaces: Object.values(networkInterfaces()).flatMap((found) => found ?? []) };
+  return {
+    name: localName(hostname()),
+    interfaces: Object.values(networkInterfaces()).flatMap((found) => found ?? []),
+  };
 }

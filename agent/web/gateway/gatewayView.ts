@@ -8,6 +8,7 @@ import {
   readStreetName,
 } from "../../config/stored/displayNameFiles.ts";
 import { readOwnEnrolment } from "../../config/stored/ownEnrolment.ts";
+import { localName } from "../../config/stored/ownNames.ts";
 import { firstGroupOf } from "../../core/membership/backupCode.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
 import { PageError } from "../pageError.ts";
@@ -21,6 +22,7 @@ export type GatewayView = {
   /** Empty if the home has none. */
   readonly displayName: string;
   readonly street: string;
+  /** The name that leads to this gateway under `.local`. */
   readonly hostname: string;
   /** The gateway's IPv4 addresses on the local network. */
   readonly addresses: readonly string[];
@@ -61,7 +63,7 @@ export async function gatewayView({ modules, memory, certificate }: PageParts): 
     name: place.name,
     displayName: readOwnDisplayName(dataDirectory) ?? known.get(place.name) ?? "",
     street: readStreetName(dataDirectory, place.microgridId) ?? place.microgridId,
-    hostname: modules.hostname,
+    hostname: localName(modules.hostname),
     addresses: modules.addresses(),
     origin: modules.proxy?.origin ?? null,
     fingerprint: (await certificate().catch(() => null))?.server.fingerprint256 ?? null,

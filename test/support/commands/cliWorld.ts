@@ -42,6 +42,7 @@ export const SOUND_MACHINE: CliDependencies["machine"] = {
   model: async () => null,
   supervision: async () => null,
   webUi: async () => null,
+  names: async () => ({ host: "dep1", label: null, wanted: "dep1", used: "dep1", holder: null }),
   updateTrial: async () => null,
   disk: async () => ({ freeBytes: 2 ** 32, isWritable: true }),
   listening: async () => [{ port: 4001, isLoopback: false }],

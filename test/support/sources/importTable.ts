@@ -162,7 +162,7 @@ export const ROWS: readonly Row[] = [
     rule: "config-imports",
     from: /^agent\/config\//,
     may: [/^agent\/(core|files|input|config)\//, /^node:(fs|fs\/promises|path)$/, NPM],
-    mayTypes: [/^agent\/ports\/changeStore\.ts$/],
+    mayTypes: [/^agent\/ports\/(changeStore|machine)\.ts$/],
   },
   {
     rule: "input-imports",
@@ -241,6 +241,7 @@ export const ROWS: readonly Row[] = [
       /^deploy\//,
       /^agent\/(codes|core|files|input|config)\//,
       /^agent\/adapters\/(systemd\/updateReport|machine\/webUi|signer\/keyFiles)\.ts$/,
+      /^agent\/app\/doctor\/nameFaults\.ts$/,
       /^agent\/ui\/manual\/searchIndex\.ts$/,
       /^agent\/cli\/shared\/terminal\/question\.ts$/,
       /^firmware-config\/boards\.ts$/,

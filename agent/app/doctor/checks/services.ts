@@ -1,6 +1,7 @@
 /** Checks of the installed services that work without an agent and without a configuration. */
 import type { Finding } from "../../../api/diagnostics.ts";
 import type { Machine } from "../../../ports/machine.ts";
+import { nameFaults } from "../nameFaults.ts";
 import { TRIAL_ADVICE, trialText } from "../statusText.ts";
 import { findingsOf } from "./finding.ts";
 
@@ -8,6 +9,14 @@ import { findingsOf } from "./finding.ts";
 export async function checkTrial(machine: Machine): Promise<readonly Finding[]> {
   const trial = await machine.updateTrial();
   return trial === null ? [] : [findingsOf("update").unknown(`${trialText(trial)}; ${TRIAL_ADVICE}`)];
+}
+
+/** Warns if the gateway's `.local` address does not lead to it. Its IP address still does. */
+export async function checkNames(machine: Machine): Promise<readonly Finding[]> {
+  const { warn } = findingsOf("name");
+  return nameFaults(await machine.names()).map(({ code, what, why, next }) =>
+    warn(code, `${what}: ${why}`, next),
+  );
 }
 
 export async function checkWebUi(machine: Machine): Promise<readonly Finding[]> {

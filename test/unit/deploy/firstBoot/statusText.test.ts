@@ -1,12 +1,15 @@
 /** status.txt serves a user who has only a PC. It has plain characters and puts the most important facts first. */
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
+import { admittedAddresses } from "../../../../deploy/firstBoot/admittedAddresses.ts";
 import { earlierReport } from "../../../../deploy/firstBoot/earlierReport.ts";
 import type { Report } from "../../../../deploy/firstBoot/firstBoot.ts";
 import { type GatewayFacts, statusPage, statusText } from "../../../../deploy/firstBoot/statusText.ts";
 
 const FACTS: GatewayFacts = {
   hostName: "dep1",
+  localName: "dep1",
+  pageHost: "192.0.2.7",
   addresses: ["192.0.2.7"],
   problems: [],
   system: "package",
@@ -48,6 +51,19 @@ test("is not OK before the network has been checked, or while there is a problem
   assert.match(text, /^2 problems need your attention: see "Problems" and "Not applied" below\.\r\n/);
   assert.match(text, /\nProblems\r\n +no address\r\n +no cable\r\n +plug one in\r\n/);
   assert.not.match(text, "OK");
+});
+
+test("links only to an address whose network the web UI admits", () => {
+  const allowed =
+    "127.0.0.0/8 ::1/128 169.254.0.0/16 fe80::/64 10.0.0.0/8 172.16.0.0/12 192.168.0.0/16 fc00::/7";
+  const addresses = ["100.64.0.7", "172.32.0.7", "192.168.1.7", "2001:db8::7", "fd00::7"];
+  assert.equal(admittedAddresses(addresses, allowed), ["192.168.1.7", "fd00::7"]);
+  assert.equal(admittedAddresses(["100.64.0.7"], `${allowed} 100.64.0.0/10`), ["100.64.0.7"]);
+  assert.equal(admittedAddresses(addresses, ""), addresses);
+
+  assert.match(statusText(WELL, { ...FACTS, pageHost: "fd00::7" }), "http://[fd00::7]/#code");
+  const shut = { ...FACTS, pageHost: null };
+  assert.not.match(statusPage(statusText(WELL, shut), shut), /http:|<svg/);
 });
 
 test("says on the ready-made image, and only there, that it is for evaluation", () => {

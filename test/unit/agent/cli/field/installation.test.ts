@@ -49,6 +49,20 @@ test("doctor fails for a web UI that is enabled and silent, and not for one that
   assert.equal(verdicts, ["answers 0 true", "off 0 true", "silent 69 false", "null 0 true"]);
 });
 
+test("doctor warns of a name that does not lead to the gateway, with or without a configuration", async () => {
+  const sound = { host: "oak-1", label: "oak-1", wanted: "oak-1", used: "oak-1", holder: null };
+  const codesFor = async (changed, yaml = YAML) => {
+    const machine = { names: async () => ({ ...sound, ...changed }) };
+    const { findings } = doctorView.parse((await runOn({ machine, yaml }, "doctor --json")).json());
+    return findings.filter(({ check }) => check === "name").map(({ state, code }) => `${state} ${code}`);
+  };
+  assert.equal(await codesFor({}), []);
+  assert.equal(await codesFor({ label: "12" }), ["warn HOST_NAME_DIFFERS"]);
+  assert.equal(await codesFor({ used: "oak-2" }, "name: dep1"), ["warn LOCAL_NAME_LOST"]);
+  assert.equal(await codesFor({ used: null }), ["warn LOCAL_NAME_LOST"]);
+  assert.equal(await codesFor({ used: null, label: null }), []);
+});
+
 test("status names the service's log after a crash, and the wizard before there is a street", async () => {
   assert.match((await runOn({ hasCrashed: true }, "status")).error, /edso logs service.*API_UNREACHABLE/s);
   const early = { hasCrashed: true, hasStreet: false };
