@@ -23,7 +23,7 @@ export const MAX_REQUESTS = { burst: 600, perSecond: 60 } as const;
 const MAX_COUNTED_ADDRESSES = 1_024;
 
 export const CONTENT_SECURITY_POLICY =
-  "default-src 'none'; script-src 'self'; style-src 'self'; img-src data:; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+  "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; manifest-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 const DEFAULT_POLICIES = { "content-security-policy": CONTENT_SECURITY_POLICY, "cache-control": "no-store" };
 const HEADERS = {
   "x-content-type-options": "nosniff",

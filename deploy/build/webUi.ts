@@ -1,5 +1,6 @@
 /** Builds the files that the gateway and the regional service send to a browser. */
 
+import { readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { type BuildOptions, type BuildResult, build, type Metafile } from "esbuild";
 import { sourceText } from "../deb/sourceText.ts";
@@ -55,7 +56,13 @@ export async function pageFiles(): Promise<Packed> {
       [{}, { entryPoints, splitting: false }, site].map((own) => build({ ...options, ...own, plugins })),
     ),
   );
-  return packedFiles({ "/": join(folder, "index.html"), "/site": join(folder, "site/index.html") }, builds);
+  const documents = {
+    "/": join(folder, "index.html"),
+    "/site": join(folder, "site/index.html"),
+    "/manifest.json": join(folder, "manifest.json"),
+    "/icon.png": join(folder, "icon.png"),
+  };
+  return packedFiles(documents, builds);
 }
 
 /** Builds the regional service's web UI, in the same form as `pageFiles`. */
@@ -86,18 +93,21 @@ export function combined(metafiles: readonly Metafile[]): Metafile {
   return { inputs: all("inputs"), outputs: all("outputs") };
 }
 
-/** Packs the outputs of some builds, together with HTML files that are given by the path that serves them. */
+/** Packs the outputs of some builds, together with other files that are given by the path that serves them. */
 function packedFiles(
   documents: Readonly<Record<string, string>>,
   builds: readonly BuildResult<typeof FOR_BROWSER>[],
 ): Packed {
   const files = [
-    ...Object.entries(documents).map(([path, file]) => ({ path, text: sourceText(file) })),
+    ...Object.entries(documents).map(([path, file]) => ({
+      path,
+      contents: file.endsWith(".png") ? readFileSync(file) : sourceText(file),
+    })),
     ...builds.flatMap(({ outputFiles }) =>
-      outputFiles.map(({ path, text }) => ({ path: urlPath(path), text })),
+      outputFiles.map(({ path, text }) => ({ path: urlPath(path), contents: text })),
     ),
   ];
-  const packed = files.map(({ path, text }) => [path, gzipped(text).toString("base64")]);
+  const packed = files.map(({ path, contents }) => [path, gzipped(contents).toString("base64")]);
   const metafile = combined(builds.map((one) => one.metafile));
   return { json: JSON.stringify(Object.fromEntries(packed)), metafile };
 }

@@ -358,6 +358,27 @@ test("the wizard reports an unreachable gateway and keeps its content visible", 
   await tab?.sees("2 meters found");
 });
 
+test("the chosen language outlasts a reload, and a phone can load the manifest and its icon", () =>
+  withPage({ bench: fakeBench() }, async ({ url }) => {
+    const tab = await browser.open(`${url}/#${OWN_CODE}`, SMALL_PHONE);
+    await tab.sees("2 meters found");
+    await tab.press("Deutsch");
+    await tab.sees("Hilfe im Handbuch");
+    await tab.page.reload();
+    await tab.sees("Hilfe im Handbuch");
+    assert.equal([await tab.evaluate("document.documentElement.lang"), await controlFlaws(tab)], ["de", []]);
+    await tab.press("English");
+    await tab.sees("Help in the manual");
+
+    const devTools = await tab.page.context().newCDPSession(tab.page);
+    const { errors, data = "{}" } = await devTools.send("Page.getAppManifest");
+    const [{ src, sizes }] = JSON.parse(data).icons;
+    const loaded = await tab.page.evaluate(
+      `(async () => { const icon = new Image(); icon.src = "${src}"; await icon.decode(); return icon.width + "x" + icon.height; })()`,
+    );
+    assert.equal([errors, loaded, tab.faults], [[], sizes, []]);
+  }));
+
 function chooseFile(tab: Tab, id: string, content: string): Promise<unknown> {
   return tab.page.setInputFiles(`#${id}`, {
     name: "file",
