@@ -17,6 +17,12 @@ export const diskUsageView = z.object({
   statementsBytes: z.int().describe("The size of this household's statement archives for pruned blocks."),
   heldDays: z.int().describe("The number of full days of blocks that this gateway has."),
   keptDays: z.int().describe("The number of days of blocks that this gateway keeps."),
+  beginsBeforeAdmission: z
+    .boolean()
+    .optional()
+    .describe(
+      "Present if the blocks reach back to this home's admission, so that it fetches no earlier ones.",
+    ),
   yearsLeft: z
     .number()
     .nullable()

@@ -6,6 +6,7 @@ import { isMicrogridId } from "../core/membership/address.ts";
 import { isMajority } from "../core/membership/constitution.ts";
 import { isDisplayName, isStreetName } from "../core/membership/displayName.ts";
 import { FUELS, MAX_METERS, MEMBER_NAME, METER_ROLES, METER_SERIAL } from "../core/membership/enrolment.ts";
+import { KEEP_DAYS } from "../core/membership/keepDays.ts";
 import { RECORD_DAYS } from "../core/membership/recordTerms.ts";
 import { SEALED_CHARACTERS } from "../core/membership/requestSubject.ts";
 import { SHARING_CHOICES } from "../core/membership/sharing.ts";
@@ -125,6 +126,8 @@ const streetTerms = z.strictObject({
   intervalSeconds: z.literal(3_600).optional(),
   share: z.tuple([z.int(), z.int()]).readonly().refine(isMajority).optional(),
   tariff: typedTariff.omit({ from: true }).optional(),
+  /** How long the homes keep the blocks. It is a term of the first policy, so it needs `tariff`. */
+  keepDays: z.int().min(KEEP_DAYS.least).max(KEEP_DAYS.most).optional(),
   /** Absent if the street keeps no records. A right of inquiry needs a Regulator with a key of its own. */
   records: z
     .strictObject({ inquiry: z.strictObject({ days: inquiryDays.min(1), regulatorKey }).optional() })
@@ -137,6 +140,7 @@ export const termsRequest = streetTerms.nullable();
 export const namedTermsRequest = streetTerms
   .extend({ displayName: displayName.optional() })
   .refine(({ displayName: typed, microgridId }) => typed === undefined || isStreetName(typed, microgridId))
+  .refine(({ keepDays, tariff }) => keepDays === undefined || tariff !== undefined, { path: ["keepDays"] })
   .nullable();
 
 export const confirmRequest = z.strictObject({ name: memberName, code });

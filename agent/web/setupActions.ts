@@ -240,8 +240,13 @@ export class SetupActions {
       // The agent starts as soon as the street exists, and reads the setting then.
       if (isAutomatic !== undefined) await this.#modules.setAutomatic(isAutomatic);
 
-      const { tariff, records: _, ...street } = terms;
-      const firstPolicy = tariff && ((planned: NewStreet) => planFirstPrices(tariff, planned).policy);
+      const { tariff, keepDays, records: _, ...street } = terms;
+      const firstPolicy =
+        tariff &&
+        ((planned: NewStreet) => ({
+          ...planFirstPrices(tariff, planned).policy,
+          ...(keepDays && { keepDays }),
+        }));
       const keep = (sealed: Uint8Array) => this.#memory.keepSealedKey(sealed);
       await founding.createStreet(
         { ...street, ...chosenRecordTerms(terms), mayBeAlone, firstPolicy, isTreasurer: true },

@@ -16,10 +16,10 @@ import {
 } from "../../config/policy/tariffRequest.ts";
 import { TARIFF_PERIOD_MS, tariffOffsets } from "../../config/policy/utcOffsets.ts";
 import { currentWeek, requestedWeek } from "../../config/policy/weeklyPrices.ts";
-import { BILLING_KEEP_DAYS } from "../../core/ledger/chain/retention.ts";
 import { POLICY_LEAD_INTERVALS } from "../../core/ledger/transactions/applyPolicy.ts";
 import { shortCoins } from "../../core/market/coins.ts";
 import { newestTariff, sortedByStart } from "../../core/market/policy.ts";
+import { BILLING_KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import type { Policy } from "../../core/membership/policy.ts";
 import type { PolicyTariff } from "../../core/membership/tariff.ts";
 import { type IntervalIndex, intervalIndex, microCoins, pricePerKwh } from "../../core/units.ts";

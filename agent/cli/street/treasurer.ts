@@ -8,6 +8,7 @@ import { gatewayText, standingOf, storedAccountsOf, UNGUARDED } from "../../app/
 import { markReconciled, type TakeOverPlan, takeOver } from "../../app/accounts/treasury/takeOver.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { FORMER_SETTINGS_FILE, UNRECONCILED_FILE } from "../../config/stored/accountsFiles.ts";
+import { deputyOf } from "../../core/ledger/chain/billingKeepers.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import { type AccountsFlags, confirm, printLines, warn } from "../accounts/session.ts";
 import { type StreetSession, withStreetSession } from "../accounts/streetSession.ts";
@@ -80,8 +81,10 @@ async function show(session: StreetSession, flags: Flags): Promise<void> {
   const holders = asked?.names ?? null;
   const isCurrent = await storedAccountsOf(street).continues(newest);
   const isWaiting = newest.number !== street.state.treasurer?.revisions[0].number;
+  const deputy = deputyOf(street.modules.context, street.state);
   printLines(session, [
     `treasurer       ${gatewayText(street, treasurer.gateway)}${isHandoverWaiting ? ", after the next block" : ""}`,
+    `deputy          ${deputy === null ? "none" : gatewayText(street, deputy)}`,
     `revision        ${newest.number}${isWaiting ? ", waiting for a block" : ""}`,
     `last bill       ${newest.lastBill || "none"}`,
     `last SEPA file  ${newest.lastSepaFile || "none"}`,

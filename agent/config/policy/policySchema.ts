@@ -10,13 +10,8 @@ import * as z from "zod";
 import { isMicrogridId } from "../../core/membership/address.ts";
 import { SINCE } from "../../core/membership/contracts.ts";
 import { FUELS } from "../../core/membership/enrolment.ts";
-import {
-  AFTER_ENDS,
-  KEEP_DAYS,
-  METER_DIFFERENCE_RULES,
-  NETTING_HOURS,
-  PRICINGS,
-} from "../../core/membership/policy.ts";
+import { KEEP_DAYS } from "../../core/membership/keepDays.ts";
+import { AFTER_ENDS, METER_DIFFERENCE_RULES, NETTING_HOURS, PRICINGS } from "../../core/membership/policy.ts";
 import { SHARING_CHOICES } from "../../core/membership/sharing.ts";
 import { MAX_DAILY_MIXES, MAX_FORMULA_PERMILLE, SUPPLIER_PAYERS } from "../../core/membership/tariff.ts";
 import { FOSSIL_FUELS } from "../../core/membership/validatePolicy.ts";

@@ -6,7 +6,7 @@
 
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { BILLING_KEEP_DAYS } from "../../core/ledger/chain/retention.ts";
+import { BILLING_KEEP_DAYS } from "../../core/membership/keepDays.ts";
 
 /** The names are repeated here, so that the agent need not load the code that reads these files. */
 const BILLING_PATHS = ["bill.yaml", "accounts/bills"];

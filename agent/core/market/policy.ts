@@ -7,7 +7,8 @@
 import { greatest } from "../integers.ts";
 import type { MemberId } from "../membership/address.ts";
 import type { GenesisBody } from "../membership/genesis.ts";
-import { KEEP_DAYS, type Policy, type PriceStep, type SignedPolicy } from "../membership/policy.ts";
+import { KEEP_DAYS } from "../membership/keepDays.ts";
+import type { Policy, PriceStep, SignedPolicy } from "../membership/policy.ts";
 import type { RosterMember } from "../membership/roster.ts";
 import type { PolicyTariff } from "../membership/tariff.ts";
 import type { ConnectionBounds } from "../metering/countEnergy.ts";

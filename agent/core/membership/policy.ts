@@ -37,6 +37,7 @@ import {
   disconnectionTermsDecoder,
 } from "./disconnectionTerms.ts";
 import { FUELS, type Fuel } from "./enrolment.ts";
+import { KEEP_DAYS } from "./keepDays.ts";
 import { cborTariff, mixTargetDecoder, type PolicyTariff, tariffDecoder } from "./tariff.ts";
 
 /** How the trade price is set: by the policy's price steps, or by bids between its floor and cap. */
@@ -143,11 +144,6 @@ export type SignedPolicy = { readonly policy: Policy; readonly signature: Uint8A
 
 /** The maximum number of price steps in a policy. It covers more than a month of 15-minute intervals. */
 export const MAX_PRICE_STEPS = 4_096;
-/**
- * The number of days for which blocks are kept. The minimum is well above the 35 days allowed for
- * corrections, and the default is those 35 days plus a year.
- */
-export const KEEP_DAYS = { least: 60, usual: 400, most: 36_500 } as const;
 
 /**
  * The default is shorter than a night, so that one day's solar generation is not netted against the previous

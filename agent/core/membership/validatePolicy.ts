@@ -8,7 +8,8 @@ import type { Hash } from "../hash.ts";
 import type { Verify } from "../signature.ts";
 import { accept, type Refusal, reject, type Verdict } from "../verdict.ts";
 import { FUELS, type Fuel } from "./enrolment.ts";
-import { isWeekly, KEEP_DAYS, type Policy, policySignBytes, type SignedPolicy } from "./policy.ts";
+import { KEEP_DAYS } from "./keepDays.ts";
+import { isWeekly, type Policy, policySignBytes, type SignedPolicy } from "./policy.ts";
 import type { PolicyTariff } from "./tariff.ts";
 
 /** The codes for a policy that is invalid regardless of other policies. */

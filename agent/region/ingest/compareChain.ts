@@ -1,6 +1,6 @@
 /** Compares the blocks of an upload with the chain that the region has stored. */
 import type { Hash } from "../../core/hash.ts";
-import { KEEP_DAYS } from "../../core/membership/policy.ts";
+import { KEEP_DAYS } from "../../core/membership/keepDays.ts";
 import type { StreetStatus } from "../../core/region/streetStatus.ts";
 import type { ProvenBlock } from "../../core/region/verifyUpload.ts";
 import type { Queries } from "../database/database.ts";

@@ -16,6 +16,8 @@ import {
   type Retention,
   yearsLeft,
 } from "../../core/ledger/chain/retention.ts";
+import { snapshotBelow } from "../../core/ledger/chain/snapshotPlan.ts";
+import { height } from "../../core/units.ts";
 import type { ArchiveStore } from "../../ports/archiveStore.ts";
 import type { Cancel, Clock } from "../../ports/clock.ts";
 import type { DiskSpace } from "../../ports/diskSpace.ts";
@@ -30,7 +32,9 @@ import { pruneOldest, storedHeader } from "../ledger/pruning.ts";
 import type { Releases } from "../ledger/releases.ts";
 import type { BackfillModules } from "../network/backfill.ts";
 import { fetchBackfill, PAST_FREE_BYTES, servesPast } from "../network/backfill.ts";
+import type { SyncPeers } from "../network/syncPeers.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
+import { NeededPast } from "./neededPast.ts";
 
 /** The dependencies of {@link LedgerKeeper}. */
 export type KeeperModules = ChainModules &
@@ -40,7 +44,8 @@ export type KeeperModules = ChainModules &
     readonly statements?: ArchiveStore;
     readonly isUpdateProved?: () => Promise<boolean>;
     readonly isBehind: () => boolean;
-    readonly ledger: Pick<LedgerService, "state">;
+    readonly ledger: Pick<LedgerService, "state" | "next">;
+    readonly peers: Pick<SyncPeers, "lacksNext">;
     readonly releases: Pick<Releases, "own">;
     readonly disk: DiskSpace;
     readonly transport: Transport;
@@ -72,6 +77,7 @@ type StoredSizes = Readonly<
 /** Prunes and backfills one ledger. */
 export class LedgerKeeper {
   readonly #modules: KeeperModules;
+  readonly #needed: NeededPast;
   #cancel: Cancel = () => {};
   #isStopped = false;
   #pastDueMs = 0;
@@ -80,7 +86,8 @@ export class LedgerKeeper {
   #sizes: { readonly blocks: string; readonly stored: StoredSizes } | null = null;
 
   constructor(modules: KeeperModules) {
-    this.#modules = modules;
+    this.#needed = new NeededPast(modules);
+    this.#modules = { ...modules, leastKeptDays: () => this.#needed.leastKeptDays() };
   }
 
   /** The disk usage at the last check, or null if it could not be measured. */
@@ -103,6 +110,7 @@ export class LedgerKeeper {
   async #measureAndWait(): Promise<void> {
     this.#diskUsage = await this.#storedSizes()
       .then((stored) => diskUsageOf(this.#modules, stored))
+      .then((usage) => (this.#needed.isComplete ? { ...usage, beginsBeforeAdmission: true } : usage))
       .catch(() => null);
     if (this.#isStopped) return;
     this.#cancel = this.#modules.clock.after(KEEPER_CHECK_MS, () => void this.#check());
@@ -118,6 +126,7 @@ export class LedgerKeeper {
   async #check(): Promise<void> {
     const { logger, onFault } = this.#modules;
     try {
+      await this.#needed.refresh();
       await this.#prune();
       await this.#refill();
     } catch (error) {
@@ -169,11 +178,18 @@ export class LedgerKeeper {
    * Picks a peer to ask for old blocks, or returns null if none should be asked now.
    */
   #choosePeer(): string | null {
-    const { store, transport, clock, random, isBehind } = this.#modules;
+    const { store, transport, peers, clock, random, isBehind } = this.#modules;
+    if (this.#needed.isComplete) return null;
+
     const hasFreeSpace = (this.#diskUsage?.freeBytes ?? 0) >= PAST_FREE_BYTES;
     if (store.base === 0 || !hasFreeSpace || isBehind() || clock.monotonicMs() < this.#pastDueMs) return null;
-    const direct = transport.peers().filter(servesPast);
-    return direct[Math.floor(random() * direct.length)]?.peerId ?? null;
+
+    // Only the treasurer and the deputy may have the oldest blocks, and each request in vain doubles the wait.
+    const beforeWanted = height(Math.max(0, snapshotBelow(store.base) - 1));
+    const holders = transport
+      .peers()
+      .filter((peer) => servesPast(peer) && !peers.lacksNext(peer.peerId, beforeWanted));
+    return holders[Math.floor(random() * holders.length)]?.peerId ?? null;
   }
 
   /** Returns a clock whose timers never fire once the keeper is stopped. */

@@ -110,8 +110,8 @@ async function stateToBeginWith(modules: ChainModules, lowest: Height): Promise<
  * Returns all of the household's keys. It may have had another key and name at the time, and the membership
  * history links those to the current ones.
  */
-async function ownKeys(
-  { context, store, enrolled }: PruningModules,
+export async function ownKeys(
+  { context, store, enrolled }: ChainModules & Pick<PruningModules, "enrolled">,
   opening: LedgerState,
   head: LedgerState,
 ): Promise<ReadonlySet<MemberId>> {

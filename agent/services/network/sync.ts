@@ -9,6 +9,9 @@
 import { answerTimeoutMs } from "../../core/consensus/timing.ts";
 import { isAgentError } from "../../core/errors.ts";
 import { SNAPSHOT_EVERY } from "../../core/ledger/chain/snapshotPlan.ts";
+import { contextAt } from "../../core/ledger/state/context.ts";
+import type { LedgerState } from "../../core/ledger/state/state.ts";
+import type { RosterMember } from "../../core/membership/roster.ts";
 import { type Height, height as heightOf, type IntervalIndex } from "../../core/units.ts";
 import { type Refusal, reject } from "../../core/verdict.ts";
 import { LONGEST_ANSWER_BYTES, readSyncAnswer } from "../../core/wire/syncAnswer.ts";
@@ -40,6 +43,7 @@ import type { SyncPeers } from "./syncPeers.ts";
 export type SyncModules = IntakeModules & {
   /** The heads that the peers claim to have. */
   readonly peers: SyncPeers;
+  readonly enrolled: Pick<RosterMember, "id" | "name">;
   readonly catchUp: CatchUpReport;
   readonly store: LedgerStore;
   readonly disk: Pick<DiskSpace, "status">;
@@ -79,6 +83,8 @@ const OUTDATED_PAUSE_MS = 30_000;
 export const BLOCKS_BEFORE_SNAPSHOT = 4_096;
 /** The number of peers that must claim to be that far ahead. If fewer are connected, all of them must. */
 const SNAPSHOT_HINTS = 2;
+/** How often a new home asks for a snapshot before it fetches blocks. A street has none in its first days. */
+const FIRST_SNAPSHOT_TRIES = 3;
 
 /** Syncs with one peer at a time, and answers the sync requests of all peers. */
 export class SyncService {
@@ -87,6 +93,7 @@ export class SyncService {
   readonly #report: CatchUpReport;
   #isStopped = true;
   #startHeight = 0;
+  #firstSnapshotTries = 0;
   #isBusy = false;
   #isKicked = false;
   #cancel: Cancel = () => {};
@@ -177,6 +184,8 @@ export class SyncService {
   async #turnTo(peerId: string, connected: readonly string[]): Promise<number> {
     const { ledger } = this.#modules;
     if (!this.#modules.releases.canFollow) return this.#syncWith(peerId);
+    if (this.#startsFromSnapshot(peerId)) return this.#fetchFirstSnapshot(peerId);
+
     const blocksBeforeSnapshot =
       this.#modules.blocksBeforeSnapshot ?? (await this.#blocksBeforeSnapshot(peerId));
     const { height } = ledger.state;
@@ -205,19 +214,50 @@ export class SyncService {
    * so only if it can fetch the skipped blocks from the peer afterwards, so that the household keeps its history.
    */
   async #blocksBeforeSnapshot(peerId: string): Promise<number> {
-    const { ledger, store, transport, disk } = this.#modules;
+    const { ledger, store } = this.#modules;
     const { height } = ledger.state;
     // The first responses already bring some blocks, so the present height is only compared with the rest.
     const isNew =
       this.#startHeight < SNAPSHOT_EVERY && store.base === 0 && height < this.#peers.aheadBy(height);
-    if (!isNew || !transport.peers().some((peer) => peer.peerId === peerId && servesPast(peer)))
-      return BLOCKS_BEFORE_SNAPSHOT;
+    return isNew && (await this.#canFetchPast(peerId)) ? 0 : BLOCKS_BEFORE_SNAPSHOT;
+  }
+
+  async #canFetchPast(peerId: string): Promise<boolean> {
+    const { transport, disk } = this.#modules;
+    if (!transport.peers().some((peer) => peer.peerId === peerId && servesPast(peer))) return false;
     const status = await disk.status().catch(() => null);
-    return (status?.freeBytes ?? 0) >= PAST_FREE_BYTES ? 0 : BLOCKS_BEFORE_SNAPSHOT;
+    return (status?.freeBytes ?? 0) >= PAST_FREE_BYTES;
+  }
+
+  /**
+   * Returns true if a gateway that is not in the genesis has an empty ledger. It asks for a snapshot before anything else,
+   * because the answer to its first summary would bring the neighbours' readings from the street's first day.
+   */
+  #startsFromSnapshot(peerId: string): boolean {
+    const { ledger, enrolled } = this.#modules;
+    const isEmpty = ledger.state.height === 0;
+    const mayHaveOne = (this.#peers.claimed(peerId) ?? SNAPSHOT_EVERY) >= SNAPSHOT_EVERY;
+    const hasTriesLeft = this.#firstSnapshotTries < FIRST_SNAPSHOT_TRIES;
+    return isEmpty && !ledger.next.roster.byId.has(enrolled.id) && mayHaveOne && hasTriesLeft;
+  }
+
+  async #fetchFirstSnapshot(peerId: string): Promise<number> {
+    this.#firstSnapshotTries += 1;
+    // A home that was admitted before the snapshot would lose its own history, unless it can fetch that later.
+    const canFetchPast = await this.#canFetchPast(peerId);
+    await this.#fetchSnapshot(peerId, heightOf(0), (state) => canFetchPast || !this.#isHouseholdIn(state));
+    return 0;
+  }
+
+  /** A gateway that replaces another has a new key, but its household's name. */
+  #isHouseholdIn(state: LedgerState): boolean {
+    const { context, enrolled } = this.#modules;
+    const { members } = contextAt(context, state, state.height).roster;
+    return members.some(({ id, name }) => id === enrolled.id || name === enrolled.name);
   }
 
   /** Fetches and adopts a snapshot. Returns false if the peer has none to serve. */
-  async #fetchSnapshot(peerId: string, above: Height): Promise<boolean> {
+  async #fetchSnapshot(peerId: string, above: Height, isWanted = (_: LedgerState) => true): Promise<boolean> {
     const { context, ledger, logger, clock } = this.#modules;
     const fromMs = clock.monotonicMs();
     const ask = (request: Uint8Array) => this.#ask(peerId, request, () => {});
@@ -225,7 +265,7 @@ export class SyncService {
     const fetched = await fetchSnapshot({ context, state: ledger.state, clock, maxAnswerBytes, ask }, above);
     if (fetched.kind === "ignore") return this.#isStopped;
     if (fetched.kind === "reject") this.#refuse(peerId, fetched);
-    else if (await adoptSnapshot(this.#modules, fetched.value)) {
+    else if (isWanted(fetched.value.state) && (await adoptSnapshot(this.#modules, fetched.value))) {
       const { height } = fetched.value.block;
       const durationMs = Math.round(clock.monotonicMs() - fromMs);
       logger.info("sync.snapshot-adopted", { height, source: this.#nameOf(peerId), durationMs });
@@ -240,6 +280,8 @@ export class SyncService {
     const claimed = this.#peers.claimed(peerId) ?? 0;
     const asked = ownSummary(this.#modules);
     const received = await this.#ask(peerId, encodeSyncRequest(asked, ledger.wireRoster));
+    // A peer that answers nothing has not shown that it lacks a snapshot.
+    if (received === null) this.#firstSnapshotTries = 0;
     if (received === null || this.#isStopped) return 0;
     const read = readSyncAnswer(received, context.roster.chainId, LONGEST_ANSWER_BYTES);
     if (read.kind !== "accept") return this.#refuse(peerId, read);

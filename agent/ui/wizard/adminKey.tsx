@@ -21,6 +21,7 @@ import { draft, updateDraft } from "./draft.ts";
 import { recordsSummary } from "./recordTerms.tsx";
 import { type Place, perform, type StepProps } from "./setupState.ts";
 import { BackButton, Heading } from "./stepParts.tsx";
+import { WhoReads } from "./whoReads.tsx";
 
 type Props = StepProps & { readonly place: Place<"waiting">; readonly terms: TermsRequest };
 
@@ -49,6 +50,7 @@ export function CreateStreet({ state, place, terms }: Props): VNode {
     <Form action={action} onSubmit={create}>
       <Heading step={2} title={t.summary.title} lead={t.summary.lead} />
       <Summary state={state} place={place} terms={terms} homes={homes} />
+      <WhoReads terms={terms} />
       <section>
         <h2>{t.key.title}</h2>
         <p class="quiet">{t.key.lead}</p>

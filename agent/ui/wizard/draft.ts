@@ -39,6 +39,8 @@ export type Draft = {
   /** Empty for no records, `0` for records alone, or the days of the Regulator's right of inquiry. */
   readonly records: string;
   readonly regulatorKey: string;
+  /** The days for which the homes keep the blocks. Empty for the time that the wizard proposes. */
+  readonly keepDays: string;
   /** The answer to the question whether the homes share one router, or null before it is given. */
   readonly sharesRouter: boolean | null;
   /** False if the household declines automatic connections where the wizard recommends them. */
@@ -71,6 +73,7 @@ const NOTHING_DECIDED: Draft = {
   interval: "",
   records: "",
   regulatorKey: "",
+  keepDays: "",
   sharesRouter: null,
   wantsAutomatic: true,
   isEverybodyIn: false,

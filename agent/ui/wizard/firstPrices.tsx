@@ -20,8 +20,13 @@ import { locale } from "../shared/locale.ts";
 import { draft, updateDraft } from "./draft.ts";
 import { perform } from "./setupState.ts";
 import { BackButton, Heading } from "./stepParts.tsx";
+import { chosenKeepDays, RetentionChoice } from "./whoReads.tsx";
 
-export function FirstPrices({ terms: { tariff, ...terms } }: { readonly terms: TermsRequest }): VNode {
+export function FirstPrices({
+  terms: { tariff, keepDays: _, ...terms },
+}: {
+  readonly terms: TermsRequest;
+}): VNode {
   const action = useAction();
   const initial = useMemo(() => initialTexts(null, BROWSER), []);
   // Prices that were entered on another device are on the gateway, but not in this device's draft.
@@ -35,12 +40,15 @@ export function FirstPrices({ terms: { tariff, ...terms } }: { readonly terms: T
   return (
     <Form
       action={action}
-      onSubmit={async () => answerFault(form) ?? save({ ...terms, tariff: requestOf(form) })}
+      onSubmit={async () =>
+        answerFault(form) ?? save({ ...terms, tariff: requestOf(form), keepDays: chosenKeepDays() })
+      }
     >
       <Heading step={2} title={t.prices.title} lead={lead} />
       <PlaceFields form={form} />
       <PriceFields form={form} />
       <SharingField form={form} hasCommunities />
+      <RetentionChoice />
       <FormEnd submitText={t.next}>
         <BackButton onClick={() => updateDraft({ isEverybodyIn: false })} />
         <Button kind="link" onClick={() => action.run(() => save(terms))}>

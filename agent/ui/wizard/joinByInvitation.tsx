@@ -17,6 +17,7 @@ import { changeHousehold, Meters } from "./meters.tsx";
 import { OfferedTerms } from "./recordTerms.tsx";
 import { type Place, perform, type StepProps } from "./setupState.ts";
 import { AutomaticConsent, BackButton, Heading } from "./stepParts.tsx";
+import { WhoReads } from "./whoReads.tsx";
 
 type Input = Fields<keyof typeof EMPTY>;
 
@@ -44,6 +45,7 @@ export function JoinByInvitation({ state, place }: StepProps & { readonly place:
           <Button onClick={rename}>{t.invited.rename(shortName)}</Button>
         </p>
       )}
+      <WhoReads />
       <p class="buttons">
         <Submit>{t.invited.join}</Submit>
         <BackButton onClick={() => updateDraft({ street: null })} />

@@ -16,6 +16,7 @@ import { OfferedTerms } from "./recordTerms.tsx";
 import { type Place, perform, type StepProps } from "./setupState.ts";
 import { BackButton, Heading } from "./stepParts.tsx";
 import { StreetSettings } from "./streetSettings.tsx";
+import { WhoReads } from "./whoReads.tsx";
 
 type WaitingProps = StepProps & { readonly place: Place<"waiting"> };
 
@@ -109,6 +110,7 @@ function OwnCode({ name, code }: Place<"waiting">): VNode {
         <p role="status">{t.street.waiting}</p>
       </Notice>
       <p class="quiet">{t.street.notListed}</p>
+      <WhoReads />
       <p class="buttons">
         <BackButton onClick={() => updateDraft({ street: null })} />
       </p>

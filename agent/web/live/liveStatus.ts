@@ -136,6 +136,7 @@ function streetOf({ microgridId, mode, intervalMs, firstInterval, timeLapse }: L
 
 /** Returns true after a start from a snapshot, until the agent has fetched the days that it keeps. */
 function lacksPast({ ledger, room }: AgentSnapshot["status"]): boolean {
+  if (room?.beginsBeforeAdmission) return false;
   return ledger.base > 0 && room?.statementsBytes === 0 && room.heldDays < room.keptDays;
 }
 

@@ -7,7 +7,7 @@ import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { build, type Plugin } from "esbuild";
-import { KEEP_DAYS } from "../../../agent/core/membership/policy.ts";
+import { KEEP_DAYS } from "../../../agent/core/membership/keepDays.ts";
 import { cheapDirectory, endOfRun, parseFlags, runRig, type Totals, whole } from "../rig.ts";
 import type * as Scenario from "./scenario.ts";
 

@@ -30,9 +30,6 @@ export type Retention = {
   readonly leastKeptDays?: () => number;
 };
 
-/** Two years and two months of blocks, so that the previous year can be billed and corrected at any time. */
-export const BILLING_KEEP_DAYS = 800;
-
 /**
  * The most intervals that one block adds to the age of earlier blocks. A running street creates one block per
  * interval, whereas a wrong clock closes 96 intervals per block. A limit of two keeps the retention period

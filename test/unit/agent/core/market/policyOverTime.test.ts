@@ -12,7 +12,8 @@ import {
   stillDeployed,
 } from "../../../../../agent/core/market/policy.ts";
 import { policiesOver, policiesUnder } from "../../../../../agent/core/market/runOn.ts";
-import { KEEP_DAYS, type Policy, type SignedPolicy } from "../../../../../agent/core/membership/policy.ts";
+import { KEEP_DAYS } from "../../../../../agent/core/membership/keepDays.ts";
+import type { Policy, SignedPolicy } from "../../../../../agent/core/membership/policy.ts";
 import { intervalIndex } from "../../../../../agent/core/units.ts";
 import { testPolicy, testStep } from "../../../../support/ledger/testPolicy.ts";
 import { A, B, inMicroCoins, perKwh, unsigned } from "../../../../support/market/plainFigures.ts";

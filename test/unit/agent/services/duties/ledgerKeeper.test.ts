@@ -16,6 +16,7 @@ test("measures the free space at every check, and the ledger's files only after 
     context,
     clock,
     ledger,
+    enrolled: context.roster.members[0],
     store: { base: 0, sizeBytes: async () => ++counts.files },
     disk: { status: async () => ({ freeBytes: ++counts.space }) },
   } as never);

@@ -1,0 +1,10 @@
+/** The numbers of days for which gateways keep complete blocks. */
+
+/**
+ * The number of days for which blocks are kept. The minimum is well above the 35 days allowed for
+ * corrections, and the default is those 35 days plus a year.
+ */
+export const KEEP_DAYS = { least: 60, usual: 400, most: 36_500 } as const;
+
+/** Two years and two months of blocks, so that the previous year can be billed and corrected at any time. */
+export const BILLING_KEEP_DAYS = 800;

@@ -1,0 +1,109 @@
+/**
+ * Decides how much of the street's past this gateway needs. The treasurer and the deputy need whatever a corrected
+ * bill needs, and any other home needs nothing from before its admission.
+ *
+ * @source docs/concepts/data-retention.md, "The treasurer and the deputy"
+ */
+
+import { isBillingKeeper } from "../../core/ledger/chain/billingKeepers.ts";
+import type { Retention } from "../../core/ledger/chain/retention.ts";
+import { contextAt, rosterWithPendingChange } from "../../core/ledger/state/context.ts";
+import { BILLING_KEEP_DAYS } from "../../core/membership/keepDays.ts";
+import type { Height } from "../../core/units.ts";
+import type { LedgerService } from "../ledger/ledger.ts";
+import { type ChainModules, provenSnapshot } from "../ledger/ledgerOpening.ts";
+import { ownKeys, type PruningModules } from "../ledger/pruning.ts";
+
+/** The dependencies of {@link NeededPast}. `leastKeptDays` says what the gateway's own files ask for. */
+export type NeededPastModules = ChainModules &
+  Pick<Retention, "leastKeptDays"> & {
+    readonly enrolled: PruningModules["enrolled"];
+    readonly ledger: Pick<LedgerService, "state" | "next">;
+  };
+
+/**
+ * A former treasurer or deputy keeps its blocks for this many snapshots, which is 32 days of quarter hours. It may
+ * have the only copy, which its successor must fetch first.
+ */
+const HANDOVER_SNAPSHOTS = 12;
+
+/** Remembers what the stored states say about this gateway, because reading one takes a signature check. */
+export class NeededPast {
+  readonly #modules: NeededPastModules;
+  #wasKeeperAt: ReadonlyMap<Height, boolean> = new Map();
+  #base: { readonly of: string; readonly isBeforeAdmission: boolean } | null = null;
+
+  constructor(modules: NeededPastModules) {
+    this.#modules = modules;
+  }
+
+  /** True if the ledger begins before the home's admission, and the gateway needs nothing earlier. */
+  get isComplete(): boolean {
+    if (this.#base === null || this.#keepsForBills()) return false;
+    // Until it is admitted, a home that takes over a name would pass for its predecessor.
+    return this.#base.isBeforeAdmission || !this.#isMember();
+  }
+
+  /** Returns the fewest days of blocks to keep, whatever the policy says. */
+  leastKeptDays(): number {
+    const isHandingOver = [...this.#wasKeeperAt.values()].includes(true) && this.#isMember();
+    const forStreet = this.#isKeeper() || isHandingOver ? BILLING_KEEP_DAYS : 0;
+    return Math.max(forStreet, this.#modules.leastKeptDays?.() ?? 0);
+  }
+
+  /**
+   * Reads the stored states that are new. Call it before blocks are pruned or fetched.
+   *
+   * @throws ServiceError `LEDGER_DAMAGED`; StoreError
+   */
+  async refresh(): Promise<void> {
+    await this.#readRecentRoles();
+    await this.#readBase();
+  }
+
+  async #readRecentRoles(): Promise<void> {
+    const { context, store, ledger, enrolled } = this.#modules;
+    if (ledger.state.treasurer === undefined) return;
+
+    const wasKeeperAt = new Map<Height, boolean>();
+    for (const at of store.snapshotHeights().slice(0, HANDOVER_SNAPSHOTS)) {
+      const known = this.#wasKeeperAt.get(at);
+      wasKeeperAt.set(
+        at,
+        known ?? isBillingKeeper(context, await provenSnapshot(this.#modules, at), enrolled.id),
+      );
+    }
+    this.#wasKeeperAt = wasKeeperAt;
+  }
+
+  async #readBase(): Promise<void> {
+    const { context, store, ledger } = this.#modules;
+    const { base } = store;
+    // A later change of the roster can reveal that this gateway has taken over an earlier member's place.
+    const of = `${base} ${ledger.state.rosterChanges}`;
+    if (base === 0 || !store.snapshotHeights().includes(base) || this.#base?.of === of) return;
+
+    const first = await provenSnapshot(this.#modules, base);
+    const keys = await ownKeys(this.#modules, first, ledger.state);
+    const { byId } = contextAt(context, first, base).roster;
+    this.#base = { of, isBeforeAdmission: ![...keys].some((key) => byId.has(key)) };
+  }
+
+  #keepsForBills(): boolean {
+    return this.#isKeeper() || (this.#modules.leastKeptDays?.() ?? 0) > 0;
+  }
+
+  #isKeeper(): boolean {
+    const { context, ledger, enrolled } = this.#modules;
+    return isBillingKeeper(context, ledger.state, enrolled.id) && this.#isMember();
+  }
+
+  /** A gateway that has left gets no more blocks, so its state would name it for ever. */
+  #isMember(): boolean {
+    const { ledger, enrolled } = this.#modules;
+    return (
+      ledger.next.roster.byId.has(enrolled.id) &&
+      !rosterWithPendingChange(ledger.state).removed.includes(enrolled.id)
+    );
+  }
+}

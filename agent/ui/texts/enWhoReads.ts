@@ -1,0 +1,19 @@
+/** The wizard's English texts about who can read a household's data. */
+
+export const enWhoReads = {
+  title: "Who can read your data",
+  days: (days: number) => `for ${days} days`,
+  usualDays: (short: number, long: number) =>
+    `for as long as the street has chosen, usually ${short} or ${long} days`,
+  neighbours: (days: string) =>
+    `Every neighbour’s gateway receives your consumption and generation for each interval, your trades and your balance, in order to check the amounts. It keeps them ${days}. They show when you are at home.`,
+  screens:
+    "Your neighbours’ screens show only their trades with you and the street’s totals. In a street of two homes, the totals reveal your figures. A neighbour who wants to can still read all of the above from their gateway, and keep it.",
+  treasurer: (days: number) =>
+    `The gateways of the treasurer and one deputy keep this data for ${days} days, so that bills can be corrected. The treasurer also has your name, address, bank details and bills.`,
+  question: "How long do the homes keep their neighbours’ readings?",
+  recommended: (days: number) => `${days} days (recommended)`,
+  option: (days: number) => `${days} days`,
+  questionText: (days: number) =>
+    `Each home keeps its own figures permanently, and the treasurer and one deputy keep ${days} days for the bills. After a failed SD card, a home needs its backup for older figures.`,
+};

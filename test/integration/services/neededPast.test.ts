@@ -1,0 +1,120 @@
+/** Tests who holds a street's past: a new home has none of it, and the treasurer and the deputy have all of it. */
+
+import { test } from "uvu";
+import * as assert from "uvu/assert";
+import { deputyOf } from "../../../agent/core/ledger/chain/billingKeepers.ts";
+import { NO_REVISION } from "../../../agent/core/ledger/state/treasurer.ts";
+import { enrolledMember } from "../../../agent/core/membership/enrolment.ts";
+import { height } from "../../../agent/core/units.ts";
+import { KEEPER_CHECK_MS } from "../../../agent/services/duties/ledgerKeeper.ts";
+import { NeededPast } from "../../../agent/services/duties/neededPast.ts";
+import { emptyStoreDisk, memoryStore } from "../../support/fakes/memoryStore.ts";
+import { commitPaper, paperLedger, type Wish } from "../../support/ledger/paperLedger.ts";
+import { AGED_BLOCKS, agedStreet, withArchives } from "../../support/streets/agedStreet.ts";
+import { enrolmentOf, type MemoryStreet } from "../../support/streets/memoryStreet.ts";
+
+const OPTIONS = { gateways: 6, newcomers: ["dep5", "dep6"], blocksBeforeSnapshot: null };
+const newStreet = () => agedStreet(OPTIONS);
+const idOf = (name: string) => enrolledMember(enrolmentOf(name).body);
+const admission = (name: string): Wish => ({
+  content: { kind: "roster", change: { kind: "admit", enrolment: enrolmentOf(name), isVoter: true } },
+});
+const handover = (name: string, number: number): Wish => ({
+  content: { kind: "treasurer", gateway: idOf(name), revision: { ...NO_REVISION, number } },
+});
+
+/**
+ * Builds a ledger in which dep1 is the treasurer, dep5 joins between the two snapshots, and dep6 joins after them. Its
+ * first 512 blocks are older than the 60 days that the policy keeps.
+ */
+async function buildLedger() {
+  const disk = emptyStoreDisk();
+  const ledger = await paperLedger(newStreet().context, memoryStore(disk));
+  const wishes = { 2: handover("dep1", 1), 300: admission("dep5"), 520: admission("dep6") };
+  for (let at = 1; at <= AGED_BLOCKS; at += 1)
+    await commitPaper(ledger, { intervals: Array(at > 512 ? 96 : 1).fill([]), wish: wishes[at] });
+  return { disk, ledger };
+}
+
+const { disk: whole, ledger } = await buildLedger();
+const { context } = newStreet();
+
+/** Starts the gateways that have the whole ledger, and then those that have an empty one. */
+async function started(holders: readonly string[], empty: readonly string[], street = newStreet()) {
+  for (const name of holders)
+    Object.assign(street.gateway(name).storeDisk, withArchives(whole), { isSound: true });
+  await street.clock.advance(ledger.state.nextInterval * context.genesis.intervalMs - street.clock.nowMs());
+  for (const name of [...holders, ...empty]) await street.restart(name);
+  return street;
+}
+
+const lowestBlock = (street: MemoryStreet, name: string) =>
+  memoryStore(street.gateway(name).storeDisk).blockAbove(height(0));
+
+test("a home fetches no block from before the snapshot that precedes its admission", async () => {
+  // The blocks count as young here, so that only the admission can stop a home from fetching them.
+  const young = agedStreet({ ...OPTIONS, moreModules: () => ({}) });
+  const street = await started(["dep1", "dep2", "dep3"], ["dep4", "dep5", "dep6"], young);
+  await street.clock.advance(16 * KEEPER_CHECK_MS);
+  const { room, ledger: own } = await street.gateway("dep6").agent.status();
+  await street.stop();
+
+  assert.equal(
+    {
+      founder: await lowestBlock(street, "dep4"),
+      joinedAt300: await lowestBlock(street, "dep5"),
+      joinedAt520: await lowestBlock(street, "dep6"),
+    },
+    { founder: 1, joinedAt300: 256, joinedAt520: 512 },
+  );
+  assert.equal([own.height, room?.beginsBeforeAdmission], [AGED_BLOCKS, true]);
+});
+
+test("only the deputy keeps the old blocks, and gives them to the treasurer's new SD card", async () => {
+  const street = await started(["dep2", "dep3", "dep4", "dep5", "dep6"], ["dep1"]);
+  await street.clock.advance(16 * KEEPER_CHECK_MS);
+  const bases = street.gateways.map(({ name, storeDisk }) => [name, storeDisk.base ?? 0]);
+  await street.stop();
+
+  assert.equal(Object.fromEntries(bases), { dep1: 0, dep2: 0, dep3: 512, dep4: 512, dep5: 512, dep6: 512 });
+  assert.equal(street.gateway("dep1").storeDisk.blocks.slice(0, 512), whole.blocks.slice(0, 512));
+});
+
+test("the deputy is a founder that votes, and another voter only if there is none", () => {
+  const { state } = ledger;
+  const deputyWithout = (...names: string[]) =>
+    deputyOf(context, {
+      ...state,
+      roster: { ...state.roster, suspended: names.map(idOf), awaitingVote: [] },
+    });
+  assert.is(deputyWithout(), idOf("dep2"));
+  assert.is(deputyWithout("dep2"), idOf("dep3"));
+  assert.is(deputyWithout("dep2", "dep3", "dep4", "dep6"), idOf("dep5"));
+  assert.is(deputyWithout("dep2", "dep3", "dep4", "dep5", "dep6"), null);
+  assert.is(deputyOf(context, { ...state, treasurer: undefined }), null);
+});
+
+test("after a handover the former deputy keeps its blocks, and a treasurer that joined late may fetch them", async () => {
+  const store = memoryStore(withArchives(whole));
+  const later = await paperLedger(context, store);
+  await commitPaper(later, { intervals: [[]], wish: handover("dep6", 2) });
+  const needOf = async (name: string, of: typeof later) => {
+    const from512 = { ...store, base: height(512) };
+    const needed = new NeededPast({
+      context,
+      store: from512,
+      ledger: of,
+      enrolled: { name, id: idOf(name) },
+    });
+    await needed.refresh();
+    return { days: needed.leastKeptDays(), isComplete: needed.isComplete };
+  };
+
+  assert.is(deputyOf(context, later.state), idOf("dep1"));
+  assert.equal(await needOf("dep2", later), { days: 800, isComplete: false });
+  assert.equal(await needOf("dep3", later), { days: 0, isComplete: false });
+  assert.equal(await needOf("dep6", ledger), { days: 0, isComplete: true });
+  assert.equal(await needOf("dep6", later), { days: 800, isComplete: false });
+});
+
+test.run();
