@@ -438,7 +438,7 @@ export const LAYERS: readonly RegExp[] = [
   /^agent\/adapters\/(clock|machine|metrics|notifications|homeAssistant|evcc|router|transport|signer|journal|store|rings|records|region|prices|log|http|systemd|mdns|outbound)\//,
   /^firmware-config\/(boards|bootPartition|main)\.ts$/,
   /^firmware-config\/(boot|edit|lint|settings|system)\//,
-  /^systemd\/(bin\/set-clock|edso(-[a-z]+)*@?\.(service|path|socket|timer)|(sysusers|tmpfiles)\.d\/edso\.conf)$/,
+  /^systemd\/(bin\/(keep-name|set-clock)|edso(-[a-z]+)*@?\.(service|path|socket|timer)|(sysusers|tmpfiles)\.d\/edso\.conf)$/,
   /^drivers\/(line|registry|inverters|driverError|configuredActuators|configuredDispatchables)\.ts$/,
   /^drivers\/(definition|definitions|reading|actuator|commissioning|modbus|mbus|http|telegram|simulator)\//,
   /^deploy\/((deployError|runTool)\.ts|install\.sh)$/,
