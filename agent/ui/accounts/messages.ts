@@ -52,7 +52,8 @@ export function monthText(firstDay: string): string {
 
 /** Names a whole month, and gives the first and the last day of any other period. */
 export function periodText(days: Days): string {
-  return isWholeMonth(days) ? monthText(days.from) : `${dayText(days.from)} – ${lastDayText(days.to)}`;
+  if (isWholeMonth(days)) return monthText(days.from);
+  return [...new Set([dayText(days.from), lastDayText(days.to)])].join(" – ");
 }
 
 export function instantText(rfc3339: string): string {

@@ -54,7 +54,7 @@ export const dePayments: typeof enPayments = {
     fee: (amount) => `Die Bankgebühr von ${amount} wird nicht gebucht.`,
     reasons: {
       "account-column": "Die Datei nennt das Konto.",
-      reference: "Die Zahlungsreferenz passt.",
+      reference: "Der Verwendungszweck passt.",
       "account-number": "Die Kontonummer passt.",
       "iban-and-bill": "IBAN, Rechnungsnummer und Betrag passen.",
       answer: "Das haben Sie entschieden.",
@@ -65,7 +65,7 @@ export const dePayments: typeof enPayments = {
       "bill-only": "Nur Nummer und Betrag einer Rechnung passen.",
       "name-differs": "Der Zahler hat einen anderen Namen.",
       "several-accounts": "Mehrere Konten passen.",
-      "unknown-reference": "Die Zahlungsreferenz gehört zu keinem Konto.",
+      "unknown-reference": "Der Verwendungszweck gehört zu keinem Konto.",
       "money-out": "Das ist ein Zahlungsausgang.",
       "collective-booking":
         "Die Bank hat eine SEPA-Datei als eine Summe gebucht, die nicht zu den gespeicherten Aufträgen passt.",

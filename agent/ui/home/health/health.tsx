@@ -24,6 +24,8 @@ const GIGABYTE = 1e9;
 
 /** A home that is not a member yet cannot tell that these parts are well. */
 const OF_MEMBERS = ["neighbours", "books", "prices"];
+/** The summary for the installer is in English, like the commands. */
+const STATE_WORDS = { well: "ok", unusual: "warning", bad: "fault" } as const;
 
 type StatusProps = { readonly status: LastEvent };
 
@@ -50,7 +52,12 @@ function Health({ status }: StatusProps): VNode {
     (one) => isWell(one, status) && !(isJoining && OF_MEMBERS.includes(one.part)),
   );
   const lines = status.health.map(({ part, state, causes, since }) =>
-    [part, state, ...new Set(causes.map(({ code }) => code)), since].join(" "),
+    [
+      `${part === "books" ? "ledger" : part}:`,
+      STATE_WORDS[state],
+      ...new Set(causes.map(({ code }) => code)),
+      since,
+    ].join(" "),
   );
   return (
     <>

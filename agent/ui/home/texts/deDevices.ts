@@ -20,7 +20,7 @@ export const deDevices: DeviceTexts = {
     "relay-fault": "Das Relais antwortet nicht. Wenden Sie sich an Ihren Installateur.",
     off: "Das Gerät bleibt aus, bis Sie unter „Daten“ erlauben, dass Ihre Geräte Bedarf anmelden.",
     "claims-off": "Das Gerät bleibt aus, bis Sie unter „Daten“ erlauben, dass Ihre Geräte Bedarf anmelden.",
-    "not-admitted": "Ihr Haushalt wurde noch nicht in die Gemeinschaft aufgenommen.",
+    "not-admitted": "Ihr Haushalt ist kein Mitglied der Gemeinschaft.",
     islanded: "Ihre Gemeinschaft hat keinen Netzanschluss, daher bietet das Signal Geräten keinen Strom an.",
     "clock-unset": "Die Uhrzeit Ihres Gateways ist nicht synchronisiert.",
     "ledger-behind": "Das Kontobuch Ihres Gateways ist nicht aktuell.",

@@ -17,7 +17,7 @@ export const deMoney: typeof enMoney = {
   estimate: "Schätzung",
   direct: "geschätzt",
   estimateText: "Diese Energie rechnet Ihr Stromanbieter direkt mit Ihnen ab. Sie zählt nicht zu Ihrem Kontostand. Die Schätzung beruht auf den Anbieterpreisen, die Ihre Gemeinschaft hinterlegt hat, und enthält keinen Grundpreis.",
-  withoutSupplier: "Er betrifft nur die Gemeinschaft. Ihr Stromanbieter stellt eine eigene Rechnung. Sie sparen nur, wenn Ihr Netzbetreiber Ihnen den geteilten Strom zuordnet. Sonst bezahlen Sie ihn doppelt.",
+  withoutSupplier: "Der Kontostand betrifft nur die Gemeinschaft. Ihr Stromanbieter stellt eine eigene Rechnung. Sie sparen nur, wenn Ihr Netzbetreiber Ihnen den geteilten Strom zuordnet. Sonst bezahlen Sie ihn doppelt.",
   months: "Monatswerte",
   sources: "Aufschlüsselung",
   kinds: {
@@ -41,9 +41,9 @@ export const deMoney: typeof enMoney = {
     registered: { title: "Geschätzter Kontostand", text: "Er summiert Ihren Handel mit den Nachbarn, ohne Ihre Zahlungen. Was Sie schulden, steht auf Ihren Rechnungen." },
     unregistered: { title: "Kontostand, falls registriert", text: "Er summiert Ihren Handel mit den Nachbarn. Solange Ihre Gemeinschaft nicht registriert ist, wird nichts fällig." },
   },
-  owed: "Ein positiver Kontostand ist Ihr Guthaben.",
-  owing: "Ein negativer Kontostand ist ein offener Betrag.",
-  notDue: (amount) => `Nicht enthalten sind ${amount} aus der Zeit als registrierte oder noch nicht registrierte Gemeinschaft. Für diesen Handel fließt nur Geld, wenn er auf einer Rechnung steht.`,
+  owed: "Das ist Ihr Guthaben. Es enthält auch den Strom, für den es noch keine Rechnung gibt.",
+  owing: "Diesen Betrag schulden Sie. Er enthält auch den Strom, für den es noch keine Rechnung gibt.",
+  notDue: (amount) => `Nicht enthalten sind ${amount} aus der Zeit, in der jeder Haushalt seinen eigenen Stromvertrag hatte. Dieser Handel ist nur fällig, wenn er auf einer Rechnung steht.`,
   due: {
     toPay: "Noch zu zahlen",
     toReceive: "Noch an Sie auszuzahlen",

@@ -20,7 +20,7 @@ export const enDevices = {
     "relay-fault": "Its relay is not responding. Contact your installer.",
     off: "It stays off until you let your devices ask for spare power under My data.",
     "claims-off": "It stays off until you let your devices ask for spare power under My data.",
-    "not-admitted": "Your home has not been admitted to the street yet.",
+    "not-admitted": "Your home is not a member of the street.",
     islanded: "Your street has no grid connection, so the signal offers no power to devices.",
     "clock-unset": "Your gateway’s clock is not synchronised.",
     "ledger-behind": "Your gateway’s ledger is not up to date.",

@@ -16,7 +16,7 @@ export const enMoney = {
   estimate: "Estimate",
   direct: "estimate",
   estimateText: "Your supplier bills this energy directly, so it is not part of your balance. The estimate uses the supplier prices that your street has set, without standing charges.",
-  withoutSupplier: "It covers only your street. Your supplier sends its own bill. You save only if your grid operator allocates the shared energy to you. Otherwise you pay for it twice.",
+  withoutSupplier: "The balance covers only your street. Your supplier sends its own bill. You save only if your grid operator allocates the shared energy to you. Otherwise you pay for it twice.",
   months: "Monthly totals",
   sources: "Breakdown",
   kinds: {
@@ -40,9 +40,9 @@ export const enMoney = {
     registered: { title: "Estimated balance", text: "It adds up your trades with neighbours, without your payments. Your bills state what you owe." },
     unregistered: { title: "Balance if registered", text: "It adds up your trades with neighbours. Nothing is due while your street is not registered." },
   },
-  owed: "A positive balance means that you are in credit.",
-  owing: "A negative balance means that you owe this amount.",
-  notDue: (amount: string) => `It leaves out ${amount} for trades from the time when your street was a registered or unregistered community. You pay or receive money for those only if a bill lists them.`,
+  owed: "This is your credit. It includes the energy that has no bill yet.",
+  owing: "You owe this amount. It includes the energy that has no bill yet.",
+  notDue: (amount: string) => `The balance leaves out ${amount} from the time when each home had its own electricity contract. Those trades are not due unless a bill lists them.`,
   due: {
     toPay: "Still to pay",
     toReceive: "Still to be paid out to you",

@@ -36,7 +36,7 @@ export const de: Texts = {
   payee: "Empfänger",
   payeeChanged:
     "Empfänger oder IBAN weichen von Ihrer vorigen Rechnung ab. Wenn Sie das nicht erwartet haben, fragen Sie vor der Zahlung die Verwaltung.",
-  reference: "Zahlungsreferenz",
+  reference: "Verwendungs\u00adzweck",
   code: "QR-Code für Ihre Banking-App",
   scan: "Scannen Sie den Code mit Ihrer Banking-App.",
   noAccount: "Die Rechnung nennt kein Bankkonto. Fragen Sie die Kasse, wie Sie zahlen können.",

@@ -85,7 +85,7 @@ test("only the wizard's folded details have a technical term", () => {
 test("German texts have one word for the street, the ledger, the supplier and late energy", () => {
   const other = /(die|der|dieser|Ihrer?) Straße|\bLedgers?\b(?!-ID)|Versorger|nachberechn|Kreditrahmen/i;
   const german = all
-    .filter(([path]) => /^agent\/ui\/.*texts\/de/.test(path))
+    .filter(([path]) => /^agent\/(ui|web)\/.*texts\/de/.test(path))
     .flatMap(([, text]) => textsIn(text));
   assert.equal(
     german.map(({ text }) => text.replace(COMMAND_OR_PATH, "")).filter((text) => other.test(text)),
