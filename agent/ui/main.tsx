@@ -28,6 +28,7 @@ const PAGES = new Map([
   ["changes", page(async () => (await import("./changes/changesPage.tsx")).ChangesPage)],
   ["gateway", page(async () => (await import("./ownGateway/gatewayPage.tsx")).GatewayPage)],
   ["settings", page(async () => (await import("./settings/settingsPage.tsx")).SettingsPage)],
+  ["wifi", page(async () => (await import("./wifi/wifiPage.tsx")).WifiPage)],
   ["meters", page(async () => (await import("./meters/metersPage.tsx")).MetersPage)],
   ["backup", page(async () => (await import("./backup/backupPage.tsx")).BackupPage)],
   ["updates", page(async () => (await import("./updates/updatesPage.tsx")).UpdatesPage)],
@@ -62,7 +63,8 @@ async function readSession(): Promise<void> {
 /** A fragment that is not a route is a setup code. */
 function needsWizard(): boolean {
   const { isInStreet, isInstaller, isCommunity } = owner.value;
-  if (!isInStreet) return !isCommunity;
+  // A new gateway may need its network before anything else.
+  if (!isInStreet) return !isCommunity && routeParts()[0] !== "wifi";
   return hash.value === "" ? isInstaller && right.value !== "change" : !hash.value.startsWith("#/");
 }
 

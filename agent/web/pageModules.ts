@@ -10,6 +10,7 @@ import type { Invitations } from "../ports/invitations.ts";
 import type { Logger } from "../ports/logger.ts";
 import type { Outbound } from "../ports/outbound.ts";
 import type { SettableClock } from "../ports/settableClock.ts";
+import type { Wifi } from "../ports/wifi.ts";
 import type { Sessions } from "./access/sessions.ts";
 import type { AccountsModules } from "./accounts/accountsModules.ts";
 import type { AdminModules } from "./admin/adminModules.ts";
@@ -36,6 +37,7 @@ export type PageModules = {
   readonly admin: AdminModules;
   readonly bills: BillModules;
   readonly updates: RequestedUpdates;
+  readonly wifi: Wifi;
   readonly outbound: Outbound;
   readonly dataDirectory: string;
   readonly hostname: string;

@@ -30,6 +30,7 @@ import { settingsRoutes } from "./settings/settingsRoutes.ts";
 import { serveSetup } from "./setupRoutes.ts";
 import { serveAsset } from "./shared/assets.ts";
 import { updateRoutes } from "./updates/updateRoutes.ts";
+import { leadToWifiScreen, wifiRoutes } from "./wifi/wifiRoutes.ts";
 
 const API = "/page/v1";
 
@@ -40,6 +41,7 @@ export function pageRoutes(parts: PageParts): Hono {
     safeHeaders(),
     recogniseProxy(modules.proxy),
     rateLimit(),
+    leadToWifiScreen(modules.hostname),
     ownHostOnly(modules.hostname, modules.proxy, (name) =>
       Boolean(name && storedCertificate(modules.household.files, "owner")?.server.checkHost(name)),
     ),
@@ -65,6 +67,7 @@ export function pageRoutes(parts: PageParts): Hono {
   app.route(`${API}/changes`, changeRoutes(parts));
   app.route(`${API}/gateway`, gatewayRoutes(parts));
   app.route(`${API}/settings`, settingsRoutes(parts));
+  app.route(`${API}/wifi`, wifiRoutes(parts));
   app.route(`${API}/meters`, meterRoutes(parts));
   app.route(`${API}/admin`, adminRoutes(parts));
   app.route(`${API}/bills`, billRoutes(parts));

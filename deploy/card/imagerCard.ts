@@ -9,6 +9,7 @@ import { readSource } from "../../agent/input/yamlSource.ts";
 import { parametersOf } from "../../firmware-config/edit/kernelParameters.ts";
 import { DeployError } from "../deployError.ts";
 import { textIfAny } from "../firstBoot/durableFile.ts";
+import { NETWORK_CONFIG, networksIn } from "../wifi/networkConfig.ts";
 
 /** The folder on the card from which the first start installs edso, and which it then deletes. */
 export const CARD_FOLDER = "edso";
@@ -46,7 +47,8 @@ export type ImagerCard = {
   /** The text that user-data needs for cloud-init to set that name, or null if it can stay as it is. */
   readonly correctedUserData: string | null;
   readonly hasSsh: boolean;
-  readonly hasWifi: boolean;
+  /** The names of the Wi-Fi networks that the gateway will join. */
+  readonly wifiNames: readonly string[];
   /** True if Imager's settings turn on the console on the serial port at the first start. */
   readonly hasSerialConsole: boolean;
 };
@@ -82,7 +84,7 @@ export function readImagerCard(path: string): ImagerCard {
       ? withQuotes(text, userData.rangeOf(["hostname"]))
       : null,
     hasSsh: ENABLES_SSH.test(text) || SSH_SWITCHES.some((name) => existsSync(join(path, name))),
-    hasWifi: /^\s+wifis:/m.test(cardText(path, "network-config") ?? ""),
+    wifiNames: (networksIn(cardText(path, NETWORK_CONFIG) ?? "") ?? []).map(({ name }) => name),
     hasSerialConsole: [serial, [...serial, "console"]].some((key) => userData.textAt(key) === "true"),
   };
 }

@@ -33,7 +33,6 @@ function summaryOf(card: PreparedCard, deb: CardPackage, folder: string): string
     `Updates      ${deb.updateUrl ?? "from a file in the web UI, because there is no update address"}`,
     `Boards       ${card.boards.map(({ id }) => id).join(", ") || "none, which suits a USB adapter"}`,
     `Clock        ${rtcOf(card.boards) ? "a time server or the real-time clock (clock.trust: rtc)" : "a time server"}`,
-    `Network      ${card.hasWifi ? "Wi-Fi or a cable" : "a cable, because Imager has set up no Wi-Fi"}`,
     `Label        ${join(folder, LABELS)}`,
     "",
     `The card is prepared. Eject it, and write ${card.hostName} on it or on its case.`,

@@ -2,6 +2,7 @@
 import { randomBytes } from "node:crypto";
 import { existsSync, readFileSync, rmSync, statfsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { type Hotspot, hotspotLine, readHotspot } from "../../agent/core/installation/wifi.ts";
 import {
   readShortCode,
   SHORT_CODE_BYTES,
@@ -12,6 +13,7 @@ import { sourceText } from "../deb/sourceText.ts";
 import { DeployError } from "../deployError.ts";
 import { writeWhole } from "../firstBoot/durableFile.ts";
 import type { CardPackage } from "../installer/installerFolder.ts";
+import { newHotspot } from "../wifi/newHotspot.ts";
 import { type BootSettings, bootSettings, rtcOf } from "./bootSettings.ts";
 import { CARD_FOLDER, cardText, HOOK, type ImagerCard, readImagerCard, SETTINGS } from "./imagerCard.ts";
 
@@ -37,10 +39,13 @@ export type PreparedCard = ImagerCard &
   Pick<BootSettings, "boards" | "warnings"> & {
     /** The setup code, formatted for display. */
     readonly code: string;
+    readonly hotspot: Hotspot;
   };
 
+type Secrets = Pick<PreparedCard, "code" | "hotspot">;
+
 /**
- * Prepares the boot partition at `path`. Everything is checked before the first write, and a card keeps its code.
+ * Prepares the boot partition at `path`. Everything is checked before the first write, and a card keeps its secrets.
  *
  * @param boardNames the boards that the gateway has; if it is empty, the card keeps those that it has
  * @throws DeployError `CARD_UNSUITABLE`, `CARD_IN_USE`, `CARD_BOARD`, `CARD_NOT_WRITTEN`
@@ -49,11 +54,10 @@ export function prepareCard(path: string, deb: CardPackage, boardNames: readonly
   const card = readImagerCard(path);
   refuseForeignHook(path);
   const settings = bootSettings(card, boardNames);
-  const [, earlier = ""] = /^code=(.*)$/m.exec(cardText(path, SETTINGS) ?? "") ?? [];
-  const code = showShortCode(readShortCode(earlier) ?? shortCodeOf(randomBytes(SHORT_CODE_BYTES)));
+  const secrets = secretsOf(card);
   try {
     requireSpace(path, deb);
-    writeCard(card, deb, settings, code);
+    writeCard(card, deb, settings, secrets);
   } catch (error) {
     if (error instanceof DeployError) throw error;
     const next = "check the card's write protection, insert the card again, and repeat the command";
@@ -61,7 +65,16 @@ export function prepareCard(path: string, deb: CardPackage, boardNames: readonly
   }
 
   const warnings = [...settings.warnings, ...(card.hasSsh ? [] : [NO_SSH])];
-  return { ...card, code, boards: settings.boards, warnings };
+  return { ...card, ...secrets, boards: settings.boards, warnings };
+}
+
+function secretsOf({ path, hostName }: ImagerCard): Secrets {
+  const earlier = (key: string) =>
+    new RegExp(`^${key}=(.*)$`, "m").exec(cardText(path, SETTINGS) ?? "")?.[1] ?? "";
+  return {
+    code: showShortCode(readShortCode(earlier("code")) ?? shortCodeOf(randomBytes(SHORT_CODE_BYTES))),
+    hotspot: readHotspot(earlier("hotspot")) ?? newHotspot(hostName),
+  };
 }
 
 function refuseForeignHook(path: string): void {
@@ -84,14 +97,17 @@ function requireSpace(path: string, deb: CardPackage): void {
 }
 
 /** Nothing is installed before the script and the hook exist, and the script checks the package against the settings. */
-function writeCard(card: ImagerCard, deb: CardPackage, boot: BootSettings, code: string): void {
+function writeCard(card: ImagerCard, deb: CardPackage, boot: BootSettings, { code, hotspot }: Secrets): void {
   const { path, hostName, correctedUserData } = card;
   const { config, cmdline, boards } = boot;
   const write = (name: string, content: string | Buffer) => writeWhole(join(path, name), content, MODE);
   write("status.txt", UNFINISHED);
 
   const own = `name=${hostName}\nrtc=${rtcOf(boards)?.id ?? ""}\n`;
-  write(SETTINGS, `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}`);
+  write(
+    SETTINGS,
+    `sha256=${deb.sha256}\ncode=${code}\nurl=${deb.updateUrl ?? ""}\n${own}hotspot=${hotspotLine(hotspot)}\n`,
+  );
   if (correctedUserData !== null) write("user-data", correctedUserData);
 
   const bytes = readFileSync(deb.path);

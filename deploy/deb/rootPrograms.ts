@@ -14,6 +14,7 @@ export const ROOT_PROGRAMS: readonly RootProgram[] = [
   { entry: "deploy/takeOver/main.ts", name: "takeOver.js" },
   { entry: "deploy/update/main.ts", name: "update.js" },
   { entry: "deploy/firstBoot/main.ts", name: "firstBoot.js" },
+  { entry: "deploy/wifi/main.ts", name: "wifi.js" },
 ];
 
 /**

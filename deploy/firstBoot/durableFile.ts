@@ -35,11 +35,17 @@ export function textIfAny(path: string, maxBytes = MAX_TEXT_BYTES): string | und
 /**
  * Replaces a file atomically, creating its folder if necessary. An unchanged file is not rewritten, to avoid
  * wearing out the SD card.
+ *
+ * @param unfinished the file's path until it is complete
  */
-export function writeWhole(path: string, content: string | Buffer, mode: number): void {
+export function writeWhole(
+  path: string,
+  content: string | Buffer,
+  mode: number,
+  unfinished = `${path}.new`,
+): void {
   if (existsSync(path) && readFileSync(path).equals(Buffer.from(content))) return;
   mkdirSync(dirname(path), { recursive: true });
-  const unfinished = `${path}.new`;
   rmSync(unfinished, { force: true });
   const file = openSync(unfinished, "wx", mode);
   try {

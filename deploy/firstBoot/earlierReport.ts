@@ -1,5 +1,6 @@
 /** Reads the result of applying edso.toml during this boot. */
 import { join } from "node:path";
+import { CARD_REPORT } from "../wifi/storedFiles.ts";
 import { textIfAny } from "./durableFile.ts";
 import type { Report } from "./firstBoot.ts";
 import { isPreparedCard } from "./preparedCard.ts";
@@ -18,7 +19,8 @@ const UNFINISHED: Refusal = {
 
 /** Returns the report. The status is written after edso-firstboot has ended, so a missing report is a failure. */
 export function earlierReport(root: string): Report {
-  const text = textIfAny(join(root, REPORT));
+  // On a prepared card, edso.toml holds only Wi-Fi settings.
+  const text = textIfAny(join(root, REPORT)) ?? textIfAny(join(root, CARD_REPORT));
   if (text !== undefined) return JSON.parse(text);
   return { file: null, applied: [], refusals: isPreparedCard(root) ? [] : [UNFINISHED] };
 }

@@ -209,7 +209,8 @@ function withoutData(why: string): Fault {
   return { code: "CARD_NOT_APPLIED", why: `the data partition cannot be used: ${why.trim()}`, next };
 }
 
-function faultsOfFile({ name, isTooLarge, others }: CardFile): readonly Refusal[] {
+/** Reports a settings file that is too large, and the other files that were ignored for it. */
+export function faultsOfFile({ name, isTooLarge, others }: CardFile): readonly Refusal[] {
   const large: Refusal = {
     line: null,
     code: "CARD_TOO_LARGE",

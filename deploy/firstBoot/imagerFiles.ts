@@ -40,18 +40,23 @@ export async function refuseImagerSettings(folder: string, work: SettingResults)
   });
   for (const name of found)
     await work.guard(null, `${name} may still contain a password or a Wi-Fi key`, () => {
-      erase(join(folder, name));
+      eraseFile(join(folder, name), NOTE);
       return undefined;
     });
 }
 
-function isSmallFile(path: string): boolean {
-  return existsSync(path) && statSync(path).isFile() && statSync(path).size <= MAX_BYTES;
+/**
+ * Replaces a file's content with a note in ASCII. It overwrites the file in place first, because a replaced or shortened
+ * file leaves its old blocks readable.
+ */
+export function eraseFile(path: string, note: string): void {
+  const { size } = statSync(path);
+  if (size === note.length && textIfAny(path) === note) return;
+
+  overwrite(path, { offset: 0, bytes: Buffer.from(note.padEnd(size)) });
+  truncateSync(path, note.length);
 }
 
-/** Overwrites the file in place first, because a replaced or shortened file leaves its old blocks readable. */
-function erase(path: string): void {
-  if (textIfAny(path) === NOTE) return;
-  overwrite(path, { offset: 0, bytes: Buffer.from(NOTE.padEnd(statSync(path).size)) });
-  truncateSync(path, NOTE.length);
+function isSmallFile(path: string): boolean {
+  return existsSync(path) && statSync(path).isFile() && statSync(path).size <= MAX_BYTES;
 }

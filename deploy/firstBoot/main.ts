@@ -7,13 +7,14 @@ import { join } from "node:path";
 import { setTimeout as wait } from "node:timers/promises";
 import { parseArgs } from "node:util";
 import { runProgram, usageError } from "../deployError.ts";
+import { preparedCardNetworkProblems } from "../wifi/problems.ts";
 import { textIfAny, writeWhole } from "./durableFile.ts";
 import { earlierReport, REPORT } from "./earlierReport.ts";
 import { applyCard, BOOT, type Report } from "./firstBoot.ts";
 import { gatewayFacts, type NetworkState } from "./gatewayFacts.ts";
 import { installedEdso } from "./household.ts";
 import { networkFacts } from "./networkFacts.ts";
-import { networkProblems, preparedCardNetworkProblems } from "./networkProblems.ts";
+import { networkProblems } from "./networkProblems.ts";
 import { isPreparedCard } from "./preparedCard.ts";
 import { statusPage, statusText } from "./statusText.ts";
 
@@ -49,7 +50,9 @@ async function reportStatus(root: string): Promise<void> {
     for (let check = 0; check < BOOT_GRACE.checks && isOffline(); check++) await wait(BETWEEN_CHECKS_MS);
   for (let check = 0; ; check++) {
     const network = await writeStatus(root, () => [earlierReport(root), networkState(root)]);
-    if (root !== "/" || network?.problems.length === 0 || check === CHECKS_WHILE_OFFLINE) return;
+    // On a prepared card, each change of the Wi-Fi starts this program again.
+    if (root !== "/" || isPreparedCard(root)) return;
+    if (network?.problems.length === 0 || check === CHECKS_WHILE_OFFLINE) return;
     await wait(BETWEEN_CHECKS_MS);
   }
 }
@@ -57,7 +60,7 @@ async function reportStatus(root: string): Promise<void> {
 function networkState(root: string): NetworkState {
   const facts = networkFacts(root);
   const problems = isPreparedCard(root)
-    ? preparedCardNetworkProblems(facts)
+    ? preparedCardNetworkProblems(root, facts)
     : networkProblems(facts, earlierReport(root).hasWifi === true);
   return { addresses: facts.addresses, problems };
 }

@@ -3,6 +3,7 @@ import { execFileSync } from "node:child_process";
 import { existsSync, readdirSync } from "node:fs";
 import { networkInterfaces } from "node:os";
 import { join } from "node:path";
+import { HOTSPOT_ADDRESS } from "../../agent/core/installation/wifi.ts";
 import { textIfAny } from "./durableFile.ts";
 import { SUPPLICANT, storedSsid } from "./wifi.ts";
 
@@ -56,15 +57,25 @@ export function networkFacts(root: string): NetworkFacts {
   return { addresses, hasCable, wifi: { ssid, hasAdapter, hasAddress, supplicant } };
 }
 
-/** Returns the addresses of one interface, or of all. A link-local address means that DHCP has failed. */
+/**
+ * Returns the addresses of one interface, or of all. A link-local address means that DHCP has failed, and the address in
+ * the gateway's own Wi-Fi network leads to no other.
+ */
 function ownAddresses(name?: string): readonly string[] {
   const all = Object.entries(networkInterfaces()).flatMap(([one, addresses = []]) =>
     name === undefined || one === name ? addresses : [],
   );
-  const reachable = all.filter(({ internal, address }) => !internal && !/^(fe80:|169\.254\.)/.test(address));
+  const reachable = all.filter(
+    ({ internal, address }) =>
+      !internal && !/^(fe80:|169\.254\.)/.test(address) && address !== HOTSPOT_ADDRESS,
+  );
   const version = (family: string) =>
     reachable.filter((one) => one.family === family).map(({ address }) => address);
-  return [...version("IPv4"), ...version("IPv6").slice(0, 1)];
+
+  // One IPv6 address is enough. The web UI accepts only a unique local one.
+  const isLocal = (address: string) => Number(/^f[cd]/.test(address));
+  const ipv6 = version("IPv6").sort((one, other) => isLocal(other) - isLocal(one));
+  return [...version("IPv4"), ...ipv6.slice(0, 1)];
 }
 
 /** @source wpa_cli(8) */

@@ -4,12 +4,9 @@ import type { Problem } from "./refusal.ts";
 
 type Cause = Omit<Problem, "what">;
 
-const CHECK_DHCP = "check that the router's DHCP server is on, and that the router admits new devices";
+/** The remedy for a router that assigns no address. */
+export const CHECK_DHCP = "check that the router's DHCP server is on, and that the router admits new devices";
 const NO_ADDRESS = "the gateway has no network address";
-const NO_IMAGER_WIFI: Cause = {
-  why: "no network cable is connected, and the gateway has joined no Wi-Fi network",
-  next: "plug in a cable, and see docs/guides/install.md#restore-the-wi-fi-connection",
-};
 /** @source wpa_supplicant, src/utils/common.c, printf_encode */
 const ESCAPED: Readonly<Record<string, string>> = { e: "\x1b", n: "\n", r: "\r", t: "\t" };
 
@@ -29,12 +26,6 @@ export function networkProblems(
   if (isOffline && (hasCable || problems.length === 0))
     problems.push({ what: NO_ADDRESS, ...cableCause(hasCable) });
   return problems;
-}
-
-/** Returns the problems of the network on a prepared card, where Imager has set up the Wi-Fi. */
-export function preparedCardNetworkProblems({ addresses, hasCable }: NetworkFacts): readonly Problem[] {
-  if (addresses.length > 0) return [];
-  return [{ what: NO_ADDRESS, ...(hasCable ? cableCause(hasCable) : NO_IMAGER_WIFI) }];
 }
 
 function cableCause(hasCable: boolean): Cause {

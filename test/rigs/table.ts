@@ -252,6 +252,13 @@ export const RIGS: readonly RigRow[] = [
     short: { kind: "load" },
   },
   {
+    name: "wifi",
+    description: "repairs a gateway's Wi-Fi with a phone, on simulated radios in a guest",
+    module: "rigs/wifi/run.ts",
+    needs: ["root", "qemu-system-x86_64", "mmdebstrap", "depmod", "zstd"],
+    short: { kind: "load" },
+  },
+  {
     name: "systemd",
     description: "changes settings, restores and updates from the browser, with the package under systemd",
     module: "rigs/systemd/run.ts",

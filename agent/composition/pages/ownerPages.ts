@@ -3,6 +3,7 @@
 import manifest from "../../../package.json" with { type: "json" };
 import { outboundProcess } from "../../adapters/outbound/outboundProcess.ts";
 import { socketUpdater } from "../../adapters/systemd/socketUpdater.ts";
+import { socketWifi } from "../../adapters/systemd/socketWifi.ts";
 import { RequestedUpdates } from "../../app/update/requestedUpdates.ts";
 import type { PageModules } from "../../web/pageModules.ts";
 import { adminModules } from "./admin.ts";
@@ -14,7 +15,10 @@ import { settingsModules } from "./settings.ts";
 
 export function ownerPages(
   place: PagePlace,
-): Pick<PageModules, "settings" | "meters" | "recovery" | "admin" | "bills" | "updates" | "outbound"> {
+): Pick<
+  PageModules,
+  "settings" | "meters" | "recovery" | "admin" | "bills" | "updates" | "wifi" | "outbound"
+> {
   return {
     outbound: outboundProcess(place),
     settings: settingsModules(place),
@@ -23,5 +27,6 @@ export function ownerPages(
     admin: adminModules(place),
     bills: billModules(place),
     updates: new RequestedUpdates(socketUpdater(), manifest.version),
+    wifi: socketWifi(place.isService ? "/" : null),
   };
 }

@@ -2,6 +2,7 @@
 
 import type { VNode } from "preact";
 import { renderSVG } from "uqr";
+import { HOTSPOT_PAGE } from "../../core/installation/wifi.ts";
 import { shownName } from "../../core/membership/displayName.ts";
 import type { GatewayView } from "../../web/gateway/gatewayView.ts";
 import { act, askGateway, Secret } from "../gateway.ts";
@@ -11,6 +12,7 @@ import { loadStyle } from "../shared/loadStyle.ts";
 import { translated } from "../shared/translated.ts";
 import { deGateway } from "../texts/deGateway.ts";
 import { enGateway } from "../texts/enGateway.ts";
+import { t as wifiTexts } from "../wifi/messages.ts";
 import { sheetAddresses } from "./sheetAddresses.ts";
 
 type Props = { readonly view: GatewayView };
@@ -67,6 +69,7 @@ export function HandoverSheet({ view, ...codes }: Props & Codes): VNode {
         {sheet.faultSteps.map((step) => (
           <li>{step}</li>
         ))}
+        {view.hotspot && <li>{wifiTexts.rescue(view.hotspot.name, view.hotspot.password, HOTSPOT_PAGE)}</li>}
       </ol>
       <h3>{sheet.installer}</h3>
       <p class="contact" dir="auto">

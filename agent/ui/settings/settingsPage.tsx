@@ -9,6 +9,7 @@ import { OwnerPage, type PageData } from "../ownerPage.tsx";
 import { Title } from "../pageParts.tsx";
 import { Notice } from "../shared/form.tsx";
 import { routeParts } from "../shared/route.ts";
+import { t as wifiTexts } from "../wifi/messages.ts";
 import { Details, type ScreenProps } from "./connectionForm.tsx";
 import { Devices, Evcc } from "./controllers.tsx";
 import { Heater } from "./heater.tsx";
@@ -51,7 +52,7 @@ function Settings(page: PageData<SettingsView>): VNode {
   const [, name = ""] = routeParts();
   const { connections } = page.value;
   const screen = Object.hasOwn(SCREENS, name) ? (name as keyof typeof SCREENS) : null;
-  if (screen === null && name !== "report") return <Index connections={connections} />;
+  if (screen === null && name !== "report") return <Index {...page.value} />;
   const Screen: ((props: ScreenProps) => VNode) | null = screen && SCREENS[screen];
   return (
     <>
@@ -65,7 +66,7 @@ function Settings(page: PageData<SettingsView>): VNode {
   );
 }
 
-function Index({ connections }: Pick<SettingsView, "connections">): VNode {
+function Index({ connections, hasWifi }: SettingsView): VNode {
   const inUse: Readonly<Record<string, string | undefined>> = {
     notifications: connections?.notify?.server,
     "home-assistant": connections?.mqtt?.url,
@@ -86,6 +87,14 @@ function Index({ connections }: Pick<SettingsView, "connections">): VNode {
     <>
       <Title text={t.title} />
       <State connections={connections} />
+      {hasWifi && (
+        <div class="ways">
+          <a class="button way" href="#/wifi">
+            <b>{wifiTexts.title}</b>
+            <span>{wifiTexts.link}</span>
+          </a>
+        </div>
+      )}
       {Object.entries(GROUPS).map(([group, links]) => (
         <section key={group}>
           <h2>{t.groups[group as keyof typeof GROUPS]}</h2>

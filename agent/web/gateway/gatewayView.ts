@@ -9,6 +9,7 @@ import {
 } from "../../config/stored/displayNameFiles.ts";
 import { readOwnEnrolment } from "../../config/stored/ownEnrolment.ts";
 import { localName } from "../../config/stored/ownNames.ts";
+import type { Hotspot } from "../../core/installation/wifi.ts";
 import { firstGroupOf } from "../../core/membership/backupCode.ts";
 import { showShortCode } from "../../core/membership/shortCode.ts";
 import { PageError } from "../pageError.ts";
@@ -42,6 +43,8 @@ export type GatewayView = {
   /** The first group of the backup code, or null if there is no code. */
   readonly backupCodeStart: string | null;
   readonly keyFiles: readonly KeyFileKind[];
+  /** The gateway's own Wi-Fi network, or null if it has none. */
+  readonly hotspot: Hotspot | null;
 };
 
 /**
@@ -74,6 +77,7 @@ export async function gatewayView({ modules, memory, certificate }: PageParts): 
     backup: backup && { madeAtMs: backup.madeAtMs },
     backupCodeStart: code && firstGroupOf(code),
     keyFiles: memory.keyFiles,
+    hotspot: await modules.wifi.hotspot(),
     clock: { nowMs: clock.nowMs(), isSet: (await clock.isSet()) && agent?.isClockSet !== false },
   };
 }

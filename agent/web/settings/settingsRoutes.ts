@@ -41,7 +41,8 @@ export function settingsRoutes(parts: PageParts): Hono {
   const alone = oneAtATime(parts.work);
   app.get("/", async (context) => {
     const view = await settingsView(modules, await isOwner(context, parts));
-    return context.json({ ...view, ownAddress: ownAddressOf(context) });
+    const hasWifi = (await modules.wifi.state()) !== null;
+    return context.json({ ...view, ownAddress: ownAddressOf(context), hasWifi });
   });
   app.post(
     "/save",

@@ -22,6 +22,8 @@ export type SettingsView = {
   readonly isUnregistered?: boolean;
   /** The gateway's IPv4 address, if the browser has used it. */
   readonly ownAddress?: string | null;
+  /** True if the web UI can change the Wi-Fi network. */
+  readonly hasWifi?: boolean;
   /** Null for an installer, because only the owner manages API keys. */
   readonly deviceKeys: readonly { readonly name: string; readonly device: string }[] | null;
 };

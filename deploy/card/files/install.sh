@@ -75,6 +75,11 @@ record_card() {
   done
 }
 
+# The label has the name and the password of the gateway's own Wi-Fi network. The folder keeps other users out.
+store_hotspot() {
+  setting hotspot | must install -m 644 /dev/stdin /var/lib/edso-wifi/hotspot || exit 1
+}
+
 enable_updates() {
   must systemctl enable --now edso-system-update.timer
   [ -n "$(setting url)" ] || return 0
@@ -98,6 +103,7 @@ install_edso() {
   must systemd-tmpfiles --create edso.conf
   record_card
   store_setup_code
+  store_hotspot
   must dpkg --configure edso
   sync
   enable_updates

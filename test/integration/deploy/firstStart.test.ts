@@ -36,6 +36,7 @@ else {
   };
   const start = async (flushes = -1) => (await run("edso/install.sh", flushes)).exit;
   let code = "";
+  let hotspot = {};
 
   test.before.each(async () => {
     await system.run("dpkg", "--force-remove-reinstreq", "--purge", "edso");
@@ -46,7 +47,7 @@ else {
     await world.put("/root/architecture", "arm64\n");
     writeImagerCard(system.path(BOOT));
     await withTemporaryDirectory(async (folder) => {
-      code = prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), []).code;
+      ({ code, hotspot } = prepareCard(system.path(BOOT), writeInstallerFolder(folder, deb, URL), []));
     });
   });
   test.after(() => world.stop());
@@ -56,6 +57,8 @@ else {
     for (const path of [CODE, `${CODE}.label`]) assert.is(await world.read(path), `${code}\n`);
     assert.is(statSync(system.path(CODE)).mode & 0o777, 0o600);
     assert.is((await system.run("stat", "--format=%U", CODE, `${CODE}.label`)).out, "edso\nedso\n");
+    assert.is(await world.read("/var/lib/edso-wifi/hotspot"), `edso-oak-1 ${hotspot.password}\n`);
+    assert.is((await system.run("stat", "--format=%a %U %G", "/var/lib/edso-wifi")).out, "750 root edso\n");
     assert.is(await world.read("/etc/edso/update.conf"), `EDSO_UPDATE_URL=${URL}\n`);
     const units = ["edso-page.service", "edso-status.path", "edso-update.timer", "edso-system-update.timer"];
     const states = await system.run("systemctl", "--root=/", "is-enabled", ...units);

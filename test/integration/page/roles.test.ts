@@ -16,6 +16,7 @@ import { ADMITTED as METERS } from "./roles/meters.ts";
 import { ADMITTED as RECOVERY } from "./roles/recovery.ts";
 import { ADMITTED as SETTINGS } from "./roles/settings.ts";
 import { ADMITTED as UPDATES } from "./roles/updates.ts";
+import { ADMITTED as WIFI } from "./roles/wifi.ts";
 
 /** A `viewer` is a stranger while the owner allows viewing without a password. */
 const ROLES = [
@@ -138,7 +139,7 @@ test("each route admits exactly its roles", async () => {
         }
       });
     });
-  const expected = [ADMITTED, ADMIN, BILLS, METERS, RECOVERY, SETTINGS, UPDATES]
+  const expected = [ADMITTED, ADMIN, BILLS, METERS, RECOVERY, SETTINGS, UPDATES, WIFI]
     .flatMap(Object.entries<string>)
     .flatMap(([roles, routes]) =>
       routes

@@ -12,7 +12,13 @@ import { Notes } from "./notes.ts";
 import { endOnSignal } from "./ownProcesses.ts";
 
 /** The files of one run. `system` is the folder that the Debian packages were unpacked to. */
-export type Workbench = { readonly directory: string; readonly system: string; readonly deb: string };
+export type Workbench = {
+  readonly directory: string;
+  readonly system: string;
+  readonly deb: string;
+  /** Unpacks further packages to a folder of their own, and returns it. */
+  unpack(part: DebianPart): Promise<string>;
+};
 
 /** One such rig. */
 export type PackageRig = {
@@ -55,13 +61,17 @@ async function run(rig: PackageRig, options: Options): Promise<Totals | number> 
   notes.begin(rig.name);
   try {
     const common = { architecture: rig.architecture, epochSeconds: Math.floor(Date.now() / 1000) };
-    const archive = await debianPart(rig.part, { ...common, cache: options.cache, mirror: options.mirror });
-    const system = join(directory, "system");
-    await mkdir(system);
-    await runTool("tar", ["--extract", "--numeric-owner", "--file", archive, "--directory", system]);
+    const unpack = async (part: DebianPart) => {
+      const archive = await debianPart(part, { ...common, cache: options.cache, mirror: options.mirror });
+      const folder = join(directory, part.name);
+      await mkdir(folder);
+      await runTool("tar", ["--extract", "--numeric-owner", "--file", archive, "--directory", folder]);
+      return folder;
+    };
+    const system = await unpack(rig.part);
     if (options.deb === undefined) await bundlePrograms();
     const deb = options.deb ?? (await buildDeb({ ...common, compression: "gzip", out: directory })).path;
-    await rig.check({ directory, system, deb }, notes);
+    await rig.check({ directory, system, deb, unpack }, notes);
   } finally {
     await rm(directory, { recursive: true, force: true });
   }

@@ -442,7 +442,7 @@ export const LAYERS: readonly RegExp[] = [
   /^drivers\/(line|registry|inverters|driverError|configuredActuators|configuredDispatchables)\.ts$/,
   /^drivers\/(definition|definitions|reading|actuator|commissioning|modbus|mbus|http|telegram|simulator)\//,
   /^deploy\/((deployError|runTool)\.ts|install\.sh)$/,
-  /^deploy\/(build|card|deb|installer|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update)\//,
+  /^deploy\/(build|card|deb|installer|launch|monitoring|region|release|sbom|takeOver|image|firstBoot|update|wifi)\//,
   /^test\/(run\.ts|architecture\.test\.ts|tsconfig\.json)$/,
   /^test\/(unit|vectors|contract|integration|e2e|released|rigs|case-study|bench|support)\//,
 ];

@@ -15,7 +15,7 @@ import { renderSVG } from "uqr";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
 import { parse } from "yaml";
-import { keepLabel } from "../../../../deploy/card/label.ts";
+import { keepLabel, labelText } from "../../../../deploy/card/label.ts";
 import { prepareCard } from "../../../../deploy/card/prepareCard.ts";
 import { readRecord } from "../../../../deploy/installer/installerFolder.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
@@ -62,12 +62,15 @@ test("adds the package, its address and a code, and keeps Imager's settings byte
     const kept = ["user-data", "meta-data", "network-config", "config.txt"];
     const before = kept.map(read);
     const cmdline = read("cmdline.txt");
-    const { hostName, code, hasWifi } = prepare();
-    assert.equal([hostName, hasWifi], ["oak-1", false]);
+    const { hostName, code, wifiNames, hotspot } = prepare();
+    assert.equal([hostName, wifiNames], ["oak-1", []]);
     assert.equal(kept.map(read), before);
     assert.is(read("cmdline.txt"), `${cmdline} cgroup_enable=memory`);
     assert.is(read("edso/edso.deb"), "first package");
-    assert.is(read("edso/settings"), `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\nname=oak-1\nrtc=\n`);
+    assert.is(
+      read("edso/settings"),
+      `sha256=${deb.sha256}\ncode=${code}\nurl=${URL}\nname=oak-1\nrtc=\nhotspot=edso-oak-1 ${hotspot.password}\n`,
+    );
     assert.match(read("vendor-data"), /^#cloud-boothook\n#!\/bin\/sh\n/);
     assert.match(read("status.txt"), /^The card is prepared/);
   }));
@@ -212,6 +215,27 @@ test("two HATs on one port are refused", () =>
     ),
   ));
 
+const WIFI = { wifiNames: [], hotspot: { name: "edso-oak-1", password: "abcd-efgh-jkmn" } };
+
+test("the label names Imager's Wi-Fi network as text, and has a password that no other card has", () =>
+  withCard((first) =>
+    withCard((second) => {
+      const points = '{ "<b>Elm & Oak": { password: "a made-up phrase" }, "2024": {} }';
+      first.write("network-config", `network:\n  wifis:\n    wlan0:\n      access-points: ${points}\n`);
+      const card = first.prepare();
+      const { password } = card.hotspot;
+      keepLabel(first.folder, card, 0);
+
+      const page = readFileSync(join(first.folder, "labels.html"), "utf8");
+      assert.match(page, 'Wi-Fi "2024" or "&lt;b>Elm &amp; Oak"');
+      assert.match(page, `<b>edso-oak-1</b> with the password <b>${password}</b>`);
+      assert.match(labelText(card), 'Network      Wi-Fi "2024" or "<b>Elm & Oak"');
+      assert.not.match(page + labelText(card), "made-up phrase");
+      assert.match(password, /^[a-z]{4}-[a-z]{4}-[a-z]{4}$/);
+      assert.is.not(second.prepare().hotspot.password, password);
+    }),
+  ));
+
 test("the page has each label once, and a name that Imager has remembered is reported", () =>
   withCard(({ folder }) => {
     const labels = [
@@ -220,7 +244,7 @@ test("the page has each label once, and a name that Imager has remembered is rep
       ["big-oak-1", "BBBB-2222"],
       ["oak-1", "CCCC-3333"],
     ];
-    const taken = labels.map(([hostName, code]) => keepLabel(folder, { hostName, code }, 0));
+    const taken = labels.map(([hostName, code]) => keepLabel(folder, { ...WIFI, hostName, code }, 0));
     assert.equal(taken, [false, false, false, true]);
     const path = join(folder, "labels.html");
     assert.equal(readFileSync(path, "utf8").match(/[A-C]{4}-\d{4}/g), [
@@ -239,7 +263,7 @@ test("a page of labels or a record of builds that is far too large is refused un
       writeFileSync(join(folder, name), "");
       truncateSync(join(folder, name), 40 * 2 ** 20);
     }
-    const label = { hostName: "oak-1", code: "AAAA-1111" };
+    const label = { ...WIFI, hostName: "oak-1", code: "AAAA-1111" };
     assert.match(
       refusalOf(() => keepLabel(folder, label, 0)),
       /^CARD_NOT_WRITTEN: .* at most \d+ bytes$/,

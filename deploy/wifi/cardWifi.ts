@@ -1,0 +1,164 @@
+/**
+ * Takes the Wi-Fi settings from the boot partition of a prepared card, once at every start. It stores a network before
+ * it erases it from the card, and keeps it even if it does not work, because the router may be off or elsewhere.
+ */
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { WifiChoice } from "../../agent/core/installation/wifi.ts";
+import { findCardFile } from "../firstBoot/cardFile.ts";
+import { MAX_CARD_BYTES, readCardSettings, type WifiSettings } from "../firstBoot/cardSettings.ts";
+import { readCardText } from "../firstBoot/cardText.ts";
+import { textIfAny, writeWhole } from "../firstBoot/durableFile.ts";
+import { readEntries } from "../firstBoot/entries.ts";
+import { BOOT, faultsOfFile, type Report } from "../firstBoot/firstBoot.ts";
+import { eraseFile } from "../firstBoot/imagerFiles.ts";
+import { isPreparedCard } from "../firstBoot/preparedCard.ts";
+import type { Fault, Refusal } from "../firstBoot/refusal.ts";
+import { SettingResults } from "../firstBoot/settingResults.ts";
+import { sortEntries } from "../firstBoot/sortedEntries.ts";
+import { wifiKey } from "../firstBoot/wifi.ts";
+import { type System, search } from "./adapter.ts";
+import { newProfile, switchTo } from "./changeNetwork.ts";
+import { NETWORK_CONFIG, networksIn } from "./networkConfig.ts";
+import { knownProfiles, removeOtherProfiles, storeProfile } from "./profiles.ts";
+import { CARD_REPORT, READABLE, updateState } from "./storedFiles.ts";
+
+/** cloud-init has finished with Imager's files once this file exists. @source deploy/card/files/install.sh */
+const INSTALLED = "var/lib/edso-card/installed";
+/** libexec/pi-wifi writes the same file. */
+const COUNTRY_FILE = "etc/modprobe.d/wifi-country.conf";
+const FORM = [
+  "# To change the gateway's Wi-Fi, fill in both settings between the quotes, save this file, and start the gateway.",
+  "# It stores the network, empties this file again, and writes the result to status.txt.",
+  "",
+  "[wifi]",
+  'ssid = ""               # network name',
+  'password = ""           # "none" for an open network',
+  "",
+].join("\r\n");
+const ERASED =
+  "# edso has stored the Wi-Fi settings of this file, and erased them. To change them, use edso.toml.\n";
+
+/** Returns true if the card has been read during this boot, or never will be. */
+export function isCardRead(root: string): boolean {
+  return existsSync(join(root, CARD_REPORT)) || !isPreparedCard(root);
+}
+
+/** Stores the card's networks, erases them there, and switches to the one in edso.toml. */
+export async function applyCardWifi(system: System): Promise<void> {
+  const { root } = system;
+  if (isCardRead(root) || !existsSync(join(root, INSTALLED))) return;
+
+  const work = new SettingResults([]);
+  await work.guard(null, `${NETWORK_CONFIG} was not applied`, () => takeNetworkConfig(system, work));
+  const chosen: { path: string; name: string }[] = [];
+  await work.guard(null, "edso.toml was not applied", () => takeSettingsFile(system, work, chosen));
+
+  const report: Report = { file: "edso.toml", applied: work.applied, refusals: work.refusals };
+  writeWhole(join(root, CARD_REPORT), JSON.stringify(report), READABLE);
+
+  for (const { path, name } of chosen) {
+    updateState(root, { change: { name, outcome: "trying" } });
+    await switchTo(system, { path, name }, (hasWorked) => hasWorked && removeOtherProfiles(root, name, path));
+  }
+}
+
+/**
+ * cloud-init reads this file only at the first start. It may hold a correction, or settings that have been outdated for
+ * months, so its networks become fallbacks.
+ */
+async function takeNetworkConfig(
+  { root, manager }: System,
+  work: SettingResults,
+): Promise<Fault | undefined> {
+  const path = join(root, BOOT, NETWORK_CONFIG);
+  if (textIfAny(path, MAX_CARD_BYTES) === undefined) return undefined;
+  const networks = networksIn(readCardText(readFileSync(path)).text);
+  const next = `fill in [wifi] in edso.toml, and delete ${NETWORK_CONFIG}`;
+  if (networks === null) return { code: "CARD_SYNTAX", why: "it is not valid YAML", next };
+  if (networks.length === 0) return undefined;
+
+  for (const { name, choice } of networks) {
+    const namesakes = knownProfiles(root).filter((profile) => profile.name === name);
+    if (choice === null && namesakes.length === 0)
+      return { code: "CARD_VALUE", why: `Wi-Fi "${name}" has no password of 8 to 63 characters`, next };
+    if (choice === null || namesakes.some((profile) => keyOf(profile) === keyOf(choice))) continue;
+
+    storeProfile(root, newProfile(root, choice), "fallback");
+    await manager.reload();
+    work.applied.push({ line: null, what: `settings for Wi-Fi "${name}" from ${NETWORK_CONFIG}` });
+  }
+
+  eraseFile(path, ERASED);
+  return undefined;
+}
+
+/** Adds the profile of the file's network to `chosen`. A file whose Wi-Fi settings have an error stays as it is. */
+async function takeSettingsFile(
+  system: System,
+  work: SettingResults,
+  chosen: { path: string; name: string }[],
+): Promise<undefined> {
+  const { root } = system;
+  const file = findCardFile(join(root, BOOT));
+  if (file === undefined) return void writeWhole(join(root, BOOT, "edso.toml"), FORM, READABLE);
+
+  const { wifi, refusals } = readCardSettings(file.card.text);
+  const others = otherSettings(file.card.text);
+  const own = refusals.filter(({ line }) => !others.some((other) => other.line === line));
+  work.refusals.push(...faultsOfFile(file), ...own, ...others);
+
+  await work.try(wifi, `settings for Wi-Fi "${wifi?.value.ssid}"`, async (settings) => {
+    const { ssid: name, password } = settings;
+    if (password.value.kind === "kept")
+      return {
+        code: "CARD_MISSING",
+        why: "**** is not a password",
+        next: "enter the password for this network",
+      };
+
+    await search(system);
+    const profile = newProfile(root, {
+      name,
+      password: password.value.kind === "new" ? password.value.text : null,
+    });
+    chosen.push({ name, path: storeProfile(root, profile, "preferred") });
+    await work.guard(null, "the country was not set", () => storeCountry(root, settings));
+
+    eraseFile(join(root, BOOT, file.name), FORM);
+    return undefined;
+  });
+}
+
+/** The other settings of edso.toml are for the evaluation image. */
+function otherSettings(text: string): readonly Refusal[] {
+  const { tables, meters } = sortEntries(readEntries(text).entries);
+  const { wifi: _, ...others } = tables;
+  return [...Object.values(others), ...meters]
+    .flatMap((fields) => [...fields.values()])
+    .map(({ key, line }) => ({
+      line,
+      code: "CARD_NOT_APPLIED",
+      what: `${key} was not applied`,
+      why: "this gateway reads only [wifi] from edso.toml",
+      next: "remove the line, and use the web UI",
+    }));
+}
+
+/** The country decides the permitted channels, from the next start on. The kernel's command line takes precedence. */
+function storeCountry(root: string, { country }: WifiSettings): Fault | undefined {
+  if (country === null) return undefined;
+
+  const [parameter, set = country] =
+    /cfg80211\.ieee80211_regdom=(\S+)/.exec(textIfAny(join(root, BOOT, "cmdline.txt")) ?? "") ?? [];
+  if (set !== country)
+    return { code: "CARD_NOT_APPLIED", why: `cmdline.txt has ${parameter}`, next: `write ${country} there` };
+
+  writeWhole(join(root, COUNTRY_FILE), `options cfg80211 ieee80211_regdom=${country}\n`, READABLE);
+  return undefined;
+}
+
+/** Imager writes the key that it has derived from the password, so compare those. */
+function keyOf({ name, password }: WifiChoice): string | null {
+  return password === null ? null : wifiKey(password, name);
+}
