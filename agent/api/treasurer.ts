@@ -35,6 +35,10 @@ export const treasurerView = z.object({
     .boolean()
     .optional()
     .describe("True if this gateway has the GridAdmin's signature for that treasurer."),
+  asksToDeleteAccounts: z
+    .boolean()
+    .optional()
+    .describe("True if this gateway still has the accounts, although another has safely taken them over."),
 });
 export type TreasurerView = InferReadonly<typeof treasurerView>;
 

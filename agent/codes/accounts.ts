@@ -4,6 +4,7 @@
 export const ACCOUNTS = {
   ACCOUNTS_FULL: { what: "the site would exceed its limit of 4,096 accounts with a balance or 1,024 open tenancies", next: "clear the balances of former tenants with `edso site book`, and do not enter moves far in advance" },
   ACCOUNT_NOT_YOURS: { what: "this does not belong to the account that is signed in", next: "sign in with that account's tenant code, or sign in as the manager" },
+  ACCOUNT_NOT_CLOSED: { exit: 65, what: "a bill or a payment may still need this account's details, so they were not erased", next: "end the membership or the tenancy, issue the last bill, and record its payment" },
   ACCOUNT_UNKNOWN: { exit: 66, what: "there is no such account", next: "list the accounts with `edso site accounts` or `edso street households`, or open one with `edso site move`" },
   BANK_ANSWER: { exit: 65, what: "an answer does not fit the rows of the bank file", next: "look up the row's id and the account in the preview; change a recorded row with `edso books assign`" },
   BANK_ASSIGNMENT: { exit: 65, what: "the bank row cannot be assigned in this way", next: "list the rows with `edso books rows --all`" },

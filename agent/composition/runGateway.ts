@@ -26,6 +26,7 @@ import type { Config } from "../config/settings/schema.ts";
 import { hasKnownRevisions } from "../config/stored/accountsFiles.ts";
 import { readOwnStreet } from "../config/stored/directoryFiles.ts";
 import { displayNameFiles } from "../config/stored/displayNameFiles.ts";
+import { hasPersonalData, keepsCommunity } from "../config/stored/formerAccountsFiles.ts";
 import { leastKeptDaysIn } from "../config/stored/leastKeptDays.ts";
 import { surplusConsentFile } from "../config/stored/surplusConsentFile.ts";
 import { waitingHandoverFile } from "../config/stored/waitingHandoverFile.ts";
@@ -190,6 +191,7 @@ function encryptedStoresOf(config: Config, recordsSecret: Uint8Array, running: R
     openRecords: async () => (await import("./records.ts")).openRecordsIo(config, recordsSecret, running),
     treasury: {
       handover: waitingHandoverFile(config.dataDirectory),
+      hasPersonalData: () => hasPersonalData(config.dataDirectory),
       hasWritten: () => hasKnownRevisions(config.dataDirectory),
       open: async () => (await import("./treasury.ts")).openTreasuryIo(config.dataDirectory, running),
     },
@@ -226,6 +228,7 @@ function reportsOf({ clock, dataDirectory }: Config) {
     lastUpdate: last,
     systemUpdateFailure: systemFailure,
     isClockAssumed: clock.trust === "assume",
+    keepsCommunity: () => keepsCommunity(dataDirectory),
     leastKeptDays: () => leastKeptDaysIn(dataDirectory),
   };
 }

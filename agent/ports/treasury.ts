@@ -72,5 +72,7 @@ export type Treasury = {
   readonly handover: HandoverStore;
   /** Returns true if a command or the web UI has written the accounts as the treasurer. */
   hasWritten(): boolean;
+  /** Returns true if this gateway stores any recipient's details, bills or SEPA files. */
+  hasPersonalData(): boolean;
   open(): Promise<TreasuryIo>;
 };

@@ -133,6 +133,8 @@ export type AgentModules = OpenRecords &
     readonly isUpdateProved?: () => Promise<boolean>;
     /** Returns the fewest days of blocks to keep. If absent, the policy alone decides. */
     readonly leastKeptDays?: () => number;
+    /** Returns true while the gateway keeps a registered community's accounts. */
+    readonly keepsCommunity?: () => boolean;
     /**
      * The newest protocol version that the agent claims to support. Defaults to the newest that this release
      * implements.

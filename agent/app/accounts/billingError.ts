@@ -2,6 +2,7 @@
 import { AgentError } from "../../core/errors.ts";
 
 export class BillingError extends AgentError<
+  | "ACCOUNT_NOT_CLOSED"
   | "ACCOUNT_UNKNOWN"
   | "BANK_ANSWER"
   | "BANK_ASSIGNMENT"

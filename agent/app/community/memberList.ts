@@ -59,7 +59,7 @@ export type MemberList = {
 /** A row of the form for members. An empty cell means the same as in a list. */
 export type TypedRow = Readonly<Partial<Record<Column, string>>>;
 
-type Known = Pick<Accounting, "tenants" | "settings">;
+type Known = Pick<Accounting, "tenants" | "settings"> & Partial<Pick<Accounting, "recipients">>;
 
 /**
  * Reads a list from a file.
@@ -97,12 +97,12 @@ export function typedMemberList(typed: readonly TypedRow[], known: Known): Membe
 /** Groups the rows by member, and collects the faults of their cells. */
 function listedMembers(
   rows: readonly MemberRow[],
-  { tenants, settings }: Known,
+  { tenants, settings, recipients = [] }: Known,
   dates: DateOrder | undefined,
 ): Pick<MemberList, "listed" | "faults"> {
   const days = rows.flatMap(({ cells }) => [cells.from, cells.until, cells.mandateDate, cells.taxFrom]);
   const readDate = dateReader(days.filter(Boolean), dates);
-  const accountFor = accountFinder(tenants, rows);
+  const accountFor = accountFinder(tenants, recipients, rows);
   const listed = new Map<SiteAccount, ListedMember>();
   const faults = [] as ConfigFault[];
   for (const row of rows) {
@@ -175,12 +175,14 @@ function readRow(
 /** A row without an account number belongs to the only member of that name, or else to a new one. */
 function accountFinder(
   tenants: Tenants,
+  accounts: readonly SiteAccount[],
   rows: readonly MemberRow[],
 ): (typed: string, name: string) => Parsed<SiteAccount> {
   const names = new Map(
     Object.entries(tenants).map(([account, tenant]) => [account as SiteAccount, tenant?.name]),
   );
-  const numbers = [...names.keys(), ...rows.map(({ cells }) => readSiteAccount(cells.account))];
+  // An erased member has no name, but a new one must not get its account.
+  const numbers = [...accounts, ...names.keys(), ...rows.map(({ cells }) => readSiteAccount(cells.account))];
   let highest = numbers.reduce((most, account) => Math.max(most, Number(account) || 0), 0);
   return (typed, name) => {
     const given = readSiteAccount(typed);

@@ -45,7 +45,7 @@ export async function planMembers(
   dates?: DateOrder,
 ): Promise<LocalPlan<MemberChanges & { readonly report: ColumnReport }>> {
   const list = await parseMemberList(file, accounting, dates);
-  const { preview, commit } = await planList(accounting, list, file.name);
+  const { preview, commit } = await planList(accounting, withoutErased(accounting, list), file.name);
   const unlisted = accountsOf(accounting.community).filter((account) => !list.listed.has(account));
   return { preview: { ...preview, unlisted, report: list.report }, commit };
 }
@@ -85,6 +85,19 @@ export async function planList(
     ...values.filter(({ before }) => before !== null).flatMap(valueChangeTexts),
   ];
   return { preview: { members, unlisted: [], redirectsMoney, notes }, commit: recipients.commit };
+}
+
+/** An old list must not bring an erased member's details back. A row without a last day means that it has returned. */
+function withoutErased({ community, tenants }: CommunityAccounting, list: MemberList): MemberList {
+  const listed = new Map(list.listed);
+  const notes = [...list.notes];
+  for (const [account, { holdings }] of list.listed) {
+    const isErased = account in community.members && tenants[account] === undefined;
+    if (!isErased || holdings.some(({ to }) => to === null)) continue;
+    listed.delete(account);
+    notes.push(msg`account ${account} was erased, so its rows are left out; remove them from your list`);
+  }
+  return { ...list, listed, notes };
 }
 
 function withStoredTariffs({ members }: Community, list: MemberList): MemberList {

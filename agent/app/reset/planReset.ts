@@ -4,9 +4,8 @@
  * @source docs/guides/moves.md, "Reset the gateway"
  */
 
-import { join } from "node:path";
 import type { StatusView } from "../../api/status.ts";
-import { COMMUNITY_DIRECTORY, isCommunity, isHandedOver } from "../../config/stored/communityFile.ts";
+import { keepsCommunity } from "../../config/stored/formerAccountsFiles.ts";
 import { readIssuedBills } from "../../config/stored/issuedBillsFiles.ts";
 import { requestReset } from "../../config/stored/resetRequestFile.ts";
 import { keepsSiteAccounts } from "../../config/stored/siteFiles.ts";
@@ -90,8 +89,7 @@ function obstacleOf(facts: ResetFacts, isMember: boolean): ResetObstacle | null 
 }
 
 async function keepsAccounts({ dataDirectory, state, self, status }: ResetFacts): Promise<boolean> {
-  const community = join(dataDirectory, COMMUNITY_DIRECTORY);
-  if (isCommunity(community) && !isHandedOver(community)) return true;
+  if (keepsCommunity(dataDirectory)) return true;
   if (state.treasurer) return state.treasurer.gateway === self;
   return (await readIssuedBills(dataDirectory, status.microgrid.chainId as Hash)).length > 0;
 }

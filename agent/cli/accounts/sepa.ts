@@ -8,6 +8,7 @@ import { centsIn } from "../../app/accounts/document/billDocument.ts";
 import { recipientAccount } from "../../app/accounts/recipients.ts";
 import { readBatches, readNamedBatch } from "../../app/accounts/sepa/batchFiles.ts";
 import {
+  assertKnowsCancellations,
   cancelSepaFile,
   planSepaFile,
   type SepaFilePlan,
@@ -16,6 +17,7 @@ import {
 import { usageError } from "../../app/failures/appError.ts";
 import { escapeControls } from "../../app/failures/escapeControls.ts";
 import type { GatewayFlags } from "../../config/settings/configPath.ts";
+import { hasKnownRevisions } from "../../config/stored/accountsFiles.ts";
 import { readSiteAccount } from "../../core/market/siteAccount.ts";
 import { LocalTime } from "../../input/localTime.ts";
 import { timeIn } from "../../input/typedTime.ts";
@@ -107,6 +109,9 @@ function filesCommand(dependencies: CliDependencies): Command {
       const all = one ? [one] : await readBatches(dataDirectory);
       const lines = one ? [...orderLines(one)] : fileLines(all);
       if (flags.out !== undefined) {
+        // Only a street has revisions, and the other accounts need no ledger for this.
+        if (hasKnownRevisions(dataDirectory))
+          await withSession(flags, dependencies, ({ accounting }) => assertKnowsCancellations(accounting));
         lines.push(
           `wrote ${await writeBatch(flags.out, one)}; upload it only if the bank does not have it yet`,
         );

@@ -112,6 +112,7 @@ async function change(session: AccountsSession, account: SiteAccount, flags: Fla
           `deleted the name, address, bank details and tenant code of account ${account}`,
           "kept as records: its issued bills with the name and address, the SEPA files with its IBAN and mandate, its payments and tax status, and the addresses of e-mails that were sent",
           "earlier backups still have everything",
+          `next: \`edso books erase ${account}\` also erases those addresses and the texts of the account's entries`,
         ]
       : [
           `account  ${account}`,

@@ -20,6 +20,7 @@ import { CONFIG_FILE_NAME } from "../../config/settings/configPath.ts";
 import { gatewayOf } from "../../config/stored/communityFile.ts";
 import { readInputFile } from "../../files/inputFile.ts";
 import type { DateOrder } from "../../input/valueParsers.ts";
+import { eraseCommand } from "../accounts/booksErase.ts";
 import { type CommunitySession, communitySession } from "../accounts/communitySession.ts";
 import { amountOption, datesOption, dayOption, namedAccount } from "../accounts/optionValues.ts";
 import { centsText, confirm, partyText, printLines, warn } from "../accounts/session.ts";
@@ -80,6 +81,7 @@ export function communityCommand(dependencies: CliDependencies): Command {
         .option("--on <day>", "day of the payment (default: today)")
         .action(async (account: string, flags: Flags) => payment(await open(flags), account, flags)),
     )
+    .addCommand(withDirectory(eraseCommand<Flags>(async (flags, work) => work(await open(flags)))))
     .addCommand(handOverCommand(dependencies))
     .addCommand(takeOverCommand(dependencies));
 }

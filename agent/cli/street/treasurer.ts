@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { Command, Option } from "commander";
 import type { StreetAccounts } from "../../app/accounts/street/streetAccounts.ts";
 import { gatewayText, standingOf, storedAccountsOf, UNGUARDED } from "../../app/accounts/street/treasurer.ts";
+import { planDeletion } from "../../app/accounts/treasury/planDeletion.ts";
 import { markReconciled, type TakeOverPlan, takeOver } from "../../app/accounts/treasury/takeOver.ts";
 import { usageError } from "../../app/failures/appError.ts";
 import { FORMER_SETTINGS_FILE, UNRECONCILED_FILE } from "../../config/stored/accountsFiles.ts";
@@ -43,35 +44,40 @@ export function treasurerCommand(dependencies: BaseDependencies): Command {
       isDefault: true,
     })
     .addCommand(
-      withGivenAdminKey(
+      withTakeOverOptions(
         subcommand(
           "take-over",
           "confirm this gateway as the treasurer's, and fetch the accounts if needed",
           take,
         ),
-      )
-        .option("--accept-loss", "if no current copy exists, use the newest accounts that do")
-        .addOption(
-          new Option(
-            "--keep-own",
-            "use this gateway's accounts, because another claimed by mistake",
-          ).conflicts("acceptLoss"),
-        )
-        .option("--accept-iban <ibans...>", "take these IBANs over from a treasurer who was not confirmed")
-        .option("--yes", "sign without asking"),
+      ),
     )
     .addCommand(
       subcommand("reconciled", "allow SEPA files again after some were lost", reconcile).option(
         "--yes",
         "confirm without asking",
       ),
+    )
+    .addCommand(
+      subcommand("delete-accounts", "delete this gateway's accounts after a handover", deleteAccounts)
+        .option("--accept-loss", "delete them although a part may exist nowhere else")
+        .option("--yes", "delete without asking"),
     );
+}
+
+function withTakeOverOptions(command: Command): Command {
+  const keepOwn = new Option("--keep-own", "use this gateway's accounts, because another claimed by mistake");
+  return withGivenAdminKey(command)
+    .option("--accept-loss", "if no current copy exists, use the newest accounts that do")
+    .addOption(keepOwn.conflicts("acceptLoss"))
+    .option("--accept-iban <ibans...>", "take these IBANs over from a treasurer who was not confirmed")
+    .option("--yes", "sign without asking");
 }
 
 async function show(session: StreetSession, flags: Flags): Promise<void> {
   const { street, dependencies } = session;
   if (!hasTreasurer(street)) return warn(session, [UNGUARDED]);
-  const { self, treasurer, isHandoverWaiting, isConfirmed } = await standingOf(street);
+  const { self, treasurer, isHandoverWaiting, isConfirmed, asksToDeleteAccounts } = await standingOf(street);
   if (treasurer === null)
     return printLines(session, [
       "No gateway has written the accounts yet. Run `edso street treasurer take-over` on the treasurer's gateway.",
@@ -101,6 +107,10 @@ async function show(session: StreetSession, flags: Flags): Promise<void> {
       newest.copy === null
         ? "this revision has no copy; if that lasts, the accounts are too large or the treasurer's disk is full, so back them up after every change"
         : "no neighbour that is online holds this revision yet; if that lasts, make a backup",
+    ]);
+  if (asksToDeleteAccounts)
+    warn(session, [
+      "this gateway still has the members' details; delete them with `edso street treasurer delete-accounts`",
     ]);
   if (isCurrent && existsSync(join(street.modules.dataDirectory, UNRECONCILED_FILE)))
     warn(session, [
@@ -148,6 +158,17 @@ async function reconcile(session: StreetSession): Promise<void> {
   );
   await markReconciled(session.street);
   printLines(session, ["SEPA files can be created again."]);
+}
+
+async function deleteAccounts(session: StreetSession, { acceptLoss = false }: Flags): Promise<void> {
+  const { preview, commit } = await planDeletion(session.street, acceptLoss);
+  printLines(session, preview.effects);
+  warn(session, preview.doubts);
+  // The commit refuses a doubt that is not accepted, so there is nothing to ask then.
+  if (acceptLoss || preview.doubts.length === 0) await confirm(session, "Delete the accounts permanently?");
+
+  await commit();
+  printLines(session, ["The accounts are deleted from this gateway."]);
 }
 
 function planLines(street: StreetAccounts, plan: TakeOverPlan): readonly string[] {

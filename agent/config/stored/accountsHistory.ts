@@ -7,7 +7,13 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { type AccountsChange, namesIn, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import {
+  type AccountsChange,
+  namesIn,
+  type Redact,
+  readAccountsJson,
+  stageJson,
+} from "./accountsJsonFile.ts";
 import { bankRow } from "./bankRowsFiles.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
@@ -131,28 +137,32 @@ export function changedValuesOf(account: string, before: Values | null, after: V
   return fields.length === 0 ? [] : [{ account, before: before && picked(before), after: picked(after) }];
 }
 
-/** Removes values from all entries. @throws FileError */
+/**
+ * Removes values from all entries.
+ *
+ * @param redact is applied to the names of imported files
+ * @throws FileError
+ */
 export async function eraseFromHistory(
   change: AccountsChange,
   isErased: (account: string, field: string) => boolean,
+  redact: Redact = (text) => text,
 ): Promise<void> {
   const without = (account: string, values: Values) =>
     Object.fromEntries(Object.entries(values).filter(([field]) => !isErased(account, field)));
+
   for (const number of await entryNumbers(change.dataDirectory)) {
     const entry = await readEntry(change.dataDirectory, number);
-    if (entry.action.kind !== "recipients" && entry.action.kind !== "erasure") continue;
-    const values = entry.action.values.map(({ account, before, after }) => ({
-      account,
-      before: before && without(account, before),
-      after: without(account, after),
-    }));
-    if (JSON.stringify(values) !== JSON.stringify(entry.action.values))
-      stageJson(
-        change,
-        entryPath(number),
-        historyEntry,
-        { ...entry, action: { ...entry.action, values } },
-        "",
-      );
+    const action = { ...entry.action };
+    if (action.file !== undefined) action.file = redact(action.file, []);
+    if (action.kind === "recipients" || action.kind === "erasure")
+      action.values = action.values.map(({ account, before, after }) => ({
+        account,
+        before: before && without(account, before),
+        after: without(account, after),
+      }));
+
+    if (JSON.stringify(action) !== JSON.stringify(entry.action))
+      stageJson(change, entryPath(number), historyEntry, { ...entry, action }, "");
   }
 }

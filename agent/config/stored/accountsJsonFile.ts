@@ -23,6 +23,8 @@ export type AccountsChange = {
 };
 /** Prepares the files of a change. What it reads is not changed yet. */
 export type Staging = (change: AccountsChange) => unknown;
+/** Returns a free text without a recipient's personal data. `accounts` are those that the text belongs to. */
+export type Redact = (text: string, accounts: readonly string[]) => string;
 
 /**
  * Reads a file. A missing file reads as an empty object.

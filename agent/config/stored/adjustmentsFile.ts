@@ -2,7 +2,7 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { type AccountsChange, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import { type AccountsChange, type Redact, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/adjustments.json`;
@@ -48,4 +48,11 @@ export async function readAdjustments(dataDirectory: string): Promise<readonly A
 export async function addAdjustment(change: AccountsChange, added: Adjustment): Promise<void> {
   const adjustments = [...(await readAdjustments(change.dataDirectory)), added];
   stageJson(change, FILE, schema, { adjustments }, "delete the oldest entries");
+}
+
+export async function redactAdjustments(change: AccountsChange, redact: Redact): Promise<void> {
+  const before = await readAdjustments(change.dataDirectory);
+  const adjustments = before.map((one) => ({ ...one, text: redact(one.text, [one.account]) }));
+  if (adjustments.some(({ text }, at) => text !== before[at]?.text))
+    stageJson(change, FILE, schema, { adjustments }, "");
 }

@@ -5,7 +5,13 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { type AccountsChange, readAccountsJson, settingsFileLimit, stageJson } from "./accountsJsonFile.ts";
+import {
+  type AccountsChange,
+  type Redact,
+  readAccountsJson,
+  settingsFileLimit,
+  stageJson,
+} from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 export const BILL_TEXTS_FILE = `${ACCOUNTS_DIRECTORY}/bill-texts.json`;
@@ -40,4 +46,13 @@ export async function changeBillTexts(change: AccountsChange, changes: Partial<B
   if (JSON.stringify(after) === JSON.stringify(before)) return;
   const fix = "delete the oldest lines under `bookings`; issued bills keep their texts";
   stageJson(change, BILL_TEXTS_FILE, schema, after, fix, settingsFileLimit(change));
+}
+
+export async function redactBillTexts(change: AccountsChange, redact: Redact): Promise<void> {
+  const before = await readBillTexts(change.dataDirectory);
+  const bookings = Object.entries(before.bookings).map(([key, text]) => {
+    const [, , from = "", to = ""] = key.split(" ");
+    return [key, redact(text, [from, to])];
+  });
+  await changeBillTexts(change, { bookings: Object.fromEntries(bookings) });
 }

@@ -6,7 +6,13 @@
 
 import { join } from "node:path";
 import * as z from "zod";
-import { type AccountsChange, readAccountsJson, stageJson } from "./accountsJsonFile.ts";
+import {
+  type AccountsChange,
+  namesIn,
+  type Redact,
+  readAccountsJson,
+  stageJson,
+} from "./accountsJsonFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
 const FILE = `${ACCOUNTS_DIRECTORY}/closed-years.json`;
@@ -71,6 +77,18 @@ export function addClosing(
 
 export function changeClosings(change: AccountsChange, all: readonly Closing[]): void {
   stageJson(change, FILE, closings, { closings: all }, "");
+}
+
+/** This includes the files of a year that was opened again. @throws FileError */
+export async function redactClosedEntries(change: AccountsChange, redact: Redact): Promise<void> {
+  const names = await namesIn(join(change.dataDirectory, DIRECTORY));
+  for (const path of names.filter((name) => name.endsWith(".json")).map((name) => `${DIRECTORY}/${name}`)) {
+    const without = "and undo the closing of that year";
+    const before = (await readAccountsJson(join(change.dataDirectory, path), entries, without)).entries;
+    const after = before.map((one) => ({ ...one, note: one.note && redact(one.note, [one.party ?? ""]) }));
+    if (after.some(({ note }, at) => note !== before[at]?.note))
+      stageJson(change, path, entries, { entries: after }, "");
+  }
 }
 
 function entriesPath(year: number, at: number): string {

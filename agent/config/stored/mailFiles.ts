@@ -15,7 +15,13 @@ import {
   replaceDurably,
 } from "../../files/durableFile.ts";
 import { FileError } from "../../files/fileError.ts";
-import { namesIn, readAccountsJson, writeAccountsJson } from "./accountsJsonFile.ts";
+import {
+  type AccountsChange,
+  namesIn,
+  readAccountsJson,
+  stageJson,
+  writeAccountsJson,
+} from "./accountsJsonFile.ts";
 import { isEmailAddress } from "./bankDetailsFile.ts";
 import { ACCOUNTS_DIRECTORY } from "./tenantsFile.ts";
 
@@ -119,11 +125,18 @@ export async function lastMailAttempts(
   return async (key) => {
     const attempt = attempts.get(key);
     if (attempt === undefined) return null;
-    const record = await readAccountsJson(recordPath(dataDirectory, { key, attempt }), mailRecord, "").catch(
-      (): MailRecord => ({ state: "unknown", to: "", atMs: nowMs, reply: "" }),
-    );
-    return { ...record, key, attempt };
+    return { ...(await readRecord(recordPath(dataDirectory, { key, attempt }), nowMs)), key, attempt };
   };
+}
+
+/** Removes the address, and the server's reply that may quote it, from all attempts for some keys. @throws FileError */
+export async function eraseMailAddresses(change: AccountsChange, keys: readonly string[]): Promise<void> {
+  for (const name of await namesIn(join(change.dataDirectory, MAIL_RECORDS_DIRECTORY))) {
+    if (!keys.includes(RECORD_NAME.exec(name)?.[1] ?? "")) continue;
+    const path = `${MAIL_RECORDS_DIRECTORY}/${name}`;
+    const record = await readRecord(join(change.dataDirectory, path), 0);
+    stageJson(change, path, mailRecord, { ...record, to: "", reply: "" }, "");
+  }
 }
 
 /**
@@ -147,6 +160,11 @@ export async function beginMailAttempt(
 export function endMailAttempt(dataDirectory: string, mail: MailAttempt, record: MailRecord): Promise<void> {
   const path = recordPath(dataDirectory, mail);
   return replaceDurably(path, JSON.stringify(record)).catch(unwritable(path));
+}
+
+/** @param atMs the time that a damaged record gets */
+function readRecord(path: string, atMs: number): Promise<MailRecord> {
+  return readAccountsJson(path, mailRecord, "").catch(() => ({ state: "unknown", to: "", atMs, reply: "" }));
 }
 
 function recordPath(dataDirectory: string, { key, attempt }: MailAttempt): string {

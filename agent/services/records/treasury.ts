@@ -10,6 +10,7 @@ import type { HoldersView, TreasurerApi, TreasurerView } from "../../api/treasur
 import { Turns } from "../../base/turns.ts";
 import type { Hash } from "../../core/hash.ts";
 import type { LedgerContext } from "../../core/ledger/state/context.ts";
+import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import { isInForce } from "../../core/ledger/state/protocolVersion.ts";
 import { gridAdminKeys } from "../../core/ledger/state/successions.ts";
 import { GRID_ADMIN, type SignedTransaction } from "../../core/ledger/state/transaction.ts";
@@ -48,6 +49,8 @@ export class TreasuryService implements TreasurerApi {
   #isStopping = false;
   #hasFailed = false;
   #unconfirmed: MemberId | null = null;
+  /** The other treasurer whose copy this gateway has found safe. */
+  #safeSuccessor: MemberId | null = null;
 
   constructor(modules: TreasuryModules) {
     this.#modules = modules;
@@ -79,12 +82,19 @@ export class TreasuryService implements TreasurerApi {
       ...expected,
       isConfirmed: isConfirmed === true,
       ...(name && { treasurerName: name }),
+      ...(this.asksToDeleteAccounts && { asksToDeleteAccounts: true }),
     };
   }
 
   /** The treasurer's gateway, if this one lacks the GridAdmin's signature for it. */
   get unconfirmed(): MemberId | null {
     return this.#unconfirmed;
+  }
+
+  /** True if this gateway still has the accounts, although another has safely taken them over. */
+  get asksToDeleteAccounts(): boolean {
+    const successor = this.#safeSuccessor && this.#successor();
+    return successor !== null && successor.gateway === this.#safeSuccessor;
   }
 
   async record(): Promise<TreasurerView> {
@@ -154,9 +164,31 @@ export class TreasuryService implements TreasurerApi {
     const { treasurer } = this.#expected();
     const opened = treasurer && (await this.#open());
     await this.#checkConfirmation();
-    if (treasurer === null || !isCurrent) return;
-    opened?.fetcher?.follow();
-    await opened?.copies.follow(treasurer);
+    if (treasurer !== null && isCurrent) {
+      opened?.fetcher?.follow();
+      await opened?.copies.follow(treasurer);
+    }
+    await this.#checkSuccessor();
+  }
+
+  /** A gateway that has moved out can ask no holder, so it leaves that question to its household. */
+  async #checkSuccessor(): Promise<void> {
+    const { self, ledger } = this.#modules;
+    const successor = this.#successor();
+    if (successor === null || successor.gateway === this.#safeSuccessor) return;
+
+    const opened = this.#standing() === "current" ? await this.#open() : undefined;
+    const holders = (await opened?.copies.oneHolder(successor)) ?? [];
+    if (holders.length > 0 || hasMovedOut(ledger.state, self)) this.#safeSuccessor = successor.gateway;
+  }
+
+  /** Returns the treasurer if it is another member, and this gateway still has personal data of the accounts. */
+  #successor(): Treasurer | null {
+    const { self, ledger, treasury } = this.#modules;
+    const treasurer = this.#named();
+    if (treasurer === null || treasurer.gateway === self || hasMovedOut(ledger.state, treasurer.gateway))
+      return null;
+    return treasury?.hasPersonalData() ? treasurer : null;
   }
 
   /** A gateway without the newest blocks fetches no confirmation, so its lack of one means nothing. */

@@ -51,7 +51,7 @@ export type FaultFacts = NoticeFacts &
     readonly displayNames: Pick<DisplayNameSharing, "all"> & { street(): string | null };
     readonly hasNetwork?: () => boolean;
     readonly update: { readonly last: LastUpdate | null; readonly system: SystemUpdateFailure | null };
-    readonly treasurer: { readonly unconfirmed: MemberId | null };
+    readonly treasurer: { readonly unconfirmed: MemberId | null; readonly asksToDeleteAccounts: boolean };
     readonly recovery?: RequestedRecovery | null;
     readonly uploads: Pick<Uploads, "sender" | "note">;
   };
@@ -110,6 +110,7 @@ export function findFaults(facts: FaultFacts): readonly FoundFault[] {
     ...ledgerFaults(street, times.nowMs),
     ...outboxFaults(facts.outbox.pending(), readingEveryMs(facts)),
     ...treasurerFaults(facts),
+    ...(facts.treasurer.asksToDeleteAccounts ? [fault("TREASURER_FORMER", "warning")] : []),
     ...softwareFaults(facts),
     ...systemUpdateFaults(facts.update.system),
     ...regionFaults(facts),

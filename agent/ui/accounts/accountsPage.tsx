@@ -18,6 +18,7 @@ import { loadTexts, t } from "./messages.ts";
 import { Outcome } from "./outcome.tsx";
 import { Balances } from "./screens/balances.tsx";
 import { Bills } from "./screens/bills.tsx";
+import { FormerAccounts } from "./screens/erase.tsx";
 import { Meters } from "./screens/meters.tsx";
 import { Operator } from "./screens/operator.tsx";
 import { Payments } from "./screens/payments.tsx";
@@ -57,11 +58,16 @@ function AccountsPage(): VNode {
 
 /** A street has one set of accounts, so the other gateways offer none. */
 function OtherTreasurer({ name }: { readonly name: string }): VNode {
+  const actions = useMemo(() => new ScreenActions(), []);
+  useLayoutEffect(() => () => actions.stop(), [actions]);
   useTitle(t.roles.street);
   return (
     <Frame area="accounts" class="accounts" guide="month">
       <Head title={t.roles.street} />
       <p class="notice">{t.otherTreasurer.text(isolateName(name))}</p>
+      <Actions.Provider value={actions}>
+        <FormerAccounts />
+      </Actions.Provider>
       <LinkRow href="#/money" text={t.otherTreasurer.ownBills} />
       <a class="aside" href="#/backup/accounts">
         {t.otherTreasurer.takeOver}

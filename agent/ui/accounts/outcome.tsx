@@ -3,6 +3,7 @@
 import type { VNode } from "preact";
 import { useContext, useLayoutEffect } from "preact/hooks";
 import type { AccountsState } from "../../web/accounts/accountsViews.ts";
+import type { Children } from "../shared/form.tsx";
 import { language } from "../shared/locale.ts";
 import { Actions, lateRefusal } from "./actions.ts";
 import { t } from "./messages.ts";
@@ -11,6 +12,13 @@ import { gatewayStatus, latestAccounts, problem } from "./session.ts";
 import { Notes } from "./warnings.tsx";
 
 export function Outcome(): VNode {
+  return (
+    <ActionOutcome>{latestAccounts.value && <PendingChanges {...latestAccounts.value} />}</ActionOutcome>
+  );
+}
+
+/** Shows what the last action has achieved, or why it was refused. */
+export function ActionOutcome({ children }: Children): VNode {
   const actions = useContext(Actions);
   const refusal = actions.refusal.value;
   const [done, ...warnings] = actions.done.value;
@@ -36,7 +44,7 @@ export function Outcome(): VNode {
           </div>
         )}
       </div>
-      {latestAccounts.value && <PendingChanges {...latestAccounts.value} />}
+      {children}
     </div>
   );
 }

@@ -6,7 +6,15 @@ import type { Identity } from "../../ports/signer.ts";
 export type AccountsModules = {
   agent(): Pick<
     LocalApi,
-    "charter" | "dso" | "status" | "changes" | "submit" | "submitChanges" | "treasurer" | "recordAccounts"
+    | "charter"
+    | "dso"
+    | "status"
+    | "changes"
+    | "submit"
+    | "submitChanges"
+    | "treasurer"
+    | "recordAccounts"
+    | "copyHolders"
   >;
   /**
    * Loads the GridAdmin's keys that a site stores in its data directory, and checks that they are current.

@@ -117,6 +117,8 @@ export const changeRequest = z.discriminatedUnion("kind", [
   z.object({ kind: z.literal("undo"), target: key, to: key.optional() }),
   z.object({ kind: z.literal("recipient"), account: key, recipient }),
   z.object({ kind: z.literal("details"), details }),
+  z.object({ kind: z.literal("erase"), account: key }),
+  z.object({ kind: z.literal("delete-accounts"), acceptsLoss: z.boolean() }),
 ]);
 export type ChangeRequest = z.infer<typeof changeRequest>;
 

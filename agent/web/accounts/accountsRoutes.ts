@@ -29,7 +29,7 @@ import {
   mailServerRequest,
   rowsRequest,
 } from "./accountsRequests.ts";
-import { accountsState, existingAccount } from "./accountsState.ts";
+import { accountsState, assertNoOtherTreasurer, existingAccount } from "./accountsState.ts";
 import type { AccountsState, Download, Review } from "./accountsViews.ts";
 import { Changes } from "./changes.ts";
 import { prepareDownload } from "./downloads.ts";
@@ -74,6 +74,7 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
         context.json(await jobs.start((report, id) => work(asked, report, id))),
       ),
     );
+  const read = detailsReader(host);
   const stateOf = stateReader(host, changes);
   serve("/state", z.object({}), (_, report) => stateOf(report));
   serve("/review", changeRequest, async (change, report): Promise<Review> => {
@@ -81,21 +82,19 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
     return review;
   });
   serve("/download", downloadRequest, async (asked, report, id): Promise<Download> => {
-    const write = await host.take(report, (open) => prepareDownload(open, asked, sources, report));
+    const write = await read(report, (open) => prepareDownload(open, asked, sources, report));
     report({ stage: "writing", percent: null });
     const { name, bytes, warnings } = await write(inPercent(report, "writing"));
     jobs.files.set(id, { name, bytes }, bytes.length);
     return { name, warnings };
   });
   serve("/items", accountRequest, ({ account }, report) =>
-    host.take(report, async (open) => (await accountItemsViews(open, [existingAccount(open, account)]))[0]),
+    read(report, async (open) => (await accountItemsViews(open, [existingAccount(open, account)]))[0]),
   );
-  serve("/history", historyRequest, ({ count }, report) =>
-    host.take(report, (open) => listHistory(open, count)),
-  );
-  serve("/bank-rows", rowsRequest, (asked, report) => host.take(report, (open) => listBankRows(open, asked)));
-  serve("/findings", z.object({}), (_, report) => host.take(report, reviewBooks));
-  serve("/differences", z.object({}), (_, report) => host.take(report, recentDifferences));
+  serve("/history", historyRequest, ({ count }, report) => read(report, (open) => listHistory(open, count)));
+  serve("/bank-rows", rowsRequest, (asked, report) => read(report, (open) => listBankRows(open, asked)));
+  serve("/findings", z.object({}), (_, report) => read(report, reviewBooks));
+  serve("/differences", z.object({}), (_, report) => read(report, recentDifferences));
   serve("/sepa-cancel", batchRequest, ({ id }, report) =>
     host.take(report, async (open) => void (await cancelSepaFile(open, id))),
   );
@@ -103,6 +102,11 @@ function serveJobs(app: Hono, host: AccountsHost, jobs: Jobs, sources: Uploads):
     testMail(host, report, to),
   );
   serveCommit(app, jobs, changes);
+}
+
+/** Returns a function like `host.take` for the jobs that show what only the treasurer may see. */
+function detailsReader(host: AccountsHost): AccountsHost["take"] {
+  return (report, act) => host.take(report, (open) => assertNoOtherTreasurer(open).then(() => act(open)));
 }
 
 /** Open screens ask for the state twice a minute, so it is kept for as long as the host's version stays the same. */

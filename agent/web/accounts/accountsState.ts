@@ -10,7 +10,12 @@ import { undeliveredBills } from "../../app/accounts/delivery/undelivered.ts";
 import { EntryError } from "../../app/accounts/entryError.ts";
 import { mailServerView } from "../../app/accounts/mail/mailServer.ts";
 import type { BatchSummary } from "../../app/accounts/sepa/batchFiles.ts";
-import { lacksConfirmation, whyNotCurrent } from "../../app/accounts/street/treasurer.ts";
+import {
+  lacksConfirmation,
+  otherTreasurer,
+  standingOf,
+  whyNotCurrent,
+} from "../../app/accounts/street/treasurer.ts";
 import { whyClosed } from "../../app/community/community.ts";
 import { billingDetailsOf } from "../../config/policy/billingDetails.ts";
 import { missingSettings } from "../../config/policy/billSettings.ts";
@@ -31,9 +36,9 @@ import type { AccountState, AccountsState } from "./accountsViews.ts";
 /** Two years of monthly direct debits and payouts. */
 const MAX_BATCHES = 48;
 
-export async function accountsState(
-  accounting: Accounting,
-): Promise<Omit<AccountsState, "changing" | "maxUploadBytes" | "signer">> {
+type StoredState = Omit<AccountsState, "changing" | "maxUploadBytes" | "signer">;
+
+export async function accountsState(accounting: Accounting): Promise<StoredState> {
   const { settings, dataDirectory, issued } = accounting;
   const waitingBills = accounting.kind === "site" ? accounting.waitingBills : [];
   const overview = await accounting.overview();
@@ -51,7 +56,7 @@ export async function accountsState(
   const books = byAccount(records ? await readOpenBooks(accounting, records).catch(orNone) : []);
   const [mailServer = null] = await mailServerView(dataDirectory).then((one) => [one], orNone);
   const accounts = overview.accounts.map(accountStateReader(accounting, banks, books));
-  return {
+  return withoutDetailsOfOthers({
     ...overview,
     accounts,
     damage: damage.map(refusalOf),
@@ -67,7 +72,17 @@ export async function accountsState(
     mailServer,
     ...(await deliveryState(accounting, damage)),
     batches: (records?.batches ?? []).toReversed().slice(0, MAX_BATCHES).map(batchState),
-  };
+  });
+}
+
+/**
+ * Refuses to show the accounts on a gateway that is not the treasurer's, because they are outdated and not its business.
+ *
+ * @throws TreasuryError `TREASURER_OTHER`
+ */
+export async function assertNoOtherTreasurer(accounting: Accounting): Promise<void> {
+  const refusal = await otherTreasurer(accounting);
+  if (refusal !== null) throw refusal;
 }
 
 /**
@@ -79,6 +94,14 @@ export function existingAccount({ recipients }: Accounting, typed: string): Site
   const account = recipients.find((one) => one === typed);
   if (account !== undefined) return account;
   throw new EntryError("ENTRY_INVALID", { field: "account" });
+}
+
+/** Leaves a former treasurer only what the ledger shows to every member. */
+function withoutDetailsOfOthers(state: StoredState): StoredState {
+  if (state.otherTreasurer === null) return state;
+  const recipient = { name: "", address: "", ...NO_BANK_DETAILS };
+  const accounts = state.accounts.map((one) => ({ ...one, recipient, earlierTax: [], bill: null }));
+  return { ...state, accounts, batches: [], mailServer: null };
 }
 
 function accountStateReader(
@@ -114,11 +137,13 @@ function tariffsOf(accounting: Accounting, accounts: readonly AccountState[]): A
 async function deliveryState(
   accounting: Accounting,
   damage: readonly unknown[],
-): Promise<Pick<AccountsState, "undelivered" | "otherTreasurer" | "isUnconfirmed">> {
+): Promise<Pick<AccountsState, "undelivered" | "otherTreasurer" | "asksToDeleteAccounts" | "isUnconfirmed">> {
   const other = damage.find((one): one is AgentError => isAgentError(one) && one.code === "TREASURER_OTHER");
   return {
     isUnconfirmed: accounting.kind === "street" && (await lacksConfirmation(accounting.street)),
     undelivered: undeliveredBills(accounting),
+    asksToDeleteAccounts:
+      accounting.kind === "street" && (await standingOf(accounting.street)).asksToDeleteAccounts === true,
     otherTreasurer: other
       ? shownName(`${other.detail.home}`, readDisplayNames(accounting.dataDirectory))
       : null,

@@ -14,6 +14,7 @@ import type {
 } from "../../app/accounts/accountingViews.ts";
 import type { MailServerView } from "../../app/accounts/mail/mailServer.ts";
 import type { MailPlan } from "../../app/accounts/mail/planMail.ts";
+import type { DeletionPreview } from "../../app/accounts/treasury/planDeletion.ts";
 import type { BillingDetails } from "../../config/policy/billingDetails.ts";
 import type { BillSettings } from "../../config/policy/billSettings.ts";
 import type { Tariff } from "../../config/policy/communitySettings.ts";
@@ -77,6 +78,8 @@ export type AccountsState = Omit<AccountsOverview, "accounts"> & {
   readonly undelivered: readonly number[] | null;
   /** The name of the treasurer's home, if that is not this one. */
   readonly otherTreasurer: string | null;
+  /** True if this gateway still has the accounts although another has safely taken them over. */
+  readonly asksToDeleteAccounts: boolean;
   /** True if the GridAdmin has not signed for this gateway as a street's treasurer. */
   readonly isUnconfirmed: boolean;
   readonly maxUploadBytes: number;
@@ -105,6 +108,8 @@ export type Previews = {
   readonly undo: readonly string[];
   readonly recipient: null;
   readonly details: null;
+  readonly erase: readonly string[];
+  readonly "delete-accounts": DeletionPreview;
 };
 
 export type Review<Preview = unknown> = {

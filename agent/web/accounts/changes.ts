@@ -5,9 +5,13 @@ import type { Client } from "../clients.ts";
 import { AccountsError } from "./accountsError.ts";
 import type { AccountsHost } from "./accountsHost.ts";
 import type { ChangeRequest, CommitRequest } from "./accountsRequests.ts";
+import { assertNoOtherTreasurer } from "./accountsState.ts";
 import type { Report } from "./jobs.ts";
 import { planChange } from "./planChange.ts";
 import type { PlannedChange, Uploads } from "./plannedChange.ts";
+
+/** The reviews of all other changes show what only the treasurer may see. */
+const OPEN_TO_EVERY_GATEWAY: readonly ChangeRequest["kind"][] = ["move-out", "delete-accounts"];
 
 export class Changes {
   /** The progress of the change that is under way, or null. */
@@ -60,6 +64,8 @@ export class Changes {
   /** Plans a change, and says what must confirm it on this server. */
   plan(change: ChangeRequest, report: Report): Promise<PlannedChange> {
     return this.#host.take(report, async (accounting) => {
+      if (!OPEN_TO_EVERY_GATEWAY.includes(change.kind)) await assertNoOtherTreasurer(accounting);
+
       const sources = { ...this.#sources, outbound: this.#host.outbound, report };
       const plan = await planChange(accounting, change, sources);
       if (accounting.kind !== "community") return plan;

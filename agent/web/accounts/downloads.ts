@@ -9,7 +9,7 @@ import { billExports, billFileName, separatorOf } from "../../app/accounts/docum
 import { bookkeepingCsv, replacedBills } from "../../app/accounts/document/bookkeepingCsv.ts";
 import { zipFile } from "../../app/accounts/document/zipFile.ts";
 import { readNamedBatch } from "../../app/accounts/sepa/batchFiles.ts";
-import { sepaFile } from "../../app/accounts/sepa/sepaFile.ts";
+import { assertKnowsCancellations, sepaFile } from "../../app/accounts/sepa/sepaFile.ts";
 import type { Progress } from "../../app/ledger/source.ts";
 import { readBankDetails } from "../../config/stored/bankDetailsFile.ts";
 import { laterDate } from "../../input/calendar.ts";
@@ -35,6 +35,7 @@ export async function prepareDownload(
 ): Promise<(onProgress: Progress) => Promise<WrittenFile>> {
   const { dataDirectory } = accounting;
   if (asked.kind === "sepa") {
+    await assertKnowsCancellations(accounting);
     const file = sepaFile(await readNamedBatch(dataDirectory, asked.id));
     if (file === null)
       throw new BillingError("SEPA_FILE_UNKNOWN", { why: msg`SEPA file ${asked.id} is cancelled` });

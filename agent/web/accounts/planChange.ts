@@ -11,6 +11,7 @@ import {
 } from "../../app/accounts/books/planAdjustment.ts";
 import { planYearEnd } from "../../app/accounts/books/planYearEnd.ts";
 import { EntryError, entered } from "../../app/accounts/entryError.ts";
+import { planErasure } from "../../app/accounts/erasure/planErasure.ts";
 import { planUndo, type UndoPlan } from "../../app/accounts/history/planUndo.ts";
 import { parseMoveList } from "../../app/accounts/moves/moveList.ts";
 import { planTenancies } from "../../app/accounts/moves/planMoves.ts";
@@ -36,6 +37,7 @@ import type { AnyPlan, ChangeSources, PlannedChange } from "./plannedChange.ts";
 import { planRecipient } from "./planRecipient.ts";
 
 type Correction = Extract<ChangeRequest, { kind: "undo" | "assign" | "cash" }>;
+type NeedsPassword = Extract<ChangeRequest, { kind: "details" | "year-end" | "erase" | "delete-accounts" }>;
 
 /**
  * Plans a change without making it.
@@ -49,10 +51,8 @@ export async function planChange(
 ): Promise<PlannedChange> {
   const reviewed = (plan: AnyPlan, signs = true) => reviewOf(change, plan, signs);
   switch (change.kind) {
-    case "bills": {
-      const plan = await billsPlan(accounting, change);
-      return reviewed(plan, plan.onLedger !== null);
-    }
+    case "bills":
+      return billsPlan(accounting, change).then((plan) => reviewed(plan, plan.onLedger !== null));
     case "import":
       return (await import("./planBankImport.ts")).planBankImport(accounting, change, sources);
     case "payment":
@@ -80,12 +80,13 @@ export async function planChange(
     case "assign":
     case "cash":
       return correctionReview(accounting, change);
-    case "year-end":
-      return reviewed({ ...(await planYearEnd(accounting, change.year)), needsPassword: true }, false);
     case "recipient":
       return reviewed(await planRecipient(accounting, change), false);
     case "details":
-      return reviewed(await detailsPlan(accounting, change), false);
+    case "year-end":
+    case "erase":
+    case "delete-accounts":
+      return reviewed({ ...(await passwordPlan(accounting, change)), needsPassword: true }, false);
     default:
       return change satisfies never;
   }
@@ -151,12 +152,24 @@ function correctionPlan(accounting: Accounting, change: Correction): Promise<Und
   }
 }
 
-/** Any of the texts can name a bank account, so each change needs the password. */
-async function detailsPlan(
-  accounting: Accounting,
-  { details }: Extract<ChangeRequest, { kind: "details" }>,
-): Promise<AnyPlan> {
-  return { ...(await planDetails(accounting, details)), preview: null, needsPassword: true };
+/** Plans the changes that always need the password. Billing details do because any of their texts can name a bank account. */
+async function passwordPlan(accounting: Accounting, change: NeedsPassword): Promise<AnyPlan> {
+  switch (change.kind) {
+    case "details":
+      return { ...(await planDetails(accounting, change.details)), preview: null };
+    case "year-end":
+      return planYearEnd(accounting, change.year);
+    case "erase":
+      return planErasure(accounting, existingAccount(accounting, change.account));
+    case "delete-accounts": {
+      const { planDeletion } = await import("../../app/accounts/treasury/planDeletion.ts");
+      return accounting.kind === "street"
+        ? planDeletion(accounting.street, change.acceptsLoss)
+        : notOffered();
+    }
+    default:
+      return change satisfies never;
+  }
 }
 
 async function adjustmentPlan(

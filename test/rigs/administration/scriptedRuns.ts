@@ -15,6 +15,7 @@ export const HANDOVERS: StreetRun = {
     ...["dep1: adjustment", "outage of a day", 2],
     ...["recipient", "recipient", "bills", "direct debits", "payouts"].map((name) => `dep1: ${name}`),
     ...["dep2: take-over", 2, "dep2: payouts"],
+    ...["dep2: erasing a present member", "dep2: deleting the accounts", "dep1: deleting the accounts"],
   ],
 };
 

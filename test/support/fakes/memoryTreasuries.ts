@@ -5,6 +5,7 @@ import { billStoresOf } from "../../../agent/app/accounts/delivery/billStores.ts
 import { revisionsOf } from "../../../agent/app/accounts/treasury/revisions.ts";
 import { StoredAccounts } from "../../../agent/app/accounts/treasury/storedAccounts.ts";
 import { hasKnownRevisions } from "../../../agent/config/stored/accountsFiles.ts";
+import { hasPersonalData } from "../../../agent/config/stored/formerAccountsFiles.ts";
 import { chainIdOf } from "../../../agent/core/membership/genesis.ts";
 import type { RecordFiles } from "../../../agent/ports/records.ts";
 import type { RequestHandler } from "../../../agent/ports/transport.ts";
@@ -46,6 +47,7 @@ export class MemoryTreasuries {
         read: () => this.#handovers.get(name) ?? null,
         keep: async (bytes) => void this.#handovers.set(name, bytes),
       },
+      hasPersonalData: () => this.directories.has(name) && hasPersonalData(this.directories.get(name)!),
       hasWritten: () => this.directories.has(name) && hasKnownRevisions(this.directories.get(name)!),
       open: async () => {
         // Loading the code takes real time, which the fake clock does not see.

@@ -21,6 +21,7 @@ import { ONLY_OPEN, type Records } from "../books/accountRecords.ts";
 import { linkOrders } from "../books/linkOrders.ts";
 import { readOpenBooks } from "../books/readBooks.ts";
 import { type Payee, payeeAfter } from "../payee.ts";
+import { whyNotCurrent } from "../street/treasurer.ts";
 import { timeInZone } from "../timeInZone.ts";
 import {
   type BatchSummary,
@@ -118,6 +119,16 @@ export async function cancelSepaFile(
       ({ account }) =>
         msg`a payment for the order of account ${account} is already recorded, and it still counts`,
     );
+}
+
+/**
+ * Refuses to hand out a SEPA file again from accounts that are not the current ones, which may have cancelled it.
+ *
+ * @throws TreasuryError `TREASURER_OTHER`, `TREASURER_OUTDATED`
+ */
+export async function assertKnowsCancellations(accounting: Accounting): Promise<void> {
+  const refusal = accounting.kind === "street" ? await whyNotCurrent(accounting.street) : null;
+  if (refusal !== null) throw refusal;
 }
 
 /** Returns a batch's file, or null if it is cancelled, because a later file may contain its orders again. */

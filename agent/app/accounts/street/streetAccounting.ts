@@ -30,7 +30,13 @@ import { balanceWithWaiting, householdOf, type StreetAccounts } from "./streetAc
 import { offLedgerContent, paymentContents, streetImportTerms } from "./streetImport.ts";
 import { owedCents, roundOwed } from "./streetPayments.ts";
 import { assertCurrent, submitPlanned } from "./submitPlanned.ts";
-import { asTreasurer, commitInStreet, lacksConfirmation, warnUnlessCurrent } from "./treasurer.ts";
+import {
+  asTreasurer,
+  changeInStreet,
+  commitInStreet,
+  lacksConfirmation,
+  warnUnlessCurrent,
+} from "./treasurer.ts";
 
 export function streetAccounting(street: StreetAccounts): Accounting {
   const { modules, settings, tenants, genesis } = street;
@@ -50,7 +56,7 @@ export function streetAccounting(street: StreetAccounts): Accounting {
     overview: () => streetOverview(street, issued),
     tariff: async () => tariffInForce(street.state),
 
-    change: (action, stage) => asTreasurer(street, () => commitInStreet(street)(action, stage)),
+    change: changeInStreet(street),
     guard: (write) => asTreasurer(street, write),
     movements: () => currentMovements(street),
     records: async () => readAllRecords(street.modules.dataDirectory, await currentMovements(street)),

@@ -30,7 +30,15 @@ export type StreetModules = {
   readonly ledger: StateSource;
   readonly agent: Pick<
     LocalApi,
-    "charter" | "dso" | "status" | "submit" | "submitChanges" | "changes" | "treasurer" | "recordAccounts"
+    | "charter"
+    | "dso"
+    | "status"
+    | "submit"
+    | "submitChanges"
+    | "changes"
+    | "treasurer"
+    | "recordAccounts"
+    | "copyHolders"
   >;
   readonly context: LedgerContext;
   readonly dataDirectory: string;

@@ -18,6 +18,7 @@ import {
   REVISIONS_FILE,
   UNRECONCILED_FILE,
 } from "../../../config/stored/accountsFiles.ts";
+import { hasOwnRecords } from "../../../config/stored/formerAccountsFiles.ts";
 import { waitingHandoverFile } from "../../../config/stored/waitingHandoverFile.ts";
 import { isAgentError } from "../../../core/errors.ts";
 import { isInForce } from "../../../core/ledger/state/protocolVersion.ts";
@@ -25,13 +26,19 @@ import type { MemberId } from "../../../core/membership/address.ts";
 import { chainIdOf } from "../../../core/membership/genesis.ts";
 import { removeDurably } from "../../../files/durableFile.ts";
 import { msg } from "../../../input/message.ts";
+import type { Accounting } from "../accounting.ts";
 import { busyError, type Commit, commitTo } from "../commitChange.ts";
+import { keepingProof } from "../treasury/provenHandover.ts";
 import { StoredAccounts } from "../treasury/storedAccounts.ts";
 import type { StreetAccounts } from "./streetAccounts.ts";
 import { TreasuryError } from "./treasuryError.ts";
 
 /** Who writes the accounts. While the agent is stopped, this comes from the stored ledger, and `self` is null. */
 export type Standing = Omit<TreasurerView, "schema" | "self"> & { readonly self: string | null };
+
+type AnyAccounts =
+  | { readonly kind: "street"; readonly street: StreetAccounts }
+  | { readonly kind: Exclude<Accounting["kind"], "street"> };
 
 export const UNGUARDED =
   "before protocol version 6, edso cannot stop a second gateway or a restored backup from repeating a bill number, a debit or a payment; write the accounts on one gateway only";
@@ -68,6 +75,42 @@ export async function asTreasurer<Result>(
     );
   if (standing.self !== null) await recordWrite(street);
   return result;
+}
+
+/** Returns the commit of a street's accounts. A former treasurer may still erase details, but only from its own files. */
+export function changeInStreet(street: StreetAccounts): Commit {
+  return async (action, stage) => {
+    const write = () => commitInStreet(street)(action, stage);
+    const isErasure = action.kind === "erasure" && action.values.length === 0 && action.undoes === undefined;
+    const newest = street.state.treasurer?.revisions[0];
+    if (!isErasure || newest === undefined || !(await isFormerTreasurer(street)))
+      return asTreasurer(street, write);
+
+    await keepingProof(storedAccountsOf(street), newest, write);
+    street.modules.warn?.(
+      msg`this erases the details only from this gateway, and the treasurer's gateway keeps its own`,
+    );
+  };
+}
+
+/** Returns true if this gateway still has accounts, although a block has named another one as the treasurer's. */
+export async function isFormerTreasurer(street: StreetAccounts): Promise<boolean> {
+  // A waiting handover may still be refused, and these accounts would then be the current ones again.
+  if (!hasOwnRecords(street.modules.dataDirectory) || (await standingOf(street)).isHandoverWaiting)
+    return false;
+  return (await otherTreasurer({ kind: "street", street })) !== null;
+}
+
+/** Returns `TREASURER_OTHER` if these are a street's accounts that another gateway writes, and otherwise null. */
+export async function otherTreasurer(accounting: AnyAccounts): Promise<TreasuryError | null> {
+  if (accounting.kind !== "street") return null;
+  const { street } = accounting;
+  if (!isInForce("treasurer", street.genesis, street.state)) return null;
+
+  // The treasurer's own gateway is recognised without reading its files.
+  const standing = await standingOf(street);
+  if (standing.treasurer?.gateway === standing.self) return null;
+  return refusalOf(street, { ...standing, isHandoverWaiting: false });
 }
 
 /** Returns the commit for use within {@link asTreasurer}. It refuses a SEPA file while lost ones may have its orders. */

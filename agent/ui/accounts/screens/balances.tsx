@@ -27,6 +27,7 @@ import {
 } from "../messages.ts";
 import { Audit } from "./audit.tsx";
 import { billableMonths } from "./billPeriods.ts";
+import { Erase } from "./erase.tsx";
 import { History, Undo } from "./history.tsx";
 import { Items } from "./items.tsx";
 import { Mail } from "./mail.tsx";
@@ -48,6 +49,7 @@ export function Balances({ accounts, item }: ScreenProps): VNode {
   const own = accounts.accounts.find(({ account }) => account === item.split("_")[0]);
   if (routeParts()[1] === "member" && kind === "community") return <MemberForm own={own} />;
   if (own === undefined) return <AllBalances accounts={accounts} />;
+  if (routeParts()[1] === "erase") return <Erase account={own.account} />;
   return routeParts()[1] === "people" ? (
     <Person {...own} kind={kind} />
   ) : (

@@ -21,7 +21,8 @@ export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kin
     ...("iban" in changed && { bic: values.bic }),
     ...("taxStatus" in changed && { taxFrom: values.taxFrom }),
   };
-  const canMoveOut = kind === "street" && own.stays.some(({ to }) => to === null);
+  const hasLeft = own.stays.every(({ to }) => to !== null);
+  const canMoveOut = kind === "street" && !hasLeft;
   const entry = (id: keyof Recipient) => ({
     ...bind(id),
     label: labels[id],
@@ -35,6 +36,7 @@ export function Person({ kind, ...own }: AccountState & Pick<AccountsState, "kin
         {own.member && (
           <LinkButton href={`#/accounts/member/${own.account}`} text={t.community.form.change} />
         )}
+        {hasLeft && <LinkButton href={`#/accounts/erase/${own.account}`} text={t.erasure.erase} />}
         {canMoveOut && <LinkButton href={`#/admin/move/${own.account}`} text={t.people.moveOut} />}
       </Head>
       <p class="quiet">{staysText(own)}</p>

@@ -3,6 +3,7 @@
 import { kindOf } from "../../home/health/problems.ts";
 import { deProblems } from "../../home/texts/deProblems.ts";
 import { deCommunity } from "./deCommunity.ts";
+import { deErasure } from "./deErasure.ts";
 import { deMail } from "./deMail.ts";
 import { dePayments } from "./dePayments.ts";
 import { deRefusals } from "./deRefusals.ts";
@@ -16,6 +17,7 @@ export const de: Texts = {
   ...deRefusals,
   ...deSettings,
   community: deCommunity,
+  erasure: deErasure,
   mail: deMail,
   tabs: {
     operator: "Netzbetreiber",

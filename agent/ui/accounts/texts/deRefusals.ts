@@ -153,6 +153,11 @@ export const deRefusals: typeof enRefusals = {
       "Das Senden wurde unerwartet beendet. Prüfen Sie den Stand jeder E-Mail und senden Sie die übrigen.",
     TREASURER_OTHER:
       "Ein anderes Gateway führt die Konten dieser Gemeinschaft. Nehmen Sie die Änderung dort vor.",
+    ACCOUNT_NOT_CLOSED: "Diese Angaben werden noch gebraucht und lassen sich noch nicht löschen.",
+    TREASURER_COPY_UNSAFE:
+      "Noch hat kein Nachbar eine Kopie der übernommenen Konten. Versuchen Sie es in einer Viertelstunde erneut.",
+    TREASURER_NOT_FORMER: "Dieses Gateway hat keine Konten, die ein anderer Haushalt übernommen hat.",
+    TREASURER_UNPROVEN: "Bestätigen Sie zuerst, dass die Kassenführung alles hat.",
     TREASURER_OUTDATED:
       "Die Konten auf diesem Gateway sind veraltet. Holen Sie die aktuellen von den Nachbarn.",
     TREASURER_UNRECONCILED:

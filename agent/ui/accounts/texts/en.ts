@@ -2,6 +2,7 @@
 
 import type { FaultView } from "../../../api/health.ts";
 import { enCommunity } from "./enCommunity.ts";
+import { enErasure } from "./enErasure.ts";
 import { enMail } from "./enMail.ts";
 import { enPayments } from "./enPayments.ts";
 import { enRefusals } from "./enRefusals.ts";
@@ -16,6 +17,7 @@ export const en = {
   ...enRefusals,
   ...enSettings,
   community: enCommunity,
+  erasure: enErasure,
   mail: enMail,
   tabs: {
     operator: "Operator",

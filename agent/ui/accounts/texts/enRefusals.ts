@@ -141,6 +141,11 @@ export const enRefusals = {
       "The mail server offers no valid encryption. Check its name, its port and the kind of encryption.",
     MAIL_UNREACHABLE: "The mail server does not respond. Check its name and its port.",
     PAGE_JOB_ENDED: "Sending has stopped unexpectedly. Check the state of each e-mail, and send the rest.",
+    ACCOUNT_NOT_CLOSED: "These details are still needed, so they cannot be erased yet.",
+    TREASURER_COPY_UNSAFE:
+      "No neighbour holds a copy of the new treasurer’s accounts yet. Try again in a quarter of an hour.",
+    TREASURER_NOT_FORMER: "This gateway has no accounts that another home has taken over.",
+    TREASURER_UNPROVEN: "Confirm first that the treasurer has everything.",
     TREASURER_OTHER: "Another gateway writes this street’s accounts. Make the change there.",
     TREASURER_OUTDATED:
       "The accounts on this gateway are out of date. Fetch the current ones from the neighbours.",

@@ -12,6 +12,7 @@ export type Page =
   | "meters"
   | "backup"
   | "updates"
+  | "accounts"
   | "admin"
   | "admin/recovery"
   | "gateway"
@@ -54,6 +55,7 @@ const KINDS = {
   keyCloned: { codes: "KEY_CLONED" },
   keyStopped: { codes: "KEY_STOPPED", screen: "neighbours/votes" },
   notAdmitted: { codes: "NOT_ADMITTED" },
+  movedOut: { codes: "MEMBERSHIP_ENDED", screen: "admin" },
   admission: { codes: "ADMISSION_FAILED ADMISSION_LATE INVITER_UNREACHABLE" },
   needsUpdate: { codes: "RULES_UNKNOWN", screen: "updates" },
   declaredLost: { codes: "RECOVERY_DECLARED_LOST", screen: "admin/recovery" },
@@ -90,6 +92,7 @@ const KINDS = {
   changeDoubled: { codes: "CHANGE_DOUBLED", screen: "changes" },
   changesLost: { codes: "CHANGES_DAMAGED", screen: "admin" },
   treasurer: { codes: "TREASURER_UNCONFIRMED", screen: "backup/accounts" },
+  formerTreasurer: { codes: "TREASURER_FORMER", screen: "accounts" },
   noPrices: { codes: "PRICES_NOT_SET POLICY_ENDED", screen: "prices" },
   pricesEnding: { codes: "POLICY_ENDING", screen: "prices" },
   priceService: { codes: "PRICES_SERVICE_DOWN PRICES_SERVICE_INVALID" },

@@ -28,6 +28,7 @@ export const deHealth: HealthTexts = {
   screens: {
     settings: "Einstellungen öffnen",
     meters: "Zähler öffnen",
+    accounts: "Kasse öffnen",
     backup: "Sicherung öffnen",
     updates: "Updates öffnen",
     admin: "Verwaltung öffnen",

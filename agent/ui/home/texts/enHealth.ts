@@ -27,6 +27,7 @@ export const enHealth = {
   screens: {
     settings: "Open Settings",
     meters: "Open Meters",
+    accounts: "Open Accounts",
     backup: "Open Backup",
     updates: "Open Updates",
     admin: "Open Administration",

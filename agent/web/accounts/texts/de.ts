@@ -4,6 +4,7 @@ import { plainHeading } from "../../../input/tableFile.ts";
 import { deAccounts } from "./deAccounts.ts";
 import { deBank } from "./deBank.ts";
 import { deCommunity } from "./deCommunity.ts";
+import { deErasure } from "./deErasure.ts";
 import { deFiles } from "./deFiles.ts";
 import { deHistory } from "./deHistory.ts";
 
@@ -30,7 +31,9 @@ const TERMS = new Map(Object.entries({
 
 export const de = {
   /** The texts by their English templates, in which `{0}` stands for the first value. */
-  messages: new Map(Object.entries({ ...deAccounts, ...deBank, ...deCommunity, ...deFiles, ...deHistory })),
+  messages: new Map(
+    Object.entries({ ...deAccounts, ...deBank, ...deCommunity, ...deErasure, ...deFiles, ...deHistory }),
+  ),
   /** A text names a format after the number of a value, as in `{0:day}`. */
   formats: {
     number: (decimal: string) => decimal.replace(".", ","),

@@ -58,6 +58,8 @@ export function treasurerScenario(setting: Setting): Scenario {
       { name: "take-over", weight: 8, run: handOver("") },
       { name: "take-over that accepts a loss", weight: 1, run: handOver(" --accept-loss") },
       { name: "take-over that keeps its own files", weight: 1, run: handOver(" --keep-own") },
+      { name: "deleting the accounts", weight: 3, run: deleteAccounts },
+      { name: "erasing a present member", weight: 1, run: mostlyAtTreasurer(eraseMember) },
       { name: "a member tries every route", weight: 3, run: tryEveryRoute },
     ],
     incidents: [
@@ -87,6 +89,16 @@ async function claim(user: AccountsUser): Promise<Told | null> {
   for (const account of [...CREDITED, DEBITED]) told.push(await enterBankDetails(user, account));
   for (const account of ["0001", DEBITED, "0004"]) told.push(await adjust(user, account));
   return told.find((one) => one?.error) ?? null;
+}
+
+/** Any home may try this. If it succeeds where the accounts are still needed, the model finds their writes lost. */
+async function deleteAccounts({ gateway }: User): Promise<Told> {
+  return toldBy(await gateway.edso("street treasurer delete-accounts --yes"));
+}
+
+/** Only a former treasurer may do this, because no household leaves in this scenario. */
+async function eraseMember({ gateway }: AccountsUser): Promise<Told> {
+  return toldBy(await gateway.edso(`books erase ${DEBITED} --yes`));
 }
 
 /** Mostly returns the gateway that the user's own names as the treasurer's, because the others refuse a write. */

@@ -1,0 +1,70 @@
+/**
+ * Finds out from the ledger whether the present treasurer's accounts continue those of a former one.
+ *
+ * @source docs/reference/protocol/treasurer.md, "A former treasurer"
+ */
+
+import { readKnownRevisions } from "../../../config/stored/accountsFiles.ts";
+import type { Hash } from "../../../core/hash.ts";
+import { GRID_ADMIN } from "../../../core/ledger/state/transaction.ts";
+import type { AccountsRevision } from "../../../core/ledger/state/treasurer.ts";
+import { readBlocks } from "../../ledger/reader/blocks.ts";
+import type { StreetAccounts } from "../street/streetAccounts.ts";
+import { digestOf, type StoredAccounts } from "./storedAccounts.ts";
+
+/** About 100 days of quarter hours. A small board reads them within a few minutes. */
+const MAX_SEARCHED_BLOCKS = 10_000;
+const BLOCKS_PER_READ = 256;
+
+type SignedRevision = { readonly revision: AccountsRevision; readonly isHandover: boolean };
+
+/** Returns true if the stored files are those of a revision, and each handover since has installed the newest copy. */
+export async function isHandoverProven(street: StreetAccounts, stored: StoredAccounts): Promise<boolean> {
+  const known = await readKnownRevisions(stored.directory);
+  if (known === null) return false;
+
+  let later: SignedRevision | null = null;
+  for await (const signed of revisionsNewestFirst(street)) {
+    const { number, digest, copy } = signed.revision;
+    // A handover repeats the hash of the copy that it has installed, and has none if it gave anything up.
+    if (later?.isHandover && (copy === null || copy !== later.revision.copy)) return false;
+    if (known.digests.includes(digest))
+      return known.digests.includes(digestOf(known, number, await stored.pieces()));
+    later = signed;
+  }
+  return false;
+}
+
+/**
+ * Runs an erasure on a former treasurer's gateway. If the files were those of a revision, it notes that they still
+ * have nothing more, so that {@link isHandoverProven} keeps its result.
+ */
+export async function keepingProof(
+  stored: StoredAccounts,
+  newest: AccountsRevision,
+  erase: () => Promise<void>,
+): Promise<void> {
+  const known = await readKnownRevisions(stored.directory);
+  const pieces = await stored.pieces();
+  const digests = new Set(known?.digests as readonly Hash[] | undefined);
+  let number = newest.number;
+  while (known !== null && number > 0 && !digests.has(digestOf(known, number, pieces))) number -= 1;
+
+  await erase();
+  if (known !== null && number > 0) await stored.remember(digestOf(known, number, await stored.pieces()));
+}
+
+async function* revisionsNewestFirst({ ledger }: StreetAccounts): AsyncGenerator<SignedRevision, void> {
+  const lowest = Math.max(ledger.base.height, ledger.head.height - MAX_SEARCHED_BLOCKS) + 1;
+  for (let last: number = ledger.head.height; last >= lowest; last -= BLOCKS_PER_READ) {
+    const found: SignedRevision[] = [];
+    const first = Math.max(lowest, last - BLOCKS_PER_READ + 1);
+    for await (const { block } of readBlocks(ledger.source, first, last))
+      for (const { signed, refusal } of block.body.transactions) {
+        const { content, signer } = signed.transaction;
+        if (content.kind === "treasurer" && refusal === null)
+          found.push({ revision: content.revision, isHandover: signer === GRID_ADMIN });
+      }
+    yield* found.reverse();
+  }
+}

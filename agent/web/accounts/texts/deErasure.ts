@@ -1,0 +1,31 @@
+/** The German messages about erasing a member and deleting the accounts, by their English templates. */
+
+// biome-ignore format: one message per line
+export const deErasure = {
+  "The folder {0} has earlier accounts that are damaged, and is not changed. Delete it.": "Der Ordner {0} enthält frühere Konten, die beschädigt sind, und wird nicht geändert. Löschen Sie ihn.",
+  "the holder of account {0} has not left yet": "der Inhaber von Konto {0} ist noch nicht ausgeschieden",
+  "record the move or the last day, and wait until it has passed": "erfassen Sie den Auszug oder den letzten Tag, und warten Sie, bis er vorbei ist",
+  "the energy of the last days of account {0} is not known yet": "die Energie der letzten Tage von Konto {0} ist noch nicht bekannt",
+  "issue its last bill first": "stellen Sie zuerst die letzte Rechnung aus",
+  "account {0} still has an open amount, or an order that waits for the bank": "Konto {0} hat noch einen offenen Betrag oder einen Auftrag, der auf die Bank wartet",
+  "issue its last bill and record the payment, or write the amount off with an adjustment and a bill": "stellen Sie die letzte Rechnung aus und erfassen Sie die Zahlung, oder buchen Sie den Betrag mit einer Berichtigung und einer Rechnung aus",
+  "No bill covers the last days of this account. A later bill for them would have no recipient.": "Für die letzten Tage dieses Kontos gibt es keine Rechnung. Eine spätere Rechnung dafür hätte keinen Empfänger.",
+  "The street's ledger keeps the name of the home, its readings and the texts of its payments.": "Das Kontobuch der Gemeinschaft behält den Namen des Haushalts, seine Messwerte und die Texte seiner Zahlungen.",
+  "The site's ledger keeps the flat's readings under the account number. The tenant code ends.": "Das Kontobuch behält die Messwerte der Wohnung unter der Kontonummer. Der Mietercode gilt nicht mehr.",
+  "The metering points and the grid operator's original files stay, because the bills are based on them. Those files may have the name.": "Die Zählpunkte und die Originaldateien des Netzbetreibers bleiben, weil die Rechnungen auf ihnen beruhen. Diese Dateien können den Namen enthalten.",
+  "This erases the name, address, bank details, e-mail address and tax number of account {0}, also from the history, the records of e-mails and the texts of its entries. It cannot be undone.": "Name, Anschrift, Bankdaten, E-Mail-Adresse und Steuernummer von Konto {0} werden gelöscht, auch aus dem Verlauf, den Nachweisen der E-Mails und den Texten seiner Buchungen. Das lässt sich nicht rückgängig machen.",
+  "Issued bills and SEPA files stay as they are, because the law requires you to keep them, usually for ten years. Balances and the journal's amounts do not change.": "Ausgestellte Rechnungen und SEPA-Dateien bleiben unverändert, weil Sie sie gesetzlich aufbewahren müssen, meist zehn Jahre lang. Die Salden und die Beträge im Journal ändern sich nicht.",
+  "Earlier backups, and the lists and downloads on your computer, still have everything.": "Frühere Sicherungen sowie die Listen und Downloads auf Ihrem Computer enthalten weiterhin alles.",
+  "Account {0} has the same name, and keeps it.": "Konto {0} hat denselben Namen und behält ihn.",
+  "account {0} was erased, so its rows are left out; remove them from your list": "Konto {0} wurde gelöscht, daher bleiben seine Zeilen unberücksichtigt; entfernen Sie sie aus Ihrer Liste",
+  "this erases the details only from this gateway, and the treasurer's gateway keeps its own": "die Angaben werden nur von diesem Gateway gelöscht, und das Gateway der Kassenführung behält seine eigenen",
+  "this gateway has no accounts to delete": "dieses Gateway hat keine Konten, die sich löschen lassen",
+  "this gateway is stopped, or lacks the newest blocks": "dieses Gateway ist angehalten, oder ihm fehlen die neuesten Blöcke",
+  "no other home has taken the accounts over": "kein anderer Haushalt hat die Konten übernommen",
+  "The treasurer's gateway is now {0}.": "Die Konten führt jetzt das Gateway von {0}.",
+  "This deletes the names, addresses, bank details, bills, SEPA files and billing details from this gateway. It cannot be undone.": "Die Namen, Anschriften, Bankdaten, Rechnungen, SEPA-Dateien und Rechnungsangaben werden von diesem Gateway gelöscht. Das lässt sich nicht rückgängig machen.",
+  "This gateway then no longer keeps older readings for the correction of bills. Your own statements and bills stay.": "Dieses Gateway bewahrt dann keine älteren Messwerte mehr für die Korrektur von Rechnungen auf. Ihre eigenen Abrechnungen und Rechnungen bleiben.",
+  "Your backups still have the accounts. Make a new backup, and delete the earlier ones.": "Ihre Sicherungen enthalten die Konten weiterhin. Erstellen Sie eine neue Sicherung, und löschen Sie die früheren.",
+  "This gateway has left the street, so it cannot check that a neighbour holds a copy.": "Dieses Gateway hat die Gemeinschaft verlassen und kann daher nicht prüfen, ob ein Nachbar eine Kopie hat.",
+  "The ledger does not show that the treasurer has taken over everything from this gateway, which has {0} bills and {1} SEPA files. Ask the treasurer whether anything is missing.": "Das Kontobuch zeigt nicht, dass die Kassenführung alles von diesem Gateway übernommen hat. Es hat {0} Rechnungen und {1} SEPA-Dateien. Fragen Sie die Kassenführung, ob etwas fehlt.",
+};
