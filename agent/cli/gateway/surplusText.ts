@@ -5,7 +5,7 @@ import type { NoGrantReason } from "../../core/surplus/reasons.ts";
 
 const REASONS: Readonly<Record<NoGrantReason, string>> = {
   off: "the signal is off",
-  "not-admitted": "this gateway is not a member yet",
+  "not-admitted": "this gateway is not a member",
   islanded: "the street is islanded",
   "clock-unset": "the clock is not set",
   "no-neighbour": "no other gateway is connected",

@@ -1,7 +1,8 @@
-/** Describes the wait of a gateway that is not a member yet. */
+/** Describes a gateway that is not a member yet, or is no longer one. */
 import type { AdmissionView } from "../../api/joining.ts";
 import type { NoticeView } from "../../api/status.ts";
 import { CODES, codeText } from "../../codes/codes.ts";
+import { hasMovedOut } from "../../core/ledger/state/movedOut.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
 import type { LedgerService } from "../ledger/ledger.ts";
 
@@ -11,7 +12,7 @@ export type AdmissionFacts = {
   readonly ledger: Pick<LedgerService, "next" | "state">;
 };
 
-/** An accepted home has neither connections nor the street's blocks, so these codes say nothing about it. */
+/** An accepted home and a former one have neither connections nor new blocks, so these codes say nothing about them. */
 const OF_MEMBERS = /^(PEERS?_|REACH_|NEIGHBOUR_|PRICES_|POLICY_|LEDGER_(STANDS|CATCHES_UP)|RULES_OUTDATED)/;
 const WARNINGS = {
   failed: "ADMISSION_FAILED",
@@ -31,6 +32,11 @@ export function admissionOf({ admission, ledger }: AdmissionFacts): AdmissionVie
 /** Returns the one notice of a gateway that is not a member. */
 export function admissionNotices(facts: AdmissionFacts): readonly NoticeView[] {
   if (facts.ledger.next.roster.byId.has(facts.enrolled.id)) return [];
+  if (isFormerMember(facts)) {
+    const { what, next } = CODES.MEMBERSHIP_ENDED;
+    return [{ code: "MEMBERSHIP_ENDED", says: what, next }];
+  }
+
   const { state, code: cause } = admissionOf(facts) ?? {};
   if (state === "accepted" || state === "voting")
     return [{ code: "NOT_ADMITTED", says: WAITS[state], next: "leave this gateway switched on" }];
@@ -39,10 +45,15 @@ export function admissionNotices(facts: AdmissionFacts): readonly NoticeView[] {
   return [{ code, says: `${CODES[code].what}${reason}`, next: CODES[code].next }];
 }
 
-/** Removes the findings that only follow from waiting for an admission. */
+/** Removes the findings that only follow from waiting for an admission, or from having left. */
 export function withoutEffectsOfWaiting<Found extends { readonly code: string }>(
   facts: AdmissionFacts,
   found: readonly Found[],
 ): readonly Found[] {
-  return admissionOf(facts) === null ? found : found.filter(({ code }) => !OF_MEMBERS.test(code));
+  const isOutside = admissionOf(facts) !== null || isFormerMember(facts);
+  return isOutside ? found.filter(({ code }) => !OF_MEMBERS.test(code)) : found;
+}
+
+function isFormerMember({ ledger, enrolled }: AdmissionFacts): boolean {
+  return !ledger.next.roster.byId.has(enrolled.id) && hasMovedOut(ledger.state, enrolled.id);
 }
