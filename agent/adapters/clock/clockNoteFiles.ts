@@ -15,6 +15,7 @@ export function clockNoteFiles(dataDirectory: string): ClockNotes {
   const stepped = join(dataDirectory, STEPPED_FILE);
   return {
     confirmedAtMs: () => readInstant(join(dataDirectory, CONFIRMED_FILE)),
+    noteTrusted: (atMs) => writeInstant(join(dataDirectory, CONFIRMED_FILE), atMs),
     steppedToMs: () => readInstant(stepped),
     noteStep: (toMs) => (toMs === null ? removeDurably(stepped) : writeInstant(stepped, toMs)),
   };

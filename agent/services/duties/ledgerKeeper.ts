@@ -34,11 +34,13 @@ import type { BackfillModules } from "../network/backfill.ts";
 import { fetchBackfill, PAST_FREE_BYTES, servesPast } from "../network/backfill.ts";
 import type { SyncPeers } from "../network/syncPeers.ts";
 import { MIN_FREE_BYTES } from "../voting/diskGuard.ts";
+import { type DepartureModules, presentAfterMove } from "./departure.ts";
 import { NeededPast } from "./neededPast.ts";
 
 /** The dependencies of {@link LedgerKeeper}. */
 export type KeeperModules = ChainModules &
-  Retention & {
+  Retention &
+  Pick<DepartureModules, "keepsCommunity"> & {
     readonly enrolled: PruningModules["enrolled"];
     /** The store for statement archives. Without it, nothing is pruned. */
     readonly statements?: ArchiveStore;
@@ -140,7 +142,8 @@ export class LedgerKeeper {
   async #prune(): Promise<void> {
     const { statements, isUpdateProved, ledger, logger } = this.#modules;
     if (statements === undefined || (await isUpdateProved?.()) === false) return;
-    const lowest = await pruneOldest({ ...this.#modules, statements }, ledger.state);
+    const present = presentAfterMove(this.#modules, ledger.state);
+    const lowest = await pruneOldest({ ...this.#modules, statements }, ledger.state, present);
     if (lowest !== null)
       logger.info("ledger.pruned", { lowest, keptDays: keptDaysAt(ledger.state, this.#modules) });
   }

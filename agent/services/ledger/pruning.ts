@@ -9,7 +9,7 @@ import { readBlock } from "../../core/ledger/blocks/block.ts";
 import { readHeader } from "../../core/ledger/blocks/header.ts";
 import type { CertifiedState, ChainPlace } from "../../core/ledger/chain/certifiedState.ts";
 import { validateLink } from "../../core/ledger/chain/certifiedState.ts";
-import { isExpired, type Retention } from "../../core/ledger/chain/retention.ts";
+import { daysOf, isExpired, keptDaysAt, type Retention } from "../../core/ledger/chain/retention.ts";
 import { snapshotAbove } from "../../core/ledger/chain/snapshotPlan.ts";
 import { encodeArchive, FULL_ARCHIVE_BYTES } from "../../core/ledger/reports/archive.ts";
 import {
@@ -27,7 +27,7 @@ import type { LedgerState } from "../../core/ledger/state/state.ts";
 import { encodeState } from "../../core/ledger/state/state.ts";
 import type { MemberId } from "../../core/membership/address.ts";
 import type { RosterMember } from "../../core/membership/roster.ts";
-import type { Height } from "../../core/units.ts";
+import type { Height, IntervalIndex } from "../../core/units.ts";
 import { height } from "../../core/units.ts";
 import type { ArchiveStore } from "../../ports/archiveStore.ts";
 import type { LedgerStore } from "../../ports/ledgerStore.ts";
@@ -46,16 +46,28 @@ export type PruningModules = ChainModules &
  * Prunes the oldest run of blocks if it has expired.
  *
  * @param head the state after the newest block
+ * @param present the clock's interval, if the gateway has moved out and its blocks age by the clock
  * @returns the lowest remaining height, or null if nothing is old enough
  * @throws ServiceError `LEDGER_DAMAGED`; StoreError. In both cases nothing is pruned.
  */
-export async function pruneOldest(modules: PruningModules, head: LedgerState): Promise<Height | null> {
+export async function pruneOldest(
+  modules: PruningModules,
+  head: LedgerState,
+  present: IntervalIndex | null = null,
+): Promise<Height | null> {
   const { context, store } = modules;
   // A chain must begin with a stored state, so blocks are pruned only in whole runs between snapshots.
   const lowest = await store.blockAbove(height(0));
-  if (lowest === null || snapshotAbove(lowest) > head.height) return null;
-  const last = await lastOfRun(store, lowest);
-  if (!isExpired(await storedHeader(store, last), head, context.genesis.intervalMs, modules)) return null;
+  if (lowest === null || lowest >= head.height) return null;
+  // After a move, no block will complete the last run, so it ends at the head.
+  if (present === null && snapshotAbove(lowest) > head.height) return null;
+  const last = height(Math.min(await lastOfRun(store, lowest), head.height));
+
+  const header = await storedHeader(store, last);
+  const { intervalMs } = context.genesis;
+  const isOldByClock =
+    present !== null && daysOf(present - header.to - 1, intervalMs) >= keptDaysAt(head, modules);
+  if (!isOldByClock && !isExpired(header, head, intervalMs, modules)) return null;
 
   const opening = await stateToBeginWith(modules, lowest);
   if (opening === null || opening.height === last) {

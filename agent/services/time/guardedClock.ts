@@ -8,7 +8,7 @@
  */
 
 import { onTick } from "../../base/ticks.ts";
-import { HOUR_MS, type UnixMs } from "../../core/units.ts";
+import { DAY_MS, HOUR_MS, type UnixMs } from "../../core/units.ts";
 import type { Cancel, Clock, ClockTrust, PeerClock, StreetTime } from "../../ports/clock.ts";
 import type { ClockNotes } from "../../ports/clockNotes.ts";
 import type { Logger } from "../../ports/logger.ts";
@@ -49,6 +49,8 @@ export type GuardedClockModules = {
   readonly clockNotes?: ClockNotes;
   /** Returns the end of the last interval that the chain is known to have closed. */
   readonly ledgerEndMs: () => number;
+  /** Returns true if the gateway has moved out, so that its ledger will not grow. */
+  readonly hasMovedOut?: () => boolean;
   /** Returns the time according to the other voters, or null if too few of them have reported one. */
   readonly neighboursNowMs: () => number | null;
   readonly logger: Logger;
@@ -157,9 +159,23 @@ export class GuardedClock implements Clock {
       .catch((error: unknown) => logger.error("clock.step-not-noted", error));
   }
 
+  /** Without new blocks, only this note lets the clock stay trusted after a restart. */
+  #noteTrusted(): void {
+    const { clock, clockNotes, hasMovedOut, logger } = this.#modules;
+    const nowMs = clock.nowMs();
+    if (this.#isStopped || nowMs - (this.#confirmedAtMs ?? 0) < DAY_MS) return;
+    if (!hasMovedOut?.() || this.trust() !== "synchronised") return;
+
+    this.#confirmedAtMs = nowMs;
+    this.#writes = this.#writes
+      .then(() => clockNotes?.noteTrusted(nowMs))
+      .catch((error: unknown) => logger.error("clock.step-not-noted", error));
+  }
+
   async #check(): Promise<void> {
     const { clock, clockNotes } = this.#modules;
     if (this.jump() !== null) this.#confirmedAtMs = (await clockNotes?.confirmedAtMs()) ?? null;
+    this.#noteTrusted();
     if (!this.#isStopped) this.#cancel = onTick(clock, CHECK_EVERY_MS, () => void this.#check());
   }
 }
