@@ -54,7 +54,7 @@ export async function planDeletion(
   const effects = [
     msg`The treasurer's gateway is now ${gatewayText(street, successor)}.`,
     msg`This deletes the names, addresses, bank details, bills, SEPA files and billing details from this gateway. It cannot be undone.`,
-    msg`This gateway then no longer keeps older readings for the correction of bills. Your own statements and bills stay.`,
+    msg`Your own statements and bills stay.`,
     msg`Your backups still have the accounts. Make a new backup, and delete the earlier ones.`,
   ];
   return { preview: { effects, doubts }, commit };
