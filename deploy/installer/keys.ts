@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { createDurably, makeDirectoryDurably } from "../../agent/files/durableFile.ts";
 import { DeployError } from "../deployError.ts";
 import { pemOf, publicKey, refusedKey } from "../release/releaseKey.ts";
+import { encryptKey } from "./encryptKey.ts";
 import { newPassphrase, type PassphraseSource, passphraseOf } from "./passphrase.ts";
 
 /** The files of one key. */
@@ -52,10 +53,9 @@ export async function completeKeys(folder: string, source: PassphraseSource): Pr
   const begun = unfinished.find(({ pem }) => existsSync(pem));
   const passphrase = await (begun === undefined ? newPassphrase(source) : passphraseOf(begun.pem, source));
   if (begun !== undefined) await openKey(begun.pem, passphrase);
-  const encryption = { type: "pkcs8", format: "pem", cipher: "aes-256-cbc", passphrase } as const;
   await makeDirectoryDurably(folder);
   for (const { pem } of absent)
-    await createDurably(pem, generateKeyPairSync("ed25519").privateKey.export(encryption));
+    await createDurably(pem, encryptKey(generateKeyPairSync("ed25519").privateKey, passphrase));
   for (const { pem, pub } of unfinished)
     await createDurably(pub, pemOf(createPublicKey(await openKey(pem, passphrase))));
 }

@@ -1,11 +1,12 @@
 /** The installer's keys are created once, with a passphrase, and are never replaced. */
 import { spawnSync } from "node:child_process";
-import { readdirSync, readFileSync, rmSync, statSync } from "node:fs";
+import { createPublicKey, generateKeyPairSync } from "node:crypto";
+import { readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { PassThrough, Writable } from "node:stream";
 import { suite } from "uvu";
 import * as assert from "uvu/assert";
-import { completeKeys } from "../../../../deploy/installer/keys.ts";
+import { completeKeys, openKey } from "../../../../deploy/installer/keys.ts";
 import { withTemporaryDirectory } from "../../../support/base/temporaryDirectory.ts";
 
 const PASSPHRASE = "teapot violin harbour moss";
@@ -97,6 +98,24 @@ test("need no passphrase once they exist, and a private key that was moved away 
       await completeKeys(folder, terminal());
       assert.equal(contents(folder), before);
     }
+  }));
+
+test("are protected by scrypt, and a key with the PBKDF2 of an earlier release still opens", () =>
+  withTemporaryDirectory(async (folder) => {
+    const earlier = generateKeyPairSync("ed25519");
+    const pem = join(folder, "update-key.pem");
+    const encryption = {
+      type: "pkcs8",
+      format: "pem",
+      cipher: "aes-256-cbc",
+      passphrase: PASSPHRASE,
+    } as const;
+    writeFileSync(pem, earlier.privateKey.export(encryption));
+    await completeKeys(folder, given(PASSPHRASE));
+
+    assert.ok(createPublicKey(await openKey(pem, PASSPHRASE)).equals(earlier.publicKey));
+    const parsed = `${spawnSync("openssl", ["asn1parse", "-in", join(folder, "reserve-key.pem")]).stdout}`;
+    assert.match(parsed, /:scrypt\n.*:4000\n.*:08\n.*:05\n.*:aes-256-cbc\n/s);
   }));
 
 test("form pairs even if two commands create them at once", () =>
